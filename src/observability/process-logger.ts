@@ -73,7 +73,6 @@ function processLogger(logger: PinoLogger): ProcessLogger {
  * most nodes don't need it.
  */
 export async function readableFormat(colorize: boolean): Promise<LineFormat> {
-  // In the bundled command, a CommonJS library has only a default export.
   const { default: pretty } = await import("pino-pretty");
   return pretty.prettyFactory({
     colorize,
