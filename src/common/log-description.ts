@@ -57,6 +57,8 @@ export type CursorRequest = {
   readonly name: string;
   /** The cursor's id. If another cursor has the name now, the change is refused. */
   readonly id?: number | undefined;
+  /** The log's id. If another log has the name now, the change is refused. */
+  readonly logId?: number | undefined;
 } & (
   | {
       /** Creates the cursor, or moves it forward; with `reset`, also backwards. */
@@ -64,6 +66,11 @@ export type CursorRequest = {
       readonly offset: number;
       readonly epoch?: number | undefined;
       readonly reset?: boolean | undefined;
+      /**
+       * Where the caller last saw the cursor. If the cursor stands below that, somebody has reset
+       * it, and the move is refused.
+       */
+      readonly from?: number | undefined;
     }
   | {
       /** Claims the cursor, or renews the claim with this epoch. */

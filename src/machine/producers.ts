@@ -30,6 +30,11 @@ export interface ProducerSequence {
   readonly id: string;
   /** From 0 to 2^53-1. It rises with each append, and gaps are allowed. */
   readonly sequence: number;
+  /**
+   * A position that the cluster had reached before the append was first sent, or 0. With it, the
+   * append is refused if the cluster may have applied and forgotten it.
+   */
+  readonly since?: number | undefined;
 }
 
 /**

@@ -35,6 +35,8 @@ export type WriteConcern = "majority" | "all" | number;
 export interface AppendRequest {
   /** Number of the log; undefined for the default log. Set by the service of a named log. */
   readonly log?: number | undefined;
+  /** The name by which the caller knows that log. Set together with `log`. */
+  readonly logName?: string | undefined;
   /** Encoded records (common/record.ts), at least one. The service checks them. */
   readonly records: Buffer;
   /** Append only if the first record would get exactly this offset. */
@@ -262,15 +264,19 @@ export interface LogsService {
   /**
    * The records of the log with this number. If there is no such log, every call of the returned
    * service fails with `unknown-log`.
+   *
+   * @param name If given, a log with this number and another name counts as unknown. The caller may
+   *   have got the number from an earlier cluster at the same address.
    */
-  records(id: number): LogService;
+  records(id: number, name?: string): LogService;
 }
 
 /** Cursors: named places in logs, kept by the cluster. */
 export interface CursorsService {
-  list(log: string): Promise<readonly CursorDescription[]>;
+  /** @param logId If given, a log with this name and another id counts as unknown. */
+  list(log: string, logId?: number): Promise<readonly CursorDescription[]>;
   /** @throws ProglogError unknown-log, unknown-cursor, cannot-confirm. */
-  find(log: string, name: string): Promise<CursorDescription>;
+  find(log: string, name: string, logId?: number): Promise<CursorDescription>;
   /**
    * Changes a cursor. A node that doesn't lead asks the leader.
    *

@@ -101,6 +101,14 @@ export function compareProducers(one: ProducerRow, other: ProducerRow): number {
   return one.id < other.id ? -1 : Number(one.id > other.id);
 }
 
+/** What format 3 adds to the state. */
+export interface Floors {
+  /** Every new claim of a cursor gets a higher epoch than this. */
+  readonly epoch: number;
+  /** Producers whose newest append is below this position may have been forgotten. */
+  readonly position: number;
+}
+
 export interface Checkpoint {
   /** The last entry that was applied. */
   readonly appliedIndex: number;
@@ -138,6 +146,8 @@ export interface Checkpoint {
   readonly segments: readonly SegmentRef[];
   /** Missing until the first change of logs or cursors, or of the default log's settings. */
   readonly named?: NamedLogs | undefined;
+  /** Missing until the cluster has format 3. */
+  readonly floors?: Floors | undefined;
 }
 
 /** The segments of all logs. */
