@@ -29,6 +29,7 @@ import type {
   CallLimits,
   ClientChannels,
   ConsumeBatchesCall,
+  CursorLimits,
   ListLogsRequest,
   NodeCalls,
   ProduceBatchCall,
@@ -146,15 +147,17 @@ class NodeChannel implements NodeCalls {
     await this.#connection.ask(logMethods.deleteLog, { name }, terms);
   }
 
-  async findCursor(log: string, name: string, limits: CallLimits): Promise<CursorDescription> {
+  async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {
     const terms = { ...limits, kind: "read" } as const;
-    const { cursor } = await this.#connection.ask(logMethods.getCursor, { log, name }, terms);
+    const request = { log, name, logId: limits.logId };
+    const { cursor } = await this.#connection.ask(logMethods.getCursor, request, terms);
     return cursorFromWire(cursor);
   }
 
-  async listCursors(log: string, limits: CallLimits): Promise<readonly CursorDescription[]> {
+  async listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]> {
     const terms = { ...limits, kind: "read" } as const;
-    const { cursors } = await this.#connection.ask(logMethods.listCursors, { log }, terms);
+    const request = { log, logId: limits.logId };
+    const { cursors } = await this.#connection.ask(logMethods.listCursors, request, terms);
     return cursors.map(cursorFromWire);
   }
 

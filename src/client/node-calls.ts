@@ -26,6 +26,12 @@ export interface CallLimits {
   readonly traceparent?: string | undefined;
 }
 
+/** The limits of a question about cursors. */
+export interface CursorLimits extends CallLimits {
+  /** The log's id. If another log has the name now, the call fails with `unknown-log`. */
+  readonly logId?: number | undefined;
+}
+
 /** A stream. `status` is its last event, except for data that is still buffered. */
 export interface StreamCall<Response> {
   /** True once all buffered data has been emitted. */
@@ -113,8 +119,8 @@ export interface NodeCalls extends RecordCalls {
   putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription>;
   deleteLog(name: string, limits: CallLimits): Promise<void>;
   /** Describes a cursor of the log with this name, as the leader knows it. */
-  findCursor(log: string, name: string, limits: CallLimits): Promise<CursorDescription>;
-  listCursors(log: string, limits: CallLimits): Promise<readonly CursorDescription[]>;
+  findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription>;
+  listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]>;
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
   changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription>;
   /** @param limits With `isLocal`, the node answers from its own state, without the leader. */

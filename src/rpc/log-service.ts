@@ -32,6 +32,7 @@ import type { LogScope } from "../security/log-scope.js";
 import type { ClusterService, LogService } from "../service/api.js";
 import { isPatient } from "../service/api.js";
 import { namedProducer, relayedProducer } from "../service/producer.js";
+import { refuseSecondRelay } from "../service/second-relay.js";
 import { listVisible } from "../service/visible-logs.js";
 import type { CallContext } from "./call-gate.js";
 import { tolerant } from "./call-gate.js";
@@ -138,18 +139,25 @@ async function getOutcome(
 function cursorHandlers(parts: LogServiceParts) {
   const { gate } = parts;
   return {
-    getCursor: gate.unary("GetCursor", async ({ log, name }: GetCursorRequest, { scope }) => {
-      scope.check(log);
-      return { cursor: cursorToWire(await cursorsOf(parts).find(log, name)) };
-    }),
-    listCursors: gate.unary("ListCursors", async ({ log }: ListCursorsRequest, { scope }) => {
-      scope.check(log);
-      return { cursors: (await cursorsOf(parts).list(log)).map(cursorToWire) };
-    }),
+    getCursor: gate.unary(
+      "GetCursor",
+      async ({ log, name, logId }: GetCursorRequest, { scope }) => {
+        scope.check(log);
+        return { cursor: cursorToWire(await cursorsOf(parts).find(log, name, logId)) };
+      },
+    ),
+    listCursors: gate.unary(
+      "ListCursors",
+      async ({ log, logId }: ListCursorsRequest, { scope }) => {
+        scope.check(log);
+        return { cursors: (await cursorsOf(parts).list(log, logId)).map(cursorToWire) };
+      },
+    ),
     changeCursor: gate.unary(
       "ChangeCursor",
-      async (request: ChangeCursorRequest, { scope, signal }) => {
+      async (request: ChangeCursorRequest, { scope, signal, isForwarded }) => {
         scope.check(request.log);
+        if (isForwarded) refuseSecondRelay(parts.cluster);
         const change = cursorChangeFromWire(request);
         const gone = AbortSignal.any([signal, gate.closing]);
         return { cursor: cursorToWire(await cursorsOf(parts).change(change, gone)) };
@@ -171,14 +179,16 @@ function namedLogHandlers(parts: LogServiceParts) {
     ),
     putLog: gate.unary(
       "PutLog",
-      async (request: PutLogRequest, { scope }): Promise<PutLogResponse> => {
+      async (request: PutLogRequest, { scope, isForwarded }): Promise<PutLogResponse> => {
         scope.check(request.name);
+        if (isForwarded) refuseSecondRelay(parts.cluster);
         const { log, isNew } = await logsOf(parts).put(request.name, settingsFromWire(request));
         return { log: logToWire(log), created: isNew };
       },
     ),
-    deleteLog: gate.unary("DeleteLog", async ({ name, id }: DeleteLogRequest, { scope }) => {
-      scope.check(name);
+    deleteLog: gate.unary("DeleteLog", async ({ name, id }: DeleteLogRequest, context) => {
+      context.scope.check(name);
+      if (context.isForwarded) refuseSecondRelay(parts.cluster);
       await logsOf(parts).delete(name, id);
       return {};
     }),

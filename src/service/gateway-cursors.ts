@@ -20,12 +20,16 @@ export class GatewayCursors implements CursorsService {
     this.#parts = parts;
   }
 
-  async list(log: string): Promise<readonly CursorDescription[]> {
-    return this.#parts.logs.ask(async (node, limits) => node.listCursors(log, limits));
+  async list(log: string, logId?: number): Promise<readonly CursorDescription[]> {
+    return this.#parts.logs.ask(async (node, limits) =>
+      node.listCursors(log, { ...limits, logId }),
+    );
   }
 
-  async find(log: string, name: string): Promise<CursorDescription> {
-    return this.#parts.logs.ask(async (node, limits) => node.findCursor(log, name, limits));
+  async find(log: string, name: string, logId?: number): Promise<CursorDescription> {
+    return this.#parts.logs.ask(async (node, limits) =>
+      node.findCursor(log, name, { ...limits, logId }),
+    );
   }
 
   async change(request: CursorRequest, signal?: AbortSignal): Promise<CursorDescription> {

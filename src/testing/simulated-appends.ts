@@ -152,12 +152,9 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
   /** Tells the node that the caller has given up on these requests. */
   #withdraw(ids: readonly BatchId[]): void {
     const waits = ids.map((id) => this.#patient.get(id));
-    const told = this.#stream.ask(async () => {
+    this.#stream.tell(() => {
       for (const wait of waits) wait?.abort();
-      return Promise.resolve();
     });
-    // If the node doesn't receive the withdrawal, it waits until the requests time out.
-    told.catch(() => undefined);
   }
 
   async #follow(asked: Promise<unknown>, event: string): Promise<void> {

@@ -27,6 +27,7 @@ import type {
   PutLog,
 } from "../service/api.js";
 import type { Explanation } from "../service/explanation.js";
+import { refuseSecondRelay } from "../service/second-relay.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { NodeCore } from "../agent/node-core.js";
 import type { CallEndpoint } from "./call-endpoint.js";
@@ -34,6 +35,7 @@ import type { SimulatedNetwork } from "./simulated-network.js";
 import { hostOf } from "./simulated-network.js";
 import type { SimulatedProcess } from "./simulated-process.js";
 import { SimulatedRelays } from "./simulated-appends.js";
+import { callerGone, SimulatedStream } from "./simulated-stream.js";
 
 /** Time limit for calls that may wait for a commit: changes, and questions about an outcome. */
 const changeTimeoutMs = 10_000;
@@ -122,9 +124,24 @@ export class SimulatedCalls implements PeerCalls {
     return this.#changeLogs(leader, async ({ logs }) => logs.put(name, settings));
   }
 
-  async changeCursor(leader: LeaderHint, request: CursorRequest): Promise<CursorDescription> {
+  async changeCursor(
+    leader: LeaderHint,
+    request: CursorRequest,
+    signal?: AbortSignal,
+  ): Promise<CursorDescription> {
+    signal?.throwIfAborted();
     const waitMs = request.type === "claim" ? (request.waitMs ?? 0) : 0;
-    return this.#changeLogs(leader, async ({ cursors }) => cursors.change(request), waitMs);
+    const gone = new AbortController();
+    const cancel = (): void =>
+      new SimulatedStream(this.#parts, hostOf(leader.rpcAddr)).tell(() => gone.abort(callerGone()));
+    const change = async ({ cursors }: NodeCore): Promise<CursorDescription> =>
+      cursors.change(request, gone.signal);
+    signal?.addEventListener("abort", cancel, { once: true });
+    try {
+      return await this.#changeLogs(leader, change, waitMs);
+    } finally {
+      signal?.removeEventListener("abort", cancel);
+    }
   }
 
   async deleteLog(leader: LeaderHint, name: string, id?: number): Promise<void> {
@@ -138,7 +155,11 @@ export class SimulatedCalls implements PeerCalls {
   ): Promise<T> {
     const lost = (): ProglogError =>
       new ProglogError("outcome-unknown", `${rpcAddr} did not answer.`);
-    return this.#call(rpcAddr, work, { timeoutMs: changeTimeoutMs + waitMs, lost });
+    const relayed = async (core: NodeCore): Promise<T> => {
+      refuseSecondRelay(core.cluster);
+      return work(core);
+    };
+    return this.#call(rpcAddr, relayed, { timeoutMs: changeTimeoutMs + waitMs, lost });
   }
 }
 

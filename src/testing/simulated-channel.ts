@@ -12,6 +12,7 @@ import type {
   CallLimits,
   ClientChannels,
   ConsumeBatchesCall,
+  CursorLimits,
   ListLogsRequest,
   NodeCalls,
   ProduceBatchCall,
@@ -27,10 +28,11 @@ import type {
   LogSettings,
 } from "../common/log-description.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
+import type { CursorsService } from "../service/api.js";
 import { PulledBatches } from "./pulled-batches.js";
 import { SimulatedAppends } from "./simulated-appends.js";
 import { hostOf } from "./simulated-network.js";
-import { SimulatedStream } from "./simulated-stream.js";
+import { callerGone, SimulatedStream } from "./simulated-stream.js";
 import type { StreamParts } from "./simulated-stream.js";
 
 /**
@@ -81,6 +83,10 @@ async function* batchesFrom(
  * changes nothing.
  */
 type CallKind = "read" | "write";
+
+interface WithCursors {
+  readonly cursors: CursorsService;
+}
 
 /** The connection to one node. */
 class SimulatedChannel implements NodeCalls {
@@ -143,16 +149,29 @@ class SimulatedChannel implements NodeCalls {
     return this.#ask("write", limits, async ({ logs }) => logs.delete(name));
   }
 
-  async findCursor(log: string, name: string, limits: CallLimits): Promise<CursorDescription> {
-    return this.#ask("read", limits, async ({ cursors }) => cursors.find(log, name));
+  async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {
+    return this.#ask("read", limits, async ({ cursors }: WithCursors) =>
+      cursors.find(log, name, limits.logId),
+    );
   }
 
-  async listCursors(log: string, limits: CallLimits): Promise<readonly CursorDescription[]> {
-    return this.#ask("read", limits, async ({ cursors }) => cursors.list(log));
+  async listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]> {
+    return this.#ask("read", limits, async ({ cursors }: WithCursors) =>
+      cursors.list(log, limits.logId),
+    );
   }
 
   async changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription> {
-    return this.#ask("write", limits, async ({ cursors }) => cursors.change(request));
+    const stream = this.#open();
+    const gone = new AbortController();
+    let isAnswered = false;
+    const change = async ({ cursors }: NodeCore): Promise<CursorDescription> =>
+      cursors.change(request, gone.signal).finally(() => (isAnswered = true));
+    return this.#ask("write", limits, change, stream).catch((error: unknown) => {
+      // A real node learns that the call is cancelled, and takes a claim out of the line.
+      if (!isAnswered) stream.tell(() => gone.abort(callerGone()));
+      throw error;
+    });
   }
 
   async clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus> {
@@ -175,6 +194,7 @@ class SimulatedChannel implements NodeCalls {
     kind: CallKind,
     limits: CallLimits,
     work: (core: NodeCore) => Promise<T>,
+    stream = this.#open(),
   ): Promise<T> {
     const { timeoutMs, signal } = limits;
     signal?.throwIfAborted();
@@ -190,7 +210,7 @@ class SimulatedChannel implements NodeCalls {
         end(() => reject(unanswered(kind, detail)));
       });
       signal?.addEventListener("abort", abort, { once: true });
-      this.#open()
+      stream
         .ask(async (core) => answerOf(work(core)))
         .catch((cause: unknown) => {
           throw unanswered(kind, ProglogError.from(cause).message, cause);

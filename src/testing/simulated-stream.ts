@@ -26,6 +26,11 @@ export interface StreamParts {
 /** Marks a request or an answer that was lost. */
 const lost = new ProglogError("unavailable", "There was no answer.");
 
+/** The reason with which a node aborts a call that its caller has cancelled. */
+export function callerGone(): ProglogError {
+  return new ProglogError("unavailable", "The client has disconnected.");
+}
+
 export class SimulatedStream {
   readonly #parts: StreamParts;
   readonly #to: string;
@@ -78,6 +83,12 @@ export class SimulatedStream {
         this.#resendMs = Math.min(2 * timeoutMs, resendMs.most);
       }
     }
+  }
+
+  /** Runs a function at the node after all earlier requests have started, unless that fails. */
+  tell(work: () => void): void {
+    // If the message is lost, the node's work goes on until its own time limit.
+    this.ask(async () => Promise.resolve(work())).catch(() => undefined);
   }
 
   #broken(cause: unknown): ProglogError {

@@ -1,6 +1,6 @@
 /**
  * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
- * the messages, 0 means "no epoch", because the first claim of a cursor has epoch 1.
+ * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
 import { ProglogError } from "../common/errors.js";
 import type { CursorDescription, CursorRequest } from "../common/log-description.js";
@@ -28,15 +28,16 @@ export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
 }
 
 export function cursorChangeToWire(request: CursorRequest): ChangeCursorRequest {
-  const { log, name, id: cursorId = 0 } = request;
-  return { log, name, cursorId, change: changeOf(request) };
+  const { log, name, id: cursorId = 0, logId } = request;
+  return { log, name, cursorId, logId, change: changeOf(request) };
 }
 
 function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["change"]> {
   switch (request.type) {
     case "put": {
       const { epoch = 0, reset = false } = request;
-      return { $case: "put", value: { offset: BigInt(request.offset), epoch, reset } };
+      const from = request.from === undefined ? undefined : BigInt(request.from);
+      return { $case: "put", value: { offset: BigInt(request.offset), epoch, reset, from } };
     }
     case "claim": {
       const { holder, epoch = 0, waitMs = 0 } = request;
@@ -51,23 +52,24 @@ function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["chan
 
 /** @throws ProglogError `invalid-request` */
 export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
-  const { log, name, cursorId, change } = wire;
-  const id = cursorId === 0 ? undefined : cursorId;
+  const { log, name, cursorId, logId, change } = wire;
+  const meant = { log, name, id: cursorId === 0 ? undefined : cursorId, logId };
   switch (change?.$case) {
     case "put": {
-      const { epoch, reset } = change.value;
+      const { epoch, reset, from: seen } = change.value;
       const offset = offsetFrom(change.value.offset, "offset");
-      return { type: "put", log, name, id, offset, epoch, reset };
+      const from = seen === undefined ? undefined : offsetFrom(seen, "from");
+      return { type: "put", ...meant, offset, epoch, reset, from };
     }
     case "claim": {
       const { holder, epoch, waitMs } = change.value;
       const claim = { holder, waitMs, epoch: epoch === 0 ? undefined : epoch };
-      return { type: "claim", log, name, id, ...claim };
+      return { type: "claim", ...meant, ...claim };
     }
     case "release":
-      return { type: "release", log, name, id, epoch: change.value.epoch };
+      return { type: "release", ...meant, epoch: change.value.epoch };
     case "delete":
-      return { type: "delete", log, name, id };
+      return { type: "delete", ...meant };
     case undefined:
       throw new ProglogError("invalid-request", "The request doesn't say what to change.");
   }

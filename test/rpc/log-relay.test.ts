@@ -441,6 +441,19 @@ test("the leader learns that the caller of a claim has gone", async () => {
   await until("the claim is over", () => isOver);
 });
 
+test("a former leader doesn't relay a change that was relayed to it", async () => {
+  const former = await startLoopback();
+  const next = { ...hint("127.0.0.1:1"), httpAddr: "127.0.0.1:2" };
+  former.world.voters = [...former.world.voters, next];
+  former.world.leaderId = next.id;
+  const [calls, to] = [peerCalls(), hint(former.address)];
+  const refusal = { code: "not-leader", outcome: "not_applied", fields: { leader: next } };
+  await expect(calls.putLog(to, "orders", {})).rejects.toMatchObject(refusal);
+  await expect(calls.deleteLog(to, "orders")).rejects.toMatchObject(refusal);
+  const put = { type: "put", log: "default", name: "a", offset: 0 } as const;
+  await expect(calls.changeCursor(to, put)).rejects.toMatchObject(refusal);
+});
+
 test("a change of the logs is refused with the reason if the leader is of release 0.1.0", async () => {
   const old = new Server();
   const port = await new Promise<number>((resolve, reject) => {

@@ -52,6 +52,8 @@ const cursor = { log: "orders", name: "till", id: 7 };
 const changes: readonly CursorRequest[] = [
   { type: "put", ...cursor, offset: large, epoch: 3, reset: false },
   { type: "put", ...cursor, offset: 0, epoch: 0, reset: true },
+  { type: "put", ...cursor, logId: 0, offset: 5, from: 0, epoch: 0, reset: false },
+  { type: "delete", ...cursor, logId: 9 },
   { type: "claim", ...cursor, holder: "x", epoch: 3, waitMs: 30_000 },
   { type: "release", ...cursor, epoch: 4 },
   { type: "delete", ...cursor },

@@ -91,6 +91,8 @@ export interface Cursor {
 export interface GetCursorRequest {
   log: string;
   name: string;
+  /** The log's id. If another log has the name now, the call is refused. */
+  logId?: number | undefined;
 }
 
 export interface GetCursorResponse {
@@ -99,6 +101,8 @@ export interface GetCursorResponse {
 
 export interface ListCursorsRequest {
   log: string;
+  /** The log's id. If another log has the name now, the call is refused. */
+  logId?: number | undefined;
 }
 
 export interface ListCursorsResponse {
@@ -119,6 +123,8 @@ export interface ChangeCursorRequest {
    * cursor.
    */
   cursorId: number;
+  /** The log's id. If another log has the name now, the call is refused. */
+  logId?: number | undefined;
 }
 
 export interface ChangeCursorResponse {
@@ -133,6 +139,11 @@ export interface PutCursor {
   epoch: number;
   /** True if the cursor may also move backwards. */
   reset: boolean;
+  /**
+   * Where the caller last saw the cursor. If the cursor stands below that, somebody has reset it,
+   * and the move is refused with cursor-moved.
+   */
+  from?: bigint | undefined;
 }
 
 /** Claims a cursor for 30 seconds. */
@@ -670,7 +681,7 @@ export const Cursor: MessageFns<Cursor> = {
 };
 
 function createBaseGetCursorRequest(): GetCursorRequest {
-  return { log: "", name: "" };
+  return { log: "", name: "", logId: undefined };
 }
 
 export const GetCursorRequest: MessageFns<GetCursorRequest> = {
@@ -680,6 +691,9 @@ export const GetCursorRequest: MessageFns<GetCursorRequest> = {
     }
     if (message.name !== "") {
       writer.uint32(18).string(message.name);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(24).uint32(message.logId);
     }
     return writer;
   },
@@ -711,6 +725,14 @@ export const GetCursorRequest: MessageFns<GetCursorRequest> = {
             }
 
             message.name = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.logId = reader.uint32();
             continue;
           }
         }
@@ -773,13 +795,16 @@ export const GetCursorResponse: MessageFns<GetCursorResponse> = {
 };
 
 function createBaseListCursorsRequest(): ListCursorsRequest {
-  return { log: "" };
+  return { log: "", logId: undefined };
 }
 
 export const ListCursorsRequest: MessageFns<ListCursorsRequest> = {
   encode(message: ListCursorsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.log !== "") {
       writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
     }
     return writer;
   },
@@ -803,6 +828,14 @@ export const ListCursorsRequest: MessageFns<ListCursorsRequest> = {
             }
 
             message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
             continue;
           }
         }
@@ -865,7 +898,7 @@ export const ListCursorsResponse: MessageFns<ListCursorsResponse> = {
 };
 
 function createBaseChangeCursorRequest(): ChangeCursorRequest {
-  return { log: "", name: "", change: undefined, cursorId: 0 };
+  return { log: "", name: "", change: undefined, cursorId: 0, logId: undefined };
 }
 
 export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
@@ -892,6 +925,9 @@ export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
     }
     if (message.cursorId !== 0) {
       writer.uint32(56).uint32(message.cursorId);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(64).uint32(message.logId);
     }
     return writer;
   },
@@ -965,6 +1001,14 @@ export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
             message.cursorId = reader.uint32();
             continue;
           }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -1025,7 +1069,7 @@ export const ChangeCursorResponse: MessageFns<ChangeCursorResponse> = {
 };
 
 function createBasePutCursor(): PutCursor {
-  return { offset: 0n, epoch: 0, reset: false };
+  return { offset: 0n, epoch: 0, reset: false, from: undefined };
 }
 
 export const PutCursor: MessageFns<PutCursor> = {
@@ -1041,6 +1085,12 @@ export const PutCursor: MessageFns<PutCursor> = {
     }
     if (message.reset !== false) {
       writer.uint32(24).bool(message.reset);
+    }
+    if (message.from !== undefined) {
+      if (BigInt.asUintN(64, message.from) !== message.from) {
+        throw new globalThis.Error("value provided for field message.from of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.from);
     }
     return writer;
   },
@@ -1080,6 +1130,14 @@ export const PutCursor: MessageFns<PutCursor> = {
             }
 
             message.reset = reader.bool();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.from = reader.uint64() as bigint;
             continue;
           }
         }
