@@ -7,8 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { startNode } from "../../src/index.js";
 import type { EmbeddedNode } from "../../src/index.js";
-import type { Packed } from "./packed.js";
-import { unpack } from "./packed.js";
+import { unpackFormat } from "./packed.js";
 
 async function textsOf({ client }: EmbeddedNode, log: string): Promise<string[]> {
   const texts: string[] = [];
@@ -19,8 +18,7 @@ async function textsOf({ client }: EmbeddedNode, log: string): Promise<string[]>
 test("a directory without named logs gets one, and the default log's files stay as they are", async () => {
   const directory = await mkdtemp(join(tmpdir(), "proglog-first-log-"));
   onTestFinished(async () => rm(directory, { recursive: true, force: true }));
-  const packed = await readFile(join(import.meta.dirname, "format-1.json"), "utf8");
-  unpack(JSON.parse(packed) as Packed, directory);
+  unpackFormat(1, directory);
   const dataDir = join(directory, "data");
 
   /** Returns what the work returns, and the files of the default log after a clean stop. */

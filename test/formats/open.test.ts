@@ -14,10 +14,9 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { startNode } from "../../src/index.js";
 import type { EmbeddedNode } from "../../src/index.js";
 import { inspectDirectory } from "../../src/storage/inspect.js";
-import type { Packed } from "./packed.js";
-import { unpack } from "./packed.js";
+import { unpackFormat } from "./packed.js";
 
-const formats = [1];
+const formats = [1, 2];
 const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
 const values = [
   "first",
@@ -36,9 +35,8 @@ afterEach(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-async function unpacked(format: number): Promise<string> {
-  const path = join(import.meta.dirname, `format-${String(format)}.json`);
-  unpack(JSON.parse(await readFile(path, "utf8")) as Packed, directory);
+function unpacked(format: number): string {
+  unpackFormat(format, directory);
   return join(directory, "data");
 }
 
@@ -62,7 +60,7 @@ async function recordsOf(node: EmbeddedNode): Promise<unknown[]> {
 }
 
 test.each(formats)("opens a data directory of format %i, and loses nothing", async (format) => {
-  const dataDir = await unpacked(format);
+  const dataDir = unpacked(format);
   expect((await inspectDirectory(dataDir)).faults).toEqual([]);
   const identity = JSON.parse(await readFile(join(dataDir, "identity.json"), "utf8")) as {
     readonly nodeId: string;
@@ -87,7 +85,7 @@ test.each(formats)("opens a data directory of format %i, and loses nothing", asy
 });
 
 test.each(formats)("restores a backup of format %i, and loses nothing", async (format) => {
-  await unpacked(format);
+  unpacked(format);
   const dataDir = join(directory, "restored");
   const command = join(import.meta.dirname, "../../bin/proglog.js");
   const file = join(directory, "log.backup");

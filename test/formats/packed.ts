@@ -1,9 +1,6 @@
 /**
  * Data that a release wrote, in one small JSON file. A file consists of its size and of the blocks
- * that aren't all zeros.
- *
- * To add a format, run `tsx test/formats/packed.ts DIRECTORY BACKUP > test/formats/format-N.json`
- * with a data directory and a backup from the first release that writes the format.
+ * that aren't all zeros. write.ts adds a format.
  */
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -14,11 +11,11 @@ interface PackedFile {
   readonly blocks: readonly (readonly [number, string])[];
 }
 
-export type Packed = Readonly<Record<string, PackedFile>>;
+type Packed = Readonly<Record<string, PackedFile>>;
 
 const blockBytes = 512;
 
-function pack(path: string): PackedFile {
+function packFile(path: string): PackedFile {
   const content = readFileSync(path);
   const blocks: [number, string][] = [];
   for (let at = 0; at < content.length; at += blockBytes) {
@@ -28,8 +25,7 @@ function pack(path: string): PackedFile {
   return { bytes: content.length, blocks };
 }
 
-/** Writes the files below a directory. */
-export function unpack(packed: Packed, directory: string): void {
+function unpack(packed: Packed, directory: string): void {
   for (const [name, { bytes, blocks }] of Object.entries(packed)) {
     const content = Buffer.alloc(bytes);
     for (const [at, text] of blocks) Buffer.from(text, "base64").copy(content, at);
@@ -38,12 +34,18 @@ export function unpack(packed: Packed, directory: string): void {
   }
 }
 
-const [directory, backup] = process.argv[1] === import.meta.filename ? process.argv.slice(2) : [];
-if (directory !== undefined && backup !== undefined) {
+/** Packs the files below a directory, except those in which LevelDB keeps no data. */
+export function pack(directory: string): Packed {
   const names = readdirSync(directory, { recursive: true, encoding: "utf8" }).sort();
   const isData = (name: string): boolean =>
     statSync(join(directory, name)).isFile() && !/(^|\/)(LOCK|LOG|LOG\.old)$/.test(name);
-  const files = names.filter(isData).map((name) => [`data/${name}`, pack(join(directory, name))]);
-  const packed = Object.fromEntries([...files, ["log.backup", pack(backup)]]) as Packed;
-  process.stdout.write(`${JSON.stringify(packed, null, 1)}\n`);
+  return Object.fromEntries(
+    names.filter(isData).map((name) => [name, packFile(join(directory, name))]),
+  );
+}
+
+/** Writes the files of a format below a directory. */
+export function unpackFormat(format: number, directory: string): void {
+  const path = join(import.meta.dirname, `format-${String(format)}.json`);
+  unpack(JSON.parse(readFileSync(path, "utf8")) as Packed, directory);
 }

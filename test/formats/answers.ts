@@ -1,0 +1,39 @@
+/** Asks a node over HTTP, which every release speaks, for everything that it holds. */
+
+export type Answer = Readonly<Record<string, unknown>>;
+
+/** Sends a request such as `PUT /logs/orders`. The answer has the body's fields, and `status`. */
+export async function ask(
+  httpAddr: string,
+  request: string,
+  body?: object,
+  headers: Readonly<Record<string, string>> = {},
+): Promise<Answer> {
+  const [method = "", path = ""] = request.split(" ");
+  const sent =
+    body === undefined
+      ? { headers }
+      : { headers: { "content-type": "application/json", ...headers }, body: JSON.stringify(body) };
+  const response = await fetch(`http://${httpAddr}${path}`, { method, ...sent });
+  const text = await response.text();
+  return { ...(text === "" ? {} : (JSON.parse(text) as Answer)), status: response.status };
+}
+
+export interface LogAnswers {
+  readonly log: Answer;
+  readonly records: readonly Answer[];
+  readonly cursors: readonly Answer[];
+}
+
+/** The description, the records and the cursors of each log, by its name. */
+export async function everything(httpAddr: string): Promise<Record<string, LogAnswers>> {
+  const list = async (path: string, field: string): Promise<Answer[]> =>
+    (await ask(httpAddr, `GET ${path}`))[field] as Answer[];
+  const all: Record<string, LogAnswers> = {};
+  for (const log of await list("/logs", "logs")) {
+    const name = String(log["name"]);
+    const records = await list(`/logs/${name}/data`, "messages");
+    all[name] = { log, records, cursors: await list(`/logs/${name}/cursors`, "cursors") };
+  }
+  return all;
+}
