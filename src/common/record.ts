@@ -218,6 +218,19 @@ export function cutOut(batch: RecordBatch, from: number, to: number): RecordBatc
   return { ...batch, offset: from, count: end - from, records: records.subarray(start, stop) };
 }
 
+/** Cuts a well-formed batch into parts of at most `countMax` records, without copying it. */
+export function* slicesOf(batch: RecordBatch, countMax: number): Generator<RecordBatch, void> {
+  let rest = batch;
+  while (rest.count > countMax) {
+    const { offset, count, records } = rest;
+    const end = recordPosition(records, countMax);
+    yield { ...rest, count: countMax, records: records.subarray(0, end) };
+    const after = { offset: offset + countMax, count: count - countMax };
+    rest = { ...rest, ...after, records: records.subarray(end) };
+  }
+  yield rest;
+}
+
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
@@ -289,14 +302,18 @@ export function rawKeyOf(key: string): string {
 /**
  * Calls `visit` for each record with a key in a well-formed batch. Decodes nothing but the keys.
  *
- * @param visit Gets the key's UTF-8 bytes as a latin1 string, and the record's ordinal.
+ * @param visit Gets the key's UTF-8 bytes as a latin1 string, and the record's ordinal and position.
  */
-export function eachKey(records: Buffer, visit: (key: string, ordinal: number) => void): void {
+export function eachKey(
+  records: Buffer,
+  visit: (key: string, ordinal: number, position: number) => void,
+): void {
   let ordinal = 0;
   for (let at = 0; at < records.length; at = nextRecordPosition(records, at)) {
     if (((records[at + 4] ?? 0) & hasKey) !== 0) {
       const start = at + recordHeaderBytes + 2;
-      visit(records.toString("latin1", start, start + records.readUInt16BE(start - 2)), ordinal);
+      const end = start + records.readUInt16BE(start - 2);
+      visit(records.toString("latin1", start, end), ordinal, at);
     }
     ordinal += 1;
   }

@@ -36,14 +36,18 @@ export class Turns {
    * @returns A promise to await before the work, or undefined if the work can start at once.
    */
   take(work: number): Promise<void> | undefined {
-    this.#schedule();
-    if (this.#waiting.length === 0 && this.#spent < workPerTurnMax) {
-      this.#spent += work;
-      return undefined;
-    }
+    if (this.takeNow(work)) return undefined;
     return new Promise<void>((go) => {
       this.#waiting.push({ work, go });
     });
+  }
+
+  /** Like `take`, for a caller that can't wait. @returns False if this turn has no time left. */
+  takeNow(work: number): boolean {
+    this.#schedule();
+    if (this.#waiting.length > 0 || this.#spent >= workPerTurnMax) return false;
+    this.#spent += work;
+    return true;
   }
 
   #schedule(): void {

@@ -8,6 +8,7 @@
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { RecordBatch } from "../common/record.js";
+import { Turns } from "../common/turns.js";
 import type { Logger } from "../observability/logger.js";
 import type { CommitLogs } from "../storage/commit-logs.js";
 import type { Disk } from "../storage/disk.js";
@@ -44,6 +45,10 @@ interface Opened {
 }
 
 export class KeyIndexes {
+  /** The time that all reads by key share. */
+  readonly readTurns: Turns;
+  /** The time that all indexes share, so that readers don't delay them. */
+  readonly #turns: Turns;
   readonly #parts: KeyIndexesParts;
   readonly #opened = new Map<number, Opened>();
   readonly #opening = new Map<number, Promise<KeyIndex>>();
@@ -59,6 +64,8 @@ export class KeyIndexes {
 
   constructor(parts: KeyIndexesParts) {
     this.#parts = parts;
+    this.readTurns = new Turns(parts.clock);
+    this.#turns = new Turns(parts.clock);
   }
 
   start(): void {
@@ -168,6 +175,7 @@ export class KeyIndexes {
           read: async (offset, bytesMax) => logs.at(number).read(offset, bytesMax),
         },
         recentMax: this.#parts.options.recentKeysMax,
+        turns: this.#turns,
         onFault: (error) => {
           this.#warn(error);
         },
@@ -189,7 +197,8 @@ export class KeyIndexes {
     const { index } = opened;
     opened.usedMs = this.#parts.clock.now();
     index.add(batch);
-    if (index.to < batch.offset + batch.count) this.#complete.delete(log);
+    // An index that was incomplete before is already catching up, or waits after a fault.
+    if (index.to < batch.offset + batch.count && this.#complete.delete(log)) void this.#follow(log);
     if (index.memoryCount > memoryMax / this.#opened.size) {
       index.shrink().catch((error: unknown) => {
         this.#warn(error);

@@ -10,11 +10,12 @@
 import { ProglogError } from "../common/errors.js";
 import type { KeyMatch } from "../common/keys.js";
 import type { RecordBatch } from "../common/record.js";
-import { rawKeyOf } from "../common/record.js";
+import { rawKeyOf, slicesOf } from "../common/record.js";
+import type { Turns } from "../common/turns.js";
 import { DamageError } from "./damage.js";
 import type { Disk } from "./disk.js";
 import { DiskError, removeIfThere } from "./disk.js";
-import type { KeyRows, MarkedRange } from "./key-run.js";
+import type { KeyRow, KeyRows, MarkedRange } from "./key-run.js";
 import { indexedKey, KeyRun, keyStartBytes } from "./key-run.js";
 import type { IndexedLog } from "./key-runs.js";
 import { mergeable, mergedRows, nextSequence, openRuns, runName } from "./key-runs.js";
@@ -28,11 +29,16 @@ export interface KeyIndexParts {
   readonly onFault: (error: Error) => void;
   /** Maximum number of records whose keys are in memory only. */
   readonly recentMax: number;
+  /** Shared by all indexes of a node. */
+  readonly turns: Pick<Turns, "take" | "takeNow">;
 }
 
 /** Matching records in a range of offsets. */
 export interface KeyMatches {
-  /** Ascending. Undefined if there are so many matches that reading the whole range is faster. */
+  /**
+   * Ascending, including offsets that have been trimmed. Undefined if the whole range must be read:
+   * because that is faster, or because the index has dropped the range after a trim.
+   */
   readonly offsets: readonly number[] | undefined;
   /** Everything before this offset was looked at. */
   readonly to: number;
@@ -48,6 +54,12 @@ const readBytes = 256 * 1024;
 const learntMax = 16 * 1024;
 /** Maximum number of offsets that `find` returns. */
 const matchesMax = 4096;
+/** Maximum number of records that are indexed at once. */
+const sliceCount = 4096;
+/** The cost of adding, sorting or writing a row, in the units of `Turns`. */
+const rowWork = 1 / 8;
+/** Reading a record from the log costs about as much as comparing this many keys in memory. */
+const keysPerRecord = 64;
 
 export class KeyIndex {
   readonly #parts: KeyIndexParts;
@@ -97,10 +109,15 @@ export class KeyIndex {
   }
 
   /**
-   * Adds records that were appended just now. If earlier records are missing, it adds nothing, and
-   * `follow` adds them all.
+   * Adds records that were appended just now. If earlier records are missing, or if the work would
+   * make this turn of the event loop too long, it adds nothing, and `follow` adds them all.
    */
   add(batch: RecordBatch): void {
+    const isNext = batch.offset === this.to && batch.count <= sliceCount;
+    if (isNext && this.#parts.turns.takeNow(batch.count * rowWork)) this.#add(batch);
+  }
+
+  #add(batch: RecordBatch): void {
     if (batch.offset !== this.to || this.#isFull) return;
     this.#recent.add(batch);
     if (this.#isFull) this.write().catch(this.#parts.onFault);
@@ -123,10 +140,34 @@ export class KeyIndex {
   async #follow(): Promise<void> {
     const { log } = this.#parts;
     while (this.to < log.endOffset) {
-      if (this.#isClosed) throw new ProglogError("unavailable", "The index by key is closed.");
+      this.#refuseClosed();
       if (this.to < log.startOffset) await this.#startAgain(log.startOffset);
       else if (this.#isFull) await this.write();
-      else for (const batch of await log.read(this.to, readBytes)) this.add(batch);
+      else for (const batch of await log.read(this.to, readBytes)) await this.#addInTurns(batch);
+    }
+  }
+
+  async #addInTurns(batch: RecordBatch): Promise<void> {
+    for (const slice of slicesOf(batch, sliceCount)) {
+      const turn = this.#parts.turns.take(slice.count * rowWork);
+      if (turn !== undefined) await turn;
+      this.#refuseClosed();
+      if (this.#isFull) await this.write();
+      this.#add(slice);
+    }
+  }
+
+  #refuseClosed(): void {
+    if (this.#isClosed) throw new ProglogError("unavailable", "The index by key is closed.");
+  }
+
+  /** Passes rows on, a few in each turn. @param sortedCount Rows to sort before the first part. */
+  async *#inTurns(rows: KeyRows, sortedCount: number): AsyncGenerator<readonly KeyRow[]> {
+    const { turns } = this.#parts;
+    await turns.take(sortedCount * rowWork);
+    for await (const part of rows) {
+      await turns.take(part.length * rowWork);
+      yield part;
     }
   }
 
@@ -163,7 +204,8 @@ export class KeyIndex {
       this.#leaving = this.#recent;
       this.#recent = new RecentKeys(this.#leaving.to);
     }
-    const run = await this.#makeRun(this.#leaving, this.#leaving.rows(), 0);
+    const rows = this.#inTurns(this.#leaving.rows(), this.#leaving.rowCount);
+    const run = await this.#makeRun(this.#leaving, rows, 0);
     const { startOffset } = this.#parts.log;
     const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
     for (const key of this.#learnt.keys()) {
@@ -207,7 +249,7 @@ export class KeyIndex {
       const bytes = old.reduce((sum, run) => sum + run.bytes, 0);
       const merged = await this.#makeRun(
         { from: first.from, to: last.to, mark: last.mark },
-        mergedRows(old),
+        this.#inTurns(mergedRows(old), 0),
         bytes,
       );
       // Some of the old runs may have been dropped meanwhile.
@@ -228,20 +270,24 @@ export class KeyIndex {
    * @throws DiskError
    */
   async find(match: KeyMatch, from: number): Promise<KeyMatches> {
-    const found = await this.#reading(async (runs) =>
-      "key" in match
+    const found = await this.#reading(async (runs) => {
+      // The index can't say that a range has no matches if it no longer covers the range.
+      const start = (runs[0] ?? this.#leaving ?? this.#recent).from;
+      if (from < start) return { offsets: undefined, to: start };
+      return "key" in match
         ? this.#withKey(indexedKey(rawKeyOf(match.key)), from, runs)
-        : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, keyStartBytes), from, runs),
-    );
+        : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, keyStartBytes), from, runs);
+    });
     return found ?? { offsets: [], to: from };
   }
 
   async #withKey(key: string, from: number, runs: readonly KeyRun[]): Promise<KeyMatches> {
     const to = this.to;
-    const inMemory = [
-      ...(this.#leaving?.offsetsOf(key) ?? []),
-      ...this.#recent.offsetsOf(key),
-    ].filter((offset) => offset >= from);
+    const inMemory = [this.#leaving, this.#recent].flatMap((keys) => {
+      const all = keys?.offsetsOf(key) ?? [];
+      const first = all.findLastIndex((offset) => offset < from) + 1;
+      return all.slice(first, first + matchesMax + 1);
+    });
     const onDisk = await Promise.all(
       runs.filter((run) => run.to > from).map(async (run) => offsetsIn(run, key, from)),
     );
@@ -257,12 +303,7 @@ export class KeyIndex {
    */
   async #withPrefix(prefix: string, from: number, runs: readonly KeyRun[]): Promise<KeyMatches> {
     const run = runs.find(({ to }) => to > from);
-    if (run === undefined) {
-      const offsets = [this.#leaving, this.#recent].flatMap(
-        (keys) => keys?.offsetsWith(prefix) ?? [],
-      );
-      return { offsets: rising(offsets, from), to: this.to };
-    }
+    if (run === undefined) return this.#withPrefixInMemory(prefix, from);
     const offsets: number[] = [];
     for await (const rows of run.rowsFrom({ key: prefix, offset: 0 })) {
       for (const { key, offset } of rows) if (key.startsWith(prefix)) offsets.push(offset);
@@ -271,6 +312,17 @@ export class KeyIndex {
       if (last > prefix && !last.startsWith(prefix)) break;
     }
     return { offsets: rising(offsets, from), to: run.to };
+  }
+
+  #withPrefixInMemory(prefix: string, from: number): KeyMatches {
+    const { to } = this;
+    // A reader that follows the log asks after every append, so it must not pay for all keys.
+    const isShort = (to - from) * keysPerRecord < this.memoryCount;
+    if (isShort && from >= this.#parts.log.startOffset) return { offsets: undefined, to };
+    const offsets = [this.#leaving, this.#recent]
+      .flatMap((keys) => keys?.offsetsWith(prefix) ?? [])
+      .filter((offset) => offset >= from);
+    return { offsets: offsets.length > matchesMax ? undefined : rising(offsets, from), to };
   }
 
   /**

@@ -72,7 +72,9 @@ export class RecentKeys implements MarkedRange {
   /** The offsets of records whose keys start with `prefix`, in any order. */
   offsetsWith(prefix: string): number[] {
     const found: number[] = [];
-    for (const [key, offsets] of this.#offsets) if (key.startsWith(prefix)) found.push(...offsets);
+    for (const [key, offsets] of this.#offsets) {
+      if (key.startsWith(prefix)) for (const offset of offsets) found.push(offset);
+    }
     return found;
   }
 }

@@ -5,6 +5,8 @@ import { encodeRecords } from "../../src/common/record.js";
 import type { RecordBatch } from "../../src/common/record.js";
 import { DamageError } from "../../src/storage/damage.js";
 import type { Disk } from "../../src/storage/disk.js";
+import { systemClock } from "../../src/common/system.js";
+import { Turns } from "../../src/common/turns.js";
 import { KeyIndex } from "../../src/storage/key-index.js";
 import type { KeyRow } from "../../src/storage/key-run.js";
 import { indexedKey, KeyRun, markOf } from "../../src/storage/key-run.js";
@@ -44,8 +46,9 @@ class Log {
 }
 
 async function open(disk: Disk, log: Log, recentMax = 100_000): Promise<KeyIndex> {
+  const turns = new Turns(systemClock);
   const onFault = (error: Error): unknown => log.faults.push(error);
-  const index = await KeyIndex.open({ disk, directory, log, onFault, recentMax });
+  const index = await KeyIndex.open({ disk, directory, log, onFault, recentMax, turns });
   onTestFinished(async () => {
     await outcomeOf(index.close());
   });
@@ -143,7 +146,8 @@ describe("an index by key", () => {
     const index = await open(quickDisk(), log);
     const kinds = ["a", "b", "ba", "bb", "c"];
     const keys = Array.from({ length: 6000 }, (_, at) => kinds[at % kinds.length] ?? "");
-    index.add(log.append(...keys));
+    log.append(...keys);
+    await index.follow();
     await index.write();
     for (const key of kinds) {
       for (const from of [0, 3001]) {
@@ -161,7 +165,8 @@ describe("an index by key", () => {
   test("limits its answers, and says where the next one starts", async () => {
     const log = new Log();
     const index = await open(quickDisk(), log);
-    index.add(log.append(...Array.from({ length: 5000 }, () => "a")));
+    log.append(...Array.from({ length: 5000 }, () => "a"));
+    await index.follow();
     await index.write();
     index.add(log.append("a"));
     for (const from of [0, 904, 905]) {

@@ -6,6 +6,8 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { encodeRecords, eachKey, rawKeyOf } from "../../src/common/record.js";
 import type { RecordBatch } from "../../src/common/record.js";
 import type { KeyMatch } from "../../src/common/keys.js";
+import { systemClock } from "../../src/common/system.js";
+import { Turns } from "../../src/common/turns.js";
 import { KeyIndex } from "../../src/storage/key-index.js";
 import { nextSequence, runName } from "../../src/storage/key-runs.js";
 import { readWholeFile, writeAll } from "../../src/storage/disk.js";
@@ -57,8 +59,9 @@ let log: Log;
 let faults: Error[];
 
 async function open(recentMax = 20): Promise<KeyIndex> {
+  const turns = new Turns(systemClock);
   const onFault = (error: Error): unknown => faults.push(error);
-  return KeyIndex.open({ disk, directory, log, onFault, recentMax });
+  return KeyIndex.open({ disk, directory, log, onFault, recentMax, turns });
 }
 
 /** All offsets that the index finds from an offset on. */
