@@ -22,10 +22,13 @@ interface Panel {
   readonly lines: Readonly<Record<string, string>>;
 }
 
-/** The chosen nodes of the chosen cluster. */
-const nodes = 'job="$job",instance=~"$instance"';
-/** All nodes of the cluster, for values that any of them knows. */
-const cluster = 'job="$job"';
+/**
+ * All nodes of the chosen cluster, for values that any of them knows. Outside of Kubernetes the
+ * namespace is empty, which matches series without this label.
+ */
+const cluster = 'job="$job",namespace="$namespace"';
+/** The chosen nodes of that cluster. */
+const nodes = `${cluster},instance=~"$instance"`;
 
 function rate(metric: string, selector = nodes): string {
   return `rate(${metric}{${selector}}[$__rate_interval])`;
@@ -247,6 +250,7 @@ function variables(): object[] {
   return [
     { name: "datasource", label: "Prometheus", type: "datasource", query: "prometheus" },
     ask("job", "Cluster", ""),
+    ask("namespace", "Namespace", '{job="$job"}'),
     {
       ...ask("instance", "Nodes", `{${cluster}}`),
       multi: true,

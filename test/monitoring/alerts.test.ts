@@ -65,6 +65,10 @@ const situations: Readonly<
     },
     fires: { ProglogDown: 1 },
   },
+  "all pods are gone, so that Prometheus has no targets": {
+    differs: Object.fromEntries(Object.keys(atRest).map((name) => [name, everywhere("1 1 stale")])),
+    fires: { ProglogDown: 1 },
+  },
   "two of three nodes have stopped": {
     differs: {
       ...Object.fromEntries(

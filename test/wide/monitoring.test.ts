@@ -116,6 +116,7 @@ test("every query of the dashboard returns data", async () => {
     const answers = queries.map(async ({ title, expr }) => {
       const filled = expr
         .replaceAll("$job", "log")
+        .replaceAll("$namespace", "")
         .replaceAll("$instance", ".*")
         .replaceAll("$__rate_interval", "10s");
       const samples = await query(filled);

@@ -1,13 +1,13 @@
-# Alert rules for Prometheus. docs/monitoring.md explains how to load them. One job stands for one
-# cluster. Each runbook_url is a path in proglog's repository.
+# Alert rules for Prometheus. docs/monitoring.md explains how to load them. One job in one namespace
+# stands for one cluster. Each runbook_url is a path in proglog's repository.
 groups:
   - name: proglog
     rules:
       - alert: ProglogDown
-        # No node answers Prometheus, but some did within a day.
+        # No node answers Prometheus, but some did within a day. Pods that are gone have no `up`.
         expr: |
-          max by (namespace, job) (up) == 0
-          and on (namespace, job) last_over_time(proglog_raft_term[1d])
+          count by (namespace, job) (last_over_time(proglog_raft_term[1d]))
+          unless on (namespace, job) up == 1
         for: 2m
         labels:
           severity: critical
