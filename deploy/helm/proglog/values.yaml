@@ -24,9 +24,13 @@ options:
   # nowhere for clients behind a port-forward or an Ingress.
   followerWrites: forward
 
-# Name of a Secret with the access file of the nodes under the key access.yaml, and a token for
-# `helm test` under the key token (docs/security.md). Without it, everyone who can reach the ports
-# may do anything.
+# More environment variables for nodes and gateways, in the form of a container's `env`. Examples
+# are NODE_OPTIONS and OTEL_TRACES_SAMPLER. Names that start with PROGLOG_ are refused: use options.
+extraEnv: []
+
+# Name of a Secret with the access file of the nodes under the key access.yaml, and a token that may
+# read under the key token (docs/security.md). Without it, everyone who can reach the ports may do
+# anything.
 accessSecret: ""
 
 # TLS on both ports of the nodes and gateways.
@@ -35,7 +39,7 @@ tls:
   # certificate needs the DNS name node.proglog.
   secretName: ""
   # require: only TLS works. This is the default with a certificate. accept: plain text works too.
-  # Use it while you move a running release to TLS.
+  # Use it while you turn TLS on or off in a running release. off: the certificate isn't used.
   mode: ""
   # cert-manager's issuer, as {name: ..., kind: Issuer}. The chart then requests the certificate.
   # Use an authority that signs only for this cluster.
@@ -91,6 +95,10 @@ zones: []
 preStopSeconds: 5
 # Seconds that a pod must be ready before the next one is updated, so that DNS can catch up.
 minReadySeconds: 10
+# Seconds that a pod goes on running after it's told to stop, if the quorum needs its node.
+quorumWaitSeconds: 600
+# RollingUpdate: an upgrade replaces the pods. OnDelete: a pod is only updated when you delete it.
+updateStrategy: RollingUpdate
 
 # A node answers /livez only after it has recovered its files, so it gets 10 minutes to start.
 probes:
@@ -134,11 +142,13 @@ gateway:
     type: ClusterIP
     annotations: {}
 
-# If enabled, only pods of this release and the listed clients can reach the nodes. The entries have
-# the form of `from` in a NetworkPolicy.
+# If enabled, only pods of this release and the listed clients can reach the nodes and gateways. The
+# entries have the form of `from` in a NetworkPolicy.
 networkPolicy:
   enabled: false
   clients: []
+  # Clients that can reach only the gateways.
+  gatewayClients: []
 
 # Objects for Prometheus and Grafana (docs/kubernetes.md). serviceMonitor and alerts need the
 # Prometheus Operator. `labels` are added to each object, because many installations only look for

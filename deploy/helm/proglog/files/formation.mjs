@@ -40,8 +40,12 @@ const {
   POD_ZONE: podZone = "",
 } = process.env;
 const [, setName, ordinal] = /^(.+)-(\d+)$/.exec(podName) ?? [];
-/** With TLS, only answers from nodes count. The certificate of each node has this server name. */
-const tls = caFile === "" ? undefined : { ca: readFileSync(caFile), servername: "node.proglog" };
+/**
+ * With TLS, only answers from nodes count. The certificate of each node has this server name. The
+ * file may name only an intermediate authority.
+ */
+const trust = { servername: "node.proglog", allowPartialTrustChain: true };
+const tls = caFile === "" ? undefined : { ca: readFileSync(caFile), ...trust };
 const [scheme, { get }] = tls === undefined ? ["http", http] : ["https", https];
 
 // The first process of a container ignores signals that it doesn't handle.

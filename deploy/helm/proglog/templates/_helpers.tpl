@@ -1,3 +1,8 @@
+{{/*
+Every value that is newer than release 0.1.0 may be missing, because `helm upgrade --reuse-values`
+doesn't add the defaults of a newer chart. The templates repeat the defaults of these values.
+*/}}
+
 {{/* Name of the chart, or nameOverride. */}}
 {{- define "proglog.name" -}}
 {{- default .Chart.Name .Values.nameOverride | trunc 40 | trimSuffix "-" -}}
@@ -73,13 +78,28 @@ left out, because formation.mjs adds each node's zone to them.
 {{- end }}
 {{- end -}}
 
-{{/* How many pods may stop while a quorum of the voters still runs. */}}
-{{- define "proglog.tolerated" -}}
-{{- $voters := min (int .Values.replicas) (int (default 5 (default dict .Values.options).voters)) -}}
-{{- div (sub $voters 1) 2 -}}
+{{/*
+`extraEnv`. A variable of proglog could override what the chart has decided, such as whether a node
+forms a cluster.
+*/}}
+{{- define "proglog.extraEnv" -}}
+{{- range .Values.extraEnv }}
+{{- if regexMatch "^(PROGLOG_.*|POD_NAME|STATUS_TOKEN)$" .name }}
+{{- fail (printf "extraEnv: %s belongs to the chart; set the options of proglog under options" .name) }}
+{{- end }}
+{{- end }}
+{{- with .Values.extraEnv }}{{ toYaml . }}{{ end }}
 {{- end -}}
 
-{{/* The time for preStop, the node's own time to stop, and a margin. */}}
+{{/* How many pods may stop while a quorum of the voters still runs. Takes (list root nodeCount). */}}
+{{- define "proglog.tolerated" -}}
+{{- with index . 0 -}}
+{{- $voters := min (int (index $ 1)) (int (default 5 (default dict .Values.options).voters)) -}}
+{{- div (sub $voters 1) 2 -}}
+{{- end -}}
+{{- end -}}
+
+{{/* preStopSeconds, the node's own time to stop, and a margin. */}}
 {{- define "proglog.gracePeriod" -}}
 {{- $stopMs := int64 (default 10000 (default dict .Values.options).shutdownTimeoutMs) -}}
 {{- add .Values.preStopSeconds (div (add $stopMs 999) 1000) 10 -}}
@@ -113,13 +133,11 @@ left out, because formation.mjs adds each node's zone to them.
 {{- end }}
 {{- end -}}
 
-{{/*
-Name of the Secret with the certificate. Empty without TLS. `tls` may be missing, because
-`helm upgrade --reuse-values` doesn't add the defaults of a newer chart.
-*/}}
+{{/* Name of the Secret with the certificate. Empty without TLS. YAML reads `off` as false. */}}
 {{- define "proglog.tlsSecret" -}}
 {{- $tls := default dict .Values.tls -}}
-{{- if $tls.secretName -}}
+{{- if has (toString $tls.mode) (list "off" "false") -}}
+{{- else if $tls.secretName -}}
 {{- $tls.secretName -}}
 {{- else if $tls.issuerRef -}}
 {{- printf "%s-tls" (include "proglog.fullname" .) -}}
@@ -209,27 +227,28 @@ capabilities:
   value: {{ include "proglog.domain" . }}:8400
 {{- end -}}
 
-{{/* Liveness doesn't depend on other nodes, because a restart can't bring a quorum back. */}}
+{{/*
+Liveness doesn't depend on other nodes, because a restart can't bring a quorum back. A process that
+hangs doesn't get the time that a node may wait for other voters.
+*/}}
 {{- define "proglog.probes" -}}
 startupProbe:
   httpGet:
     path: /livez
     port: http
+  terminationGracePeriodSeconds: {{ include "proglog.gracePeriod" . }}
   {{- toYaml .Values.probes.startup | nindent 2 }}
 livenessProbe:
   httpGet:
     path: /livez
     port: http
+  terminationGracePeriodSeconds: {{ include "proglog.gracePeriod" . }}
   {{- toYaml .Values.probes.liveness | nindent 2 }}
 readinessProbe:
   httpGet:
     path: /readyz
     port: http
   {{- toYaml .Values.probes.readiness | nindent 2 }}
-lifecycle:
-  preStop:
-    exec:
-      command: [node, -e, "setTimeout(() => undefined, {{ mul .Values.preStopSeconds 1000 }})"]
 {{- end -}}
 
 {{/* Which hosts and zones the pods run in. Takes (list root component). */}}

@@ -1,4 +1,4 @@
-{{- with (default dict .Values.tls).issuerRef }}
+{{- with and (include "proglog.tlsSecret" .) .Values.tls.issuerRef }}
 # cert-manager writes the certificate to the Secret, and renews it.
 apiVersion: cert-manager.io/v1
 kind: Certificate

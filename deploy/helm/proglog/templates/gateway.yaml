@@ -44,10 +44,15 @@ spec:
             {{- include "proglog.tlsEnv" . | trim | nindent 12 }}
             # A gateway ignores the options that only nodes have.
             {{- include "proglog.optionsEnv" . | trim | nindent 12 }}
+            {{- include "proglog.extraEnv" . | nindent 12 }}
           ports:
             - name: http
               containerPort: 5000
           {{- include "proglog.probes" . | nindent 10 }}
+          lifecycle:
+            preStop:
+              exec:
+                command: [node, -e, "setTimeout(() => undefined, {{ mul .Values.preStopSeconds 1000 }})"]
           securityContext:
             {{- include "proglog.containerSecurity" . | nindent 12 }}
           resources:

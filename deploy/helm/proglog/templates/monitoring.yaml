@@ -1,4 +1,3 @@
-{{- /* `monitoring` may be missing, because `--reuse-values` doesn't add the defaults of a new chart. */}}
 {{- $monitoring := default dict .Values.monitoring }}
 {{- $tlsSecret := include "proglog.tlsSecret" . }}
 {{- with $monitoring.serviceMonitor }}
@@ -92,9 +91,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels:
     {{- include "proglog.labels" (list $ "node") | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- merge (dict) (default dict .labels) (dict "grafana_dashboard" "1") | toYaml | nindent 4 }}
 data:
   proglog.json: |
     {{- $.Files.Get "files/dashboard.json" | nindent 4 }}

@@ -1,5 +1,5 @@
 {{- if .Values.podDisruptionBudget.enabled }}
-{{- $tolerated := int (include "proglog.tolerated" .) }}
+{{- $tolerated := int (include "proglog.tolerated" (list . (include "proglog.nodeCount" .))) }}
 {{- $wanted := int .Values.podDisruptionBudget.maxUnavailable }}
 {{- if gt $tolerated 0 }}
 {{- if gt $wanted $tolerated }}
@@ -14,6 +14,8 @@ metadata:
     {{- include "proglog.labels" (list . "node") | nindent 4 }}
 spec:
   maxUnavailable: {{ $wanted }}
+  # Without a leader no pod is ready. By default, no pod could be evicted then.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       {{- include "proglog.selectorLabels" (list . "node") | nindent 6 }}

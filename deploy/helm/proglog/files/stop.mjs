@@ -1,0 +1,95 @@
+/**
+ * Delays the stop of a node while the quorum depends on it. Runs as the preStop hook of the node:
+ *
+ *     node stop.mjs WAIT_SECONDS PAUSE_SECONDS
+ *
+ * The controller of a StatefulSet with `Parallel` replaces a pod even if pods with lower numbers
+ * are down. The node keeps running until this hook ends, and the other members still reach it.
+ *
+ * The program waits for at most WAIT_SECONDS. Then it pauses, so that Services stop sending requests
+ * to the pod, and DNS learns the address of a pod that has just returned. It doesn't look again
+ * after the pause: if all pods stop together, each would wait for the first one to come back.
+ */
+import { lookup } from "node:dns/promises";
+import { readFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
+import { json } from "node:stream/consumers";
+import { setTimeout as pause } from "node:timers/promises";
+
+const askTimeoutMs = 10_000;
+const lookEveryMs = 250;
+/** A voter may be this many looks behind the leader, and an election may take this many. */
+const patienceLookCount = 20;
+
+const [waitSeconds, pauseSeconds] = process.argv.slice(2).map(Number);
+const {
+  PROGLOG_HTTP_ADDR: httpAddr = "",
+  PROGLOG_JOIN: joinAddr = "",
+  PROGLOG_TLS_CERT: certFile,
+  PROGLOG_TLS_KEY: keyFile,
+  PROGLOG_TLS_CA: caFile,
+  STATUS_TOKEN: token = "",
+} = process.env;
+
+/** Shows the node its own certificate or, without TLS, the token. */
+function credentials() {
+  if (certFile === undefined) {
+    return token === "" ? {} : { headers: { authorization: `Bearer ${token.trim()}` } };
+  }
+  const [cert, key, ca] = [certFile, keyFile, caFile].map((file) => readFileSync(file));
+  // The file may name only an intermediate authority.
+  return { cert, key, ca, servername: "node.proglog", allowPartialTrustChain: true };
+}
+
+/** The answer of this pod's node to `GET /cluster`. */
+async function clusterStatus() {
+  const [scheme, { get }] = certFile === undefined ? ["http", http] : ["https", https];
+  const url = `${scheme}://127.0.0.1:${httpAddr.split(":").at(-1)}/cluster`;
+  const options = { agent: false, signal: AbortSignal.timeout(askTimeoutMs), ...credentials() };
+  const answer = await new Promise((resolve, reject) => {
+    get(url, options, resolve).on("error", reject);
+  });
+  const body = await json(answer);
+  if (answer.statusCode !== 200) throw new Error(`${answer.statusCode} ${body.detail}`);
+  return body;
+}
+
+/** True if the other voters are a quorum that has the entries up to `index`, or never can be. */
+function isSpare({ node, members }, index) {
+  const voters = members.filter(({ voter }) => voter);
+  const others = voters.filter(({ id }) => id !== node.id);
+  if (others.length === voters.length || voters.length < 3) return true;
+  const running = others.filter(({ alive, matchIndex }) => alive && (matchIndex ?? -1) >= index);
+  return running.length > voters.length / 2;
+}
+
+/** After `helm uninstall`, the set has no name in DNS, and no missing pod will return. */
+async function isUninstalled() {
+  return lookup(joinAddr.replace(/:\d+$/, "")).then(
+    () => false,
+    ({ code }) => code === "ENOTFOUND",
+  );
+}
+
+async function untilSpare() {
+  let recent = [];
+  while (performance.now() < waitSeconds * 1000) {
+    const status = await clusterStatus();
+    recent = [...recent, status].slice(-patienceLookCount);
+    if (isSpare(status, recent[0].commitIndex)) return;
+    const isLost = recent.filter(({ quorum }) => !quorum).length === patienceLookCount;
+    if (isLost || (await isUninstalled())) return;
+    await pause(lookEveryMs);
+  }
+  if (waitSeconds > 0) throw new Error(`other voters are still missing after ${waitSeconds} s`);
+}
+
+try {
+  await untilSpare();
+} catch (error) {
+  // Kubernetes shows this in the event FailedPreStopHook, and stops the node all the same.
+  process.stderr.write(`The node stops, although the quorum may need it: ${error.message}\n`);
+  process.exitCode = 1;
+}
+await pause(pauseSeconds * 1000);

@@ -1,0 +1,70 @@
+{{/*
+What an upgrade does with the set that is running. `lookup` finds nothing in `helm template`, so
+there these templates only repeat the values.
+*/}}
+
+{{/*
+The number of pods. If the set was scaled by hand and `replicas` hasn't changed since, the set keeps
+its size. Otherwise the upgrade would delete members or, with Helm 4, fail on a conflict.
+*/}}
+{{- define "proglog.replicas" -}}
+{{- $name := include "proglog.fullname" . -}}
+{{- $replicas := int .Values.replicas -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $before := dig "metadata" "annotations" "proglog/replicas" "" . -}}
+{{- if not $before -}}
+{{- /* Charts before 0.3.0 have the number only here. */ -}}
+{{- $formation := lookup "v1" "ConfigMap" $.Release.Namespace (printf "%s-formation" $name) -}}
+{{- $before = (dig "data" "settings.json" "{}" $formation | fromJson).replicas -}}
+{{- end -}}
+{{- if eq (int $before) $replicas }}{{ $replicas = int .spec.replicas }}{{ end -}}
+{{- end -}}
+{{- $replicas -}}
+{{- end -}}
+
+{{/* The number of nodes, even while the set is scaled to 0. */}}
+{{- define "proglog.nodeCount" -}}
+{{- include "proglog.replicas" . | int | default (int .Values.replicas) -}}
+{{- end -}}
+
+{{/* Not empty if the pod with this name is ready and isn't stopping. Takes (list root name). */}}
+{{- define "proglog.isReady" -}}
+{{- $pod := lookup "v1" "Pod" (index . 0).Release.Namespace (index . 1) -}}
+{{- if not (dig "metadata" "deletionTimestamp" "" $pod) -}}
+{{- range dig "status" "conditions" list $pod -}}
+{{- if and (eq .type "Ready") (eq .status "True") }}true{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+Fails if the upgrade would stop pods that the quorum needs. Takes (list root rollout), where rollout
+is the checksum of everything that makes the controller replace pods, or empty if it replaces none.
+
+The controller goes from the highest pod to the lowest. It waits for each pod that it has replaced,
+but doesn't look at lower ones. So only pods that are down below a ready pod are a danger.
+*/}}
+{{- define "proglog.checkQuorum" -}}
+{{- $root := index . 0 -}}
+{{- $rollout := index . 1 -}}
+{{- $name := include "proglog.fullname" $root -}}
+{{- with lookup "apps/v1" "StatefulSet" $root.Release.Namespace $name -}}
+{{- $wanted := include "proglog.replicas" $root | int -}}
+{{- $staying := list }}{{ $leaving := list }}{{ $down := list }}{{ $downBelow := list -}}
+{{- range $ordinal := until (int .spec.replicas) -}}
+{{- $pod := printf "%s-%d" $name $ordinal -}}
+{{- if not (include "proglog.isReady" (list $root $pod)) }}{{ $down = append $down $pod -}}
+{{- else if ge $ordinal $wanted }}{{ $leaving = append $leaving $pod -}}
+{{- else }}{{ $staying = append $staying $pod }}{{ $downBelow = $down -}}
+{{- end -}}
+{{- end -}}
+{{- if and $leaving (le (mul 2 (len $staying)) (add $wanted (len $leaving))) -}}
+{{- fail (printf "replicas: %d would leave no quorum; remove the members %s first, and wait until their pods aren't ready" $wanted (join ", " $leaving)) -}}
+{{- end -}}
+{{- $tolerated := include "proglog.tolerated" (list $root (min $wanted .spec.replicas)) | int -}}
+{{- $isReplacing := and $rollout (ne $rollout (dig "metadata" "annotations" "proglog/rollout" "" .)) -}}
+{{- if and $isReplacing (gt $tolerated 0) (ge (len $downBelow) $tolerated) -}}
+{{- fail (printf "replacing a pod would leave no quorum, because these pods aren't ready: %s. Try again when they are. If they need the new values for that, add --set updateStrategy=OnDelete and delete them (docs/kubernetes.md#if-a-pod-is-down)" (join ", " $downBelow)) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
