@@ -34,6 +34,7 @@ const longTests = [
   "client/package",
   "k8s/cluster",
   "k8s/security",
+  "k8s/documents",
   "compose/compose",
   "hosts/disk-faults",
   "hosts/partitions",
@@ -72,6 +73,8 @@ interface Suite {
   readonly sharesProcesses?: boolean;
   /** Variables for the tests. */
   readonly env?: Readonly<Record<string, string>>;
+  /** A file that provides what the files of the suite share. */
+  readonly setup?: string;
 }
 
 /** .ci/run lists what the machine has (test/needs.ts). */
@@ -103,7 +106,7 @@ const suites: Readonly<Record<string, Suite>> = {
   hosts: { group: 5, directories: ["hosts"], timeoutMs: 180_000 },
   // Each file has its own Docker engine.
   compose: { group: 5, directories: ["compose"], timeoutMs: 300_000 },
-  k8s: { group: 5, directories: ["k8s"], timeoutMs: 300_000 },
+  k8s: { group: 5, directories: ["k8s"], timeoutMs: 300_000, setup: "test/k8s/setup.ts" },
 };
 
 function filesOf(directories: readonly string[]): string[] {
@@ -142,6 +145,7 @@ export default defineConfig({
           testTimeout: suite.timeoutMs,
           hookTimeout: suite.timeoutMs,
           env: suite.env ?? {},
+          globalSetup: suite.setup ?? [],
           sequence: { groupOrder: suite.group },
         },
       })),

@@ -13,6 +13,7 @@ export const needs = {
   docker: "a Docker engine that the test can start",
   browser: "Chromium, and the tools that give it certificates",
   helm: "Helm",
+  kubernetes: "the API server and the controller manager of Kubernetes, etcd and kubectl",
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",
   registry: "a package registry",

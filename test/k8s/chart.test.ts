@@ -1,18 +1,17 @@
 /**
- * The objects that helm renders from the chart. The Kubernetes API must know them, they must fit
+ * The objects that helm renders from the chart. A real API server must accept them, they must fit
  * together, and they must provide what the nodes need.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
 import { alertRules } from "../monitoring/alerts.js";
 import { skipWithout } from "../needs.js";
 import { read } from "../tidy/tree.js";
 import { environmentNameOf, optionKeys } from "../../src/agent/options.js";
-import { faultsOf } from "./fields.js";
-import { chartDirectory, helm, render, valueFlags, whyNoHelm } from "./helm.js";
+import { chartDirectory, helm, render, valueFlags } from "./helm.js";
 import { allOf, oneOf, selects, statefulSetOf } from "./manifests.js";
 import type {
   BudgetSpec,
@@ -20,8 +19,16 @@ import type {
   Container,
   Manifest,
   PodTemplate,
+  Selector,
   ServiceSpec,
 } from "./manifests.js";
+import { Namespace } from "./namespace.js";
+import { whyNoHelm, whyNoKubernetes } from "./programs.js";
+
+interface PolicySpec {
+  readonly podSelector: Selector;
+  readonly ingress: readonly { readonly from: readonly object[] }[];
+}
 
 interface MonitorSpec {
   readonly selector: { readonly matchLabels: Readonly<Record<string, string>> };
@@ -86,6 +93,13 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     "gateway.service": { type: "LoadBalancer", annotations: { a: "b" } },
     "networkPolicy.enabled": true,
     "networkPolicy.clients": [{ podSelector: { matchLabels: { app: "till" } } }],
+    "networkPolicy.gatewayClients": [{ ipBlock: { cidr: "192.0.2.0/24" } }],
+    extraEnv: [
+      { name: "NODE_OPTIONS", value: "--max-old-space-size=700" },
+      { name: "OTEL_EXPORTER_OTLP_HEADERS", valueFrom: { secretKeyRef: { name: "a", key: "b" } } },
+    ],
+    updateStrategy: "OnDelete",
+    quorumWaitSeconds: 0,
     "monitoring.serviceMonitor": {
       enabled: true,
       interval: "10s",
@@ -115,6 +129,9 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     tls: null,
     zones: null,
     monitoring: null,
+    extraEnv: null,
+    updateStrategy: null,
+    quorumWaitSeconds: null,
   },
 };
 
@@ -155,10 +172,22 @@ describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
     expect([code, output]).toEqual([0, expect.stringContaining("0 chart(s) failed")]);
   });
 
-  test("contains only objects that the API knows, field by field", () => {
+  test("passes the API server's strict validation, under Pod Security restricted", async (context) => {
+    skipWithout(context, "kubernetes", whyNoKubernetes());
+    const namespace = await Namespace.create();
+    onTestFinished(() => namespace.close());
     const manifests = manifestsOf(name);
+    // Unlike a Pod, a template needs no account or priority class to exist.
+    const items = manifests.map(({ kind, metadata, spec, ...rest }) => ({
+      ...rest,
+      metadata: { ...metadata, namespace: namespace.name },
+      ...(kind === "Pod" ? { kind: "PodTemplate", template: { spec } } : { kind, spec }),
+    }));
+    const flags = ["--dry-run=server", "--validate=strict", "--output=name", "--filename=-"];
+    const list = JSON.stringify({ apiVersion: "v1", kind: "List", items });
+    const created = await namespace.run(["kubectl", "create", ...flags], list);
     expect(manifests.length).toBeGreaterThan(4);
-    expect(manifests.flatMap((manifest) => faultsOf(manifest))).toEqual([]);
+    expect(created.trim().split("\n")).toHaveLength(manifests.length);
   });
 
   test("uses each name once, in the release's namespace, with the usual labels", () => {
@@ -171,8 +200,8 @@ describe.each(Object.keys(valueSets))("rendered with %s", (name) => {
       expect(metadata.labels).toMatchObject({
         "app.kubernetes.io/instance": "log",
         "app.kubernetes.io/managed-by": "Helm",
-        "app.kubernetes.io/version": "0.1.0",
-        "helm.sh/chart": "proglog-0.1.0",
+        "app.kubernetes.io/version": "0.3.0",
+        "helm.sh/chart": "proglog-0.3.0",
       });
     }
   });
@@ -341,6 +370,35 @@ describe("the set of nodes", () => {
     expect(five.template).toEqual(three.template);
   });
 
+  test.each([
+    ["1.33.4", "10"],
+    ["1.33.4-eks-1", "10"],
+    ["1.34.0", "5"],
+  ])("on Kubernetes %s pauses for %s s before a node stops", async (version, pauseSeconds) => {
+    const { spec } = statefulSetOf(await render("log", {}, version)).template;
+    const [node] = spec.containers;
+    expect(node?.lifecycle?.preStop?.exec.command.slice(2)).toEqual(["600", pauseSeconds]);
+    expect(spec.terminationGracePeriodSeconds).toBe(600 + Number(pauseSeconds) + 20);
+    // A process that hangs is killed much sooner.
+    expect(node?.livenessProbe?.terminationGracePeriodSeconds).toBe(25);
+  });
+
+  test("waits for the quorum by default, even if an older chart's values are reused", () => {
+    const waitIn = (name: string): string | undefined =>
+      statefulSetOf(manifestsOf(name)).template.spec.containers[0]?.lifecycle?.preStop?.exec
+        .command[2];
+    expect(["nothing that can be left out", "everything"].map(waitIn)).toEqual(["600", "0"]);
+  });
+
+  test("gets more environment variables, as the gateway does", () => {
+    const [node, gateway] = templatesOf(manifestsOf("everything"));
+    for (const template of [node, gateway]) {
+      expect(template?.spec.containers[0]?.env?.slice(-2)).toEqual(
+        valueSets["everything"]?.["extraEnv"],
+      );
+    }
+  });
+
   test("spreads its pods over hosts and zones if possible, or requires a host for each", () => {
     const termsOf = (name: string): unknown =>
       statefulSetOf(manifestsOf(name)).template.spec.affinity;
@@ -358,12 +416,30 @@ describe("the set of nodes", () => {
   });
 });
 
+describe("the network policies", () => {
+  test("cover nodes and gateways, and let the gateways' clients reach only the gateways", () => {
+    const manifests = manifestsOf("everything");
+    const policies = allOf(manifests, "NetworkPolicy").map(({ spec }) => spec as PolicySpec);
+    const [node, gateway] = templatesOf(manifests).map(({ metadata }) =>
+      policies
+        .filter(({ podSelector }) => selects(podSelector.matchLabels, metadata.labels))
+        .flatMap(({ ingress }) => ingress.flatMap(({ from }) => from)),
+    );
+    const release = { "app.kubernetes.io/name": "log", "app.kubernetes.io/instance": "log" };
+    const both = [release, { app: "till" }].map((matchLabels) => ({
+      podSelector: { matchLabels },
+    }));
+    expect(node).toEqual(both);
+    expect(gateway).toEqual([...both, { ipBlock: { cidr: "192.0.2.0/24" } }]);
+  });
+});
+
 describe("monitoring", () => {
   test("is off by default", () => {
     const kinds = manifestsOf("defaults").map(({ kind }) => kind);
     expect(kinds).not.toContain("ServiceMonitor");
     expect(kinds).not.toContain("PrometheusRule");
-    expect(allOf(manifestsOf("defaults"), "ConfigMap")).toHaveLength(1);
+    expect(JSON.stringify(manifestsOf("defaults"))).not.toContain("grafana");
   });
 
   test("finds every node once, ready or not, and every gateway", () => {
@@ -447,10 +523,20 @@ describe("TLS", () => {
   test("is off without a certificate", () => {
     for (const name of ["defaults", "nothing that can be left out"]) {
       const text = JSON.stringify(manifestsOf(name));
-      expect(text).not.toContain("PROGLOG_TLS");
+      expect(text).not.toContain('"name":"PROGLOG_TLS');
       expect(text).not.toContain("/tls");
     }
   });
+
+  // A values file with `mode: off` gives false.
+  test.each(["off", false])(
+    "is off with the mode %j, whatever certificate is named",
+    async (mode) => {
+      const tls = { mode, secretName: "certificate", issuerRef: { name: "authority" } };
+      const text = JSON.stringify(await render("log", { tls, "gateway.enabled": true }));
+      expect(text).not.toMatch(/"name":"PROGLOG_TLS|"\/tls|"Certificate"/);
+    },
+  );
 
   test("lets the first pod trust only nodes with a certificate, unless nodes may speak plain text", () => {
     const authorityIn = (name: string): string | undefined => {
@@ -554,6 +640,11 @@ describe("values", () => {
     await expect(render("log", values)).rejects.toThrow(/values don't meet the specifications/);
   });
 
+  test("can't override a variable of proglog", async () => {
+    const rendering = render("log", { extraEnv: [{ name: "PROGLOG_BOOTSTRAP", value: "true" }] });
+    await expect(rendering).rejects.toThrow("extraEnv: PROGLOG_BOOTSTRAP");
+  });
+
   test("can't ask for TLS without a certificate", async () => {
     const rendering = render("log", { "tls.mode": "require" });
     await expect(rendering).rejects.toThrow("set tls.secretName or tls.issuerRef");
@@ -598,74 +689,5 @@ describe("the chart", () => {
     expect(notes).toContain("port-forward service/log-proglog 5000:5000");
     expect(notes).toContain("members remove log-proglog-2");
     expect(notes).toContain("See tls, accessSecret and networkPolicy");
-  });
-});
-
-describe("docs/kubernetes.md", () => {
-  const repository = join(chartDirectory, "..", "..", "..");
-  const text = readFileSync(join(repository, "docs", "kubernetes.md"), "utf8");
-  /** The words of each command in the document, without quotes. */
-  const commands = [...text.matchAll(/^ *(helm|kubectl) (.+)$/gm)].map(([, tool, rest = ""]) => ({
-    tool,
-    words: [...rest.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? ""),
-  }));
-
-  test("shows only values that the chart accepts", async () => {
-    const given = commands.flatMap(({ tool, words }) =>
-      tool === "helm" && /^(install|upgrade)$/.test(words[0] ?? "") ? [words] : [],
-    );
-    expect(given.length).toBeGreaterThan(2);
-    let former: readonly string[] = [];
-    for (const words of given) {
-      const own = words.filter(
-        (word, at) => /^--set/.test(word) || /^--set/.test(words[at - 1] ?? ""),
-      );
-      const flags: readonly string[] = words.includes("--reuse-values") ? [...former, ...own] : own;
-      former = flags;
-      const { code, complaint } = await helm("template", "log", chartDirectory, ...flags);
-      expect([words.join(" "), code, complaint]).toEqual([words.join(" "), 0, ""]);
-    }
-  });
-
-  test("names only objects and containers that exist", () => {
-    const manifests = manifestsOf("defaults");
-    const set = statefulSetOf(manifests);
-    const { initContainers = [], containers } = set.template.spec;
-    const named = [...initContainers, ...containers].map(({ name }) => name);
-    for (const { words } of commands) {
-      for (const [at, word] of words.entries()) {
-        const [, kind, name] = /^(statefulset|service)\/(.+)$/.exec(word) ?? [];
-        if (kind === "statefulset") oneOf(manifests, "StatefulSet", name);
-        if (kind === "service") oneOf(manifests, "Service", name);
-        if (words[at - 1] === "--container") expect(named).toContain(word);
-        const claim = /^data-(.+)-\d$/.exec(word)?.[1];
-        if (claim !== undefined) oneOf(manifests, "StatefulSet", claim);
-      }
-    }
-    expect(set.volumeClaimTemplates.map(({ metadata }) => metadata.name)).toEqual(["data"]);
-  });
-});
-
-describe("the check of API fields", () => {
-  const set = (): Record<string, unknown> =>
-    structuredClone(oneOf(manifestsOf("defaults"), "StatefulSet")) as never;
-
-  test.each([
-    ["spec.serviceNam", "x", "StatefulSet.spec.serviceNam: no such field"],
-    ["spec.replicas", "three", 'StatefulSet.spec.replicas: "three" is not integer'],
-    ["spec.selector", undefined, "StatefulSet.spec.selector: is missing"],
-    ["spec.podManagementPolicy", "Paralel", /"Paralel" is not "OrderedReady"\|"Parallel"/],
-    ["spec.template.spec.containers", {}, /\{\} is not \[\]Container/],
-    ["apiVersion", "apps/v1beta1", "apps/v1beta1 StatefulSet: no such kind is known"],
-  ])("finds the mistake in %s", (path, value, fault) => {
-    const object = set();
-    const steps = path.split(".");
-    const last = steps.pop() ?? "";
-    let at = object;
-    for (const step of steps) at = at[step] as Record<string, unknown>;
-    at[last] = value;
-    expect(faultsOf(object)).toEqual([
-      typeof fault === "string" ? fault : expect.stringMatching(fault),
-    ]);
   });
 });

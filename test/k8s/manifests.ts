@@ -1,8 +1,7 @@
 /**
  * Objects of the Kubernetes API, as far as the tests read them.
  *
- * The types cover what the chart's objects have, not everything that the API allows. For that,
- * fields.ts checks the objects against kubernetes-fields.txt.
+ * The types cover what the chart's objects have, not everything that the API allows.
  */
 
 export interface Metadata {
@@ -25,6 +24,7 @@ export interface Probe {
   readonly periodSeconds: number;
   readonly timeoutSeconds: number;
   readonly failureThreshold: number;
+  readonly terminationGracePeriodSeconds?: number;
 }
 
 export interface EnvironmentVariable {
@@ -74,6 +74,7 @@ export interface Volume {
   readonly name: string;
   readonly configMap?: { readonly name: string };
   readonly emptyDir?: object;
+  readonly persistentVolumeClaim?: { readonly claimName: string };
   readonly secret?: {
     readonly secretName: string;
     readonly items?: readonly { readonly key: string; readonly path: string }[];
@@ -94,12 +95,35 @@ export interface PodSpec {
   readonly containers: readonly Container[];
   readonly volumes?: readonly Volume[];
   readonly affinity?: unknown;
+  readonly restartPolicy?: string;
+  readonly nodeName?: string;
+  readonly subdomain?: string;
 }
 
 export interface PodTemplate {
   readonly metadata: Omit<Metadata, "name">;
   readonly spec: PodSpec;
 }
+
+/** An object as the API server returns it. */
+export interface Stored<Spec = unknown, Status = unknown> {
+  readonly metadata: Metadata & {
+    readonly uid: string;
+    readonly generation?: number;
+    readonly deletionTimestamp?: string;
+  };
+  readonly spec: Spec;
+  readonly status: Status;
+  readonly data?: Readonly<Record<string, string>>;
+}
+
+export type StoredPod = Stored<
+  PodSpec,
+  {
+    readonly phase: string;
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
+  }
+>;
 
 export interface Selector {
   readonly matchLabels: Readonly<Record<string, string>>;
@@ -113,6 +137,13 @@ export interface StatefulSetSpec {
   readonly selector: Selector;
   readonly template: PodTemplate;
   readonly volumeClaimTemplates: readonly { readonly metadata: Metadata }[];
+}
+
+export interface StatefulSetStatus {
+  readonly observedGeneration?: number;
+  readonly replicas: number;
+  readonly updatedReplicas?: number;
+  readonly availableReplicas?: number;
 }
 
 export interface ServiceSpec {

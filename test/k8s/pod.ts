@@ -1,5 +1,5 @@
 /**
- * Runs one pod of the rendered chart on a test's Docker engine, and does with it what kubelet would
+ * Runs one pod of the chart on a test's Docker engine, and does with it what kubelet would
  * do, as far as the chart uses it.
  *
  * An idle container holds the pod's network and names. The init containers run next to it, one
@@ -13,6 +13,7 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { ask } from "../cluster/http-client.js";
 import type { Engine } from "../compose/engine.js";
+import type { RunningPod } from "./kubelet.js";
 import type { Container, PodSpec, PodTemplate, Probe } from "./manifests.js";
 
 /** The contents of Secrets, by name and key. A pod gets what is there when it starts. */
@@ -77,7 +78,7 @@ function environmentOf(
 const units: Readonly<Record<string, number>> = { "": 1, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30 };
 
 /** Number of bytes in a quantity such as `512Mi`. */
-export function bytesOf(quantity: string): number {
+function bytesOf(quantity: string): number {
   const [, count, unit = ""] = /^(\d+)([KMG]i)?$/.exec(quantity) ?? [];
   const factor = units[unit];
   if (count === undefined || factor === undefined) throw new Error(`invalid quantity: ${quantity}`);
@@ -87,7 +88,7 @@ export function bytesOf(quantity: string): number {
 /**
  * The arguments of `docker run` for a container of a pod, including the image and its arguments.
  */
-export function runWords(
+function runWords(
   container: Container,
   { name, template, volumes, secrets, zone }: PodParts,
 ): string[] {
@@ -112,19 +113,21 @@ export function runWords(
   return [...words, container.image, ...rest, ...args];
 }
 
-export class Pod {
+export class Pod implements RunningPod {
   readonly name: string;
   readonly template: PodTemplate;
   /** How often kubelet would have restarted the container because of its liveness probe. */
   livenessKillCount = 0;
   /** How often the liveness probe was sent. */
   livenessProbeCount = 0;
+  /** What the preStop hook said, if it failed. */
+  hookFailure: string | undefined;
   readonly #parts: PodParts;
   readonly #container: Container;
   #address = "";
   #url = "";
   #isReady = false;
-  #readySince = Number.POSITIVE_INFINITY;
+  #phase = "Running";
   /** Aborted when the pod is deleted or lost. Ends the pause before the next probe. */
   readonly #end = new AbortController();
   #life: Promise<void> = Promise.resolve();
@@ -152,17 +155,6 @@ export class Pod {
     return pod;
   }
 
-  /** Runs the pod's only container to its end, as for a hook, and returns its output. */
-  static async runToEnd(parts: PodParts): Promise<string> {
-    const pod = new Pod(parts);
-    await pod.#openSandbox();
-    try {
-      return await pod.#run(pod.#container, ["--rm"]);
-    } finally {
-      await pod.#remove();
-    }
-  }
-
   get labels(): Readonly<Record<string, string>> {
     return this.template.metadata.labels ?? {};
   }
@@ -182,9 +174,8 @@ export class Pod {
     return this.#isReady && !this.#isOver;
   }
 
-  /** True once the pod has been ready for this long. */
-  isAvailable(minReadySeconds: number): boolean {
-    return this.isReady && performance.now() - this.#readySince >= minReadySeconds * 1000;
+  get phase(): string {
+    return this.#phase;
   }
 
   /** The output of the init container. */
@@ -213,7 +204,9 @@ export class Pod {
     const begun = performance.now();
     await this.#endProbes();
     const preStop = this.#container.lifecycle?.preStop?.exec.command;
-    if (preStop !== undefined) await this.exec(...preStop).catch(() => undefined);
+    if (preStop !== undefined) {
+      await this.exec(...preStop).catch((error: unknown) => (this.hookFailure = String(error)));
+    }
     const graceSeconds = this.template.spec.terminationGracePeriodSeconds ?? 30;
     const left = Math.max(2, graceSeconds - Math.round((performance.now() - begun) / 1000));
     await this.#parts.engine.docker(["stop", "--time", `${left}`, this.#id]).catch(() => undefined);
@@ -264,6 +257,11 @@ export class Pod {
     const spec: PodSpec = this.template.spec;
     for (const container of spec.initContainers ?? []) await this.#run(container, []);
     if (this.#isOver) return;
+    if (spec.restartPolicy === "Never") {
+      await this.#run(this.#container, []);
+      this.#phase = "Succeeded";
+      return;
+    }
     // The engine's restarts are close enough to kubelet's: in place, with growing delays.
     await this.#run(this.#container, ["--detach", "--restart", "always"]);
     const { startupProbe, livenessProbe, readinessProbe } = this.#container;
@@ -293,10 +291,7 @@ export class Pod {
 
   async #watchReadiness(probe: Probe): Promise<void> {
     await this.#each(probe, (failureCount) => {
-      if (failureCount === 0 && !this.#isReady) {
-        this.#isReady = true;
-        this.#readySince = performance.now();
-      }
+      if (failureCount === 0) this.#isReady = true;
       if (failureCount >= probe.failureThreshold) this.#isReady = false;
       return true;
     });

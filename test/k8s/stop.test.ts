@@ -1,0 +1,101 @@
+/**
+ * When the chart's preStop hook, deploy/helm/proglog/files/stop.mjs, lets a node stop. The node is a
+ * small server that describes a cluster.
+ */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+
+import { expect, test } from "vitest";
+
+import { chartDirectory } from "./helm.js";
+import { run } from "./programs.js";
+
+const program = join(chartDirectory, "files", "stop.mjs");
+const resolver = join(import.meta.dirname, "resolver.mjs");
+
+const kinds = {
+  up: { voter: true, alive: true, matchIndex: 100 },
+  down: { voter: true, alive: false, matchIndex: 100 },
+  behind: { voter: true, alive: true, matchIndex: 7 },
+  /** As a node without a leader sees another one. */
+  heard: { voter: true, alive: true, matchIndex: null },
+  learner: { voter: false, alive: true, matchIndex: 100 },
+};
+
+/** The members, starting with the node that is to stop. */
+type View = readonly (keyof typeof kinds)[];
+
+interface Situation {
+  /** What the node answers at each look. The last answer is repeated. */
+  readonly views: readonly View[];
+  readonly quorum?: boolean;
+  readonly waitSeconds?: number;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** Runs the hook to its end. */
+async function stop(situation: Situation): Promise<{ code: number | null; lookCount: number }> {
+  const { views, quorum = true, waitSeconds = 60, env } = situation;
+  let lookCount = 0;
+  const server = createServer(({ url, headers }, response) => {
+    const view = views[lookCount] ?? views.at(-1) ?? [];
+    lookCount += 1;
+    const members = view.map((kind, id) => ({ id, ...kinds[kind] }));
+    response.statusCode = url === "/cluster" && headers.authorization === "Bearer read" ? 200 : 401;
+    response.end(JSON.stringify({ node: { id: 0 }, quorum, commitIndex: 100, members }));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const variables = {
+    PROGLOG_HTTP_ADDR: `[::]:${(server.address() as AddressInfo).port}`,
+    PROGLOG_JOIN: "set:8400",
+    HOSTS: JSON.stringify({ set: ["127.0.0.1"] }),
+    STATUS_TOKEN: "read\n",
+    ...env,
+  };
+  const words = ["--import", resolver, program, String(waitSeconds), "0"];
+  const { code } = await run(process.execPath, words, { env: variables });
+  server.close();
+  return { code, lookCount };
+}
+
+test.concurrent.each<[string, View]>([
+  ["all voters run", ["up", "up", "up"]],
+  ["one of five is down", ["up", "up", "up", "up", "down"]],
+  ["it doesn't vote", ["learner", "up", "up", "down"]],
+  ["two voters can never spare one", ["up", "up"]],
+  ["it has no cluster", []],
+])("a node stops at once if %s", async (_, view) => {
+  expect(await stop({ views: [view] })).toEqual({ code: 0, lookCount: 1 });
+});
+
+test.concurrent.each<[string, View]>([
+  ["one of three is down", ["up", "up", "down"]],
+  ["one of three is behind", ["up", "up", "behind"]],
+  ["two of five are down", ["up", "up", "up", "down", "down"]],
+  ["a learner runs instead of a voter", ["up", "up", "down", "learner"]],
+  ["there is an election", ["up", "heard", "heard"]],
+])("a node waits while %s", async (_, view) => {
+  const views = [view, view, view.map(() => "up" as const)];
+  expect(await stop({ views })).toEqual({ code: 0, lookCount: 3 });
+});
+
+const needed: readonly View[] = [["up", "up", "down"]];
+
+test.concurrent("a node stops if the quorum stays lost anyway", async () => {
+  const { code, lookCount } = await stop({ views: [["up", "down", "down"]], quorum: false });
+  expect([code, lookCount > 1]).toEqual([0, true]);
+});
+
+test.concurrent("a node stops if the release is uninstalled", async () => {
+  expect(await stop({ views: needed, env: { HOSTS: "{}" } })).toEqual({ code: 0, lookCount: 1 });
+});
+
+test.concurrent("the hook fails when its time is up, or if the node refuses it", async () => {
+  expect(await stop({ views: needed, waitSeconds: 1 })).toMatchObject({ code: 1 });
+  expect(await stop({ views: needed, env: { STATUS_TOKEN: "" } })).toEqual({
+    code: 1,
+    lookCount: 1,
+  });
+});
