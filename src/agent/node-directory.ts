@@ -163,6 +163,8 @@ export class NodeDirectory {
    */
   async close(): Promise<void> {
     await this.checkpoints.close();
+    // Nothing may be written once another process can have the lock.
+    await this.#changing;
     await this.#lock.release();
   }
 }

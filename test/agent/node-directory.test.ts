@@ -43,6 +43,14 @@ async function reopened(isFounding: boolean): Promise<NodeDirectory["identity"]>
   return identity;
 }
 
+test("a directory is closed only after the last change of its identity is written", async () => {
+  const directory = await open(true);
+  const changes = ["a:1", "b:1", "c:1"].map(async (address) => directory.keepMembers([address]));
+  await directory.close();
+  expect(directory.identity.members).toEqual(["c:1"]);
+  await Promise.all(changes);
+});
+
 test("a founder's directory belongs to a cluster at once, and a joiner's doesn't", async () => {
   expect(await reopened(true)).toMatchObject({ isFounding: true, hasLog: false });
   await rm(path, { recursive: true });
