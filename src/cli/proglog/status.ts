@@ -6,10 +6,15 @@
 import type { Argv } from "yargs";
 
 import type { ClusterStatus, Explanation } from "../../client/cluster-admin.js";
+import type { LogDescription } from "../../common/log-description.js";
+import { counted } from "../../service/explanation.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
 import { memberLines } from "./member-lines.js";
+
+/** How long the status waits for the list of logs. */
+const listMsMax = 2000;
 
 export const statusCommand: ProglogCommand = {
   usage: "status",
@@ -40,9 +45,25 @@ async function showStatus(isJsonPrinted: boolean, session: Session): Promise<num
   const status = await client.cluster.status({ timeoutMs, signal: stopping });
   const lines = isJsonPrinted
     ? [JSON.stringify(status)]
-    : [...summaryLines(status), "", ...memberLines(status.members)];
+    : [
+        ...summaryLines(status, await namedLogs(status, session)),
+        "",
+        ...memberLines(status.members),
+      ];
   for (const line of lines) await output.line(line);
   return exitCodes.done;
+}
+
+/** The named logs, or undefined if the cluster can't list them now. */
+async function namedLogs(
+  { leader }: ClusterStatus,
+  { client, stopping, timeoutMs }: Session,
+): Promise<LogDescription[] | undefined> {
+  if (leader === null) return undefined;
+  const limits = { timeoutMs: Math.min(timeoutMs, listMsMax), signal: stopping };
+  // The status is needed most when the cluster is in trouble, so it's shown without the list too.
+  const logs = await client.logs(limits).catch(() => undefined);
+  return logs?.filter(({ id }) => id !== 0);
 }
 
 async function showExplanation(isJsonPrinted: boolean, session: Session): Promise<number> {
@@ -72,17 +93,20 @@ export function explanationLines(explanation: Explanation): string[] {
   return lines;
 }
 
-function summaryLines(status: ClusterStatus): string[] {
+function summaryLines(status: ClusterStatus, named: LogDescription[] | undefined): string[] {
   const { clusterId, term, leader, quorum, readOnly, startOffset, endOffset, source } = status;
   const count = endOffset - startOffset;
-  const records = count === 1 ? "1 record" : `${String(count)} records`;
   const place = count === 0 ? "" : `, offsets ${String(startOffset)} to ${String(endOffset - 1)}`;
   const lines = [
     `cluster  ${clusterId ?? "none yet"}`,
     `leader   ${leader?.name ?? "none"}, in term ${String(term)}`,
     `quorum   ${quorum ? "yes" : "no"}${readOnly ? "; writes are refused" : ""}`,
-    `log      ${records}${place}`,
+    `log      ${named?.length === 0 ? "" : "default: "}${counted(count, "record")}${place}`,
   ];
+  if (named !== undefined && named.length > 0) {
+    const sum = named.reduce((all, log) => all + log.endOffset - log.startOffset, 0);
+    lines.push(`         ${counted(named.length, "named log")}: ${counted(sum, "record")}`);
+  }
   if (source === "local" && leader?.id !== status.node.id) {
     lines.push(`source   only ${status.node.name}, which gets no answer from a leader`);
   }

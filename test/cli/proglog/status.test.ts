@@ -1,0 +1,42 @@
+/** What `proglog status` says about the logs of a cluster. */
+import { expect, test } from "vitest";
+
+import { runWith } from "./run-with.js";
+
+const node = { id: "a", name: "n1" };
+const status = {
+  ...{ clusterId: "c", term: 2, node, leader: node, quorum: true, readOnly: false },
+  ...{ startOffset: 0, endOffset: 0, source: "leader", members: [] },
+};
+const defaultLog = { id: 0, startOffset: 0, endOffset: 0 };
+
+async function logLines(logs: () => Promise<object[]>, given = {}): Promise<string[]> {
+  const cluster = { status: async () => Promise.resolve({ ...status, ...given }) };
+  const { code, printed } = await runWith({ cluster, logs }, ["status"]);
+  expect(code).toBe(0);
+  return printed.split("\n\n")[0]?.split("\n").slice(3) ?? [];
+}
+
+test("the status counts the records of named logs", async () => {
+  const named = [
+    { id: 1, startOffset: 2, endOffset: 5 },
+    { id: 2, startOffset: 0, endOffset: 4 },
+  ];
+  expect(await logLines(async () => [defaultLog])).toEqual(["log      0 records"]);
+  expect(await logLines(async () => [defaultLog, ...named])).toEqual([
+    "log      default: 0 records",
+    "         2 named logs: 7 records",
+  ]);
+});
+
+test("the status says which log it counts if the logs can't be listed", async () => {
+  let callCount = 0;
+  const refuse = async (): Promise<never> => {
+    callCount += 1;
+    return Promise.reject(new Error("refused"));
+  };
+  expect(await logLines(refuse)).toEqual(["log      default: 0 records"]);
+  expect(await logLines(refuse, { leader: null })).toEqual(["log      default: 0 records"]);
+  // Without a leader, the list would only delay the status.
+  expect(callCount).toBe(1);
+});
