@@ -18,10 +18,12 @@ import { backoffMs } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
+import { keysDirectory } from "../replica/key-indexes.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import { commitLogDefaults } from "../storage/commit-log.js";
 import { DamageError, isRepairable } from "../storage/damage.js";
 import type { Disk } from "../storage/disk.js";
+import { spaceOf } from "../storage/disk-space.js";
 import type { Identity } from "../storage/identity.js";
 import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
 import { salvageRaftLog } from "../storage/raft-log-recovery.js";
@@ -138,16 +140,11 @@ async function membersInLog(disk: Disk, ownId: string): Promise<readonly string[
   return [...voters, ...learners].filter(({ id }) => id !== ownId).map(({ rpcAddr }) => rpcAddr);
 }
 
-/** The old copy of the logs stays, so there must be space for a second copy. */
+/** The old copy of the logs and their indexes stays, so there must be space for a second copy. */
 async function checkSpace(disk: Disk, fault: DamageError): Promise<void> {
-  const named = (await disk.list(namedDirectory)).map((name) => `${namedDirectory}/${name}`);
-  let bytes = spareBytes;
-  for (const directory of [commitLogDefaults.directory, ...named]) {
-    for (const name of await disk.list(directory)) {
-      const file = await disk.open(`${directory}/${name}`);
-      bytes += await file.size();
-      await file.close();
-    }
+  let bytes = spareBytes + (await spaceOf(disk, commitLogDefaults.directory));
+  for (const parent of [namedDirectory, keysDirectory]) {
+    for (const name of await disk.list(parent)) bytes += await spaceOf(disk, `${parent}/${name}`);
   }
   if ((await disk.freeBytes()) >= bytes) return;
   const mebibytes = String(Math.ceil(bytes / 2 ** 20));

@@ -12,6 +12,7 @@ import { DamageError, IntactDataError } from "./damage.js";
 import type { Disk } from "./disk.js";
 import { DiskError, readWholeFile, replaceFile } from "./disk.js";
 import { raftLogDefaults } from "./raft-log.js";
+import { namedDirectory } from "./segment.js";
 
 const fileName = "identity.json";
 const copyName = "identity-copy.json";
@@ -119,7 +120,11 @@ async function readText(disk: Disk, name: string): Promise<string | undefined> {
  * @throws DamageError
  */
 export async function refuseLostIdentity(disk: Disk): Promise<void> {
-  for (const directory of [raftLogDefaults.directory, commitLogDefaults.directory]) {
+  for (const directory of [
+    raftLogDefaults.directory,
+    commitLogDefaults.directory,
+    namedDirectory,
+  ]) {
     if ((await disk.list(directory)).length === 0) continue;
     if ((await readIdentity(disk)) !== undefined) return;
     throw new DamageError(fileName, 0, `the identity is missing, and ${directory}/ is not empty`);

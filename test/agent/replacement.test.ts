@@ -199,9 +199,12 @@ test.each([
 
 test("a damaged node changes nothing if the disk has no space for another copy of its logs", async () => {
   const disk = await damagedDisk();
+  await disk.makeDirectory("keys/1");
+  await (await disk.create("keys/1/0.run")).close();
   for (const [path, mebibytes] of [
     ["log/0.log", 2],
     ["logs/1/0.log", 3],
+    ["keys/1/0.run", 1],
   ] as const) {
     const file = await disk.open(path);
     await file.truncate(mebibytes * 2 ** 20);
@@ -209,6 +212,6 @@ test("a damaged node changes nothing if the disk has no space for another copy o
   }
   disk.capacityBytes = 70 * 2 ** 20;
   const bench = parts(disk);
-  await expect(replaceDamaged(damage, bench)).rejects.toThrow("needs 69 MiB of free space");
+  await expect(replaceDamaged(damage, bench)).rejects.toThrow("needs 71 MiB of free space");
   expect(bench.asked).toEqual([]);
 });

@@ -116,7 +116,7 @@ describe("an identity", () => {
   });
 
   test("is reported as missing if there is a log, but not in a new directory", async () => {
-    for (const path of ["raft/1.raft", "log/0.store"]) {
+    for (const path of ["raft/1.raft", "log/0.store", "logs/1"]) {
       const disk = quickDisk();
       await refuseLostIdentity(disk);
       await disk.makeDirectory(path.split("/")[0] ?? "");
