@@ -3,12 +3,14 @@
  *
  * This is for a cluster whose majority is permanently lost. No quorum can say which of the last
  * entries were committed, so the recovery keeps everything that this node has. Records that only
- * the others had are lost. The new cluster has its own id and never merges with the old one.
+ * the others had are lost. The new cluster has its own id and never merges with the old one. It
+ * never gives out a number or an epoch that the lost entries may have used (new-numbers.ts). That
+ * needs the newest disk format, which is safe because this node is the only member.
  *
  * A crash at any point leaves the old state or the new one:
- * 1. The entries after the checkpoint are applied to the commit log, past the end that the
- *    checkpoint names. After a crash here, a starting node truncates the commit log to that end and
- *    applies the entries again, as after any crash.
+ * 1. The entries after the checkpoint are applied to the commit logs, past the ends that the
+ *    checkpoint names. After a crash here, a starting node truncates the commit logs to those ends
+ *    and applies the entries again, as after any crash.
  * 2. A new checkpoint is saved in one atomic step, and the directory belongs to the new cluster.
  *    The checkpoint covers one entry more than the Raft log has, which makes the Raft log obsolete.
  *    The checkpoint also names the former cluster, so that a starting node corrects its identity
@@ -25,6 +27,7 @@ import { StateMachine } from "../machine/state-machine.js";
 import type { Configuration, Member } from "../raft/index.js";
 import { inputOf } from "../replica/applier.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
+import { keysDirectory } from "../replica/key-indexes.js";
 import type { Checkpoint, CheckpointStore } from "../storage/checkpoint.js";
 import { emptyCheckpoint } from "../storage/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log.js";
@@ -43,6 +46,8 @@ import {
   salvageRaftLog,
 } from "../storage/raft-log-recovery.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
+import { HeldLogs } from "./held-logs.js";
+import { withNewNumbers } from "./new-numbers.js";
 import { Failing, createRaftLog, spareBytes, syncBytes } from "./offline-logs.js";
 import { UsageError } from "./usage-error.js";
 
@@ -57,12 +62,24 @@ export interface RecoverParts {
   readonly acceptsDamage: boolean;
 }
 
+export interface RecoveredLog {
+  readonly name: string;
+  readonly id: number;
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
 export interface Recovered {
   readonly nodeId: string;
   readonly formerClusterId: string;
   readonly clusterId: string;
+  /** The offsets of the default log. */
   readonly startOffset: number;
   readonly endOffset: number;
+  /** The named logs. */
+  readonly logs: readonly RecoveredLog[];
+  /** Number of cursors in all logs. */
+  readonly cursorCount: number;
 }
 
 /**
@@ -72,7 +89,7 @@ export interface Recovered {
  *   is damaged; ProglogError `disk-full`; DiskError.
  */
 export async function recover(parts: RecoverParts): Promise<Recovered> {
-  const { disk, random } = parts;
+  const { disk, random, clock } = parts;
   const identity = await readIdentity(disk);
   if (identity === undefined) throw new UsageError("The directory isn't a node's data directory.");
   const checkpoints = await parts.openCheckpoints();
@@ -87,7 +104,13 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     await checkRoom(disk, found, checkpoint);
     const clusterId = random.uuid();
     const term = Math.max(found.hardState.term, end.term);
-    const next = await writeRecords(parts, { found, checkpoint, identity, clusterId, term });
+    const applied = await writeRecords(parts, { found, checkpoint, identity, clusterId, term });
+    const next = withNewNumbers(applied, random, clock.wallNow());
+    if (isDamaged) {
+      // An index by key may have records that are lost now, and whose offsets other records get.
+      await disk.removeTree(keysDirectory);
+      await disk.syncDirectory("");
+    }
     await checkpoints.save(next);
     // Clear `hasLeft`: even if the node left the former cluster, it's a member of the new one.
     const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
@@ -97,11 +120,22 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
       await disk.syncDirectory("");
       await createRaftLog(parts, term);
     }
-    const { formerClusterId = "", startOffset, endOffset } = next;
-    return { nodeId: identity.nodeId, formerClusterId, clusterId, startOffset, endOffset };
+    return { nodeId: identity.nodeId, ...summaryOf(next) };
   } finally {
     await checkpoints.close();
   }
+}
+
+function summaryOf(checkpoint: Checkpoint): Omit<Recovered, "nodeId"> {
+  const { formerClusterId = "", clusterId, startOffset, endOffset, named } = checkpoint;
+  const logs = (named?.logs ?? []).map(({ row, state }) => ({
+    name: row.name,
+    id: row.log,
+    startOffset: state.startOffset,
+    endOffset: state.endOffset,
+  }));
+  const cursorCount = named?.cursors.length ?? 0;
+  return { formerClusterId, clusterId, startOffset, endOffset, logs, cursorCount };
 }
 
 /** Reads the Raft log. @throws DamageError if it's damaged and the damage isn't accepted. */
@@ -128,11 +162,10 @@ async function readRaftLog(
 }
 
 /** Checks the free space. On a full disk, a log waits for space, so the recovery would hang. */
-async function checkRoom(disk: Disk, found: FoundLog, { appliedIndex }: Checkpoint): Promise<void> {
-  let needed = spareBytes;
-  for (let index = appliedIndex + 1; index <= found.places.lastIndex; index += 1) {
-    needed += found.places.at(index)?.bytes ?? 0;
-  }
+async function checkRoom(disk: Disk, found: FoundLog, checkpoint: Checkpoint): Promise<void> {
+  const logs = new HeldLogs(checkpoint);
+  for await (const entry of entriesAfter(disk, found, checkpoint)) logs.note(entry);
+  const needed = spareBytes + logs.neededBytes;
   const free = await disk.freeBytes();
   if (free >= needed) return;
   const detail = `Recovery needs ${String(needed)} free bytes, and the disk has ${String(free)}`;

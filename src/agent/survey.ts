@@ -9,13 +9,17 @@ import type { Configuration, Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
 import { emptyCheckpoint } from "../storage/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
-import { frameKinds, readHeader } from "../storage/frame.js";
 import type { Fault, Inspection } from "../storage/inspect-report.js";
 import type { Disk } from "../storage/disk.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
+import type { NamedReach, Reach } from "./held-logs.js";
+import { HeldLogs } from "./held-logs.js";
 
-/** The content of one data directory, as in the JSON of `recover --dry-run`. */
-export interface Survey {
+/**
+ * The content of one data directory, as in the JSON of `recover --dry-run`. Its own offsets are
+ * those of the default log.
+ */
+export interface Survey extends Reach {
   /** The path of the directory. */
   readonly directory: string;
   readonly nodeId: string;
@@ -29,14 +33,8 @@ export interface Survey {
   readonly lastTerm: number;
   /** The highest index that was certainly committed. Later entries may have been, too. */
   readonly commitIndex: number;
-  readonly startOffset: number;
-  /** The offset after the last record that was certainly committed. */
-  readonly endOffset: number;
-  /**
-   * The offset after the last record if every entry in the log is applied. It's an upper limit,
-   * because repeated and refused appends take no offsets.
-   */
-  readonly endOffsetMax: number;
+  /** The named logs. Missing in a report of a release before 0.3.0. */
+  readonly logs?: readonly NamedReach[];
   readonly voters: readonly Member[];
   readonly learners: readonly Member[];
   readonly damage: readonly Fault[];
@@ -55,17 +53,16 @@ export async function surveyOf(
   const { identity, raft } = held;
   if (identity === undefined) return undefined;
   const checkpoint = held.checkpoint ?? emptyCheckpoint;
-  const { appliedIndex: commitIndex, appliedTerm, endOffset } = checkpoint;
+  const { appliedIndex: commitIndex, appliedTerm } = checkpoint;
   let end = { index: commitIndex, term: appliedTerm };
-  let endOffsetMax = endOffset;
+  const logs = new HeldLogs(checkpoint);
   const damage = [...faults];
   let configuration = parseConfiguration(checkpoint.configuration);
   try {
     if (raft !== undefined) {
       end = logEnd(raft, checkpoint);
       for await (const entry of entriesAfter(disk, raft, checkpoint)) {
-        const header = readHeader(entry.data, 0);
-        if (header?.kind === frameKinds.records) endOffsetMax += header.count;
+        logs.note(entry);
         configuration = entry.configuration ?? configuration;
       }
     }
@@ -85,9 +82,8 @@ export async function surveyOf(
     lastIndex: end.index,
     lastTerm: end.term,
     commitIndex,
-    startOffset: checkpoint.startOffset,
-    endOffset,
-    endOffsetMax,
+    ...logs.default,
+    logs: logs.named,
     voters,
     learners,
     damage,
@@ -108,7 +104,7 @@ function placeIn(
 
 /** The comparison of several directories. */
 export interface Comparison {
-  /** The most complete log first. */
+  /** The most complete Raft log first. Among equal ones, an undamaged directory comes first. */
   readonly order: readonly Survey[];
   /** The directory to recover; undefined if none was surveyed. */
   readonly best: Survey | undefined;
@@ -128,7 +124,11 @@ export interface Comparison {
  */
 export function compare(surveys: readonly Survey[]): Comparison {
   const order = [...surveys].sort(
-    (a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex || b.commitIndex - a.commitIndex,
+    (a, b) =>
+      b.lastTerm - a.lastTerm ||
+      b.lastIndex - a.lastIndex ||
+      a.damage.length - b.damage.length ||
+      b.commitIndex - a.commitIndex,
   );
   const [best] = order;
   const ids = new Set(order.map(({ nodeId }) => nodeId));
@@ -166,5 +166,14 @@ function isSurvey(value: unknown): value is Survey {
   const survey = value as Record<string, unknown>;
   const hasCounts = countFields.every((field) => Number.isSafeInteger(survey[field]));
   const hasLists = listFields.every((field) => Array.isArray(survey[field]));
-  return hasCounts && hasLists && typeof survey["nodeId"] === "string";
+  const { logs = [], nodeId } = survey;
+  const hasLogs = Array.isArray(logs) && logs.every(isNamedReach);
+  return hasCounts && hasLists && hasLogs && typeof nodeId === "string";
+}
+
+function isNamedReach(value: unknown): value is NamedReach {
+  if (typeof value !== "object" || value === null) return false;
+  const { name, startOffset, endOffset, endOffsetMax } = value as Record<string, unknown>;
+  const offsets = [startOffset, endOffset, endOffsetMax];
+  return typeof name === "string" && offsets.every((offset) => Number.isSafeInteger(offset));
 }

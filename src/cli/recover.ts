@@ -16,7 +16,7 @@ import { UsageError } from "../agent/usage-error.js";
 import type { Recovered } from "../agent/recover.js";
 import { recover } from "../agent/recover.js";
 import { StartError } from "../agent/start-error.js";
-import type { Comparison, Survey } from "../agent/survey.js";
+import type { Survey } from "../agent/survey.js";
 import { compare, isFurther, parseSurveys, surveyOf } from "../agent/survey.js";
 import { systemRandom } from "../common/system.js";
 import { DiskError } from "../storage/disk.js";
@@ -25,6 +25,7 @@ import { LevelCheckpointStore } from "../storage/level-checkpoint.js";
 import { NodeDisk } from "../storage/node-disk.js";
 import { warnIfRunning } from "./lock-holder.js";
 import type { SplitArguments } from "./node-flags.js";
+import { doneLines, surveyLines, verdictLines } from "./recover-lines.js";
 import { exitCodes } from "./surroundings.js";
 import type { Surroundings } from "./surroundings.js";
 import { textsOf } from "./proglog/flags.js";
@@ -249,70 +250,4 @@ async function confirm(
   );
   if (answer.trim() === clusterId) return;
   throw new UsageError("That isn't the cluster's id. Nothing was changed.");
-}
-
-function surveyLines(survey: Survey): string[] {
-  const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = survey;
-  const { lastIndex, lastTerm, commitIndex, startOffset, endOffset, endOffsetMax } = survey;
-  const names = (members: Survey["voters"]): string =>
-    members.length === 0 ? "none" : members.map((member) => member.name).join(", ");
-  const next =
-    endOffset === endOffsetMax
-      ? String(endOffset)
-      : `at least ${String(endOffset)} and at most ${String(endOffsetMax)}`;
-  const place = role === "none" ? "not a member of its cluster" : `a ${role}`;
-  return [
-    directory,
-    `  node      ${name ?? "?"} (${nodeId}), ${place}`,
-    `  cluster   ${clusterId ?? "none yet"}`,
-    `  log       up to index ${String(lastIndex)} of term ${String(lastTerm)}; ` +
-      `the node is in term ${String(term)}`,
-    `  committed at least up to index ${String(commitIndex)}`,
-    `  records   from offset ${String(startOffset)}; the next offset is ${next}`,
-    `  members   voters ${names(voters)}; learners ${names(learners)}`,
-    ...damage.map(
-      ({ file, position, what }) => `  damage    ${file} at ${String(position)}: ${what}`,
-    ),
-    "",
-  ];
-}
-
-function verdictLines({ best, missing, isComplete }: Comparison): string[] {
-  if (best === undefined) return [];
-  const lines = [
-    `Recover ${best.name ?? best.nodeId}. It has the most complete log of these nodes.`,
-  ];
-  if (isComplete) {
-    // Fewer than half of the voters are missing, so the others are a quorum.
-    const count = `${String(best.voters.length - missing.length)} of ${String(best.voters.length)}`;
-    lines.unshift(
-      `Most voters are here (${count}). Start them, and the cluster continues as it was.`,
-      "Only if you can't start them:",
-    );
-    lines.push(
-      "It has every acknowledged record, because fewer than half of the voters are missing.",
-    );
-  } else {
-    const names = missing.map(({ name }) => name).join(", ");
-    const who = names === "" ? "damaged files" : names;
-    lines.push(
-      `Acknowledged records that only ${who} had are lost.`,
-      `From offset ${String(best.endOffset)} on, records may be missing.`,
-    );
-  }
-  lines.push("It keeps all its records, even those that were never acknowledged.");
-  if (best.damage.length > 0) lines.push("Some of its files are damaged. Add --accept-damage.");
-  return lines;
-}
-
-function doneLines(dataDir: string, recovered: Recovered): string[] {
-  const { clusterId, formerClusterId, startOffset, endOffset } = recovered;
-  const count = endOffset - startOffset;
-  return [
-    `${dataDir} is now a new cluster of one node: ${clusterId}.`,
-    `It replaces ${formerClusterId}.`,
-    `It has ${String(count)} records, and the next offset is ${String(endOffset)}.`,
-    "Start the node as before. Then empty the directories of the other nodes, and start them",
-    "with --join. Restart all gateways, because they still look for the old cluster.",
-  ];
 }

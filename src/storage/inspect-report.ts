@@ -35,6 +35,7 @@ export class Report implements Inspection {
   readonly lines: string[] = [];
   readonly faults: Fault[] = [];
   held: HeldState = { identity: undefined, checkpoint: undefined, raft: undefined };
+  readonly #places = new Set<string>();
 
   say(line: string): void {
     this.lines.push(line);
@@ -42,8 +43,10 @@ export class Report implements Inspection {
 
   /** Adds a fault, unless there already is one at the same position. */
   fault(file: string, position: number, what: string): void {
-    const isKnown = this.faults.some((known) => known.file === file && known.position === position);
-    if (!isKnown) this.faults.push({ file, position, what });
+    const place = `${String(position)} ${file}`;
+    if (this.#places.has(place)) return;
+    this.#places.add(place);
+    this.faults.push({ file, position, what });
   }
 
   /** Returns the result of the check. For damage, it adds a fault and returns undefined. */

@@ -14,6 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import type { Checkpoint } from "./checkpoint.js";
+import { allSegments } from "./checkpoint.js";
 import { DamageError } from "./damage.js";
 import type { Disk } from "./disk.js";
 import { DiskError, readWholeFile, writeAll } from "./disk.js";
@@ -102,6 +103,12 @@ async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint
       `start offset ${String(startOffset)}, end offset ${String(endOffset)}, ` +
       `${String(segments.length)} segments, ` +
       `segment size ${String(segmentBytes)}, cluster ${clusterId === "" ? "none yet" : clusterId}`,
+  );
+  const { logs = [], cursors = [] } = loaded.named ?? {};
+  report.say(
+    `checkpoint: ${String(logs.length)} named logs, ` +
+      `${String(allSegments(loaded).length)} segments in all logs, ` +
+      `${String(cursors.length)} cursors`,
   );
   if (loaded.configurationIndex > 0) {
     const { configurationIndex, configuration } = loaded;

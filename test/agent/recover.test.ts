@@ -244,7 +244,10 @@ describe("recovery", () => {
 
   test("loses only the records after the damage if the damage is accepted", async () => {
     const disk = await damaged();
+    await disk.makeDirectory("keys/0000000000");
     const { clusterId, endOffset } = await recovered(disk, { acceptsDamage: true });
+    // An index by key may name the lost records.
+    expect(await disk.list("keys")).toEqual([]);
     expect(endOffset).toBeGreaterThan(5);
     expect(endOffset).toBeLessThan(values.length);
     const { simulation, nodes } = worldOf([disk]);
@@ -298,6 +301,13 @@ describe("a survey", () => {
     expect(isFurther(survey("a", 2, 90), survey("b", 3, 4))).toBe(false);
   });
 
+  test("prefers an undamaged directory among those with the same Raft log", () => {
+    const damage = [{ file: "logs/0000000001/0.log", position: 0, what: "the file is missing" }];
+    const damaged = { ...survey("a", 3, 5), commitIndex: 5, damage };
+    expect(compare([damaged, survey("b", 3, 5)]).best?.nodeId).toBe("b");
+    expect(compare([damaged, survey("b", 3, 4)]).best?.nodeId).toBe("a");
+  });
+
   test.each([
     [["a"], 1, true],
     [["a"], 2, false],
@@ -324,7 +334,8 @@ describe("a survey", () => {
   test("is read from a report, and other text is refused", () => {
     const report = JSON.stringify({ directories: [survey("a", 1, 1)] });
     expect(parseSurveys(report)).toEqual([survey("a", 1, 1)]);
-    for (const text of ["", "{}", "[]", '{"directories":[{}]}', '{"directories":1}']) {
+    const badLogs = JSON.stringify({ directories: [{ ...survey("a", 1, 1), logs: [null] }] });
+    for (const text of ["", "{}", "[]", '{"directories":[{}]}', '{"directories":1}', badLogs]) {
       expect(parseSurveys(text)).toBeUndefined();
     }
   });

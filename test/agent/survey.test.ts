@@ -75,6 +75,7 @@ test("a survey counts everything after the checkpoint, in entries and in records
     startOffset: 3,
     endOffset: 7,
     endOffsetMax: 7 + 5 + 6 * 300,
+    logs: [],
     ...newer,
     damage: [],
   });
