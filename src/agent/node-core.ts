@@ -7,6 +7,7 @@
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
+import type { ProducerLimits } from "../machine/producers.js";
 import { Autopilot } from "../membership/autopilot.js";
 import { promotionBlock } from "../membership/voters.js";
 import type { Logger } from "../observability/logger.js";
@@ -37,6 +38,7 @@ import { ReplicatedLogs } from "../service/replicated-logs.js";
 import { Cursors } from "../service/cursors.js";
 import { RoundTrips } from "../service/round-trips.js";
 import { VoteNotes } from "../service/vote-notes.js";
+import { formatVersionMax } from "../storage/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log.js";
 import type { CommitLogOptions } from "../storage/commit-log.js";
 import { DamageError } from "../storage/damage.js";
@@ -111,6 +113,12 @@ export interface NodeLimits {
   readonly replica?: Partial<Pick<ReplicaOptions, "clockPatienceMs" | "recentKeysMax">>;
   /** How long the claim of a cursor lasts without a renewal. */
   readonly claimMs?: number;
+  /** Maximum number of cursors. */
+  readonly cursorsMax?: number;
+  /** How many producers are remembered. Must be equal on all nodes. */
+  readonly producers?: ProducerLimits;
+  /** The disk format of a cluster that this node founds. With 2, it starts as release 0.2.0 did. */
+  readonly format?: number;
 }
 
 /** Maximum bytes of the records of one append, which all go into one entry. */
@@ -189,6 +197,7 @@ export class NodeCore {
       replica,
       logs: this.logs,
       claimMs: parts.limits?.claimMs,
+      cursorsMax: parts.limits?.cursorsMax,
     });
     this.history = new MembershipHistory(parts.clock.wallNow());
     this.cluster = this.#openCluster(votes);
@@ -258,7 +267,6 @@ export class NodeCore {
       replica: this.replica,
       peers,
       clock,
-      id: self.id,
       nodeName: self.name,
       retention: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
       logsMax: options.logsMax,
@@ -344,6 +352,7 @@ export class NodeCore {
       logs: replica.logs,
       checkpoints: directory.checkpoints,
       source: snapshots,
+      producers: this.#parts.limits?.producers,
       sources: (offering) => {
         const members = this.#membership.members;
         // Start with the member after this node in the list, so that nodes that fetch at the same
@@ -456,9 +465,10 @@ async function openNodeReplica(parts: NodeCoreParts): Promise<Replica> {
   const { nodeId, clusterId, isFounding, hasLog } = directory.identity;
   const { id, name, rpcAddr, httpAddr } = self;
   const member = { id, name, rpcAddr, httpAddr };
+  const format = parts.limits?.format ?? formatVersionMax;
   const founding =
     isFounding && clusterId !== null
-      ? { settings: { clusterId, segmentBytes: options.segmentBytes }, member }
+      ? { settings: { clusterId, segmentBytes: options.segmentBytes, format }, member }
       : undefined;
   const tickMs = Math.max(1, Math.round(options.heartbeatMs / ticksPerHeartbeat));
   const electionTicks = Math.max(1, Math.round(options.electionTimeoutMs / tickMs));
@@ -491,6 +501,7 @@ async function openNodeReplica(parts: NodeCoreParts): Promise<Replica> {
     options: {
       ...replicaDefaults,
       ...parts.limits?.replica,
+      producers: parts.limits?.producers,
       tickMs,
       electionTicks,
       pendingBytesMax: options.pendingBytesMax,

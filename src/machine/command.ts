@@ -20,7 +20,7 @@
  *
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
- *      2  u16  flags: bit 0 expected offset, bit 1 producer, bit 2 cursor; others are 0
+ *      2  u16  flags: bit 0 expected offset, bit 1 producer, bit 2 cursor, bit 3 since; others are 0
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -28,6 +28,7 @@
  *     20  u64  if bit 0: the offset that its first record must get
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
+ *      …  u64  if bit 3 (format 3): a position from before the append's first try
  *      …  u64  if bit 1: the producer's sequence
  *      …  utf8 if bit 1: the producer's id, to the end of the block
  *
@@ -55,6 +56,8 @@ const numberBytes = 8;
 const hasExpectedOffset = 1;
 const hasProducer = 2;
 const hasCursor = 4;
+const hasSince = 8;
+const knownFlags = hasExpectedOffset | hasProducer | hasCursor | hasSince;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
 export const conditionBytesMax = framePreambleBytesMax;
@@ -84,7 +87,9 @@ export function conditionBytesOf({ expectedOffset, producer, cursor }: Append): 
   if (expectedOffset === undefined && producer === undefined && cursor === undefined) return 0;
   const producerBytes = producer === undefined ? 0 : numberBytes + Buffer.byteLength(producer.id);
   const offsetBytes = expectedOffset === undefined ? 0 : numberBytes;
-  return placeBytes + offsetBytes + (cursor === undefined ? 0 : cursorBytes) + producerBytes;
+  const sinceBytes = producer?.since === undefined ? 0 : numberBytes;
+  const stepBytes = cursor === undefined ? 0 : cursorBytes;
+  return placeBytes + offsetBytes + stepBytes + sinceBytes + producerBytes;
 }
 
 /** A condition, as the state machine reads it. */
@@ -105,6 +110,8 @@ export interface Condition {
 export interface Settings {
   readonly clusterId: string;
   readonly segmentBytes: number;
+  /** The disk format that the cluster starts with. Releases before 0.3.0 start with format 1. */
+  readonly format?: number | undefined;
 }
 
 /** Appends to the same log, which share an entry. */
@@ -235,7 +242,8 @@ function writeCondition(
   const flags =
     (expectedOffset === undefined ? 0 : hasExpectedOffset) |
     (producer === undefined ? 0 : hasProducer) |
-    (cursor === undefined ? 0 : hasCursor);
+    (cursor === undefined ? 0 : hasCursor) |
+    (producer?.since === undefined ? 0 : hasSince);
   target.writeUInt16BE(bytes, at);
   target.writeUInt16BE(flags, at + 2);
   target.writeUInt32BE(place.firstRecord, at + 4);
@@ -253,6 +261,7 @@ function writeCondition(
     next = target.writeUInt32BE(cursor.epoch, next);
   }
   if (producer !== undefined) {
+    if (producer.since !== undefined) next = target.writeBigUInt64BE(BigInt(producer.since), next);
     next = target.writeBigUInt64BE(BigInt(producer.sequence), next);
     next += target.write(producer.id, next);
   }
@@ -279,7 +288,7 @@ export function decodeConditions(preamble: Buffer): Condition[] {
 
 function decodeCondition(block: Buffer): Condition {
   const flags = block.readUInt16BE(2);
-  const isKnown = flags > 0 && (flags & ~(hasExpectedOffset | hasProducer | hasCursor)) === 0;
+  const isKnown = flags > 0 && (flags & ~knownFlags) === 0;
   assert(isKnown, "a condition is of a known kind");
   let at = placeBytes;
   const number = (): number => {
@@ -297,6 +306,7 @@ function decodeCondition(block: Buffer): Condition {
     (flags & hasCursor) === 0
       ? undefined
       : { cursor: u32(), from: number(), to: number(), epoch: u32() };
+  const since = (flags & hasSince) === 0 ? undefined : number();
   const sequence = (flags & hasProducer) === 0 ? undefined : number();
   const id = block.subarray(at).toString();
   assert((sequence === undefined) === (id === ""), "a condition has a known length");
@@ -307,7 +317,7 @@ function decodeCondition(block: Buffer): Condition {
     bytes: block.readUInt32BE(16),
     expectedOffset,
     cursor,
-    producer: sequence === undefined ? undefined : { id, sequence },
+    producer: sequence === undefined ? undefined : { id, sequence, since },
   };
 }
 
@@ -320,10 +330,20 @@ export function encodeSettings(settings: Settings, timestampMs: number): Buffer 
 /** @throws InvariantError */
 export function decodeSettings(body: Buffer): Settings {
   const value = JSON.parse(body.toString()) as Partial<Settings>;
-  const { clusterId, segmentBytes } = value;
+  const { clusterId, segmentBytes, format } = value;
   assert(typeof clusterId === "string" && clusterId !== "", "settings name the cluster");
   assert(Number.isSafeInteger(segmentBytes), "settings name the segment size");
-  return { clusterId, segmentBytes: segmentBytes ?? 0 };
+  return { clusterId, segmentBytes: segmentBytes ?? 0, format };
+}
+
+/** Makes the frame of a command that raises the disk format. */
+export function encodeFormat(format: number, timestampMs: number): Buffer {
+  const body = Buffer.from(JSON.stringify({ format }));
+  return controlFrame(frameKinds.format, { key: 0, term: 0, timestampMs }, body);
+}
+
+export function decodeFormat(body: Buffer): number {
+  return (JSON.parse(body.toString()) as { readonly format: number }).format;
 }
 
 /** Makes the frame of a command that changes logs. */

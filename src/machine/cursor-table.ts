@@ -8,6 +8,7 @@
  * must be the same on all members.
  *
  * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
+ * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
  * Changing a row must create a new object, because a checkpoint compares the objects to find out
  * what has changed.
  */
@@ -22,8 +23,15 @@ export type CursorChange =
       readonly name: string;
       readonly offset: number;
     }
-  /** Moves the cursor forward. A late or repeated move changes nothing. */
-  | (OfCursor & { readonly type: "move"; readonly offset: number })
+  /**
+   * Moves the cursor forward. A late or repeated move changes nothing. With `from` (format 3), the
+   * move is refused if the cursor was set back below that offset.
+   */
+  | (OfCursor & {
+      readonly type: "move";
+      readonly offset: number;
+      readonly from?: number | undefined;
+    })
   /** Moves the cursor forward or back. */
   | (OfCursor & { readonly type: "set"; readonly offset: number })
   | (OfCursor & { readonly type: "claim"; readonly holder: string })
@@ -37,7 +45,7 @@ interface OfCursor {
 }
 
 /** Why a change had no effect. */
-export type CursorFault = "unknown" | "taken" | "beyond-end";
+export type CursorFault = "unknown" | "taken" | "moved" | "beyond-end";
 
 /** A cursor after its change, or why the change had no effect. */
 export interface CursorAnswer {
@@ -60,6 +68,8 @@ export interface CursorStep {
 type EndOf = (log: number) => number | undefined;
 
 export class CursorTable {
+  /** Every new claim gets a higher epoch than this. undefined before format 3. */
+  epochFloor: number | undefined;
   #nextCursor: number;
   readonly #rows = new Map<number, CursorRow>();
   /** By log and name. */
@@ -109,11 +119,13 @@ export class CursorTable {
     const { epoch } = change;
     if (change.type === "claim" || change.type === "release") {
       if (row.epoch !== epoch) return { row, fault: "taken" };
-      const holder = change.type === "claim" ? change.holder : "";
-      return this.#changed({ ...row, epoch: epoch + 1, holder });
+      if (change.type === "release") return this.#changed({ ...row, epoch: epoch + 1, holder: "" });
+      const next = Math.max(epoch, this.epochFloor ?? 0) + 1;
+      return this.#changed({ ...row, epoch: next, holder: change.holder });
     }
     const { offset } = change;
     if (!mayMove(row, epoch)) return { row, fault: "taken" };
+    if (change.type === "move" && row.offset < (change.from ?? 0)) return { row, fault: "moved" };
     if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
     if (change.type === "move" && offset <= row.offset) return { row };
     return this.#changed({ ...row, offset, movedMs });
@@ -139,6 +151,7 @@ export class CursorTable {
   }
 
   #delete(row: CursorRow): void {
+    if (this.epochFloor !== undefined) this.epochFloor = Math.max(this.epochFloor, row.epoch);
     this.#rows.delete(row.cursor);
     this.#numbers.delete(keyOf(row.log, row.name));
   }

@@ -12,8 +12,9 @@
  * Invariants:
  *
  * - Producers are ordered by the position of their newest append among the records of all logs, and
- *   then by id. Idempotency keys are ordered in the same way, in a list of their own. A node that
- *   starts from a checkpoint sorts both lists again, so nothing else may affect the order.
+ *   then by id. Idempotency keys have a list of their own. From format 3 on, so do the ids that
+ *   clients make up. A node that starts from a checkpoint sorts all lists again, so nothing else
+ *   may affect the order.
  * - All logs share one table. An id starts with a one-letter prefix. In a named log, the log's
  *   number follows that letter (`idIn`).
  * - The sequences of a producer rise.
@@ -47,6 +48,8 @@ export type Remembered = ProducerRow["appends"][number];
 export const keyPrefix = "k/";
 /** Matches the id of an idempotency key, with or without the number of a named log. */
 const keyPattern = /^k\d*\//;
+/** Matches an id that a client has made up. */
+const clientPattern = /^p\d*\/~/;
 
 /** The id of a log's producer in the table: `k7/order` for `k/order` in log 7. */
 export function idIn(log: number | undefined, id: string): string {
@@ -60,6 +63,24 @@ export const producerCountMax = 8192;
  * Maximum number of remembered keys. They have their own limit, so they never push out a producer.
  */
 export const keyCountMax = 32_768;
+/**
+ * Maximum number of remembered ids that clients made up. A client needs one for each log that it
+ * appends to. They have their own limit, so they never push out a producer that a program named.
+ */
+export const clientCountMax = 32_768;
+
+/** The length of each list. Only the simulator uses other limits than `producerLimits`. */
+export interface ProducerLimits {
+  readonly named: number;
+  readonly clients: number;
+  readonly keys: number;
+}
+
+export const producerLimits: ProducerLimits = Object.freeze({
+  named: producerCountMax,
+  clients: clientCountMax,
+  keys: keyCountMax,
+});
 /** Number of appends that are remembered for each producer. */
 export const appendCountMax = 5;
 /**
@@ -85,27 +106,93 @@ export type Settlement = Remembered | "never" | "open" | "forgotten" | "uncertai
 
 /** Everything that is remembered about producers. */
 export class Producers {
-  readonly #named: Kind;
+  readonly #limits: ProducerLimits;
   readonly #keys: Kind;
+  #named: Kind;
+  /** undefined before format 3. */
+  #clients: Kind | undefined;
+  #floor: number;
 
   /**
    * @param clock Only decides whether an append that isn't remembered may have been forgotten. It
    *   never affects what is remembered.
+   * @param floor `Floors.position`; undefined before format 3.
    */
-  constructor(states: readonly ProducerRow[], clock: Pick<Clock, "now">) {
-    const isKey = ({ id }: ProducerRow): boolean => keyPattern.test(id);
-    const named = states.filter((state) => !isKey(state));
-    this.#named = new Kind(named, producerCountMax, clock);
-    this.#keys = new Kind(states.filter(isKey), keyCountMax, clock);
+  constructor(
+    states: readonly ProducerRow[],
+    clock: Pick<Clock, "now">,
+    limits: ProducerLimits = producerLimits,
+    floor?: number,
+  ) {
+    const keys: ProducerRow[] = [];
+    const clients: ProducerRow[] = [];
+    const named: ProducerRow[] = [];
+    for (const row of states) {
+      if (keyPattern.test(row.id)) keys.push(row);
+      else (floor !== undefined && clientPattern.test(row.id) ? clients : named).push(row);
+    }
+    this.#limits = limits;
+    this.#floor = floor ?? 0;
+    const mayHaveForgotten = this.#floor > 0;
+    this.#keys = new Kind(keys, limits.keys, clock);
+    this.#named = new Kind(named, limits.named, clock, mayHaveForgotten);
+    if (floor !== undefined) {
+      this.#clients = new Kind(clients, limits.clients, clock, mayHaveForgotten);
+    }
+  }
+
+  /** `Floors.position`. */
+  get floor(): number {
+    return this.#floor;
+  }
+
+  /** Starts format 3: the ids that clients made up move to a list of their own. */
+  separateClients(): void {
+    // The two shorter lists no longer show that the full one has forgotten producers.
+    this.#floor = this.#named.forgottenBelow;
+    const all = this.#named;
+    this.#named = all.part((id) => !clientPattern.test(id), this.#limits.named);
+    this.#clients = all.part((id) => clientPattern.test(id), this.#limits.clients);
   }
 
   #kindOf(id: string): Kind {
-    return keyPattern.test(id) ? this.#keys : this.#named;
+    if (keyPattern.test(id)) return this.#keys;
+    return this.#clients !== undefined && clientPattern.test(id) ? this.#clients : this.#named;
   }
 
-  /** All producers, then all keys, each in the order of their newest appends. */
+  /** All lists, each in the order of the newest appends. */
   states(): readonly ProducerRow[] {
-    return [...this.#named.states(), ...this.#keys.states()];
+    return [this.#named, this.#clients, this.#keys].flatMap((kind) => kind?.states() ?? []);
+  }
+
+  /** The length of the shortest list: this many appends can make a producer be forgotten. */
+  get countMin(): number {
+    const { named, clients, keys } = this.#limits;
+    return Math.min(named, clients, keys);
+  }
+
+  /**
+   * True if an append that counts as new may in fact have been applied and forgotten. Only an
+   * append with `since` can be suspected.
+   *
+   * @param position The position of the next record.
+   */
+  mayBeForgotten({ id, since }: ProducerSequence, position: number): boolean {
+    if (since === undefined || since >= position) return false;
+    const kind = this.#kindOf(id);
+    return !kind.has(id) && since < this.#forgottenBelow(kind);
+  }
+
+  /** True if an append that is too old may have been applied. */
+  mayHaveApplied({ id, sequence }: ProducerSequence): boolean {
+    const kind = this.#kindOf(id);
+    const appends = kind.appendsOf(id);
+    if (sequence > (appends[0]?.sequence ?? 0)) return false;
+    return appends.length === appendCountMax || this.#forgottenBelow(kind) > 0;
+  }
+
+  #forgottenBelow(kind: Kind): number {
+    return Math.max(kind === this.#keys ? 0 : this.#floor, kind.forgottenBelow);
   }
 
   /** Looks up an append. */
@@ -147,7 +234,7 @@ interface Known {
   readonly forgottenBeforeMs: number;
 }
 
-/** Producers that share one limit: either the named ones or the keys. */
+/** Producers that share one limit. */
 class Kind {
   readonly #countMax: number;
   /** By id. */
@@ -161,24 +248,57 @@ class Kind {
   /** The latest `learntMs` of all producers that have been forgotten. */
   #forgottenMs: number;
 
-  constructor(states: readonly ProducerRow[], countMax: number, clock: Pick<Clock, "now">) {
+  /** @param hasForgotten True if producers may have been forgotten although the list has room. */
+  constructor(
+    states: readonly ProducerRow[],
+    countMax: number,
+    clock: Pick<Clock, "now">,
+    hasForgotten = false,
+  ) {
     this.#countMax = countMax;
     this.#clock = clock;
     const learntMs = clock.now();
-    this.#forgottenMs = states.length < countMax ? -Infinity : learntMs;
+    this.#forgottenMs = states.length < countMax && !hasForgotten ? -Infinity : learntMs;
     for (const row of [...states].sort(compareProducers)) {
       assert(row.appends.length > 0, "a producer that is remembered has appended");
       this.#put({ row, learntMs, forgottenBeforeMs: this.#forgottenMs });
     }
   }
 
-  states(): Iterable<ProducerRow> {
+  /** A list with some of these producers. */
+  part(isWanted: (id: string) => boolean, countMax: number): Kind {
+    const part = new Kind([], countMax, this.#clock);
+    part.#forgottenMs = this.#forgottenMs;
+    for (const id of [...this.#older, ...this.#last].filter(isWanted)) {
+      part.#put(present(this.#known.get(id), "every listed producer is remembered"));
+    }
+    part.#forget();
+    return part;
+  }
+
+  /** Forgotten producers had their newest append below this position; 0 if the list has room. */
+  get forgottenBelow(): number {
+    if (this.#known.size < this.#countMax) return 0;
+    const [oldest] = this.#older;
+    const known = oldest === undefined ? undefined : this.#known.get(oldest);
+    return (known === undefined ? this.#lastPosition : positionOf(known.row)) + 1;
+  }
+
+  has(id: string): boolean {
+    return this.#known.has(id);
+  }
+
+  appendsOf(id: string): readonly Remembered[] {
+    return this.#known.get(id)?.row.appends ?? [];
+  }
+
+  states(): readonly ProducerRow[] {
     const ids = [...this.#older, ...this.#last];
     return ids.map((id) => present(this.#known.get(id), "every listed producer is remembered").row);
   }
 
   find({ id, sequence }: ProducerSequence): Verdict {
-    const appends = this.#known.get(id)?.row.appends ?? [];
+    const appends = this.appendsOf(id);
     if (sequence > (appends.at(-1)?.sequence ?? -1)) return "new";
     return appends.find((append) => append.sequence === sequence) ?? "too-old";
   }

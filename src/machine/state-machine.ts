@@ -13,6 +13,7 @@ import { crc32 } from "node:zlib";
 import { InvariantError, assert } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import type { Checkpoint, NamedLogs } from "../storage/checkpoint.js";
+import { formatVersionMax, formatWithLogs } from "../storage/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-logs.js";
 import type { FrameHeader } from "../storage/frame.js";
 import { frameBody, frameKinds, framePreamble, readHeader } from "../storage/frame.js";
@@ -20,6 +21,7 @@ import type { Condition } from "./command.js";
 import {
   decodeConditions,
   decodeCursorChanges,
+  decodeFormat,
   decodeLogChanges,
   decodeParts,
   decodeSettings,
@@ -29,7 +31,7 @@ import type { CursorAnswer } from "./cursor-table.js";
 import { CursorTable } from "./cursor-table.js";
 import type { LogChanges } from "./log-table.js";
 import { LogTable } from "./log-table.js";
-import type { ProducerSequence, Remembered, Settlement } from "./producers.js";
+import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
 import { Producers, idIn } from "./producers.js";
 
 /** A Raft entry, as far as the state machine needs it. */
@@ -62,16 +64,22 @@ export interface Dropped {
       }
     /** Its cursor is at another offset, or may not be moved with this epoch. */
     | { readonly type: "cursor"; readonly answer: CursorAnswer }
-    /** It is already in the log. */
-    | { readonly type: "duplicate"; readonly original: Remembered }
-    /**
-     * A client was told that this append will never be applied. To make sure of that, a void append
-     * (producers.ts) has used up its sequence.
-     */
-    | { readonly type: "void" }
-    /** Its producer has appended since then, and no node remembers what happened to this append. */
-    | { readonly type: "too-old" };
+    | Repeat;
 }
+
+/** Why an append with a producer isn't new. */
+export type Repeat =
+  /** It is already in the log. */
+  | { readonly type: "duplicate"; readonly original: Remembered }
+  /**
+   * A client was told that this append will never be applied. To make sure of that, a void append
+   * (producers.ts) has used up its sequence.
+   */
+  | { readonly type: "void" }
+  /** Its producer has used later sequences. */
+  | { readonly type: "too-old"; readonly mayBeApplied: boolean }
+  /** Its producer may have been forgotten since the first try. */
+  | { readonly type: "forgotten"; readonly position: number };
 
 /** The result of an entry, or of its part for one log. */
 export interface Applied {
@@ -126,12 +134,18 @@ export class StateMachine {
   readonly #producers: Producers;
 
   /** @param clock Doesn't affect how entries are applied (machine/producers.ts). */
-  constructor(logs: CommitLogs, checkpoint: Checkpoint, clock: Pick<Clock, "now">) {
+  constructor(
+    logs: CommitLogs,
+    checkpoint: Checkpoint,
+    clock: Pick<Clock, "now">,
+    limits?: ProducerLimits,
+  ) {
     this.#logs = logs;
     this.#table = new LogTable(checkpoint.named);
     this.#position = checkpoint.named?.position;
     const { cursors = [], nextCursor = 1 } = checkpoint.named ?? {};
     this.#cursors = new CursorTable(cursors, nextCursor, (log) => this.#endOf(log));
+    this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#appliedIndex = checkpoint.appliedIndex;
     this.#appliedTerm = checkpoint.appliedTerm;
     this.#configurationIndex = checkpoint.configurationIndex;
@@ -139,7 +153,12 @@ export class StateMachine {
     this.#timestampMs = checkpoint.timestampMs;
     this.#segmentBytes = checkpoint.segmentBytes;
     this.#clusterId = checkpoint.clusterId;
-    this.#producers = new Producers(checkpoint.producers, clock);
+    this.#producers = new Producers(
+      checkpoint.producers,
+      clock,
+      limits,
+      checkpoint.floors?.position,
+    );
     const { startOffset, endOffset } = logs.default;
     const isAtCheckpoint =
       endOffset === checkpoint.endOffset && startOffset === checkpoint.startOffset;
@@ -155,7 +174,8 @@ export class StateMachine {
    * that it doesn't know.
    */
   get format(): number {
-    return this.#position === undefined ? 1 : 2;
+    if (this.#cursors.epochFloor !== undefined) return 3;
+    return this.#position === undefined ? 1 : formatWithLogs;
   }
 
   /** Timestamp of the newest record, or 0. Later records never have a lower one. */
@@ -187,6 +207,39 @@ export class StateMachine {
     return this.#producers.settlementOf({ id: idIn(log, id), sequence });
   }
 
+  /**
+   * Why an append with this producer would add nothing after the entries applied so far; undefined
+   * if it's new.
+   */
+  repeatOf(producer: ProducerSequence, log: number | undefined): Repeat | undefined {
+    const position = this.#position ?? this.#logs.default.endOffset;
+    return this.#repeatOf(producerIn(log, producer), { position, isVoid: false });
+  }
+
+  #repeatOf(
+    producer: ProducerSequence,
+    { position, isVoid }: { readonly position: number; readonly isVoid: boolean },
+  ): Repeat | undefined {
+    const producers = this.#producers;
+    const verdict = producers.find(producer);
+    if (verdict === "new") {
+      return producers.mayBeForgotten(producer, position)
+        ? { type: "forgotten", position }
+        : undefined;
+    }
+    if (verdict === "too-old") {
+      return { type: "too-old", mayBeApplied: producers.mayHaveApplied(producer) };
+    }
+    return verdict.count === 0 && !isVoid
+      ? { type: "void" }
+      : { type: "duplicate", original: verdict };
+  }
+
+  /** This many appends can make the machine forget a producer. */
+  get producerCountMin(): number {
+    return this.#producers.countMin;
+  }
+
   /** The cluster's id from the settings entry, or empty before that. */
   get clusterId(): string {
     return this.#clusterId;
@@ -196,6 +249,7 @@ export class StateMachine {
   capture(): Checkpoint {
     const { segments, startOffset, endOffset } = this.#logs.default.state();
     const named = this.#captureNamed();
+    const { epochFloor: epoch } = this.#cursors;
     return {
       appliedIndex: this.#appliedIndex,
       appliedTerm: this.#appliedTerm,
@@ -209,6 +263,7 @@ export class StateMachine {
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
+      ...(epoch === undefined ? {} : { floors: { epoch, position: this.#producers.floor } }),
     };
   }
 
@@ -274,8 +329,12 @@ export class StateMachine {
         const settings = decodeSettings(frameBody(frame, 0, header));
         this.#clusterId = settings.clusterId;
         this.#segmentBytes = settings.segmentBytes;
+        this.#raiseFormat(settings.format ?? 1);
         return nothingApplied;
       }
+      case frameKinds.format:
+        this.#raiseFormat(decodeFormat(frameBody(frame, 0, header)));
+        return nothingApplied;
       case frameKinds.trim:
         // The commit log clamps the offset to its own range, which depends only on earlier entries.
         this.#logs.default.trim(decodeTrim(frameBody(frame, 0, header)));
@@ -283,6 +342,14 @@ export class StateMachine {
       default:
         throw new InvariantError(`a command of kind ${String(header.kind)} is known`);
     }
+  }
+
+  /** Format 2 needs no such step. It starts with the first change of logs or cursors. */
+  #raiseFormat(format: number): void {
+    assert(format <= formatVersionMax, "the disk format is known");
+    if (format < 3 || this.format >= 3) return;
+    this.#cursors.epochFloor = 0;
+    this.#producers.separateClients();
   }
 
   #noteTime({ timestampMs }: FrameHeader): void {
@@ -392,14 +459,11 @@ export class StateMachine {
     { offset, position }: { readonly offset: number; readonly position: number | undefined },
   ): Dropped["why"] | undefined {
     const { expectedOffset, count, cursor } = condition;
-    const producer = producerIn(log, condition.producer);
+    const producer = condition.producer && producerIn(log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
-    const verdict = producer === undefined ? "new" : this.#producers.find(producer);
-    if (verdict === "too-old") return { type: "too-old" };
-    if (verdict !== "new") {
-      const isVoid = verdict.count === 0 && count > 0;
-      return isVoid ? { type: "void" } : { type: "duplicate", original: verdict };
-    }
+    const terms = { position: position ?? offset, isVoid: count === 0 };
+    const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
+    if (repeat !== undefined) return repeat;
     if (expectedOffset !== undefined && expectedOffset !== offset) {
       return { type: "mismatch", actualOffset: offset };
     }
@@ -416,12 +480,9 @@ export class StateMachine {
 }
 
 /** The producer, with the id that it has in the table that all logs share. */
-function producerIn(
-  log: number | undefined,
-  producer: ProducerSequence | undefined,
-): ProducerSequence | undefined {
-  if (log === undefined || producer === undefined) return producer;
-  return { id: idIn(log, producer.id), sequence: producer.sequence };
+function producerIn(log: number | undefined, producer: ProducerSequence): ProducerSequence {
+  if (log === undefined) return producer;
+  return { id: idIn(log, producer.id), sequence: producer.sequence, since: producer.since };
 }
 
 /** The body without the records of some appends. */

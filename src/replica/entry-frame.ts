@@ -66,6 +66,7 @@ export function decodeEntry(
     case frameKinds.logRecords:
     case frameKinds.logs:
     case frameKinds.cursors:
+    case frameKinds.format:
       return { entry: { index, term, kind: "command", data: buffer.subarray(position, end) }, end };
     default:
       return undefined;

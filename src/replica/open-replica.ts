@@ -104,7 +104,7 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
     random,
   );
   configurationNow = () => raft.status().configuration;
-  const machine = new StateMachine(logs, checkpoint, clock);
+  const machine = new StateMachine(logs, checkpoint, clock, parts.options.producers);
   if (opened.tornBytes > 0) parts.logger.warn({ bytes: opened.tornBytes }, "torn-tail-zeroed");
   const { needless: files } = opened;
   if (files.length > 0) parts.logger.warn({ files }, "raft-log-files-dropped");

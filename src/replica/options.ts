@@ -2,6 +2,8 @@
  * Settings of a replica. Those without a default follow from the options of the node
  * (src/agent/node-core.ts).
  */
+import type { ProducerLimits } from "../machine/producers.js";
+
 export interface ReplicaOptions {
   /** Length of a tick, the core's unit of time. */
   readonly tickMs: number;
@@ -27,6 +29,8 @@ export interface ReplicaOptions {
   readonly clockPatienceMs: number;
   /** Maximum number of keys that an index by key holds in memory before writing them to disk. */
   readonly recentKeysMax: number;
+  /** How many producers are remembered. Only the simulator sets this, equally on all nodes. */
+  readonly producers?: ProducerLimits | undefined;
 }
 
 export const replicaDefaults: Pick<

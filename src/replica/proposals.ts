@@ -19,7 +19,7 @@ import {
   encodeParts,
   partBytes,
 } from "../machine/command.js";
-import type { Applied, Dropped } from "../machine/state-machine.js";
+import type { Applied, Dropped, Repeat } from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, refusalError, stopping, unknownLog } from "./refusals.js";
 
@@ -421,21 +421,42 @@ function answerOf(pending: Pending, { why }: Dropped): Appended | ProglogError {
   switch (why.type) {
     case "mismatch":
       return mismatch(pending, why.actualOffset);
-    case "duplicate": {
-      const { offset, count, timestampMs } = why.original;
-      return { offset, count, timestampMs, isDuplicate: true };
-    }
     case "cursor":
       return cursorError(why.answer);
+    default:
+      return repeatAnswer(why);
+  }
+}
+
+/** The answer to an append that isn't new. */
+export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
+  switch (repeat.type) {
+    case "duplicate": {
+      const { offset, count, timestampMs } = repeat.original;
+      return { offset, count, timestampMs, isDuplicate: true };
+    }
     case "void":
       return new ProglogError(
         "sequence-too-old",
         "A client has already been told that this sequence will never be applied.",
       );
-    case "too-old":
+    case "too-old": {
+      const rest = repeat.mayBeApplied
+        ? "The outcome of this one is no longer remembered."
+        : "This one was skipped, and can't be applied any more.";
       return new ProglogError(
         "sequence-too-old",
-        "The producer has used later sequences. The outcome of this one is no longer remembered.",
+        `The producer has used later sequences. ${rest}`,
+        {
+          outcome: repeat.mayBeApplied ? "unknown" : "not_applied",
+        },
+      );
+    }
+    case "forgotten":
+      return new ProglogError(
+        "sequence-too-old",
+        "The cluster may have forgotten this producer. An earlier try may have been applied.",
+        { outcome: "unknown", fields: { position: repeat.position } },
       );
   }
 }

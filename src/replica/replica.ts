@@ -6,12 +6,16 @@
  */
 import { ProglogError } from "../common/errors.js";
 import type { Append } from "../machine/command.js";
-import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "../machine/command.js";
+import {
+  encodeCursorChanges,
+  encodeFormat,
+  encodeLogChanges,
+  encodeTrim,
+} from "../machine/command.js";
 import type { CursorAnswer, CursorChange } from "../machine/cursor-table.js";
 import type { LogChanges } from "../machine/log-table.js";
 import type { ProducerSequence, Settlement } from "../machine/producers.js";
-import { producerCountMax } from "../machine/producers.js";
-import type { Applied, StateMachine } from "../machine/state-machine.js";
+import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
 import { hasQuorum } from "../raft/index.js";
 import type { CommitLog } from "../storage/commit-log.js";
@@ -60,6 +64,12 @@ export class Replica {
    * once, so that a caller that retries without a pause can't block the event loop.
    */
   #mayHurry = false;
+  /** The format that this node has decided to use as the leader of a term. */
+  #expected = { term: 0, format: 1 };
+  /** The number of changes of logs that wait for their answer. */
+  #logChangeCount = 0;
+  /** Changes of logs whose outcome was unknown in this term are at or below this index. */
+  #unsure = { term: 0, index: 0 };
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
@@ -117,9 +127,39 @@ export class Replica {
     return this.#loop.applier.machine.table;
   }
 
-  /** The disk format that a member has to know. */
-  get format(): number {
+  /** True if no entry in this leader's log will still change the names or settings of logs. */
+  get isLogTableSettled(): boolean {
+    const { term, index } = this.#unsure;
+    const isSure = term !== this.term || this.appliedIndex >= index;
+    return this.#logChangeCount === 0 && isSure && this.hasAppliedInTerm;
+  }
+
+  /** The disk format of the entries that are applied here. */
+  get appliedFormat(): number {
     return this.#loop.applier.machine.format;
+  }
+
+  /** The disk format that a member has to know, including what this leader is about to write. */
+  get format(): number {
+    const { term, format } = this.#expected;
+    return Math.max(this.appliedFormat, term === this.term ? format : 1);
+  }
+
+  /** Notes that this leader is about to propose an entry of this format. */
+  expectFormat(format: number): void {
+    this.#expected = { term: this.term, format: Math.max(format, this.format) };
+  }
+
+  /** Raises the disk format. Resolves when that is committed and applied here. */
+  async raiseFormat(format: number): Promise<void> {
+    this.expectFormat(format);
+    await this.#command(encodeFormat(format, this.#parts.clock.wallNow()));
+    this.#parts.logger.info({ format }, "format-raised");
+  }
+
+  /** True if messages from this member have arrived in the last two election timeouts. */
+  isHeard(id: NodeId): boolean {
+    return this.#loop.isHeard(id);
   }
 
   get appliedIndex(): number {
@@ -158,6 +198,11 @@ export class Replica {
     return this.#loop.applier.machine.settlementOf(producer, log);
   }
 
+  /** Why an append isn't new, judged by the entries applied here; undefined if it's new. */
+  repeatOf(producer: ProducerSequence, log: number | undefined): Repeat | undefined {
+    return this.#loop.applier.machine.repeatOf(producer, log);
+  }
+
   /** True if this node has applied an entry of this term, and so all entries of earlier terms. */
   get hasAppliedInTerm(): boolean {
     const { raft } = this.#loop;
@@ -172,8 +217,9 @@ export class Replica {
   get mayForgetUnapplied(): boolean {
     // The count doesn't include entries of earlier terms, so it's only valid once those are all
     // applied.
-    const { proposals, raft } = this.#loop;
-    return !this.hasAppliedInTerm || proposals.unappliedCount(raft.term) >= producerCountMax;
+    const { proposals, raft, applier } = this.#loop;
+    if (!this.hasAppliedInTerm) return true;
+    return proposals.unappliedCount(raft.term) >= applier.machine.producerCountMin;
   }
 
   get raftLogBytes(): number {
@@ -332,8 +378,7 @@ export class Replica {
    * @throws ProglogError
    */
   async trim(startOffset: number): Promise<void> {
-    const data = encodeTrim(startOffset, this.#parts.clock.wallNow());
-    await this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
+    await this.#command(encodeTrim(startOffset, this.#parts.clock.wallNow()));
   }
 
   /**
@@ -342,8 +387,15 @@ export class Replica {
    * @throws ProglogError
    */
   async changeLogs(changes: LogChanges): Promise<void> {
-    const data = encodeLogChanges(changes, this.#parts.clock.wallNow());
-    await this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
+    this.#logChangeCount += 1;
+    try {
+      await this.#command(encodeLogChanges(changes, this.#parts.clock.wallNow()));
+    } catch (error) {
+      this.#unsure = { term: this.term, index: this.status().lastIndex };
+      throw error;
+    } finally {
+      this.#logChangeCount -= 1;
+    }
   }
 
   /** Deletes the remains of unfinished snapshots if this node has caught up without them. */
@@ -364,9 +416,12 @@ export class Replica {
    * @throws ProglogError
    */
   async changeCursors(changes: readonly CursorChange[]): Promise<readonly CursorAnswer[]> {
-    const data = encodeCursorChanges(changes, this.#parts.clock.wallNow());
-    const applied = await this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
+    const applied = await this.#command(encodeCursorChanges(changes, this.#parts.clock.wallNow()));
     return applied?.cursors ?? [];
+  }
+
+  async #command(data: Buffer): Promise<Applied | undefined> {
+    return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }
 
   /** @returns What was applied, if the request was an entry. */

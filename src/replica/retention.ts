@@ -23,6 +23,8 @@ export interface RetentionParts {
   readonly commitLog: CommitLog;
   readonly replica: {
     readonly isLeader: boolean;
+    /** False while a change of retention may be in the log without being applied. */
+    readonly isLogTableSettled: boolean;
     /** The named logs, and what each log of the cluster keeps. */
     readonly logTable: {
       readonly defaultRetention: DefaultRetention;
@@ -91,8 +93,10 @@ export class Retention {
     replica.retryRemoval();
     if (!replica.isLeader) return;
     if (this.#bytes > 0 || this.#ageMs > 0) {
+      const settings = replica.logTable.defaultRetention;
       const startOffset = await this.#startWanted();
-      if (startOffset !== undefined && replica.isLeader) {
+      const isCurrent = settings === replica.logTable.defaultRetention && this.#mayTrim;
+      if (startOffset !== undefined && isCurrent) {
         await replica.trim(startOffset);
         logger.info({ startOffset }, "log-trimmed");
       }
@@ -100,11 +104,23 @@ export class Retention {
     if (replica.logTable.size > 0) await this.#trimNamed();
   }
 
+  /** A trim must not follow an entry that tells the cluster to keep the records. */
+  get #mayTrim(): boolean {
+    const { replica } = this.#parts;
+    return replica.isLeader && replica.isLogTableSettled;
+  }
+
   /** All trims share one entry. */
   async #trimNamed(): Promise<void> {
     const { replica, trims, logger } = this.#parts;
-    const trim = await trims.wanted(replica.logTable.rows());
-    if (trim.length === 0 || !replica.isLeader) return;
+    const rows = new Set(replica.logTable.rows());
+    const wanted = await trims.wanted(rows);
+    if (wanted.length === 0) return;
+    // A row is replaced when the log's settings change.
+    const unchanged = [...replica.logTable.rows()].filter((row) => rows.has(row));
+    const logs = new Set(unchanged.map(({ log }) => log));
+    const trim = wanted.filter(([log]) => logs.has(log));
+    if (trim.length === 0 || !this.#mayTrim) return;
     await replica.changeLogs({ trim });
     logger.debug({ logs: trim.length }, "logs-trimmed");
   }

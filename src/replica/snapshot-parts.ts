@@ -7,6 +7,7 @@ import type { Member } from "../raft/index.js";
 import type {
   Checkpoint,
   CursorRow,
+  Floors,
   LogRow,
   LogState,
   NamedLogs,
@@ -47,6 +48,9 @@ export type SnapshotSource = (
 
 /**
  * The checkpoint as bytes. There may be many producers, so their fields are listed without names.
+ *
+ * Older releases ignore fields that they don't know. So in format 3 the producers have another
+ * name, and such a release refuses the checkpoint instead of going on with its old rules.
  */
 export function encodeCheckpoint(checkpoint: Checkpoint): Buffer {
   const producers = checkpoint.producers.map(({ id, position, appends }) => [
@@ -54,7 +58,11 @@ export function encodeCheckpoint(checkpoint: Checkpoint): Buffer {
     ...(position === undefined ? [] : [position]),
     ...appends.map((append) => [append.sequence, append.offset, append.count, append.timestampMs]),
   ]);
-  return Buffer.from(JSON.stringify({ ...checkpoint, producers }));
+  const rows =
+    checkpoint.floors === undefined
+      ? { producers }
+      : { producers: undefined, producers3: producers };
+  return Buffer.from(JSON.stringify({ ...checkpoint, ...rows }));
 }
 
 /** @returns undefined if the bytes aren't a checkpoint. */
@@ -66,17 +74,19 @@ export function decodeCheckpoint(bytes: Buffer): Checkpoint | undefined {
     return undefined;
   }
   if (typeof value !== "object" || value === null) return undefined;
-  const fields = value as Record<string, unknown>;
+  const { producers3, ...fields } = value as Record<string, unknown>;
   const areNumbers = ["appliedIndex", "appliedTerm", "configurationIndex", "endOffset"]
     .concat(["timestampMs", "segmentBytes"])
     .every((name) => isCount(fields[name]));
   const areTexts = ["configuration", "clusterId"].every((name) => typeof fields[name] === "string");
-  const { segments, producers } = fields;
+  const { segments, floors } = fields;
+  if (floors !== undefined && !areFloors(floors)) return undefined;
+  const producers = floors === undefined ? fields["producers"] : producers3;
   if (!areNumbers || !areTexts || !Array.isArray(segments)) return undefined;
   if (!segments.every(isRef) || !Array.isArray(producers)) return undefined;
   const rows = producers.map(producerOf);
   if (rows.includes(undefined)) return undefined;
-  const stored = { ...(value as StoredCheckpoint), producers: rows as ProducerRow[] };
+  const stored = { ...fields, producers: rows } as unknown as StoredCheckpoint;
   if (stored.named !== undefined && !areNamedLogs(stored.named)) return undefined;
   return stored.startOffset === undefined || isCount(stored.startOffset)
     ? withStart(stored)
@@ -97,6 +107,11 @@ function producerOf(value: unknown): ProducerRow | undefined {
   return position === undefined
     ? { id, appends: rows }
     : { id, position: position as number, appends: rows };
+}
+
+function areFloors(value: unknown): boolean {
+  const { epoch, position } = Object(value) as Partial<Floors>;
+  return isCount(epoch) && isCount(position);
 }
 
 function areNamedLogs(value: unknown): value is NamedLogs {

@@ -13,6 +13,7 @@
 import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import type { ProducerLimits } from "../machine/producers.js";
 import { StateMachine } from "../machine/state-machine.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member, NodeId } from "../raft/index.js";
@@ -32,6 +33,8 @@ export interface SnapshotReceivingParts {
   readonly logs: CommitLogs;
   readonly checkpoints: CheckpointStore;
   readonly source: SnapshotSource;
+  /** As in `ReplicaOptions`. */
+  readonly producers?: ProducerLimits | undefined;
   /** The members to ask, at their current addresses, including the one that offers the snapshot. */
   readonly sources: (offering: NodeId) => readonly Member[];
   readonly clock: Clock;
@@ -200,7 +203,7 @@ export class SnapshotReceiving implements SnapshotPort {
         await this.#retryWhileFull(async () => checkpoints.save(checkpoint));
         await logs.removeTrimmed(checkpoint);
         await disk.removeTree(incomingDirectory);
-        return new StateMachine(logs, checkpoint, clock);
+        return new StateMachine(logs, checkpoint, clock, this.#parts.producers);
       },
     };
   }

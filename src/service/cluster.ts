@@ -13,8 +13,10 @@ import type { LeaderHint } from "../common/errors.js";
 import { ProglogError } from "../common/errors.js";
 import type { Tags } from "../common/tags.js";
 import type { ConfigurationChange, Member } from "../raft/index.js";
+import { refusalError } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
 import type { Introduction, Transport } from "../replica/transport.js";
+import { formatVersionMax } from "../storage/checkpoint.js";
 import type {
   ClusterService,
   ClusterStatus,
@@ -258,17 +260,21 @@ export class Cluster implements ClusterService {
   }
 
   /**
-   * Refuses a node of an older release if the cluster uses named logs or cursors. The node would
-   * stop at the first entry that it doesn't know.
+   * Refuses a node of a release that doesn't know the cluster's disk format. The node would stop at
+   * the first entry that it doesn't know.
    *
    * @throws ProglogError unsafe-change
    */
   #refuseOld({ name, format = 1 }: Introduction): void {
-    if (format >= this.#parts.replica.format) return;
-    const detail =
-      `Node ${name} runs a release without named logs and cursors, which this cluster uses. ` +
-      "Upgrade it first.";
-    throw new ProglogError("unsafe-change", detail, { retryable: false });
+    const { replica } = this.#parts;
+    if (format < replica.format) {
+      const needed = `disk format ${String(replica.format)}, which this cluster uses`;
+      const detail = `Node ${name} runs a release without ${needed}. Upgrade it first.`;
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
+    // An entry of an earlier leader may still raise the format.
+    if (format < formatVersionMax && !replica.hasAppliedInTerm)
+      throw refusalError("no-commit-in-term");
   }
 
   /**

@@ -16,7 +16,7 @@ import { cursorError } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
 import type { CursorRow } from "../storage/checkpoint.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "./api.js";
-import { leaderHint, noLeaderError } from "./leader.js";
+import { leaderHint, noLeaderError, notApplied } from "./leader.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { ReplicatedLogs } from "./replicated-logs.js";
 import { checkName } from "./replicated-logs.js";
@@ -37,6 +37,8 @@ export interface CursorsParts {
   readonly clock: Clock;
   /** How long a claim lasts without a renewal; default 30 seconds. */
   readonly claimMs?: number | undefined;
+  /** Maximum number of cursors in the cluster; default 10 000. */
+  readonly cursorsMax?: number | undefined;
 }
 
 interface Gathered {
@@ -55,6 +57,8 @@ export class Cursors implements CursorsService {
   readonly #heard = new Map<number, { readonly epoch: number; readonly ms: number }>();
   /** By the number of a cursor: the callers that wait to claim it. The first one is next. */
   readonly #lines = new Map<number, object[]>();
+  /** Creations that are proposed but not answered, by log and name. */
+  readonly #creating = new Map<string, Promise<CursorRow>>();
   #leadsSinceMs: number | undefined;
   #timer: Timer | undefined;
   readonly #unsubscribe: () => void;
@@ -71,17 +75,21 @@ export class Cursors implements CursorsService {
     this.#leadsSinceMs = undefined;
   }
 
-  async list(log: string): Promise<readonly CursorDescription[]> {
-    const { id } = await this.#parts.logs.find(log);
-    const rows = this.#parts.replica.cursors.rows().filter((row) => row.log === id);
+  async list(log: string, logId?: number): Promise<readonly CursorDescription[]> {
+    const { replica, logs } = this.#parts;
+    // Without a leader, no cursor moves, and operators still want to see them.
+    if (leaderHint(replica) !== undefined) await logs.confirm();
+    const { id } = await logs.find(log, logId);
+    const rows = replica.cursors.rows().filter((row) => row.log === id);
     return rows.map((row) => this.#describe(log, row));
   }
 
-  async find(log: string, name: string): Promise<CursorDescription> {
+  async find(log: string, name: string, logId?: number): Promise<CursorDescription> {
     const { replica, logs } = this.#parts;
-    const { id } = await logs.find(log);
-    // Cursors move, so this node may only know an earlier offset.
+    checkName(log);
+    // Cursors move, and the name may belong to another log by now.
     await logs.confirm();
+    const { id } = await logs.find(log, logId);
     const row = replica.cursors.find(id, name);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
     return this.#describe(log, row);
@@ -120,17 +128,12 @@ export class Cursors implements CursorsService {
       return peers.changeCursor(leader, request, signal);
     }
     await logs.catchUp();
-    const { id } = await logs.find(request.log);
-    const row = await this.#change(id, request, signal);
-    return this.#describe(request.log, row);
+    await logs.formats.raise();
+    return this.#describe(request.log, await this.#change(request, signal));
   }
 
-  async #change(
-    log: number,
-    request: CursorRequest,
-    signal: AbortSignal | undefined,
-  ): Promise<CursorRow> {
-    const known = await this.#meant(log, request);
+  async #change(request: CursorRequest, signal: AbortSignal | undefined): Promise<CursorRow> {
+    const { log, known } = await this.#meant(request);
     if (request.type === "put" && request.id === undefined) return this.#put(log, request, known);
     if (known === undefined) throw cursorError({ row: known, fault: "unknown" });
     const { cursor } = known;
@@ -149,53 +152,80 @@ export class Cursors implements CursorsService {
           signal?.throwIfAborted();
           return held;
         }
-        if (!isHeldWith(request.epoch, known) || this.#isSilent(known)) {
-          throw cursorError({ row: known, fault: "taken" });
-        }
-        this.#noteHeard(known);
-        return known;
+        return this.#renew(cursor, request.epoch);
     }
   }
 
   /**
-   * The cursor that a request is about, if it exists. A new leader may not have applied everything
-   * yet. So before a request is refused, this method waits until the leader is up to date.
+   * The log that a request is about, and the cursor if it exists. If there is such a cursor, the
+   * request leads to an entry, or the leader confirms its answer later. Otherwise it's confirmed
+   * here.
    */
-  async #meant(log: number, request: CursorRequest): Promise<CursorRow | undefined> {
+  async #meant(
+    request: CursorRequest,
+  ): Promise<{ readonly log: number; readonly known: CursorRow | undefined }> {
     const { replica, logs } = this.#parts;
-    const { name, id } = request;
-    const find = (): CursorRow | undefined => {
-      const row = replica.cursors.find(log, name);
-      return id === undefined || row?.cursor === id ? row : undefined;
-    };
-    const row = find();
-    const epoch = request.type === "claim" ? request.epoch : undefined;
-    const isNew = row === undefined && request.type === "put" && id === undefined;
-    const isFine = row !== undefined && (epoch === undefined || isHeldWith(epoch, row));
-    if (isNew || isFine) return row;
-    await logs.confirm();
-    return find();
+    for (let isConfirmed = false; ; isConfirmed = true) {
+      const { id: log } = await logs.find(request.log, request.logId).catch(notApplied);
+      const row = replica.cursors.find(log, request.name);
+      const known = request.id === undefined || row?.cursor === request.id ? row : undefined;
+      if (known !== undefined || isConfirmed) return { log, known };
+      await logs.confirmLead();
+    }
+  }
+
+  /**
+   * A renewal has no entry. If a replaced leader granted it, the holder would go on while the new
+   * leader gives the cursor to somebody else.
+   */
+  async #renew(cursor: number, epoch: number): Promise<CursorRow> {
+    const { replica, logs } = this.#parts;
+    await logs.confirmLead();
+    const row = replica.cursors.row(cursor);
+    if (row === undefined) throw cursorError({ row, fault: "unknown" });
+    if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
+    this.#noteHeard(row);
+    return row;
   }
 
   async #put(
     log: number,
-    { name, offset, epoch = 0, reset = false }: CursorRequest & { readonly type: "put" },
+    request: CursorRequest & { readonly type: "put" },
     known: CursorRow | undefined,
   ): Promise<CursorRow> {
-    const { logs, replica } = this.#parts;
-    let row = known;
-    if (row === undefined) {
-      checkName(name, "cursor");
-      logs.refuseOldMembers();
-      if (replica.cursors.size >= cursorCountMax) {
-        const detail = `The cluster has ${String(cursorCountMax)} cursors. Delete some first.`;
-        throw new ProglogError("overloaded", detail, { retryable: false });
-      }
-      row = await this.#apply({ type: "create", log, name, offset });
-      if (row.offset === offset) return row;
-    }
+    const { name, offset, epoch = 0, reset = false, from } = request;
+    const row = known ?? (await this.#create({ type: "create", log, name, offset }));
+    // Somebody else may have created the cursor at the same time, and claimed or moved it already.
+    if (known === undefined && (reset ? row.offset === offset : row.offset >= offset)) return row;
     const { cursor } = row;
-    return this.#apply({ type: reset ? "set" : "move", cursor, offset, epoch });
+    if (reset) return this.#apply({ type: "set", cursor, offset, epoch });
+    if (from === undefined || this.#parts.replica.appliedFormat >= 3) {
+      return this.#apply({ type: "move", cursor, offset, epoch, from });
+    }
+    // Older members would ignore `from`, so the leader checks it alone.
+    if (row.offset >= from) return this.#apply({ type: "move", cursor, offset, epoch });
+    await this.#parts.logs.confirmLead();
+    throw cursorError({ row, fault: "moved" });
+  }
+
+  async #create(change: CursorChange & { readonly type: "create" }): Promise<CursorRow> {
+    const { logs, replica, cursorsMax = cursorCountMax } = this.#parts;
+    checkName(change.name, "cursor");
+    logs.formats.requireLogs();
+    const key = `${String(change.log)}/${change.name}`;
+    const other = this.#creating.get(key);
+    if (other === undefined && replica.cursors.size + this.#creating.size >= cursorsMax) {
+      const detail = `The cluster has reached its limit of ${String(cursorsMax)} cursors.`;
+      const retryable = replica.cursors.size < cursorsMax;
+      throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });
+    }
+    const creating = this.#apply(change);
+    this.#creating.set(key, creating);
+    try {
+      return await creating;
+    } finally {
+      if (this.#creating.get(key) === creating) this.#creating.delete(key);
+    }
   }
 
   /** Claims a cursor as soon as nobody else holds it, in the order of the calls. */
@@ -247,6 +277,8 @@ export class Cursors implements CursorsService {
         signal?.throwIfAborted();
         if (!replica.isLeader) throw noLeaderError(replica);
         if (end === "timeout") {
+          await this.#parts.logs.confirmLead();
+          if (isFree()) continue;
           throw cursorError({ row: replica.cursors.row(cursor), fault: "taken" });
         }
       }
@@ -297,7 +329,7 @@ export class Cursors implements CursorsService {
       return;
     }
     this.#leadsSinceMs ??= clock.now();
-    if (this.#timer !== undefined || !this.#held().length) return;
+    if (this.#timer !== undefined || this.#held().length === 0) return;
     this.#timer = clock.setTimer(lookMs, () => {
       this.#timer = undefined;
       this.#releaseSilent();
@@ -311,6 +343,10 @@ export class Cursors implements CursorsService {
 
   #releaseSilent(): void {
     if (this.#leadsSinceMs === undefined) return;
+    const { cursors } = this.#parts.replica;
+    for (const cursor of this.#heard.keys()) {
+      if (cursors.row(cursor) === undefined) this.#heard.delete(cursor);
+    }
     for (const row of this.#held()) {
       if (!this.#isSilent(row)) continue;
       // If the entry is lost in a change of leader, the next leader releases the claim.

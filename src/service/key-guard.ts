@@ -9,6 +9,9 @@
  * in the conditions, and no other append with one of these keys is under way. So that the leader
  * knows what is under way, every append to a log with an index by key passes through this guard.
  * Appends from before the log had an index, or from an earlier leader, must be applied first.
+ *
+ * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
+ * and checks that the append isn't a repeat whose own first try has changed the key.
  */
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -17,9 +20,10 @@ import { keyConditionsMax } from "../common/keys.js";
 import { eachKey, rawKeyOf } from "../common/record.js";
 import type { ProducerSequence } from "../machine/producers.js";
 import type { AppendDone } from "../replica/proposals.js";
+import { repeatAnswer } from "../replica/proposals.js";
 import { refusalError, unknownLog } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
-import { knownOutcome, proposeVoid } from "./outcome.js";
+import { proposeVoid } from "./outcome.js";
 import { waitFor, waitForCall } from "./waiting.js";
 
 export interface GuardedAppend {
@@ -32,6 +36,9 @@ export interface GuardedAppend {
   readonly deadline: number;
   readonly signal: AbortSignal | undefined;
 }
+
+/** Something to wait for: a function that subscribes a listener, or a promise. */
+type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
 
 type Settings = Replica["logTable"]["defaultRetention"];
 
@@ -71,8 +78,8 @@ export class KeyGuard {
    * Proposes an append to a log with an index by key. If the append has conditions, first waits
    * until it's certain whether they are met.
    *
-   * @param propose Called at most once. It must propose the append at once, with the `done` that it
-   *   is given.
+   * @param propose Called at most once, and not for a repeat. It must propose the append at once,
+   *   with the `done` that it is given.
    * @throws ProglogError key-changed, unavailable, no-leader. In these cases, the append wasn't
    *   proposed.
    */
@@ -86,30 +93,33 @@ export class KeyGuard {
       ...{ key, lastOffset },
       rawKey: rawKeyOf(key),
     }));
-    while (conditions.length > 0 && !this.#isRepeated(log, producer)) {
-      const blocker = this.#decide(log, conditions);
-      if (blocker === undefined) break;
-      await this.#waitFor(blocker, append);
+    const confirmation = new Confirmation(this.#replica);
+    while (conditions.length > 0) {
+      const repeat = producer === undefined ? undefined : this.#replica.repeatOf(producer, log);
+      if (repeat !== undefined) {
+        done(repeatAnswer(repeat));
+        return;
+      }
+      const verdict = this.#decide(log, conditions);
+      if (verdict === undefined) break;
+      if (!(verdict instanceof ProglogError)) {
+        await this.#waitFor(verdict, append);
+        continue;
+      }
+      if (confirmation.isDone) throw verdict;
+      await this.#waitFor(confirmation.asked(), append);
     }
     propose(this.#follow(append, done));
   }
 
-  /** True if the append is in the log, or never will be. Its conditions don't matter then. */
-  #isRepeated(log: number | undefined, producer: ProducerSequence | undefined): boolean {
-    const replica = this.#replica;
-    if (producer === undefined || replica.mayForgetUnapplied) return false;
-    const known = knownOutcome(replica, producer, log);
-    return known !== undefined && known.type !== "unknown";
-  }
-
   /**
-   * @returns undefined if all conditions are met; otherwise what to wait for before deciding.
-   * @throws ProglogError `key-changed`
+   * @returns undefined if all conditions are met; `key-changed` if one isn't; otherwise what to
+   *   wait for before deciding.
    */
   #decide(
     log: number | undefined,
     conditions: readonly (KeyCondition & { readonly rawKey: string })[],
-  ): ((listener: () => void) => () => void) | Promise<unknown> | undefined {
+  ): Blocker | ProglogError | undefined {
     const replica = this.#replica;
     if (!replica.isLeader) throw refusalError("not-leader");
     if (log !== undefined && !replica.logs.has(log)) throw unknownLog("The log was deleted.");
@@ -128,7 +138,7 @@ export class KeyGuard {
     for (const { rawKey, key, lastOffset } of conditions) {
       const last = index.lastOffset(rawKey);
       if (last === undefined) return index.learnLast(rawKey);
-      if (last !== lastOffset) throw keyChanged(key, last);
+      if (last !== lastOffset) return keyChanged(key, last);
     }
     for (const { rawKey } of conditions) {
       const underway = table.get(nameOf(log, rawKey));
@@ -141,10 +151,7 @@ export class KeyGuard {
     return undefined;
   }
 
-  async #waitFor(
-    blocker: ((listener: () => void) => () => void) | Promise<unknown>,
-    { deadline, signal }: GuardedAppend,
-  ): Promise<void> {
+  async #waitFor(blocker: Blocker, { deadline, signal }: GuardedAppend): Promise<void> {
     const leftMs = deadline - this.#clock.now();
     if (leftMs <= 0 || signal?.aborted === true) {
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
@@ -230,6 +237,27 @@ export class KeyGuard {
   }
 }
 
+/** One confirmation that the leader still leads, which an append may wait for several times. */
+class Confirmation {
+  isDone = false;
+  readonly #replica: Replica;
+  #asked: Promise<void> | undefined;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  asked(): Promise<void> {
+    if (this.#asked !== undefined) return this.#asked;
+    this.#asked = this.#replica.confirm().then(() => {
+      this.isDone = true;
+    });
+    // The append may have run out of time, so that nobody waits.
+    this.#asked.catch(() => undefined);
+    return this.#asked;
+  }
+}
+
 function nameOf(log: number | undefined, rawKey: string): string {
   return `${String(log ?? 0)}/${rawKey}`;
 }
@@ -245,9 +273,12 @@ function keyChanged(key: string, lastOffset: number | null): ProglogError {
 
 /** @throws ProglogError `keys-not-kept` */
 export function requireKeys(replica: Replica, log: number | undefined): void {
-  if (keepsKeys(replica, log)) return;
+  if (!keepsKeys(replica, log)) throw keysNotKept();
+}
+
+export function keysNotKept(): ProglogError {
   const detail = "The log keeps no index by key. Its setting `keys` turns it on.";
-  throw new ProglogError("keys-not-kept", detail);
+  return new ProglogError("keys-not-kept", detail);
 }
 
 export function keepsKeys(replica: Replica, log: number | undefined): boolean {

@@ -5,6 +5,7 @@
  */
 import type { LeaderHint } from "../common/errors.js";
 import { ProglogError } from "../common/errors.js";
+import { refusalError } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
 
 /** The leader's addresses; undefined if there is no leader, or if it isn't a known member. */
@@ -32,6 +33,24 @@ export function noLeaderError(replica: Replica): ProglogError {
       : "Too few voters can be reached to elect a leader. Records that this node has can be " +
         "read. Retry later.";
   return new ProglogError("no-quorum", detail, { retryAfterMs: 1000 });
+}
+
+/**
+ * A leader may have been replaced without knowing it. Call this before the leader grants or refuses
+ * a change without an entry. Afterwards, its state has everything that was acknowledged before.
+ *
+ * @param confirming The confirmation of a read.
+ * @throws ProglogError `unavailable`, `no-leader`. The requested change wasn't made.
+ */
+export async function confirmLead(replica: Replica, confirming: Promise<void>): Promise<void> {
+  await confirming.catch(notApplied);
+  if (!replica.isLeader) throw refusalError("not-leader");
+}
+
+/** Turns a read that couldn't be confirmed into the error of a change that wasn't made. */
+export function notApplied(cause: unknown): never {
+  if (!(cause instanceof ProglogError) || cause.code !== "cannot-confirm") throw cause;
+  throw new ProglogError("unavailable", cause.message, { cause });
 }
 
 export function notLeaderError(leader: LeaderHint): ProglogError {

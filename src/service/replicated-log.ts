@@ -10,7 +10,8 @@ import { ProglogError } from "../common/errors.js";
 import type { KeyMatch } from "../common/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import { countRecords, decodeBatch, decodeRecord } from "../common/record.js";
-import type { AppendDone } from "../replica/proposals.js";
+import type { AppendDone, Appended } from "../replica/proposals.js";
+import { repeatAnswer } from "../replica/proposals.js";
 import type { CursorStep } from "../machine/cursor-table.js";
 import { defaultLogName } from "../machine/log-table.js";
 import { cursorError, unknownLog } from "../replica/refusals.js";
@@ -35,17 +36,17 @@ import type {
   ReadOptions,
   StreamRequest,
 } from "./api.js";
-import { leaderHint, noLeaderError, notLeaderError } from "./leader.js";
-import { decidedOutcome, knownOutcome } from "./outcome.js";
+import { confirmLead, leaderHint, noLeaderError, notLeaderError } from "./leader.js";
+import { decidedOutcome, knownOutcome, proposeVoid } from "./outcome.js";
 import { addStages, appendAttributes, readAttributes } from "./record-span.js";
 import { checkRepeated } from "./repeated-append.js";
 import type { CommitLog } from "../storage/commit-log.js";
-import { checkConditions, keepsKeys, KeyGuard, requireKeys } from "./key-guard.js";
+import { checkConditions, keepsKeys, KeyGuard, keysNotKept, requireKeys } from "./key-guard.js";
 import { MatchReader, progressTo } from "./match-reader.js";
 import { PageFill } from "./page-fill.js";
 import type { PeerCalls } from "./peer-calls.js";
 import { waitFor, waitForCall } from "./waiting.js";
-import { checkConcern, copiesOf, whenCopied } from "./write-concern.js";
+import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
 
 export interface ReplicatedLogOptions {
   /** Maximum bytes of one record's value, key and headers. */
@@ -86,6 +87,8 @@ export interface ReplicatedLogParts {
 export class ReplicatedLog implements LogService {
   /** Number of the log; undefined for the default log. */
   readonly #log: number | undefined;
+  /** The name by which the caller knows the log, if the caller has said so. */
+  readonly #meantName: string | undefined;
   readonly #replica: Replica;
   readonly #peers: PeerCalls;
   readonly #clock: Clock;
@@ -95,8 +98,9 @@ export class ReplicatedLog implements LogService {
   readonly #onDamage: (error: DamageError) => void;
   readonly #onAppend: (seconds: number, outcome: string, count: number) => void;
 
-  constructor(parts: ReplicatedLogParts, log?: number) {
+  constructor(parts: ReplicatedLogParts, log?: number, name?: string) {
     this.#log = log;
+    this.#meantName = name;
     this.#replica = parts.replica;
     this.#peers = parts.peers;
     this.#clock = parts.clock;
@@ -113,27 +117,26 @@ export class ReplicatedLog implements LogService {
     const count = this.#check(request);
     const log = this.#log;
     request.span?.set(appendAttributes(this.#name, count));
-    if (!this.#replica.isLeader) return this.#produceElsewhere({ ...request, log }, options);
-    if (this.#isGone) {
-      await this.#settle(options);
-      this.#refuseUnknown();
+    if (!this.#replica.isLeader) {
+      return this.#produceElsewhere({ ...request, log, logName: this.#meantName }, options);
     }
-    const { records, expectedOffset, producer } = request;
+    const { records, expectedOffset, cursor: move, ifUnchanged } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#clock.now();
-    const { cursor: move, ifUnchanged } = request;
-    if (ifUnchanged !== undefined) {
-      // This node may not have applied the setting yet.
-      if (!keepsKeys(this.#replica, log)) await this.#settle(options);
-      requireKeys(this.#replica, log);
+    // A repeat gets the answer of its first try, whatever has changed since.
+    let repeat = this.#repeatOf(request);
+    const isDoubtful =
+      repeat === undefined &&
+      (this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request));
+    if (isDoubtful) {
+      await this.#settle(request, options);
+      repeat = this.#repeatOf(request);
+      const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
+      if (refusal !== undefined) throw refusal;
     }
-    // This node may not have applied the cursor's creation yet.
-    if (move !== undefined && this.#stepOf(move) === undefined) await this.#settle(options);
     const cursor = move === undefined ? undefined : this.#stepOf(move);
-    if (move !== undefined && cursor === undefined) {
-      throw cursorError({ row: undefined, fault: "unknown" });
-    }
     const copies = copiesOf(this.#replica, request, log);
+    const producer = this.#storable(request.producer);
     return new Promise((resolve, reject) => {
       const append = { log, records, count, expectedOffset, producer, cursor };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
@@ -157,6 +160,10 @@ export class ReplicatedLog implements LogService {
           .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
           .then(resolve, reject);
       };
+      if (repeat !== undefined) {
+        done(repeat);
+        return;
+      }
       const propose = (whenDone: AppendDone): void => {
         this.#replica.propose(append, timeoutMs, whenDone, onDurable);
       };
@@ -165,13 +172,34 @@ export class ReplicatedLog implements LogService {
         propose(done);
         return;
       }
-      const guarded = { ...append, ifUnchanged, deadline: startMs + timeoutMs };
+      const guarded = { log, records, ifUnchanged, deadline: startMs + timeoutMs };
       this.#guard
-        .propose({ ...guarded, signal: options.signal }, done, propose)
+        .propose({ ...guarded, producer: request.producer, signal: options.signal }, done, propose)
         .catch((error: unknown) => {
           done(ProglogError.from(error));
         });
     });
+  }
+
+  /** The answer to an append that isn't new, as far as the applied entries show. */
+  #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
+    if (producer === undefined || this.#isOther) return undefined;
+    const repeat = this.#replica.repeatOf(producer, this.#log);
+    return repeat === undefined ? undefined : repeatAnswer(repeat);
+  }
+
+  /** Why the applied entries rule out this append. They may be outdated. */
+  #refusalOf({ ifUnchanged, cursor }: AppendRequest): ProglogError | undefined {
+    if (this.#isGone) return unknownLog("The log was deleted, or never existed.");
+    if (ifUnchanged !== undefined && !keepsKeys(this.#replica, this.#log)) return keysNotKept();
+    const isUnknown = cursor !== undefined && this.#stepOf(cursor) === undefined;
+    return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
+  }
+
+  /** The producer as an entry can hold it. Members of older releases don't know `since`. */
+  #storable(producer: ProducerSequence | undefined): ProducerSequence | undefined {
+    if (producer?.since === undefined || this.#replica.appliedFormat >= 3) return producer;
+    return { id: producer.id, sequence: producer.sequence };
   }
 
   /** The name of a named log, if this node knows it. */
@@ -187,14 +215,21 @@ export class ReplicatedLog implements LogService {
     return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
   }
 
-  /** Like `confirm`, but for an append. If this fails, the append isn't applied. */
-  async #settle({ signal }: ProduceOptions): Promise<void> {
-    try {
-      await this.confirm(signal);
-    } catch (cause) {
-      const { message } = ProglogError.from(cause);
-      throw new ProglogError("unavailable", message, { outcome: "not_applied", cause });
-    }
+  /**
+   * Brings this leader up to date before it refuses an append without an entry.
+   *
+   * @throws ProglogError whose outcome is `not_applied`.
+   */
+  async #settle(request: AppendRequest, { signal }: ProduceOptions): Promise<void> {
+    const replica = this.#replica;
+    await confirmLead(replica, this.confirm(signal));
+    // A first try may have passed the checks, and still wait for its commit. That can't save it if
+    // its log is gone.
+    if (request.producer === undefined || this.#isGone) return;
+    const waited = await proposeVoid(replica, { log: this.#log }, this.#timeoutMs(request));
+    if (!(waited instanceof ProglogError)) return;
+    if (waited.outcome !== "unknown") throw waited;
+    throw new ProglogError("unavailable", "The leader can't commit entries now. Retry.");
   }
 
   /**
@@ -213,9 +248,8 @@ export class ReplicatedLog implements LogService {
   /** @throws ProglogError `unknown-log`; `cannot-confirm` while a snapshot is being installed. */
   #refuseUnknown(): void {
     if (!this.#isGone) return;
-    const { logTable } = this.#replica;
     // A snapshot replaces the records of all logs first, and then the table of logs.
-    const isInstalling = this.#log !== undefined && logTable.row(this.#log) !== undefined;
+    const isInstalling = this.#name !== undefined && !this.#isOther;
     if (!isInstalling) throw unknownLog("The log was deleted, or never existed.");
     throw new ProglogError("cannot-confirm", "This node is installing a snapshot. Retry.");
   }
@@ -242,6 +276,9 @@ export class ReplicatedLog implements LogService {
     if (timeoutMs !== undefined && !(timeoutMs > 0)) throw invalid("timeoutMs must be above 0.");
     if (cursor !== undefined) checkMove(cursor);
     if (ifUnchanged !== undefined) checkConditions(ifUnchanged);
+    if (!isOffset(request.producer?.since ?? 0)) {
+      throw invalid("since must be an integer from 0 to 2^53-1.");
+    }
     checkConcern(request);
     return count;
   }
@@ -306,7 +343,12 @@ export class ReplicatedLog implements LogService {
 
   /** True if the log was deleted, or isn't here yet. */
   get #isGone(): boolean {
-    return this.#log !== undefined && !this.#replica.logs.has(this.#log);
+    return this.#log !== undefined && (!this.#replica.logs.has(this.#log) || this.#isOther);
+  }
+
+  /** True if the caller has the number from another cluster, in which it meant another log. */
+  get #isOther(): boolean {
+    return this.#meantName !== undefined && this.#meantName !== (this.#name ?? this.#meantName);
   }
 
   #checkStart(offset: number): void {

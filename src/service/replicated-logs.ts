@@ -2,8 +2,8 @@
  * The logs of a cluster, on top of this node's replica: which logs exist, and how long they keep
  * records.
  *
- * Only the leader makes changes. It creates a log only if every member supports named logs, because
- * a member with an older release would have to stop at the first entry about a named log.
+ * Only the leader makes changes. It may answer from its own state without an entry, for example if
+ * a log already has the wanted settings. So it first confirms that it still leads.
  */
 import { ProglogError } from "../common/errors.js";
 import type { Retention } from "../machine/log-table.js";
@@ -18,13 +18,12 @@ import type {
   LogsService,
   PutLog,
 } from "./api.js";
+import { Formats } from "./formats.js";
 import { KeyGuard } from "./key-guard.js";
-import { leaderHint, noLeaderError } from "./leader.js";
+import { confirmLead, leaderHint, noLeaderError, notApplied } from "./leader.js";
 import { ReplicatedLog } from "./replicated-log.js";
 import type { ReplicatedLogParts } from "./replicated-log.js";
 
-/** The disk format that has named logs. A node announces the newest format that it supports. */
-const formatWithLogs = 2;
 const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
 
 export interface ReplicatedLogsParts extends ReplicatedLogParts {
@@ -32,17 +31,19 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
   readonly retention: Retention;
   /** Maximum number of named logs. */
   readonly logsMax: number;
-  /** This node's id. */
-  readonly id: string;
 }
 
 export class ReplicatedLogs implements LogsService {
+  readonly formats: Formats;
   readonly #parts: ReplicatedLogsParts;
   readonly #default: ReplicatedLog;
+  /** Creations that are proposed but not answered, by the log's name. */
+  readonly #creating = new Map<string, Promise<void>>();
 
   constructor(parts: ReplicatedLogsParts) {
     this.#parts = { guard: new KeyGuard(parts.replica, parts.clock), ...parts };
     this.#default = new ReplicatedLog(this.#parts);
+    this.formats = new Formats(parts.replica);
   }
 
   /** The records of the default log. */
@@ -50,8 +51,8 @@ export class ReplicatedLogs implements LogsService {
     return this.#default;
   }
 
-  records(id: number): LogService {
-    return id === 0 ? this.#default : new ReplicatedLog(this.#parts, id);
+  records(id: number, name?: string): LogService {
+    return id === 0 ? this.#default : new ReplicatedLog(this.#parts, id, name);
   }
 
   async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
@@ -87,14 +88,16 @@ export class ReplicatedLogs implements LogsService {
     return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed };
   }
 
-  async find(name: string): Promise<LogDescription> {
+  /** @param id If given, a log with this name and another id counts as unknown. */
+  async find(name: string, id?: number): Promise<LogDescription> {
     const known = this.#describe(name);
-    if (known !== undefined) return known;
+    if (known !== undefined && known.id === (id ?? known.id)) return known;
     checkName(name);
-    await this.#default.confirm();
+    await this.confirm();
     const found = this.#describe(name);
     if (found === undefined) throw unknownLog(`There is no log ${JSON.stringify(name)}.`);
-    return found;
+    if (found.id === (id ?? found.id)) return found;
+    throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(found.id)} now.`);
   }
 
   async put(name: string, settings: LogSettings): Promise<PutLog> {
@@ -102,56 +105,72 @@ export class ReplicatedLogs implements LogsService {
     checkSettings(settings);
     const { replica, peers } = this.#parts;
     if (!replica.isLeader) return peers.putLog(this.#leader(), name, settings);
-    await this.catchUp();
-    const before = this.#describe(name);
-    if (before === undefined) await this.#create(name, settings);
+    await this.confirmLead();
+    if (!this.#has(name, settings)) await this.formats.raise();
+    const isNew = this.#describe(name) === undefined && (await this.#create(name, settings));
     const log = this.#describe(name);
-    if (log === undefined) throw unknownLog("The log was deleted right after it was created.");
+    if (log === undefined) {
+      const detail = "The log was deleted right after it was created.";
+      throw new ProglogError("unknown-log", detail, { outcome: isNew ? "applied" : "not_applied" });
+    }
     // Even a new log may have different settings from the requested ones, because somebody else may
     // have created it at the same time.
-    const isSame = Object.entries(settings).every(
-      ([key, value]) => value === undefined || value === (log[key as keyof LogSettings] ?? false),
-    );
-    if (!isSame) {
-      this.refuseOldMembers();
+    if (!this.#has(name, settings)) {
+      this.formats.requireLogs();
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
     }
-    return { log: this.#describe(name) ?? log, isNew: before === undefined };
+    const changed = this.#describe(name);
+    return { log: changed?.id === log.id ? changed : log, isNew };
   }
 
-  async #create(name: string, settings: LogSettings): Promise<void> {
+  /**
+   * True if the log exists, and the cluster has stored these settings for it. A value that the
+   * default log only gets from this node's options doesn't count, because options can change.
+   */
+  #has(name: string, { keys, ...retention }: LogSettings): boolean {
+    const { logTable } = this.#parts.replica;
+    const stored =
+      name === defaultLogName ? logTable.defaultRetention : logTable.row(logTable.find(name) ?? 0);
+    if (stored === undefined || (keys !== undefined && keys !== (stored.keys ?? false)))
+      return false;
+    const { retentionBytes = stored.retentionBytes, retentionMs = stored.retentionMs } = retention;
+    return retentionBytes === stored.retentionBytes && retentionMs === stored.retentionMs;
+  }
+
+  /** @returns False if another call has created the log. */
+  async #create(name: string, settings: LogSettings): Promise<boolean> {
     const { replica, retention, logsMax } = this.#parts;
-    this.refuseOldMembers();
-    if (replica.logTable.size >= logsMax) {
-      const full = `The cluster has reached its limit of ${String(logsMax)} named logs.`;
-      const detail = `${full} Delete one, or raise --logs-max.`;
-      throw new ProglogError("too-many-logs", detail);
+    const other = this.#creating.get(name);
+    if (other !== undefined) {
+      await other;
+      return false;
     }
-    await replica.changeLogs({ create: [{ name, ...retention, ...given(settings) }] });
+    this.formats.requireLogs();
+    if (replica.logTable.size + this.#creating.size >= logsMax)
+      return this.#createLast(name, settings);
+    const creating = replica.changeLogs({ create: [{ name, ...retention, ...given(settings) }] });
+    this.#creating.set(name, creating);
+    try {
+      await creating;
+      return true;
+    } finally {
+      this.#creating.delete(name);
+    }
+  }
+
+  /** Creations that are under way may or may not fill the cluster, so wait for them. */
+  async #createLast(name: string, settings: LogSettings): Promise<boolean> {
+    if (this.#creating.size === 0) {
+      const full = `The cluster has reached its limit of ${String(this.#parts.logsMax)} named logs.`;
+      throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
+    }
+    await Promise.allSettled(this.#creating.values());
+    return this.#describe(name) === undefined && this.#create(name, settings);
   }
 
   /** Waits until this node has everything that was acknowledged before the call. */
   async confirm(): Promise<void> {
     return this.#default.confirm();
-  }
-
-  /**
-   * @throws ProglogError `unsafe-change` if a member might not support named logs. The error names
-   *   that member.
-   */
-  refuseOldMembers(): void {
-    const { replica, id: own } = this.#parts;
-    const { voters, learners } = replica.status().configuration;
-    for (const { id, name } of [...voters, ...learners]) {
-      if (id === own) continue;
-      const format = replica.addresses.heard(id)?.format;
-      if (format !== undefined && format >= formatWithLogs) continue;
-      const detail =
-        format === undefined
-          ? `The leader hasn't heard from member ${name} yet. Start it, or retry.`
-          : `Member ${name} runs a release without named logs. Upgrade it first.`;
-      throw new ProglogError("unsafe-change", detail, { retryable: format === undefined });
-    }
   }
 
   async delete(name: string, wanted?: number): Promise<void> {
@@ -162,10 +181,8 @@ export class ReplicatedLogs implements LogsService {
     const { replica, peers } = this.#parts;
     if (!replica.isLeader) return peers.deleteLog(this.#leader(), name, wanted);
     await this.catchUp();
-    const { id } = await this.find(name);
-    if (wanted !== undefined && wanted !== id) {
-      throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(id)} now.`);
-    }
+    const { id } = await this.find(name, wanted).catch(notApplied);
+    await this.formats.raise();
     // The entry names the log by its id, so it can't delete a later log with the same name.
     return replica.changeLogs({ delete: [id] });
   }
@@ -175,16 +192,15 @@ export class ReplicatedLogs implements LogsService {
    * leader may still see an old claim of a cursor, or a deleted log instead of a newer log of the
    * same name.
    *
-   * @throws ProglogError `unavailable`. In that case, the requested change wasn't made.
+   * @throws ProglogError as `confirmLead` does.
    */
   async catchUp(): Promise<void> {
-    if (this.#parts.replica.hasAppliedInTerm) return;
-    try {
-      await this.confirm();
-    } catch (cause) {
-      const { message } = ProglogError.from(cause);
-      throw new ProglogError("unavailable", message, { outcome: "not_applied", cause });
-    }
+    if (!this.#parts.replica.hasAppliedInTerm) await this.confirmLead();
+  }
+
+  /** Confirms that this node still leads. @throws ProglogError `unavailable`, `no-leader` */
+  async confirmLead(): Promise<void> {
+    return confirmLead(this.#parts.replica, this.confirm());
   }
 
   #leader(): ReturnType<typeof leaderHint> & object {

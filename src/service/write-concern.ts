@@ -47,6 +47,13 @@ export function checkConcern(request: AppendRequest): void {
   throw new ProglogError("invalid-request", `${what}: the answer comes before the commit.`);
 }
 
+/** True if the write concern asks for more copies than this node knows members. */
+export function exceedsMembers(replica: Replica, { writeConcern }: AppendRequest): boolean {
+  if (typeof writeConcern !== "number") return false;
+  const { voters, learners } = replica.status().configuration;
+  return writeConcern > voters.length + learners.length;
+}
+
 /**
  * How many copies the leader has to wait for.
  *

@@ -7,8 +7,10 @@
  */
 import type { SegmentRef } from "./segment.js";
 
-/** The newest disk format that this release knows. Format 2 has named logs. */
-export const formatVersionMax = 2;
+/** The newest disk format that this release knows. */
+export const formatVersionMax = 3;
+/** The first disk format that has named logs and cursors. */
+export const formatWithLogs = 2;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow {
@@ -148,6 +150,12 @@ export interface Checkpoint {
   readonly named?: NamedLogs | undefined;
   /** Missing until the cluster has format 3. */
   readonly floors?: Floors | undefined;
+}
+
+/** The disk format that a node must know to go on from this state. */
+export function formatOf({ named, floors }: Pick<Checkpoint, "named" | "floors">): number {
+  if (floors !== undefined) return 3;
+  return named === undefined ? 1 : formatWithLogs;
 }
 
 /** The segments of all logs. */

@@ -66,6 +66,8 @@ export const frameKinds = {
   logs: 7,
   /** Entry: creates, moves, claims and deletes cursors. */
   cursors: 8,
+  /** Entry: the entries after it follow the rules of a newer disk format. */
+  format: 9,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */

@@ -11,7 +11,7 @@
  *     segment/<number>/<base>     JSON: SegmentRef
  *     cursor/<number>             JSON: CursorRow
  *
- * The format is 2 if the checkpoint has `named`, and otherwise 1, as in release 0.1.0.
+ * The format is 3 if the checkpoint has `floors`, 2 if it only has `named`, and otherwise 1.
  *
  * Only changed values are written. Sealed segments don't change, and neither do producers without
  * new appends, so the cost of a checkpoint doesn't depend on the length of the log. Each value
@@ -34,7 +34,7 @@ import type {
   ProducerRow,
   StoredCheckpoint,
 } from "./checkpoint.js";
-import { compareProducers, formatVersionMax, withStart } from "./checkpoint.js";
+import { compareProducers, formatOf, formatVersionMax, withStart } from "./checkpoint.js";
 import { DamageError, IntactDataError } from "./damage.js";
 import { levelError } from "./node-disk.js";
 import type { SegmentRef } from "./segment.js";
@@ -230,7 +230,8 @@ export class LevelCheckpointStore implements CheckpointStore {
     const logs = named?.logs ?? [];
     const segmentCount = segments.length + segmentCountOf(logs);
     const counts = { segmentCount, producerCount: producers.length };
-    values.set(metaKey, encode({ ...rest, ...metaOf(named), ...counts } satisfies Meta));
+    const format = formatOf(checkpoint);
+    values.set(metaKey, encode({ ...rest, format, ...metaOf(named), ...counts } satisfies Meta));
     for (const ref of segments) values.set(segmentKey(ref.baseOffset), encode(ref));
     const batch = this.#level.batch();
     for (const [key, text] of values) {
@@ -327,11 +328,11 @@ function cursorKey(cursor: number): string {
   return `${cursorPrefix}${String(cursor).padStart(10, "0")}`;
 }
 
-function metaOf(named: NamedLogs | undefined): Pick<Meta, "format" | "named"> {
-  if (named === undefined) return { format: 1 };
+function metaOf(named: NamedLogs | undefined): Pick<Meta, "named"> {
+  if (named === undefined) return {};
   const { logs, cursors, ...rest } = named;
   const counts = { logCount: logs.length, cursorCount: cursors.length };
-  return { format: 2, named: { ...rest, ...counts } };
+  return { named: { ...rest, ...counts } };
 }
 
 function segmentCountOf(logs: readonly NamedLog[]): number {

@@ -70,6 +70,9 @@ async function bench(
       get isLeader() {
         return leader.isLeader;
       },
+      get isLogTableSettled() {
+        return leader.isSettled;
+      },
       trim: (startOffset) => {
         if (leader.fails) return Promise.reject(new Error("it doesn't lead"));
         trims.push(startOffset);

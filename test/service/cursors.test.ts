@@ -31,7 +31,6 @@ interface Node {
 function logsOn(replica: Replica, id: string, peers: PeerCalls): ReplicatedLogs {
   return new ReplicatedLogs({
     replica,
-    id,
     peers,
     clock: systemClock,
     nodeName: id,

@@ -44,7 +44,6 @@ async function start(): Promise<ReplicatedLogs> {
   for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
     replica,
-    id,
     peers: {} as PeerCalls,
     clock: systemClock,
     nodeName: id,

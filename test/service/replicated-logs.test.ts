@@ -53,7 +53,7 @@ async function cluster(
 
 function serviceOn(
   replica: Replica,
-  own: Pick<ReplicatedLogsParts, "id" | "peers" | "retention">,
+  own: Pick<ReplicatedLogsParts, "peers" | "retention"> & { id: string },
 ): ReplicatedLogs {
   for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
   return new ReplicatedLogs({
