@@ -187,7 +187,13 @@ const transferBuckets = [0.1, 1, 10, 60, 300, 1800, 7200];
 
 /** Why nodes start elections, and why leaders stop leading. */
 const electionCauses = ["leader-silent", "handover"] as const;
-const lossCauses = ["no-quorum", "disk-stalled", "newer-term", "removed"] as const;
+const lossCauses = [
+  "no-quorum",
+  "disk-stalled",
+  "entries-stalled",
+  "newer-term",
+  "removed",
+] as const;
 type RoleCause = (typeof electionCauses | typeof lossCauses)[number];
 
 /** When the entry of an append reached each stage, in monotonic milliseconds. */

@@ -144,4 +144,10 @@ export type Effect =
 
 /** Why this node asks for votes (the first two causes), or why it no longer leads (the rest). */
 export type RoleCause =
-  "leader-silent" | "handover" | "no-quorum" | "disk-stalled" | "newer-term" | "removed";
+  | "leader-silent"
+  | "handover"
+  | "no-quorum"
+  | "disk-stalled"
+  | "entries-stalled"
+  | "newer-term"
+  | "removed";

@@ -14,6 +14,21 @@ import { becomeFollower, rejectForwardedReads } from "./roles.js";
 import type { RaftState } from "./state.js";
 import { isIn } from "./state.js";
 
+/** Times for a leader whose entries don't arrive, in election timeouts (rule R-E13). */
+const stall = {
+  /** How long a quorum may store nothing. */
+  patience: 5,
+  /**
+   * The patience doubles with each recent stall, at most this often. A link may only be slow, and a
+   * large entry must get through in the end.
+   */
+  doublingsMax: 4,
+  /** A stall is recent for this long. */
+  recent: 600,
+  /** Afterwards the node doesn't campaign for this long. With the longest log, it would win again. */
+  yields: 5,
+} as const;
+
 /**
  * True if this node leads, or has heard from a leader within the minimum election timeout. The node
  * then doesn't vote for others.
@@ -47,7 +62,8 @@ export function tickElection(state: RaftState): void {
   const isAlone = state.role === "follower" && state.isVoter && voters.length === 1;
   if (silentTicks < state.electionTimeoutTicks && !isAlone) return;
   if (mayCampaign(state)) {
-    if (!isDiskStalled(state)) campaign(state, false);
+    const yields = state.tickCount - state.stalls.tick < stall.yields * state.options.electionTicks;
+    if (!isDiskStalled(state) && !yields) campaign(state, false);
     else becomeFollower(state, state.term, null);
     return;
   }
@@ -67,6 +83,27 @@ function isDiskStalled(state: RaftState): boolean {
   return state.tickCount - sinceTick > state.options.electionTicks;
 }
 
+/**
+ * Steps down if no quorum stores the entries that it lacks (rule R-E13). Heartbeats travel apart
+ * from entries, so they can arrive while nothing commits.
+ */
+function checkEntries(state: RaftState): void {
+  const { tickCount, stalls, options } = state;
+  for (const progress of state.progress.values()) {
+    // A snapshot may take long, and a member that needs one couldn't lead anyway.
+    const isExcused = progress.matchIndex >= state.log.lastIndex || progress.state === "snapshot";
+    if (isExcused) progress.advancedTick = tickCount;
+  }
+  const isRecent = tickCount - stalls.tick < stall.recent * options.electionTicks;
+  const count = isRecent ? Math.min(stalls.count, stall.doublingsMax) : 0;
+  const patienceTicks = stall.patience * 2 ** count * options.electionTicks;
+  const advances = (id: NodeId): boolean =>
+    id === state.id || tickCount - (state.progress.get(id)?.advancedTick ?? 0) <= patienceTicks;
+  if (hasQuorum(state.configuration.voters, advances)) return;
+  state.stalls = { tick: tickCount, count: count + 1 };
+  becomeFollower(state, state.term, null, "entries-stalled");
+}
+
 /** A leader steps down if it doesn't hear a quorum, or if its disk stalls (rules R-E8, R-E9). */
 export function checkQuorum(state: RaftState): void {
   const { electionTicks } = state.options;
@@ -76,6 +113,7 @@ export function checkQuorum(state: RaftState): void {
   if (isDiskStalled(state)) becomeFollower(state, state.term, null, "disk-stalled");
   else if (!hasQuorum(state.configuration.voters, isHeard))
     becomeFollower(state, state.term, null, "no-quorum");
+  else checkEntries(state);
 }
 
 /** Starts a campaign, with a poll first unless the leader is handing over (thesis §3.10). */

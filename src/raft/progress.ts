@@ -42,6 +42,8 @@ export class Progress {
    * is up.
    */
   hasAnswered = false;
+  /** Latest tick at which the peer acknowledged new entries, or wasn't expected to. */
+  advancedTick: number;
   /** Tick of the last append or heartbeat sent. */
   sentTick = 0;
   /** Tick at which the wait for the next acknowledgement started. */
@@ -69,6 +71,7 @@ export class Progress {
   constructor(nextIndex: number, heardTick: number, limits: InflightLimits) {
     this.nextIndex = nextIndex;
     this.heardTick = heardTick;
+    this.advancedTick = heardTick;
     this.#limits = limits;
   }
 
@@ -143,6 +146,7 @@ export class Progress {
     this.nextIndex = Math.max(this.nextIndex, index + 1);
     if (index <= this.matchIndex) return false;
     this.matchIndex = index;
+    this.advancedTick = tick;
     return true;
   }
 

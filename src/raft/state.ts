@@ -150,6 +150,11 @@ export class RaftState {
   termStartIndex = 0;
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
+  /**
+   * When this node last stepped down because its entries didn't arrive, and how often it has done so
+   * recently.
+   */
+  stalls = { tick: -Infinity, count: 0 };
 
   readRound = 0;
   confirmedRound = 0;

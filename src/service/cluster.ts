@@ -386,8 +386,8 @@ export class Cluster implements ClusterService {
     const { replica, clock } = this.#parts;
     const deadline = clock.now() + changePatienceMs;
     for (;;) {
-      check();
       try {
+        check();
         await replica.changeConfiguration(change);
         return;
       } catch (error) {

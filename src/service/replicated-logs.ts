@@ -3,7 +3,7 @@
  * records.
  *
  * Only the leader makes changes. It may answer from its own state without an entry, for example if
- * a log already has the wanted settings. So it first confirms that it still leads.
+ * a log already has the wanted settings. Then it first confirms that it still leads.
  */
 import { ProglogError } from "../common/errors.js";
 import type { Retention } from "../machine/log-table.js";
@@ -105,7 +105,9 @@ export class ReplicatedLogs implements LogsService {
     checkSettings(settings);
     const { replica, peers } = this.#parts;
     if (!replica.isLeader) return peers.putLog(this.#leader(), name, settings);
-    await this.confirmLead();
+    await this.catchUp();
+    const isFull = replica.logTable.size >= this.#parts.logsMax;
+    if (isFull || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await this.formats.raise();
     const isNew = this.#describe(name) === undefined && (await this.#create(name, settings));
     const log = this.#describe(name);

@@ -29,7 +29,7 @@ export const foundMutants: readonly Mutant[] = [
     rule: "R-P1",
     why: "a retry gets a wrong offset, not the offset of the first copy",
     file: "src/replica/proposals.ts",
-    find: "const { offset, count, timestampMs } = why.original;",
-    replace: "const { count, timestampMs } = why.original;\n      const offset = 0;",
+    find: "const { offset, count, timestampMs } = repeat.original;",
+    replace: "const { count, timestampMs } = repeat.original;\n      const offset = 0;",
   },
 ];

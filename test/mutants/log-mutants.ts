@@ -37,8 +37,8 @@ export const logMutants: readonly Mutant[] = [
     rule: "R-L1",
     why: "after a restart, a node appends a repeated record again and the others don't",
     file: "src/machine/producers.ts",
-    find: "const isKey = ({ id }: ProducerRow): boolean => keyPattern.test(id);",
-    replace: "const isKey = ({ id }: ProducerRow): boolean => id.startsWith(keyPrefix);",
+    find: "if (keyPattern.test(row.id)) keys.push(row);",
+    replace: "if (row.id.startsWith(keyPrefix)) keys.push(row);",
     killer: "test/machine/producers.test.ts",
   },
   {
@@ -147,8 +147,15 @@ export const logMutants: readonly Mutant[] = [
     rule: "R-L4",
     why: "an append whose answer was lost is refused when it's repeated, although it's in the log",
     file: "src/service/key-guard.ts",
-    find: "while (conditions.length > 0 && !this.#isRepeated(log, producer)) {",
-    replace: "while (conditions.length > 0 && (true || this.#isRepeated(log, producer))) {",
+    find: "      if (repeat !== undefined) {",
+    replace: "      if (repeat !== undefined && conditions.length < 0) {",
+    also: [
+      {
+        file: "src/service/replicated-log.ts",
+        find: "if (producer === undefined || this.#isOther) return undefined;",
+        replace: "if (producer === undefined || !this.#isOther) return undefined;",
+      },
+    ],
     killer: "test/service/keys.test.ts",
   },
   {

@@ -47,8 +47,8 @@ export const moduleMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "a very late retry of an applied append adds its records a second time",
     file: "src/machine/state-machine.ts",
-    find: 'if (verdict === "too-old") return { type: "too-old" };',
-    replace: 'if (verdict === "too-old") return undefined;',
+    find: 'return { type: "too-old", mayBeApplied: producers.mayHaveApplied(producer) };',
+    replace: "return undefined;",
     killer: "test/machine/state-machine.test.ts",
   },
   {

@@ -10,7 +10,7 @@ export const retentionMutants: readonly Mutant[] = [
     why: "one node still serves records that another has trimmed, and their checkpoints differ",
     file: "src/replica/retention.ts",
     find:
-      "      if (startOffset !== undefined && replica.isLeader) {\n" +
+      "      if (startOffset !== undefined && isCurrent) {\n" +
       "        await replica.trim(startOffset);\n",
     replace:
       "      if (startOffset !== undefined) {\n" +
@@ -28,10 +28,8 @@ export const retentionMutants: readonly Mutant[] = [
     rule: "R-S9",
     why: "a deposed leader has dropped records that all others keep",
     file: "src/replica/replica.ts",
-    find: "    const data = encodeTrim(startOffset, this.#parts.clock.wallNow());\n",
-    replace:
-      "    const data = encodeTrim(startOffset, this.#parts.clock.wallNow());\n" +
-      "    this.#parts.commitLog.trim(startOffset);\n",
+    find: "    await this.#command(encodeTrim(",
+    replace: "    this.commitLog.trim(startOffset);\n    await this.#command(encodeTrim(",
   },
   {
     name: "trimmed-bytes-gone-before-the-checkpoint",

@@ -17,7 +17,7 @@ interface Bench {
   /** The offsets that trims were requested for. */
   readonly trims: number[];
   readonly stop: AbortController;
-  readonly leader: { isLeader: boolean; fails: boolean };
+  readonly leader: { isLeader: boolean; isSettled: boolean; fails: boolean };
   readonly cluster: {
     /** What the cluster has set for the default log. */
     defaultRetention: DefaultRetention;
@@ -47,13 +47,19 @@ async function bench(
   await log.sync();
   clock.advance(log.endOffset * 1000);
   const trims: number[] = [];
-  const leader = { isLeader: true, fails: false };
+  const leader = { isLeader: true, isSettled: true, fails: false };
   const cluster: Bench["cluster"] = {
     defaultRetention: {},
     named: [],
     namedTrims: [],
     removalCount: 0,
   };
+  const rows = [1, 2, 3, 4, 5, 6, 7].map((log) => ({
+    log,
+    name: `log-${String(log)}`,
+    retentionBytes: 1,
+    retentionMs: 0,
+  }));
   const stop = new AbortController();
   const silent = { debug: () => undefined, info: () => undefined };
   const retention = new Retention({
@@ -89,7 +95,7 @@ async function bench(
         get size() {
           return cluster.named.length;
         },
-        rows: () => [],
+        rows: () => rows,
       },
       changeLogs: async ({ trim }) => {
         cluster.namedTrims.push(trim);
@@ -119,6 +125,19 @@ test("deletes the oldest segments while the others still hold the minimum of byt
   expect(bytesOf(log) - (log.state().segments[0]?.bytes ?? 0)).toBeLessThan(keep);
   await look();
   expect(trims).toHaveLength(1);
+  stop.abort();
+  await log.close();
+});
+
+test("deletes nothing while a change of retention may be on its way", async () => {
+  const { log, trims, leader, cluster, look, stop } = await bench({ bytes: segmentBytes });
+  cluster.named = [[1, 5]];
+  leader.isSettled = false;
+  await look();
+  expect([trims, cluster.namedTrims]).toEqual([[], []]);
+  leader.isSettled = true;
+  await look();
+  expect([trims.length, cluster.namedTrims]).toEqual([1, [[[1, 5]]]]);
   stop.abort();
   await log.close();
 });

@@ -136,6 +136,7 @@ export class ClusterWorld {
       isDiskLow: { get: () => this.isDiskLow },
       appliedIndex: { get: () => this.appliedIndex },
       format: { get: () => this.format },
+      hasAppliedInTerm: { value: true },
     });
     this.replica = replica as unknown as Replica;
     const peers: Partial<PeerCalls> = {

@@ -664,7 +664,7 @@ test("a cursor that is deleted and created again refuses the holders of the dele
   await expect(cursors.change(late)).rejects.toMatchObject(gone);
   await cursors.change({ ...billing, type: "put", offset: 0 });
   const next = await cursors.change({ ...billing, type: "claim", holder: "two" });
-  expect(next).toMatchObject({ epoch: 1, offset: 0 });
+  expect(next).toMatchObject({ epoch: epoch + 1, offset: 0 });
   await expect(cursors.change(late)).rejects.toMatchObject(gone);
   const renewal = { ...billing, id, type: "claim", holder: "one", epoch } as const;
   await expect(cursors.change(renewal)).rejects.toMatchObject(gone);

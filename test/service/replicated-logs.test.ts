@@ -277,7 +277,7 @@ test("readers that wait for a deleted log get unknown-log", async () => {
   for (const end of await ended) expect(end).toMatchObject({ reason: { code: "unknown-log" } });
 });
 
-test("refuses a log above the limit, and any new log while a member doesn't support named logs", async () => {
+test("refuses a log above the limit, and one with an invalid name", async () => {
   const [leader] = await cluster(1);
   if (leader === undefined) throw new Error("there is a node");
   for (const name of ["a", "b", "c"]) await leader.put(name, {});
@@ -288,10 +288,14 @@ test("refuses a log above the limit, and any new log while a member doesn't supp
     await expect(leader.put(name, {})).rejects.toMatchObject({ code: "invalid-request" });
   }
   await expect(leader.delete("default")).rejects.toThrow(ProglogError);
+});
+
+test("refuses the first log while a member doesn't support named logs", async () => {
+  const [leader] = await cluster(1);
+  if (leader === undefined) throw new Error("there is a node");
   const member = { id: "old", name: "old", rpcAddr: "old:1", httpAddr: "old:2" };
   const replica = net.replica("n1");
   await replica.changeConfiguration({ type: "addLearner", member });
-  await leader.delete("a");
   await expect(leader.put("e", {})).rejects.toMatchObject({
     code: "unsafe-change",
     retryable: true,

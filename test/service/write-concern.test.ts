@@ -123,8 +123,8 @@ test("an append whose copies exist at once leaves no listener on a longer-lived 
 test("a repeated append waits for its copies too, and gets the original offset", async () => {
   const log = logOf(await three());
   const producer = { id: "p/a", sequence: 1 };
-  await log.produce(request("a", undefined, { producer }));
   net.cut("n3");
+  await log.produce(request("a", undefined, { producer }));
   const terms = { producer, timeoutMs: 300 };
   const error = await failure(log.produce(request("a", "all", terms)));
   expect(error).toMatchObject({ code: "write-concern-timeout", fields: { offset: 0, acks: 2 } });

@@ -220,15 +220,18 @@ describe("a LevelCheckpointStore", () => {
     await expect(load()).rejects.toThrow("the checkpoint is incomplete");
   });
 
-  test("uses format 2 only for named logs, and doesn't take a newer format for damage", async () => {
+  test("uses the oldest format that holds the state, and doesn't take a newer format for damage", async () => {
     const meta = async (): Promise<object> =>
       withLevel(async (level) => JSON.parse((await level.get("meta")).slice(8)) as object);
     await save(checkpointWith(2));
     expect(await meta()).toMatchObject({ format: 1 });
     await save(withAllRows([1]));
     expect(await meta()).toMatchObject({ format: 2 });
+    const floors = { epoch: 7, position: 9 };
+    await save({ ...checkpointWith(2), floors });
+    expect([await meta(), await load()]).toMatchObject([{ format: 3 }, { floors }]);
     // A newer format may count its rows differently.
-    const json = JSON.stringify({ ...(await meta()), format: 3, segmentCount: 99 });
+    const json = JSON.stringify({ ...(await meta()), format: 4, segmentCount: 99 });
     const text = crc32(json).toString(16).padStart(8, "0") + json;
     await withLevel(async (level) => level.put("meta", text));
     await expect(load()).rejects.toBeInstanceOf(IntactDataError);

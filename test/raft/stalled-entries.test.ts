@@ -1,0 +1,64 @@
+/** A leader whose heartbeats arrive, while its entries don't (rule R-E13). */
+import { expect, test } from "vitest";
+
+import { LoneCore, only } from "./lone-core.js";
+
+const electionTicks = 10;
+
+/** Ticks while both followers answer with this index. @returns The ticks until a step down. */
+function ticksAsLeader(core: LoneCore, index: (tick: number) => number, ticksMax = 1000): number {
+  for (let tick = 1; tick <= ticksMax; tick += 1) {
+    const [change] = only(core.tick(), "stateChanged");
+    if (change !== undefined) {
+      expect(change.cause).toBe("entries-stalled");
+      return tick;
+    }
+    for (const from of core.others) core.appendAnswer({ from, index: index(tick) });
+  }
+  return Infinity;
+}
+
+function withProposals(count: number): LoneCore {
+  const core = new LoneCore().lead();
+  for (let id = 1; id <= count; id += 1) core.propose(id);
+  core.sync();
+  return core;
+}
+
+test("steps down after five election timeouts, and doesn't campaign for a while", () => {
+  const core = withProposals(1);
+  expect(ticksAsLeader(core, () => 1)).toBe(5 * electionTicks + 1);
+  core.tick(5 * electionTicks - 1);
+  expect(core.raft.role).toBe("follower");
+  core.tick(2 * electionTicks + 1);
+  expect(core.raft.role).toBe("preCandidate");
+});
+
+test("keeps the lead while the followers store entries, however slowly", () => {
+  const core = withProposals(30);
+  expect(ticksAsLeader(core, (tick) => 1 + Math.floor(tick / (4 * electionTicks)))).toBe(Infinity);
+});
+
+test("keeps the lead while there is nothing to store", () => {
+  expect(ticksAsLeader(withProposals(0), () => 1)).toBe(Infinity);
+});
+
+test("keeps the lead if the entries reach a quorum", () => {
+  const core = withProposals(1);
+  for (let tick = 0; tick < 20 * electionTicks; tick += 1) {
+    core.tick();
+    core.others.forEach((from, at) => core.appendAnswer({ from, index: at === 0 ? 2 : 1 }));
+  }
+  expect(core.raft.role).toBe("leader");
+});
+
+test("waits twice as long if it leads again soon, because the link may only be slow", () => {
+  const core = withProposals(1);
+  ticksAsLeader(core, () => 1);
+  core.tick(5 * electionTicks);
+  core.lead();
+  core.propose(2);
+  core.sync();
+  const held = core.raft.status().lastIndex - 1;
+  expect(ticksAsLeader(core, () => held)).toBe(10 * electionTicks + 1);
+});
