@@ -124,7 +124,7 @@ export class CursorTable {
       return this.#changed({ ...row, epoch: next, holder: change.holder });
     }
     const { offset } = change;
-    if (!mayMove(row, epoch)) return { row, fault: "taken" };
+    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
     if (change.type === "move" && row.offset < (change.from ?? 0)) return { row, fault: "moved" };
     if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
     if (change.type === "move" && offset <= row.offset) return { row };
@@ -165,7 +165,7 @@ export class CursorTable {
   faultOf({ cursor, from, to, epoch }: CursorStep): CursorAnswer | undefined {
     const row = this.#rows.get(cursor);
     if (row === undefined) return { row, fault: "unknown" };
-    if (!mayMove(row, epoch)) return { row, fault: "taken" };
+    if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };
     if (row.offset !== from) return { row };
     return to > (this.#endOf(row.log) ?? 0) ? { row, fault: "beyond-end" } : undefined;
   }
@@ -175,10 +175,15 @@ export class CursorTable {
     const row = this.#rows.get(cursor);
     if (row !== undefined) this.#set({ ...row, offset: to, movedMs });
   }
-}
 
-function mayMove(row: CursorRow, epoch: number): boolean {
-  return epoch === (row.holder === "" ? 0 : row.epoch);
+  /**
+   * From format 3 on, a cursor without a holder also accepts its own epoch. So a former holder can
+   * move it, but only if nobody has claimed it since the release.
+   */
+  #mayMove({ holder, epoch: current }: CursorRow, epoch: number): boolean {
+    if (holder !== "") return epoch === current;
+    return epoch === 0 || (epoch === current && this.epochFloor !== undefined);
+  }
 }
 
 function keyOf(log: number, name: string): string {
