@@ -522,8 +522,8 @@ export class ReplicatedLog implements LogService {
     const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
     while (!isOver()) {
       if (offset >= this.#end) {
-        if (!follow) await untilEndKnown();
-        else if ((await this.#waitForRecords({ signal })) === "aborted") return;
+        if (follow) yield* this.#waitAtEnd(offset, progress, signal);
+        else await untilEndKnown();
         continue;
       }
       const batches =
@@ -531,7 +531,7 @@ export class ReplicatedLog implements LogService {
           ? await this.#readUnlessTrimmed(offset, streamReadBytes)
           : await read.next(offset, streamReadBytes);
       if (batches === undefined) {
-        if (hasBegun) this.#checkStart(offset);
+        if (hasBegun || request.from.kind === "latest") this.#checkStart(offset);
         offset = this.#startAgain(request.from, offset);
         continue;
       }
@@ -539,18 +539,35 @@ export class ReplicatedLog implements LogService {
         if (isOver()) return;
         hasBegun = true;
         offset = batch.offset + batch.count;
-        if (batch.count === 0 && !progress.isDue()) continue;
+        if (batch.count === 0 && progress.putsOff(offset)) continue;
         yield batch;
         progress.report(offset);
       }
     }
-    if (match !== undefined && !progress.isAt(offset)) yield progressTo(offset);
+    const isAborted = follow && signal?.aborted === true;
+    if (match !== undefined && !progress.isAt(offset) && !isAborted) yield progressTo(offset);
+  }
+
+  /**
+   * Waits for new records. If progress was put off, this reports it once it's due. A reader that
+   * doesn't know how far it has got would fail after a trim of records that it has passed.
+   */
+  async *#waitAtEnd(
+    offset: number,
+    progress: Progress,
+    signal: AbortSignal | undefined,
+  ): AsyncGenerator<RecordBatch, void, undefined> {
+    const limits = progress.isOwed ? { timeoutMs: progress.leftMs, signal } : { signal };
+    if ((await this.#waitForRecords(limits)) !== "timeout") return;
+    yield progressTo(offset);
+    progress.report(offset);
   }
 
   #matchReader(match: KeyMatch): MatchReader {
     return new MatchReader({
       match,
       index: async () => this.#openIndex(),
+      turns: this.#replica.keys.readTurns,
       read: async (offset, bytesMax) => this.#readUnlessTrimmed(offset, bytesMax),
     });
   }
@@ -612,17 +629,27 @@ class Progress {
   readonly #clock: Clock;
   #reportedMs: number;
   #offset: number | undefined;
+  /** True if the stream is further than it has reported. */
+  isOwed = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#reportedMs = clock.now();
   }
 
-  isDue(): boolean {
-    return this.#clock.now() - this.#reportedMs >= progressMs;
+  /** Time until the next report is due. */
+  get leftMs(): number {
+    return Math.max(0, this.#reportedMs + progressMs - this.#clock.now());
+  }
+
+  /** True if it's too early to report this offset. */
+  putsOff(offset: number): boolean {
+    this.isOwed = !this.isAt(offset);
+    return this.leftMs > 0;
   }
 
   report(offset: number): void {
+    this.isOwed = false;
     this.#reportedMs = this.#clock.now();
     this.#offset = offset;
   }

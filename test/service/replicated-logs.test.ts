@@ -208,6 +208,17 @@ test("records are found by key and by prefix, wherever the page or stream starts
   ]);
 });
 
+test("a stream by key says how far it has got, even if the log then stays quiet", async () => {
+  const [leader] = await cluster(1);
+  if (leader === undefined) throw new Error("there is a node");
+  await leader.put("default", { keys: true });
+  await leader.default.produce(recordsOf("a", "b"));
+  const request = { from: { kind: "earliest" }, follow: true, match: { key: "mine" } } as const;
+  const stream = leader.default.stream(request)[Symbol.asyncIterator]();
+  expect((await stream.next()).value).toMatchObject({ offset: 2, count: 0 });
+  await stream.return?.();
+});
+
 test("each log remembers its own producers", async () => {
   const [leader] = await cluster(1);
   if (leader === undefined) throw new Error("there is a node");
