@@ -66,10 +66,14 @@ const greetingMs = 1000;
 
 interface Link {
   isCut: boolean;
+  /** True if entries and offers of snapshots get lost. They have a connection of their own. */
+  dropsEntries: boolean;
   /** True if the sender has noticed that its stream is broken. */
   isBroken: boolean;
   lastArrivalMs: number;
 }
+
+const whole = { isCut: false, dropsEntries: false };
 
 export class SimulatedNetwork {
   readonly simulation: Simulation;
@@ -112,9 +116,19 @@ export class SimulatedNetwork {
     return this.#link(from, to).isCut;
   }
 
+  /** Silently drops the entries from one host to another, while heartbeats and calls still pass. */
+  silenceEntries(from: string, to: string): void {
+    this.#link(from, to).dropsEntries = true;
+  }
+
+  /** Repairs the link from one host to another. */
+  mend(from: string, to: string): void {
+    Object.assign(this.#link(from, to), whole);
+  }
+
   /** Repairs all links. */
   heal(): void {
-    for (const link of this.#links.values()) link.isCut = false;
+    for (const link of this.#links.values()) Object.assign(link, whole);
   }
 
   /** Opens new streams on all links, so that new messages don't wait behind late ones. */
@@ -133,8 +147,9 @@ export class SimulatedNetwork {
     }
     const wire = encodeMessage(message);
     this.observer?.sent(message, wire);
-    if (link.isCut || this.random.chance(this.faults.lossRate)) {
-      this.observer?.lost(message, link.isCut ? "cut" : "loss");
+    const isCut = link.isCut || (link.dropsEntries && isBulk(message));
+    if (isCut || this.random.chance(this.faults.lossRate)) {
+      this.observer?.lost(message, isCut ? "cut" : "loss");
       return true;
     }
     const copies = this.random.chance(this.faults.duplicateRate) ? 2 : 1;
@@ -248,7 +263,7 @@ export class SimulatedNetwork {
     const key = `${from}>${to}`;
     let link = this.#links.get(key);
     if (link === undefined) {
-      link = { isCut: false, isBroken: false, lastArrivalMs: 0 };
+      link = { ...whole, isBroken: false, lastArrivalMs: 0 };
       this.#links.set(key, link);
     }
     return link;
@@ -335,6 +350,12 @@ export class SimulatedNetwork {
     if (from !== to && (link.isCut || this.random.chance(this.faults.lossRate))) return;
     this.simulation.schedule(this.#delayMs(link), arrive);
   }
+}
+
+/** Returns true for the messages that real nodes send on their connection for entries. */
+function isBulk(message: Message): boolean {
+  if (message.type === "appendRequest") return message.entries.length > 0;
+  return message.type === "snapshotOffer";
 }
 
 /** The caller of a function at another host. */

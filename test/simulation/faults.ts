@@ -17,6 +17,7 @@ import type { SimulatedProcess } from "../../src/testing/simulated-process.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated-node.js";
 import type { FaultClass } from "./plan.js";
 import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
+import { Silences } from "./silences.js";
 import type { World } from "./world.js";
 
 type Fault = (node: SimulatedNode) => void;
@@ -25,6 +26,7 @@ export class Faults {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #flipRandom: SeededRandom;
+  readonly #silences: Silences;
   readonly #isOver: () => boolean;
   #isHealed = false;
   /**
@@ -41,27 +43,26 @@ export class Faults {
     this.#random = new SeededRandom(world.plan.seed, "faults");
     this.#victim = this.#random.pick(world.nodes);
     this.#flipRandom = new SeededRandom(world.plan.seed, "flips");
+    this.#silences = new Silences(world, this.#random, (delayMs, run) => this.#later(delayMs, run));
   }
 
   start(): void {
     const { plan } = this.#world;
     if (plan.flipsBits) this.#nextFlip();
-    if (plan.faults.has("usurpers")) this.#startOnceFormed(200);
+    if (plan.faults.has("usurpers")) this.onceFormed(() => this.#next());
     else if (plan.faults.size > 0) this.#next();
   }
 
-  /**
-   * Starts faults once enough nodes vote, because a leader that is the only voter can't be deposed.
-   */
-  #startOnceFormed(looks: number): void {
+  /** Waits until enough nodes vote, because a leader that is the only voter can't be deposed. */
+  onceFormed(run: () => void, looks = 200): void {
     const { nodes } = this.#world;
     const status = this.#world.leader()?.life?.core.replica.status();
     // Automatic promotion keeps the number of voters odd, so one node may be a learner.
     const isFormed = (status?.configuration.voters.length ?? 0) >= nodes.length - 1;
-    if (isFormed || looks === 0 || this.#isOver()) this.#next();
+    if (isFormed || looks === 0 || this.#isOver()) run();
     else {
       this.#later(50, () => {
-        this.#startOnceFormed(looks - 1);
+        this.onceFormed(run, looks - 1);
       });
     }
   }
@@ -105,7 +106,11 @@ export class Faults {
     const configurations = [...held, ...inMemory].filter((voters) => voters.length > 0);
     if (configurations.length === 0) return [...nodes];
     const whole = new Set(nodes.filter((node) => !this.#damaged.has(node)));
-    for (const node of this.#random.shuffled([...whole])) {
+    const order = this.#random.shuffled([...whole]);
+    // A silent connection for entries matters only if its node leads.
+    const leader = this.#world.leader();
+    if (this.#hasSilences) order.sort((a, b) => Number(b === leader) - Number(a === leader));
+    for (const node of order) {
       // A learner may be promoted at any moment, and is then needed.
       if (!configurations.every((voters) => voters.includes(node.id))) continue;
       whole.delete(node);
@@ -121,14 +126,20 @@ export class Faults {
     return [...whole];
   }
 
+  get #hasSilences(): boolean {
+    return this.#world.plan.faults.has("silent-connections");
+  }
+
   #break(node: SimulatedNode): void {
     const { network, nodes } = this.#world;
-    const kind = this.#random.pick(["down", "cut", "mute", "deaf"]);
+    const silent = this.#hasSilences ? ["no entries", "no entries", "no entries"] : [];
+    const kind = this.#random.pick(["down", "cut", "mute", "deaf", ...silent]);
     this.#world.inject("left-broken", node.name, kind);
     if (kind === "down") node.crash("kill");
     for (const { host } of nodes.filter((other) => other !== node)) {
       if (kind === "cut" || kind === "mute") network.cut(node.host, host);
       if (kind === "cut" || kind === "deaf") network.cut(host, node.host);
+      if (kind === "no entries") network.silenceEntries(node.host, host);
     }
   }
 
@@ -277,6 +288,12 @@ export class Faults {
     },
     "install-crashes": (node) => {
       this.#crashAtInstall(node);
+    },
+    "silent-connections": (node) => {
+      this.#silences.silenceConnection(node);
+    },
+    "stale-leaders": () => {
+      this.#silences.strandLeader();
     },
   };
 

@@ -271,7 +271,7 @@ export class Invariants {
     const { startOffset, endOffset } = replica.commitLog;
     const isSettled = replica.appliedIndex === seen.appliedIndex;
     if (startOffset === seen.startOffset && isSettled) {
-      if (startOffset > 0 || this.#world.namedLogs.size > 0) this.#checkNamed(node);
+      if (startOffset > 0 || this.#world.hasNamedLogs) this.#checkNamed(node);
       return;
     }
     if (startOffset < seen.startOffset || startOffset > endOffset) {

@@ -17,8 +17,8 @@ export class LogInvariants {
 
   /** Checks the node that has just done a step. */
   check({ name, life }: SimulatedNode): void {
-    const { namedLogs } = this.#world;
-    if (life === undefined || namedLogs.size === 0) return;
+    const { namedLogs, hasNamedLogs } = this.#world;
+    if (life === undefined || !hasNamedLogs) return;
     const { appliedIndex, logs, logTable, cursors } = life.core.replica;
     for (const log of namedLogs.values()) {
       if (!logs.has(log.id)) continue;

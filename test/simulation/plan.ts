@@ -10,12 +10,17 @@ import type { NodeLimits } from "../../src/agent/node-core.js";
 import type { NodeOptions } from "../../src/agent/options.js";
 import type { LinkFaults } from "../../src/testing/simulated-network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
+import { modelPlan } from "./model/plan.js";
+import type { ModelPlan } from "./model/plan.js";
 
 /** From this seed on, runs damage disks (see damages.ts). */
 export const firstDamageSeed = 1_000_000;
 
 /** From this seed on, runs use named logs and cursors. Some of them also damage disks. */
 export const firstLogSeed = 2_000_000;
+
+/** From this seed on, programs mix all features, and one model checks them (see model/). */
+export const firstModelSeed = 3_000_000;
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
@@ -52,7 +57,10 @@ export type FaultClass =
   | (typeof faultClasses)[number]
   | (typeof diskClasses)[number]
   | (typeof departureClasses)[number]
-  | (typeof stormClasses)[number];
+  | (typeof stormClasses)[number]
+  // Only seeds of the model have these (see silences.ts).
+  | "silent-connections"
+  | "stale-leaders";
 
 const spoilingClasses = ["rot", ...diskClasses] as const;
 
@@ -105,6 +113,8 @@ export interface Plan {
   readonly damagesFiles: boolean;
   /** What each program with the package's own client does. */
   readonly programs: readonly ProgramKind[];
+  /** Undefined in seeds below `firstModelSeed`. */
+  readonly model?: ModelPlan;
 }
 
 /** How a run uses named logs and cursors. */
@@ -135,7 +145,10 @@ export function planOf(seed: number, nodeCount?: number): Plan {
   const stormy = random.chance(stormRate) ? stormPlan(plan, random, nodeCount) : plan;
   const whole = withTightLimits(withRetention(stormy));
   if (seed < firstDamageSeed) return whole;
-  return seed < firstLogSeed ? damagePlan(whole) : logPlan(whole);
+  if (seed < firstLogSeed) return damagePlan(whole);
+  if (seed < firstModelSeed) return logPlan(whole);
+  const mixed = modelPlan(whole, nodeCount);
+  return random.chance(0.1) ? damagePlan(mixed) : mixed;
 }
 
 function logPlan(plan: Plan): Plan {

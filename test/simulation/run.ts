@@ -15,7 +15,8 @@ import { Faults } from "./faults.js";
 import { Invariants } from "./invariants.js";
 import { LogInvariants } from "./log-invariants.js";
 import { LogKeeper } from "./log-keeper.js";
-import type { ObservedLog } from "./observed-log.js";
+import { Model } from "./model/model.js";
+import { ObservedLog } from "./observed-log.js";
 import { SimulatedPipe } from "./pipe.js";
 import { SimulatedShop } from "./shop.js";
 import { planOf } from "./plan.js";
@@ -88,6 +89,7 @@ class Run {
   readonly #programs: SimulatedProgram[] = [];
   readonly #followers: SimulatedProgram[] = [];
   readonly #keepers: LogKeeper[] = [];
+  readonly #model: Model | undefined;
   #pipe: SimulatedPipe | undefined;
   #shop: SimulatedShop | undefined;
   /** The nodes that must work in the end: a quorum at first, in some seeds, and then all. */
@@ -103,6 +105,7 @@ class Run {
     const isOver = (): boolean => this.#isFaultyPhaseOver;
     this.#faults = new Faults(this.#world, isOver);
     this.#damages = new Damages(this.#world, this.#faults, isOver);
+    this.#model = plan.model === undefined ? undefined : new Model(this.#world, plan.model);
     const { trace } = this.#world;
     this.#world.network.observer = {
       sent: (message, wire) => {
@@ -163,17 +166,19 @@ class Run {
       );
     };
     process.on("unhandledRejection", unhandled);
+    const endWatch = this.#model?.ledger.watch();
     try {
       this.#startNodes();
       this.#startClients();
-      this.#faults.start();
-      this.#damages.start();
+      if (this.#model === undefined) this.#startFaults();
+      else this.#startModel(this.#model);
       await this.#advance(() => this.#isFaultyPhaseOver);
       if (this.#options.until === undefined) await this.#finish();
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
       this.#world.violation ??= error;
     } finally {
+      endWatch?.();
       process.removeListener("unhandledRejection", unhandled);
     }
     return this.#report();
@@ -187,6 +192,19 @@ class Run {
         node.start();
       });
     }
+  }
+
+  #startFaults(): void {
+    this.#faults.start();
+    this.#damages.start();
+  }
+
+  /** Runs of the model are short, so they don't spend their faults on a cluster of one node. */
+  #startModel(model: Model): void {
+    this.#faults.onceFormed(() => {
+      this.#startFaults();
+      this.#watch(model.work());
+    });
   }
 
   #startClients(): void {
@@ -281,9 +299,11 @@ class Run {
     for (const user of users) user.stop();
     this.#pipe?.stop();
     this.#shop?.stop();
+    this.#model?.stop();
     if (this.#world.plan.healsQuorumFirst) await this.#serveWithQuorum();
     this.#restartAll();
-    await this.#settle("come to rest");
+    // The model's calls find out more if they don't wait for the cluster to come to rest.
+    if (this.#model === undefined) await this.#settle("come to rest");
     await this.#serve();
     await this.#catchUp();
     if (this.#world.plan.clients.copiesRate > 0) await this.#repeat();
@@ -295,8 +315,13 @@ class Run {
     this.#whole = this.#faults.breakMinority();
     const names = this.#whole.map(({ name }) => name).join(" ");
     this.#world.note("", "heal", `a quorum first: ${names}`);
+    if (this.#model?.plan.restartsQuorum === true) {
+      this.#world.note("", "heal", "all nodes restart");
+      for (const node of this.#world.nodes) node.crash("kill");
+    }
     this.#restartAll();
-    await this.#settle("come to rest with a quorum");
+    // A leader that can't send entries may stay until there is something to append.
+    if (this.#model === undefined) await this.#settle("come to rest with a quorum");
     await this.#serve();
     this.#whole = this.#world.nodes;
     this.#world.network.heal();
@@ -359,6 +384,7 @@ class Run {
 
   /** A cluster at rest must serve: one client's writes and another one's reads have to succeed. */
   async #serve(): Promise<void> {
+    if (this.#model !== undefined) return this.#serveModel(this.#model);
     const { simulation } = this.#world;
     const deadlineMs = simulation.nowMs + restMs;
     const before = this.#counts();
@@ -377,6 +403,22 @@ class Run {
         this.#world.violate("F4", "The healed cluster does not serve writes and reads.");
       }
       return isDone;
+    });
+  }
+
+  async #serveModel(model: Model): Promise<void> {
+    const { simulation } = this.#world;
+    const deadlineMs = simulation.nowMs + restMs;
+    let isDone = false;
+    this.#watch(
+      model.serve().then(() => {
+        isDone = true;
+      }),
+    );
+    await this.#advance(() => {
+      if (simulation.nowMs <= deadlineMs) return isDone;
+      const names = this.#whole.map(({ name }) => name).join(" ");
+      return this.#world.violate("F4", `${names} are healthy, but don't serve ${model.probing}.`);
     });
   }
 
@@ -424,6 +466,7 @@ class Run {
 
   /** Checks F1 to F3, and that everything clients saw is consistent in time. */
   async #judge(): Promise<void> {
+    if (this.#model !== undefined) return this.#judgeModel(this.#model);
     // A delayed request may arrive while the logs are being read. Then they are read again.
     for (let isStill = false; !isStill;) {
       await this.#settle("come to rest for the final check");
@@ -435,6 +478,23 @@ class Run {
       isStill = this.#bounds() === before;
       if (isStill) for (const { log, held } of read) this.#judgeLog(log, held);
     }
+  }
+
+  async #judgeModel(model: Model): Promise<void> {
+    for (let isStill = false; !isStill;) {
+      await this.#settle("come to rest for the final check");
+      const before = this.#bounds();
+      const read = [];
+      for (const log of model.ledger.liveLogs()) {
+        const observed = new ObservedLog(log.id);
+        observed.mayBeDeleted = true;
+        read.push({ log, held: await this.#readLogs(observed) });
+      }
+      isStill = this.#bounds() === before;
+      if (!isStill) continue;
+      for (const { log, held } of read) for (const copy of held) model.judgeCopy(log, copy);
+    }
+    model.judge();
   }
 
   #bounds(): string {
@@ -543,6 +603,7 @@ class Run {
   }
 
   #counts(): { acknowledged: number; unknown: number; rejected: number; reads: number } {
+    if (this.#model !== undefined) return this.#model.counts();
     const { history } = this.#world.log;
     const counts = { acknowledged: 0, unknown: 0, rejected: 0, reads: history.reads.length };
     for (const { outcome } of history.appends) {

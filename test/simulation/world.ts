@@ -80,6 +80,10 @@ export class World {
     for (let at = 1; at <= plan.nodeCount; at += 1) this.#addNode(`n${String(at)}`);
   }
 
+  get hasNamedLogs(): boolean {
+    return this.namedLogs.size > 0 || this.plan.model !== undefined;
+  }
+
   #addNode(name: string): void {
     const owner = new DiskOwner();
     const node: SimulatedNode = new SimulatedNode({

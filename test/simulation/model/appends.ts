@@ -1,0 +1,102 @@
+/**
+ * Plain appends, and appends of a producer with an id, which any program may repeat. writes.ts
+ * checks each append. This file checks their order.
+ */
+import type { Feature, Scene } from "./feature.js";
+import type { Handle } from "./handle.js";
+import { anyKeys, conditionOn } from "./keys.js";
+import type { Program } from "./program.js";
+import { nameOf } from "./writes.js";
+import type { Write } from "./writes.js";
+
+export function appends(scene: Scene): Feature {
+  const { ledger, writes } = scene;
+  /** Appends whose client promises to keep their order, by the order of the calls. */
+  const ordered: Write[] = [];
+  const named = new NamedAppends(scene);
+
+  const append = async (program: Program, handle: Handle): Promise<boolean> => {
+    const write = writes.make(handle, anyKeys(program));
+    if (program.keepsOrder) ordered.push(write);
+    return (await writes.send(program, write)).answer !== undefined;
+  };
+  const burst = async (program: Program): Promise<unknown> => {
+    const handle = program.anyHandle();
+    const length = program.random.integer(2, 6);
+    return Promise.all(Array.from({ length }, async () => append(program, handle)));
+  };
+  const expect = async (program: Program): Promise<unknown> => {
+    const handle = program.anyHandle();
+    const expectedOffset = handle.likelyLog?.records.length ?? 0;
+    return writes.send(program, writes.make(handle, anyKeys(program), { expectedOffset }));
+  };
+  const waitForAll = async (program: Program): Promise<unknown> =>
+    writes.send(program, writes.make(program.anyHandle(), anyKeys(program)), { w: "all" });
+
+  return {
+    actions: {
+      append: { weight: 14, run: async (program) => append(program, program.anyHandle()) },
+      burst: { weight: 3, run: burst },
+      expect: { weight: 1, run: expect },
+      waitForAll: { weight: 1, run: waitForAll },
+      named: { weight: 4, run: async (program) => named.append(program) },
+      repeat: { weight: 4, run: async (program) => named.repeat(program) },
+    },
+    probe: async (program) => {
+      const name = ledger.liveLogs().at(-1)?.name ?? "default";
+      return append(program, program.handle(name));
+    },
+    judge: () => checkOrder(scene, ordered),
+  };
+}
+
+function checkOrder({ world, writes }: Scene, ordered: readonly Write[]): void {
+  const newest = new Map<Handle, number>();
+  for (const write of ordered) {
+    const offset = writes.copiesOf(write)[0]?.offset;
+    if (offset === undefined) continue;
+    if (offset < (newest.get(write.handle) ?? 0)) {
+      world.violate("producer-order", `${nameOf(write)} is before the append of an earlier call`);
+    }
+    newest.set(write.handle, offset);
+  }
+}
+
+/** An id has fewer appends than the cluster remembers, so that each of them can be repeated. */
+const appendsOfAnId = 3;
+
+class NamedAppends {
+  readonly #scene: Scene;
+  /** By sequence. */
+  readonly #sent: Write[] = [];
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  async append(program: Program): Promise<void> {
+    const handle = program.anyHandle();
+    const producer = `till-${Math.floor(this.#sent.length / appendsOfAnId)}`;
+    const { key, ifUnchanged } = conditionOn(program, handle);
+    const terms = program.random.chance(0.6) ? { producer, ifUnchanged } : { producer };
+    const write = this.#scene.writes.make(handle, [key], terms);
+    this.#sent.push(write);
+    await this.#send(program, handle, write);
+  }
+
+  /** Repeats a recent append of any program, as that program would after a restart. */
+  async repeat(program: Program): Promise<void> {
+    const write = this.#sent.at(-program.random.integer(1, 3));
+    if (write?.handle.log === undefined) return;
+    const handle = program.handle(write.handle.name);
+    if (handle.log === write.handle.log) await this.#send(program, handle, write);
+  }
+
+  async #send(program: Program, handle: Handle, write: Write): Promise<void> {
+    const { producer: id, records, ifUnchanged } = write;
+    const producer = handle.api.producer({ id });
+    const options = { sequence: this.#sent.indexOf(write), ifUnchanged };
+    await this.#scene.writes.follow(program, write, producer.produceBatch(records, options));
+    await producer.close();
+  }
+}

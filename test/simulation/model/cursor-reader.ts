@@ -1,0 +1,127 @@
+/**
+ * One loop with a cursor. A feature decides what the loop does with each record. The loop must
+ * start where its cursor stood, and the records of an exclusive loop must carry a claim of its own.
+ */
+import type { CursorRecord } from "../../../src/client/cursor-record.js";
+import type { Call } from "./call.js";
+import type { Scene } from "./feature.js";
+import type { Handle } from "./handle.js";
+import type { CursorState } from "./ledger.js";
+import { cursorFilters } from "./moves.js";
+import type { Step } from "./moves.js";
+import type { Program } from "./program.js";
+import { Reading } from "./reading.js";
+
+/** The loop that has each claim. */
+const holders = new WeakMap<CursorState, CursorReader>();
+
+export class CursorReader {
+  readonly handle: Handle;
+  readonly name: string;
+  readonly #scene: Scene;
+  readonly #program: Program;
+  readonly #reading: Reading;
+  readonly #pending: Promise<void>[] = [];
+  #floor: number | undefined;
+  #hasFailed = false;
+
+  constructor(scene: Scene, program: Program) {
+    const { ledger } = scene;
+    this.handle = program.anyHandle();
+    this.name = program.random.pick(program.plan.cursorNames);
+    this.#scene = scene;
+    this.#program = program;
+    this.#reading = new Reading(scene, this.handle, cursorFilters[this.name] ?? {}, (log, since) =>
+      ledger.statesSince(log, this.name, since).map(({ offset }) => offset),
+    );
+  }
+
+  /** Runs the loop. `finish` makes a call that moves the cursor past the record. */
+  async run(finish: (record: CursorRecord) => Promise<Call>): Promise<void> {
+    const { handle, name } = this;
+    const { random } = this.#program;
+    const options = { cursor: name, exclusive: random.chance(0.5), follow: random.chance(0.4) };
+    const what = `loop ${JSON.stringify(options)} through ${String(handle)}`;
+    const call = this.#program.begin(what, this.#loop(options, finish));
+    this.#scene.moves.all.push({ type: "loop", handle, name, call });
+    await call.ended;
+    await Promise.all(this.#pending);
+    handle.checkError(call);
+  }
+
+  async #loop(
+    options: { readonly cursor: string; readonly exclusive: boolean; readonly follow: boolean },
+    finish: (record: CursorRecord) => Promise<Call>,
+  ): Promise<void> {
+    const { random } = this.#program;
+    const signal = this.#program.signalFor(random.between(200, 2500));
+    const [awaitRate, finishRate] = [random.pick([0, 0.5, 1]), random.pick([0.2, 0.7])];
+    let left = random.integer(1, 8);
+    const filter = cursorFilters[this.name];
+    for await (const record of this.handle.api.consume({ ...options, ...filter, signal })) {
+      this.#reading.got(record);
+      if (options.exclusive) this.#checkClaim(record);
+      this.#floor ??= record.offset;
+      if (!random.chance(finishRate)) continue;
+      await this.#program.pause(random.exponential(random.pick([1, 1, 100])));
+      // To go on after a failed append would skip its record on purpose.
+      if (this.#hasFailed) return;
+      const finishing = finish(record).then(({ answer }) => {
+        if (answer === undefined) this.#hasFailed = true;
+        else this.passed(record);
+      });
+      this.#pending.push(finishing);
+      if (random.chance(awaitRate)) await finishing;
+      left -= 1;
+      if (left === 0) return;
+    }
+    this.#reading.reachedEnd();
+  }
+
+  #checkClaim({ epoch }: CursorRecord): void {
+    const { ledger, world } = this.#scene;
+    const { log } = this.handle;
+    const states = log === undefined ? [] : ledger.statesSince(log, this.name, this.beganAt);
+    const claims = states.filter((state) => state.epoch === epoch && state.holder !== "");
+    const claim = claims.find((state) => (holders.get(state) ?? this) === this);
+    const what = `a loop with the cursor ${this.name} through ${String(this.handle)}`;
+    if (claim === undefined) return world.violate("epoch", `${what} doesn't own epoch ${epoch}`);
+    holders.set(claim, this);
+  }
+
+  get beganAt(): number {
+    return this.#reading.beganAt;
+  }
+
+  /** Returns how a call that is made now may move the cursor past a record. */
+  stepPast({ offset, epoch }: CursorRecord): Step {
+    return { floor: this.#floor ?? offset, to: offset + 1, epoch };
+  }
+
+  /** Notes that later calls may move the cursor only if it has passed this record. */
+  passed({ offset }: CursorRecord): void {
+    this.#floor = Math.max(this.#floor ?? 0, offset + 1);
+  }
+
+  /** Commits a record, and checks that a success is true. */
+  async commit(record: CursorRecord): Promise<Call> {
+    const { ledger, moves, world } = this.#scene;
+    const { handle, name } = this;
+    const step = this.stepPast(record);
+    const what = `commit of ${name} to ${step.to} through ${String(handle)}`;
+    const call = this.#program.begin(what, record.commit());
+    moves.all.push({ type: "commit", handle, name, call, ...step });
+    await call.ended;
+    if (call.answer === undefined || handle.log === undefined) return call;
+    const states = ledger.statesSince(handle.log, name, this.beganAt);
+    // A reset or a deletion in the same entry hides the move.
+    const mayBeHidden = moves.all.some(
+      (move) =>
+        (move.type === "delete" || (move.type === "set" && move.reset)) &&
+        move.name === name &&
+        (move.call.answer === undefined || move.call.endedAt >= call.beganAt),
+    );
+    if (mayBeHidden || states.some(({ offset }) => offset >= step.to)) return call;
+    return world.violate("lost", `the ${what} succeeded, but the cursor never got there`);
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Loops that commit, and operators who set, reset, show and delete cursors. Each claim has a higher
+ * epoch than all earlier claims under that name. moves.ts checks how cursors move.
+ */
+import type { CursorDescription } from "../../../src/common/log-description.js";
+import { mayActAt } from "./call.js";
+import type { Call } from "./call.js";
+import { CursorReader } from "./cursor-reader.js";
+import type { Feature, Scene } from "./feature.js";
+import type { Handle } from "./handle.js";
+import { needsAllMembers } from "./logs.js";
+import type { Program } from "./program.js";
+
+export function cursors(scene: Scene): Feature {
+  const operator = new Operator(scene);
+  const commit = async (program: Program): Promise<void> => {
+    const reader = new CursorReader(scene, program);
+    await reader.run(async (record) => reader.commit(record));
+  };
+  const onAny =
+    (run: (program: Program, handle: Handle, name: string) => Promise<unknown>) =>
+    async (program: Program): Promise<unknown> =>
+      run(program, program.anyHandle(), program.random.pick(program.plan.cursorNames));
+  return {
+    actions: {
+      commit: { weight: 5, run: commit },
+      set: { weight: 3, run: onAny(async (...terms) => operator.set(...terms)) },
+      show: { weight: 1, run: onAny(async (...terms) => operator.show(...terms)) },
+      delete: { weight: 1.5, run: onAny(async (...terms) => operator.delete(...terms)) },
+    },
+    probe: async (program) => operator.probe(program),
+    judge: () => {
+      checkEpochs(scene);
+      const { peaks } = scene.ledger;
+      const { cursorsMax = Infinity } = scene.world.plan.model?.limits ?? {};
+      if (peaks.cursors <= cursorsMax) return;
+      scene.world.violate("limit", `there were ${peaks.cursors} cursors, not ${cursorsMax}`);
+    },
+  };
+}
+
+function checkEpochs({ ledger, world }: Scene): void {
+  const highest = new Map<string, number>();
+  for (const { log, name, states } of ledger.cursors.values()) {
+    const path = `${log.name}/${name}`;
+    for (const [nth, { epoch, holder, at }] of states.entries()) {
+      if (holder === "" || states[nth - 1]?.epoch === epoch) continue;
+      const before = highest.get(path) ?? 0;
+      if (epoch <= before) {
+        world.violate(
+          "epoch",
+          `a claim of ${path} got epoch ${epoch} after ${before}, at step ${at}`,
+        );
+      }
+      highest.set(path, epoch);
+    }
+  }
+}
+
+class Operator {
+  readonly #scene: Scene;
+  #probeCount = 0;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  async set(program: Program, handle: Handle, name: string): Promise<boolean> {
+    const { random } = program;
+    const { startOffset = 0, records = [] } = handle.likelyLog ?? {};
+    const to = random.integer(startOffset, records.length);
+    const reset = random.chance(0.6);
+    const what = `${reset ? "reset" : "move"} of ${name} to ${to} through ${String(handle)}`;
+    const call = program.begin(what, handle.api.setCursor(name, to, { reset }));
+    this.#scene.moves.all.push({ type: "set", handle, name, call, to, reset });
+    const offset = await this.#offsetIn(call, handle, what);
+    if (offset === undefined) return false;
+    if (reset ? offset === to : offset >= to) return true;
+    return this.#scene.world.violate("lost", `the ${what} leaves it at ${offset}`);
+  }
+
+  async show(program: Program, handle: Handle, name: string): Promise<void> {
+    const { ledger, world } = this.#scene;
+    const what = `look at ${name} through ${String(handle)}`;
+    const call = program.begin(what, handle.api.cursor(name));
+    const offset = await this.#offsetIn(call, handle, what);
+    if (offset === undefined || handle.log === undefined) return;
+    const states = ledger.statesSince(handle.log, name, call.beganAt);
+    if (states.some((state) => state.offset === offset)) return;
+    world.violate("stale-read", `a ${what} shows ${offset}, where it didn't stand during the call`);
+  }
+
+  /** Checks that an answer is about the right log. @returns undefined if the call fails. */
+  async #offsetIn(
+    call: Call<CursorDescription>,
+    handle: Handle,
+    what: string,
+  ): Promise<number | undefined> {
+    await call.ended;
+    handle.checkError(call);
+    const cursor = this.#scene.ledger.cursors.get(call.answer?.value.id ?? 0);
+    if (cursor !== undefined) handle.used(cursor.log, `the ${what}`);
+    return call.answer?.value.offset;
+  }
+
+  async delete(program: Program, handle: Handle, name: string): Promise<void> {
+    const { ledger, moves, world } = this.#scene;
+    const what = `deletion of ${name} through ${String(handle)}`;
+    const call = program.begin(what, handle.api.deleteCursor(name));
+    moves.all.push({ type: "delete", handle, name, call });
+    await call.ended;
+    handle.checkError(call);
+    const isDone = [...ledger.cursors.values()].some(
+      (cursor) =>
+        cursor.name === name && handle.mayUse(cursor.log) && mayActAt(call, cursor.deletedAt),
+    );
+    if (call.answer === undefined || isDone) return;
+    world.violate("wrong-log", `the ${what} succeeded, but no such cursor of its log was deleted`);
+  }
+
+  async probe(program: Program): Promise<boolean> {
+    const { ledger } = this.#scene;
+    const { cursorsMax = Infinity } = program.plan.limits;
+    if (needsAllMembers(this.#scene)) return true;
+    for (const { log, name } of ledger.liveCursors().slice(cursorsMax - 1)) {
+      await this.delete(program, program.handle(log.name), name);
+    }
+    this.#probeCount += 1;
+    return this.set(program, program.handle("default"), `probe-${this.#probeCount}`);
+  }
+}

@@ -1,0 +1,38 @@
+/**
+ * What a feature gives to the model: things that programs do with it, and checks of its promises.
+ * Each feature is one file, and is listed in model.ts.
+ */
+import type { World } from "../world.js";
+import type { Ledger } from "./ledger.js";
+import type { Moves } from "./moves.js";
+import type { Program } from "./program.js";
+import type { Writes } from "./writes.js";
+
+/** What all features of a run share. */
+export interface Scene {
+  readonly world: World;
+  readonly ledger: Ledger;
+  /** Every append goes through here, so that it is checked. */
+  readonly writes: Writes;
+  /** Every call that may change a cursor is noted here. */
+  readonly moves: Moves;
+  /** For the summary of the run. */
+  readonly tally: { reads: number };
+}
+
+export interface Action {
+  /** How often programs choose this action, compared with others. Each seed varies that. */
+  readonly weight: number;
+  /** Makes calls, and checks their answers. It must end soon after the program is stopped. */
+  readonly run: (program: Program) => Promise<unknown>;
+}
+
+export interface Feature {
+  readonly actions: Readonly<Record<string, Action>>;
+  /** Runs once, when the first program starts. */
+  readonly prepare?: (program: Program) => Promise<unknown>;
+  /** Makes calls that a healthy quorum must serve. It is repeated until it resolves to true. */
+  readonly probe?: (program: Program) => Promise<boolean>;
+  /** Checks the whole history at the end of the run. */
+  readonly judge?: () => void;
+}

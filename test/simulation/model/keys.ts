@@ -1,0 +1,111 @@
+/**
+ * Appends with conditions about keys. Such an append directly follows the record that it names, and
+ * is refused only if the key has changed. `update` decides on all records of the key, and appends
+ * at most one of its decisions.
+ */
+import type { IfUnchanged } from "../../../src/client/key-options.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import type { Call } from "./call.js";
+import type { Feature, Scene } from "./feature.js";
+import type { Handle } from "./handle.js";
+import type { Filter, TrueLog } from "./ledger.js";
+import type { Program } from "./program.js";
+import { Reading } from "./reading.js";
+import { nameOf } from "./writes.js";
+import type { Write } from "./writes.js";
+
+const usedKeys = ["a1", "a2", "b"];
+
+/** Returns the keys for an append of one or more records. */
+export function anyKeys({ random }: Program): (string | undefined)[] {
+  const length = random.pick([1, 1, 1, 3, 10]);
+  // The index is used only for keys that few records have, so batches have few keys.
+  const keyRate = length === 1 ? 0.7 : 0.15;
+  return Array.from({ length }, () => (random.chance(keyRate) ? random.pick(usedKeys) : undefined));
+}
+
+export function anyFilter({ random }: Program): Filter {
+  return random.pick([{}, {}, { keyPrefix: "a" }, ...usedKeys.map((key) => ({ key }))]);
+}
+
+/** Returns a condition that is met now, as if another program had just passed on its receipt. */
+export function conditionOn(
+  { random }: Program,
+  { likelyLog: log }: Handle,
+): { readonly key: string; readonly ifUnchanged: IfUnchanged } {
+  const key = random.pick(usedKeys);
+  const named = random.chance(0.2) ? [key, random.pick(usedKeys)] : [key];
+  const entries = named.map((each) => [each, log?.last(each)?.offset ?? null] as const);
+  return { key, ifUnchanged: Object.fromEntries(entries) };
+}
+
+export function keys(scene: Scene): Feature {
+  const { writes } = scene;
+  const appendIf = async (program: Program): Promise<void> => {
+    const handle = program.anyHandle();
+    const { key, ifUnchanged } = conditionOn(program, handle);
+    const write = writes.make(handle, [key], { ifUnchanged });
+    const { log } = handle;
+    const call = await writes.send(program, write);
+    if (log !== undefined) checkRefusal(scene, log, write, call);
+  };
+  return {
+    actions: {
+      appendIf: { weight: 12, run: appendIf },
+      update: { weight: 6, run: async (program) => update(scene, program) },
+    },
+    judge: () => {
+      for (const write of writes.all) checkConditions(scene, write);
+    },
+  };
+}
+
+/** What `update` was told, if it decides again. */
+const conflict = new ProglogError("key-changed", "The call has started again.");
+
+async function update(scene: Scene, program: Program): Promise<void> {
+  const { ledger, writes } = scene;
+  const handle = program.anyHandle();
+  const key = program.random.pick(usedKeys);
+  const reading = (): Reading => new Reading(scene, handle, { key });
+  let read = reading();
+  let last: Write | undefined;
+  const work = handle.api.stream(key).update(({ records, lastOffset }) => {
+    for (const record of records) read.got(record);
+    read.reachedEnd();
+    read = reading();
+    last?.calls.splice(0, 1, { ...call, endedAt: ledger.now, error: conflict });
+    last = writes.make(handle, [key], { ifUnchanged: { [key]: lastOffset } });
+    last.calls.push(call);
+    return last.records;
+  });
+  const call: Write["calls"][number] = program.begin(
+    `update of ${key} through ${String(handle)}`,
+    work,
+  );
+  await call.ended;
+  handle.checkError(call);
+  if (last !== undefined) writes.check(last);
+}
+
+/** The conditions were met when the call began, so only a later change can be a reason. */
+function checkRefusal({ world }: Scene, log: TrueLog, write: Write, { error }: Call): void {
+  if (error?.code !== "key-changed") return;
+  const isChanged = Object.entries(write.ifUnchanged ?? {}).some(([key, expected]) => {
+    const offset = log.last(key)?.offset ?? null;
+    return offset !== expected || (offset !== null && offset < log.startOffset);
+  });
+  if (isChanged) return;
+  world.violate("stale-refusal", `${nameOf(write)} is refused for no reason: ${error.message}`);
+}
+
+function checkConditions({ world, writes }: Scene, write: Write): void {
+  for (const { log, offset, startOffset } of writes.copiesOf(write)) {
+    for (const [key, expected] of Object.entries(write.ifUnchanged ?? {})) {
+      const before = log.last(key, offset)?.offset ?? -1;
+      // Trimmed records count as never written.
+      if (expected === null ? before < startOffset : before === expected) continue;
+      world.violate("condition", `${nameOf(write)} is at ${offset}, after ${key} at ${before}`);
+    }
+  }
+}

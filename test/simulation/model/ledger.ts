@@ -1,0 +1,208 @@
+/**
+ * What really happened in the cluster: every log, record and cursor that ever existed, including
+ * those that were trimmed or deleted since. The checks compare it with what programs were told.
+ *
+ * The ledger notes the effect of each entry when the first node applies it. It only watches, and
+ * the invariants make sure that all other nodes agree. Times are numbers of steps.
+ */
+import { decodeBatch } from "../../../src/common/record.js";
+import type { LogRecord } from "../../../src/common/record.js";
+import { StateMachine } from "../../../src/machine/state-machine.js";
+import type { Checkpoint, CursorRow } from "../../../src/storage/checkpoint.js";
+import { CommitLogs } from "../../../src/storage/commit-logs.js";
+import type { Simulation } from "../../../src/testing/simulation.js";
+
+/** Which records a reader wants. Without either field, it wants all. */
+export interface Filter {
+  readonly key?: string;
+  readonly keyPrefix?: string;
+}
+
+/** When something happened: the entry that did it, and the step. */
+export interface Moment {
+  readonly index: number;
+  readonly at: number;
+}
+
+export interface TrueRecord extends Moment {
+  readonly log: TrueLog;
+  readonly offset: number;
+  readonly key: string | undefined;
+  readonly value: string;
+  /** Where the log started when the record was appended. */
+  readonly startOffset: number;
+}
+
+export class TrueLog {
+  readonly id: number;
+  readonly name: string;
+  readonly createdAt: number;
+  deletedAt = Infinity;
+  startOffset = 0;
+  hasHadRetention = false;
+  /** By offset. */
+  readonly records: TrueRecord[] = [];
+
+  constructor(id: number, name: string, createdAt: number) {
+    this.id = id;
+    this.name = name;
+    this.createdAt = createdAt;
+  }
+
+  /** Returns the first wanted record from an offset on. */
+  next({ key, keyPrefix }: Filter, from: number): TrueRecord | undefined {
+    return this.records.slice(from).find((record) => {
+      if (key !== undefined) return record.key === key;
+      return keyPrefix === undefined || record.key?.startsWith(keyPrefix) === true;
+    });
+  }
+
+  /** Returns the newest record with a key below an offset. */
+  last(key: string, below = Infinity): TrueRecord | undefined {
+    return this.records.findLast((record) => record.offset < below && record.key === key);
+  }
+
+  toString(): string {
+    return `log ${this.name} (id ${this.id})`;
+  }
+}
+
+export interface CursorState extends Moment, Pick<CursorRow, "offset" | "epoch" | "holder"> {
+  /** Where the cursor's log started. */
+  readonly startOffset: number;
+}
+
+export interface TrueCursor {
+  readonly id: number;
+  readonly log: TrueLog;
+  readonly name: string;
+  /** One for each entry that changed the cursor, oldest first. */
+  readonly states: CursorState[];
+  deletedAt: number;
+}
+
+export class Ledger {
+  /** By id. */
+  readonly logs = new Map([[0, new TrueLog(0, "default", 0)]]);
+  /** By id. */
+  readonly cursors = new Map<number, TrueCursor>();
+  /** The records with each value. */
+  readonly byValue = new Map<string, TrueRecord[]>();
+  /** The highest numbers of named logs and of cursors that existed at the same time. */
+  readonly peaks = { logs: 0, cursors: 0 };
+  readonly #simulation: Simulation;
+  #index = 0;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  get now(): number {
+    return this.#simulation.stepCount;
+  }
+
+  /** The logs that exist now. */
+  liveLogs(): TrueLog[] {
+    return [...this.logs.values()].filter(({ deletedAt }) => deletedAt === Infinity);
+  }
+
+  /** The cursors that exist now. */
+  liveCursors(): TrueCursor[] {
+    return [...this.cursors.values()].filter(({ deletedAt }) => deletedAt === Infinity);
+  }
+
+  liveLog(name: string): TrueLog | undefined {
+    return this.liveLogs().find((log) => log.name === name);
+  }
+
+  /** Returns the states that the cursors with this name have had since a step. */
+  statesSince(log: TrueLog, name: string, since: number): CursorState[] {
+    return [...this.cursors.values()]
+      .filter((cursor) => cursor.log === log && cursor.name === name)
+      .flatMap(({ states, deletedAt }) =>
+        states.filter((_, nth) => (states[nth + 1]?.at ?? deletedAt) >= since),
+      );
+  }
+
+  /**
+   * Watches all state machines of this process. A node can apply an append and trim it in the same
+   * step, so it isn't enough to look at the nodes between steps.
+   *
+   * @returns A function that ends the watch.
+   */
+  watch(): () => void {
+    const machines = StateMachine.prototype;
+    const logs = CommitLogs.prototype;
+    const apply = Reflect.get(machines, "apply");
+    const recorded = Reflect.get(logs, "recorded");
+    let added: (readonly [number, LogRecord])[] | undefined;
+    logs.recorded = function (log, batch) {
+      added?.push(...Array.from(decodeBatch(batch), (record) => [log ?? 0, record] as const));
+      recorded.call(this, log, batch);
+    };
+    const isNew = (index: number): boolean => index > this.#index;
+    const note = (machine: StateMachine): void => {
+      if (added !== undefined) this.#note(machine.capture(), added);
+    };
+    machines.apply = function (input) {
+      added = isNew(input.index) ? [] : undefined;
+      const applied = apply.call(this, input);
+      note(this);
+      return applied;
+    };
+    return () => {
+      machines.apply = apply;
+      logs.recorded = recorded;
+    };
+  }
+
+  #note(state: Checkpoint, added: readonly (readonly [number, LogRecord])[]): void {
+    this.#index = state.appliedIndex;
+    const moment = { index: this.#index, at: this.now };
+    this.#noteLogs(state);
+    for (const [id, { offset, key, value }] of added) {
+      const log = this.#logOf(id);
+      const { startOffset } = log;
+      const record = { ...moment, log, offset, key, value: value.toString(), startOffset };
+      log.records[offset] = record;
+      this.byValue.set(record.value, [...(this.byValue.get(record.value) ?? []), record]);
+    }
+    this.#noteCursors(state.named?.cursors ?? [], moment);
+  }
+
+  #logOf(id: number): TrueLog {
+    const log = this.logs.get(id);
+    if (log === undefined) throw new Error(`there never was a log ${id}`);
+    return log;
+  }
+
+  #noteLogs({ startOffset, named }: Checkpoint): void {
+    const rows = named?.logs ?? [];
+    const first = { row: { log: 0, name: "default", ...named?.defaultRetention } };
+    for (const { row, state } of [{ ...first, state: { startOffset } }, ...rows]) {
+      const log = this.logs.get(row.log) ?? new TrueLog(row.log, row.name, this.now);
+      this.logs.set(row.log, log);
+      log.startOffset = state.startOffset;
+      log.hasHadRetention ||= (row.retentionBytes ?? 0) + (row.retentionMs ?? 0) > 0;
+    }
+    for (const log of this.liveLogs()) {
+      if (log.id !== 0 && !rows.some(({ row }) => row.log === log.id)) log.deletedAt = this.now;
+    }
+    this.peaks.logs = Math.max(this.peaks.logs, rows.length);
+  }
+
+  #noteCursors(rows: readonly CursorRow[], moment: Moment): void {
+    for (const { cursor: id, name, offset, epoch, holder, ...row } of rows) {
+      const log = this.#logOf(row.log);
+      const cursor = this.cursors.get(id) ?? { id, log, name, states: [], deletedAt: Infinity };
+      this.cursors.set(id, cursor);
+      const last = cursor.states.at(-1);
+      if (last?.offset === offset && last.epoch === epoch) continue;
+      cursor.states.push({ ...moment, offset, epoch, holder, startOffset: log.startOffset });
+    }
+    for (const cursor of this.liveCursors()) {
+      if (!rows.some((row) => row.cursor === cursor.id)) cursor.deletedAt = this.now;
+    }
+    this.peaks.cursors = Math.max(this.peaks.cursors, rows.length);
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * Creating logs, changing what they keep, and deleting them while programs use them. A log is
+ * deleted or trimmed only if somebody asked for that, and there are never too many logs.
+ */
+import type { LogSettings } from "../../../src/common/log-description.js";
+import { mayActAt } from "./call.js";
+import type { Call } from "./call.js";
+import type { Feature, Scene } from "./feature.js";
+import type { Program } from "./program.js";
+
+export function logs(scene: Scene): Feature {
+  const keeper = new Keeper(scene);
+  return {
+    actions: {
+      create: { weight: 3, run: async (program) => keeper.createAny(program) },
+      replace: { weight: 0.7, run: async (program) => keeper.replace(program) },
+    },
+    prepare: async (program) =>
+      Promise.all(
+        program.plan.logNames.map(async (name) =>
+          keeper.create(program, name, anySettings(program)),
+        ),
+      ),
+    probe: async (program) => keeper.probe(program),
+    judge: () => keeper.judge(),
+  };
+}
+
+/** A cluster in the old format has to hear from all members before its first log or cursor. */
+export function needsAllMembers({ ledger, world }: Scene): boolean {
+  const isOld = world.plan.model?.limits.format === 2;
+  return isOld && ledger.logs.size === 1 && ledger.cursors.size === 0;
+}
+
+function anySettings({ random, plan }: Program): LogSettings {
+  const retention = random.chance(plan.retentionRate)
+    ? random.pick([{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 1000 }])
+    : random.pick([{}, { retentionBytes: 0, retentionMs: 0 }]);
+  return { ...retention, keys: random.chance(0.95) };
+}
+
+class Keeper {
+  readonly #scene: Scene;
+  readonly #deletions: { readonly name: string; readonly call: Call }[] = [];
+  #probeCount = 0;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  async createAny(program: Program): Promise<void> {
+    const { logNames } = program.plan;
+    const missing = logNames.filter((name) => this.#scene.ledger.liveLog(name) === undefined);
+    const name = program.random.pick([...logNames, ...missing, ...missing]);
+    await this.create(program, name, anySettings(program));
+  }
+
+  async create(program: Program, name: string, settings: LogSettings): Promise<boolean> {
+    const { ledger, world } = this.#scene;
+    const what = `creation of ${name} ${JSON.stringify(settings)}`;
+    const { answer, beganAt } = await program.call(what, program.client.createLog(name, settings));
+    if (answer === undefined) return false;
+    const log = ledger.logs.get(answer.value.id);
+    if (log?.name !== name || log.deletedAt < beganAt) {
+      const truth = `which isn't the log with this name since step ${beganAt}`;
+      world.violate("wrong-log", `the ${what} returns the id ${answer.value.id}, ${truth}`);
+    }
+    return true;
+  }
+
+  /** Deletes a log. Usually, another log gets its name at once. */
+  async replace(program: Program): Promise<void> {
+    const name = program.random.pick(program.plan.logNames);
+    if (name === "default") return;
+    await this.#delete(program, name);
+    if (program.random.chance(0.8)) await this.create(program, name, anySettings(program));
+  }
+
+  async #delete(program: Program, name: string): Promise<void> {
+    const { ledger, world } = this.#scene;
+    const call = program.begin(`deletion of ${name}`, program.client.deleteLog(name));
+    this.#deletions.push({ name, call });
+    await call.ended;
+    const isDone = [...ledger.logs.values()].some(
+      (log) => log.name === name && mayActAt(call, log.deletedAt),
+    );
+    if (call.answer === undefined || isDone) return;
+    world.violate("lost", `${program.name} has deleted ${name}, but no such log was deleted`);
+  }
+
+  async probe(program: Program): Promise<boolean> {
+    const { ledger, world } = this.#scene;
+    if (needsAllMembers(this.#scene)) return true;
+    const named = ledger.liveLogs().slice(1);
+    for (const { name } of named.slice(world.plan.options.logsMax - 1)) {
+      await this.#delete(program, name);
+    }
+    this.#probeCount += 1;
+    return this.create(program, `probe-${this.#probeCount}`, {});
+  }
+
+  judge(): void {
+    const { ledger, world } = this.#scene;
+    for (const log of ledger.logs.values()) {
+      if (log.startOffset > 0 && !log.hasHadRetention) {
+        world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
+      }
+      const isAsked = this.#deletions.some(
+        ({ name, call }) => name === log.name && mayActAt(call, log.deletedAt),
+      );
+      if (log.deletedAt === Infinity || isAsked) continue;
+      world.violate(
+        "unasked",
+        `no call explains that ${String(log)} went at step ${log.deletedAt}`,
+      );
+    }
+    const { logsMax } = world.plan.options;
+    if (ledger.peaks.logs <= logsMax) return;
+    world.violate("limit", `there were ${ledger.peaks.logs} logs, but the limit is ${logsMax}`);
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * One model for all features. Programs with the real client mix the actions of all features at
+ * random, and each feature checks its promises against what really happened (ledger.ts).
+ */
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { FinalLog } from "../../history/history.js";
+import type { World } from "../world.js";
+import { appends } from "./appends.js";
+import { isRefused } from "./call.js";
+import { cursors } from "./cursors.js";
+import type { Action, Feature, Scene } from "./feature.js";
+import { keys } from "./keys.js";
+import { Ledger } from "./ledger.js";
+import type { TrueLog } from "./ledger.js";
+import { logs } from "./logs.js";
+import { Moves } from "./moves.js";
+import type { ModelPlan } from "./plan.js";
+import { Program } from "./program.js";
+import { reads } from "./reads.js";
+import { results } from "./results.js";
+import { Writes } from "./writes.js";
+
+/** A new feature joins the model here. */
+const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
+  logs,
+  appends,
+  reads,
+  keys,
+  cursors,
+  results,
+};
+
+/** Maximum number of actions that a program has under way. */
+const actionsMax = 10;
+const probePauseMs = 200;
+
+export class Model {
+  readonly plan: ModelPlan;
+  readonly ledger: Ledger;
+  /** The feature whose probe hasn't succeeded yet. */
+  probing = "";
+  readonly #scene: Scene;
+  readonly #features: readonly (readonly [string, Feature])[];
+  readonly #actions: readonly Action[];
+  readonly #programs: readonly [Program, ...Program[]];
+
+  constructor(world: World, plan: ModelPlan) {
+    const random = new SeededRandom(world.plan.seed, "actions");
+    const ledger = new Ledger(world.simulation);
+    const writes = new Writes(world, ledger, plan.limits.producers?.named ?? Infinity);
+    const scene = { world, ledger, writes, moves: new Moves(world, ledger), tally: { reads: 0 } };
+    this.plan = plan;
+    this.ledger = ledger;
+    this.#scene = scene;
+    this.#features = Object.entries(features).map(([name, make]) => [name, make(scene)]);
+    // Each seed leaves out some actions and prefers others, as it does with faults.
+    this.#actions = this.#features
+      .flatMap(([, { actions }]) => Object.values(actions))
+      .map(({ weight, run }) => ({ weight: weight * random.pick([0, 1, 1, 1, 4]), run }));
+    const [first = "", ...others] = plan.programs;
+    const onlyHost = (): string | undefined =>
+      random.chance(0.25) ? random.pick(["n1", random.pick(world.nodes).host]) : undefined;
+    this.#programs = [
+      new Program(scene, plan, first),
+      ...others.map((name) => new Program(scene, plan, name, onlyHost())),
+    ];
+  }
+
+  /** Lets the programs work. Resolves when they are stopped and all their calls have ended. */
+  async work(): Promise<void> {
+    const [first] = this.#programs;
+    await Promise.all(this.#features.map(async ([, { prepare }]) => prepare?.(first)));
+    await Promise.all(this.#programs.map(async (program) => this.#work(program)));
+  }
+
+  async #work(program: Program): Promise<void> {
+    const { random } = program;
+    const total = this.#actions.reduce((sum, { weight }) => sum + weight, 0);
+    const lane = async (): Promise<void> => {
+      for (;;) {
+        await program.pause(random.exponential(this.plan.thinkMs * actionsMax));
+        if (program.isStopped) return;
+        let left = random.between(0, total);
+        await this.#actions.find(({ weight }) => (left -= weight) < 0)?.run(program);
+      }
+    };
+    await Promise.all(Array.from({ length: actionsMax }, lane));
+  }
+
+  stop(): void {
+    for (const program of this.#programs) program.stop();
+  }
+
+  /** Resolves when the probe of each feature has succeeded. */
+  async serve(): Promise<void> {
+    const { simulation } = this.#scene.world;
+    for (const [name, { probe }] of this.#features) {
+      this.probing = name;
+      while ((await probe?.(this.#programs[0])) === false) {
+        await new Promise<void>((resolve) => void simulation.schedule(probePauseMs, resolve));
+      }
+    }
+  }
+
+  /** Checks the whole history. */
+  judge(): void {
+    this.#scene.writes.judge();
+    for (const [, { judge }] of this.#features) judge?.();
+    this.#scene.moves.judge();
+  }
+
+  /** Checks that a node still holds the records that were appended to a log. */
+  judgeCopy(log: TrueLog, { node, startOffset = 0, records, mayLag }: FinalLog): void {
+    const wanted = log.records.slice(log.startOffset);
+    const isWhole = startOffset === log.startOffset && records.length === wanted.length;
+    const isSame = records.every(({ offset, value }) => log.records[offset]?.value === value);
+    if (isSame && (isWhole || mayLag === true)) return;
+    this.#scene.world.violate("divergence", `${node} doesn't hold the records of ${String(log)}`);
+  }
+
+  /** How the calls that append have ended, and how many records loops have got. */
+  counts(): { acknowledged: number; unknown: number; rejected: number; reads: number } {
+    const calls = this.#scene.writes.all.flatMap((write) => write.calls);
+    const acknowledged = calls.filter(({ answer }) => answer !== undefined).length;
+    const rejected = calls.filter(isRefused).length;
+    const unknown = calls.length - acknowledged - rejected;
+    return { acknowledged, unknown, rejected, reads: this.#scene.tally.reads };
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * All calls that may change a cursor, and the check that they explain each change. So a cursor
+ * never passes a record that its reader isn't done with, a reset never vanishes, and neither an old
+ * claim nor an object for a deleted log changes anything.
+ */
+import type { World } from "../world.js";
+import { isRefused, mayActAt } from "./call.js";
+import type { Call } from "./call.js";
+import type { Handle } from "./handle.js";
+import type { CursorState, Filter, Ledger, TrueCursor, TrueRecord } from "./ledger.js";
+
+/** The cursors that programs use. All loops with a cursor have the same filter. */
+export const cursorFilters: Readonly<Record<string, Filter>> = {
+  all: {},
+  some: { keyPrefix: "a" },
+};
+
+/** Moves a cursor to `to`, if it has passed all wanted records below `floor`. */
+export interface Step {
+  readonly floor: number;
+  readonly to: number;
+  /** The epoch of the loop's claim, or 0. */
+  readonly epoch: number;
+}
+
+export type Move = { readonly handle: Handle; readonly name: string; readonly call: Call } & (
+  | { readonly type: "loop" | "delete" }
+  | { readonly type: "set"; readonly to: number; readonly reset: boolean }
+  | ({ readonly type: "commit" } & Step)
+  | ({ readonly type: "after"; readonly copies: () => readonly TrueRecord[] } & Step)
+);
+
+export class Moves {
+  readonly all: Move[] = [];
+  readonly #world: World;
+  readonly #ledger: Ledger;
+
+  constructor(world: World, ledger: Ledger) {
+    this.#world = world;
+    this.#ledger = ledger;
+  }
+
+  judge(): void {
+    for (const cursor of this.#ledger.cursors.values()) {
+      const { log, name, states, deletedAt } = cursor;
+      const moves = this.all.filter((move) => move.name === name && move.handle.mayUse(log));
+      for (const [nth, state] of states.entries()) {
+        const before = states[nth - 1];
+        if (before === undefined ? isCreated(state, moves) : isMoved(cursor, before, state, moves))
+          continue;
+        this.#violate(
+          cursor,
+          `went from ${before?.offset ?? "nowhere"} to ${state.offset}`,
+          state.at,
+        );
+      }
+      const isAsked = moves.some(
+        ({ type, call }) => type === "delete" && mayActAt(call, deletedAt),
+      );
+      if (deletedAt < log.deletedAt && !isAsked) this.#violate(cursor, "was deleted", deletedAt);
+    }
+  }
+
+  #violate({ name, log }: TrueCursor, what: string, at: number): never {
+    const change = `the cursor ${name} of ${String(log)} ${what} at step ${at}`;
+    return this.#world.violate("unasked", `no call explains that ${change}`);
+  }
+}
+
+function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Move[]): boolean {
+  return moves.some((move) => {
+    if (move.type === "loop") return move.call.beganAt <= at && offset <= startOffset;
+    return move.type === "set" && move.to === offset && mayActAt(move.call, at);
+  });
+}
+
+/** One entry can hold the changes of several calls, so this follows all chains of them. */
+function isMoved(
+  { log, name }: TrueCursor,
+  before: CursorState,
+  after: CursorState,
+  moves: readonly Move[],
+): boolean {
+  const wantedFrom = (offset: number): number =>
+    log.next(cursorFilters[name] ?? {}, offset)?.offset ?? Infinity;
+  const fences = [before, after].map(({ holder, epoch }) => (holder === "" ? 0 : epoch));
+  const endOf = (move: Move, from: number): number | undefined => {
+    if (!("to" in move) || !fences.includes("epoch" in move ? move.epoch : 0)) return undefined;
+    if (move.type === "set") return move.reset ? move.to : Math.max(from, move.to);
+    return wantedFrom(from) >= move.floor ? Math.max(from, move.to) : undefined;
+  };
+  const acting = moves.filter((move) =>
+    move.type === "after"
+      ? move.copies().some(({ index }) => index === after.index)
+      : mayActAt(move.call, after.at),
+  );
+  const reached = new Set([before.offset]);
+  for (const from of reached) for (const move of acting) reached.add(endOf(move, from) ?? from);
+  // The client may send a commit twice, and a copy can arrive after the answer.
+  for (const move of moves) {
+    const isLate = move.type === "commit" && move.call.endedAt < after.at && !isRefused(move.call);
+    if (isLate) reached.add(endOf(move, before.offset) ?? before.offset);
+  }
+  return [...reached].some((end) => end <= after.offset && after.offset <= wantedFrom(end));
+}

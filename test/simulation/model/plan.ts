@@ -1,0 +1,95 @@
+/**
+ * What a seed decides for the model: the programs, the logs and cursors that they share, and limits
+ * that are so small that a short run reaches them.
+ */
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { FaultClass, Plan } from "../plan.js";
+
+export interface ModelPlan {
+  /** The hosts of the programs. */
+  readonly programs: readonly string[];
+  /** Mean pause of a program between the starts of two actions. */
+  readonly thinkMs: number;
+  readonly logNames: readonly string[];
+  readonly cursorNames: readonly string[];
+  /** Share of the changes of a log that make it trim its records. */
+  readonly retentionRate: number;
+  /** Share of the calls of `client.log` with the option `create`. */
+  readonly createRate: number;
+  /** Whether all nodes restart before only a quorum heals. */
+  readonly restartsQuorum: boolean;
+  readonly limits: {
+    readonly producers?: {
+      readonly named: number;
+      readonly clients: number;
+      readonly keys: number;
+    };
+    readonly cursorsMax?: number;
+    readonly format?: 2;
+  };
+}
+
+/** Turns a plan into one for the model, which has no other clients. */
+export function modelPlan(plan: Plan, nodeCount: number | undefined): Plan {
+  const random = new SeededRandom(plan.seed, "model");
+  const model = planPrograms(random);
+  const own: readonly FaultClass[] = ["silent-connections", "stale-leaders"];
+  const electionTimeoutMs = random.pick([300, 500]);
+  const { options, limits, link } = plan;
+  return {
+    ...plan,
+    model,
+    nodeCount: nodeCount ?? random.pick([3, 3, 3, 3, 4, 5]),
+    // With fewer classes, the cluster works for long enough to combine its features.
+    faults: new Set([
+      ...[...plan.faults].filter(() => random.chance(0.5)),
+      ...own.filter(() => random.chance(0.7)),
+    ]),
+    faultMeanMs: random.pick([400, 800, 1500]),
+    link: { ...link, lossRate: Math.min(link.lossRate, 0.03), gridMs: random.pick([0, 0, 5, 20]) },
+    healsQuorumFirst: random.chance(0.6),
+    clients: {
+      ...plan.clients,
+      writers: 0,
+      readers: 0,
+      copiesRate: 0,
+      timeoutMs: random.pick([300, 600, 1200]),
+    },
+    programs: [],
+    options: {
+      ...options,
+      electionTimeoutMs,
+      heartbeatMs: electionTimeoutMs / 4,
+      retentionBytes: 0,
+      retentionMs: 0,
+      segmentBytes: random.pick([256, 1024, 4096]),
+      checkpointBytes: Math.max(options.checkpointBytes, 1024),
+      pendingBytesMax: random.pick([1024, 65_536, 65_536]),
+      logsMax: random.pick([1, 2, 1000, 1000]),
+    },
+    limits: {
+      ...limits,
+      ...model.limits,
+      replica: { ...limits.replica, recentKeysMax: random.pick([3, 30, 1000]) },
+      claimMs: random.pick([300, 1500, 30_000]),
+    },
+  };
+}
+
+function planPrograms(random: SeededRandom): ModelPlan {
+  const producers = { named: random.pick([1, 3, 100]), clients: random.pick([1, 2, 6]), keys: 1 };
+  return {
+    programs: ["p1", "p2", "p3", "p4"].slice(0, random.integer(3, 4)),
+    thinkMs: random.pick([50, 120, 250]),
+    logNames: random.pick([["a"], ["a"], ["a", "default"], ["a", "b"], ["a", "b", "default"]]),
+    cursorNames: random.pick([["all"], ["some"], ["all", "some"]]),
+    retentionRate: random.pick([0, 0.3, 0.9]),
+    createRate: random.pick([0, 0, 0.1]),
+    restartsQuorum: random.chance(0.4),
+    limits: {
+      ...(random.chance(0.6) ? { producers } : {}),
+      ...(random.chance(0.25) ? { cursorsMax: random.integer(1, 2) } : {}),
+      ...(random.chance(0.2) ? { format: 2 } : {}),
+    },
+  };
+}

@@ -1,0 +1,137 @@
+/**
+ * A program with the package's own client. It does several things at once, and keeps using old
+ * objects for logs, as a program that runs for a long time would.
+ */
+import { setMaxListeners } from "node:events";
+
+import type { ClientLog } from "../../../src/client/client-log.js";
+import { PartedClient } from "../../../src/client/client.js";
+import type { Client } from "../../../src/client/client.js";
+import { Hold } from "../../../src/client/operations.js";
+import { sleep } from "../../../src/common/clock.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import { SimulatedChannels } from "../../../src/testing/simulated-channel.js";
+import { SimulatedProcess } from "../../../src/testing/simulated-process.js";
+import type { Call } from "./call.js";
+import type { Scene } from "./feature.js";
+import { Handle } from "./handle.js";
+import type { ModelPlan } from "./plan.js";
+
+export class Program {
+  readonly name: string;
+  readonly plan: ModelPlan;
+  readonly random: SeededRandom;
+  readonly client: Client;
+  /** True if the client keeps the order of plain appends to a log. */
+  readonly keepsOrder: boolean;
+  readonly #scene: Scene;
+  readonly #process: SimulatedProcess;
+  readonly #handles = new Map<ClientLog, Handle>();
+  readonly #stopping = new AbortController();
+
+  /** @param onlyHost The only node that the program knows. By default, it knows all. */
+  constructor(scene: Scene, plan: ModelPlan, name: string, onlyHost?: string) {
+    const { network, nodes, simulation } = scene.world;
+    const { seed, clients } = scene.world.plan;
+    this.name = name;
+    this.plan = plan;
+    this.random = new SeededRandom(seed, `program ${name}`);
+    this.keepsOrder = this.random.chance(0.5);
+    this.#scene = scene;
+    this.#process = new SimulatedProcess(simulation);
+    setMaxListeners(0, this.#stopping.signal);
+    const hosts = onlyHost === undefined ? nodes.map(({ host }) => host) : [onlyHost];
+    const hold = new Hold();
+    hold.release();
+    this.client = new PartedClient(
+      {
+        servers: hosts.map((host) => `${host}:8400`),
+        discovery: onlyHost === undefined,
+        clock: this.#process,
+        random: new SeededRandom(seed, `client of ${name}`),
+        requestTimeoutMs: clients.timeoutMs,
+        deliveryTimeoutMs: clients.timeoutMs * this.random.pick([2, 6]),
+        readTimeoutMs: clients.timeoutMs * 2,
+        appendsInFlightMax: this.keepsOrder ? 1 : 5,
+        batchRecordsMax: this.random.pick([1, 3, 4096]),
+      },
+      {
+        channels: new SimulatedChannels({ network, host: name, process: this.#process }),
+        hold,
+        attend: async (work) => work,
+      },
+    );
+  }
+
+  get isStopped(): boolean {
+    return this.#stopping.signal.aborted;
+  }
+
+  /** Ends all loops and pauses. Other calls go on. */
+  stop(): void {
+    this.#stopping.abort(ended);
+  }
+
+  /** Returns a signal that aborts after some time, or when the program is stopped. */
+  signalFor(ms: number): AbortSignal {
+    const ending = new AbortController();
+    void this.pause(ms).then(() => ending.abort(ended));
+    return ending.signal;
+  }
+
+  /** Waits for some time, or until the program is stopped. */
+  async pause(ms: number): Promise<void> {
+    await sleep(this.#process, ms, this.#stopping.signal).catch((error: unknown) => {
+      if (error !== ended) throw error;
+    });
+  }
+
+  /** Returns any log's object. Often it is one that the program got earlier. */
+  anyHandle(): Handle {
+    const { random, plan } = this;
+    if (this.#handles.size > 0 && random.chance(0.2)) {
+      return random.pick([...this.#handles.values()].slice(-4));
+    }
+    return this.handle(random.pick(plan.logNames), { create: random.chance(plan.createRate) });
+  }
+
+  handle(name: string, options = { create: false }): Handle {
+    const api = this.client.log(name, options);
+    const label = `${this.name}'s object ${this.#handles.size + 1} for ${name}`;
+    const handle = this.#handles.get(api) ?? new Handle(this.#scene, api, { name, label });
+    this.#handles.set(api, handle);
+    return handle;
+  }
+
+  /** Follows a call that has just been made. An error that no fault explains fails the run. */
+  begin<T>(what: string, work: Promise<T>): Call<T> {
+    const { ledger, world } = this.#scene;
+    const end = (text: string): void => {
+      call.endedAt = ledger.now;
+      world.note(this.name, "call", `${what}, from step ${call.beganAt}: ${text}`);
+    };
+    const succeed = (value: T): void => {
+      call.answer = { value };
+      end(value === undefined ? "done" : JSON.stringify(value));
+    };
+    const fail = (error: unknown): void => {
+      if (!(error instanceof ProglogError) || error.code === "internal") throw error;
+      call.error = error;
+      end(`${error.code}, ${String(error.outcome)}: ${error.message}`);
+    };
+    const ended = work.then(succeed, fail);
+    const call: Call<T> = { beganAt: ledger.now, endedAt: Infinity, ended };
+    return call;
+  }
+
+  /** Like `begin`, and waits until the call has ended. */
+  async call<T>(what: string, work: Promise<T>): Promise<Call<T>> {
+    const call = this.begin(what, work);
+    await call.ended;
+    return call;
+  }
+}
+
+/** What a call throws if the program ends it. It says nothing about the call's effect. */
+const ended = new ProglogError("outcome-unknown", "The program has ended the call.");

@@ -1,0 +1,66 @@
+/**
+ * Pipelines: loops that append a result to any log with the option `after`. Each result is appended
+ * together with the move of the cursor past its record. So a record has only one result, unless its
+ * cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its record.
+ */
+import type { CursorRecord } from "../../../src/client/cursor-record.js";
+import type { Call } from "./call.js";
+import { CursorReader } from "./cursor-reader.js";
+import type { Feature, Scene } from "./feature.js";
+import { anyKeys } from "./keys.js";
+import type { Program } from "./program.js";
+import { nameOf } from "./writes.js";
+import type { Write } from "./writes.js";
+
+interface Result {
+  readonly write: Write;
+  readonly reader: CursorReader;
+  /** Offset of the record that it was made from. */
+  readonly source: number;
+}
+
+export function results(scene: Scene): Feature {
+  const { moves, writes } = scene;
+  const made: Result[] = [];
+  const pipe = async (program: Program): Promise<void> => {
+    const { random } = program;
+    const reader = new CursorReader(scene, program);
+    const { handle, name } = reader;
+    const targets = [program.anyHandle(), ...(random.chance(0.3) ? [program.anyHandle()] : [])];
+    const append = async (after: CursorRecord): Promise<Call> => {
+      const write = writes.make(random.pick(targets), anyKeys(program).slice(0, 2));
+      made.push({ write, reader, source: after.offset });
+      const sent = writes.send(program, write, { after });
+      const copies = (): ReturnType<typeof writes.copiesOf> => writes.copiesOf(write);
+      const step = reader.stepPast(after);
+      for (const call of write.calls) {
+        moves.all.push({ type: "after", handle, name, call, copies, ...step });
+      }
+      reader.passed(after);
+      return sent;
+    };
+    await reader.run(async (record) =>
+      random.chance(0.15) ? reader.commit(record) : append(record),
+    );
+  };
+  return { actions: { pipe: { weight: 5, run: pipe } }, judge: () => checkResults(scene, made) };
+}
+
+function checkResults({ ledger, world, writes }: Scene, made: readonly Result[]): void {
+  const seen = new Set<string>();
+  for (const { write, reader, source } of made) {
+    const index = writes.copiesOf(write)[0]?.index;
+    if (index === undefined) continue;
+    const cursor = [...ledger.cursors.values()].find(({ log, name, states }) => {
+      if (log !== reader.handle.log || name !== reader.name) return false;
+      const nth = states.findIndex((state) => state.index === index);
+      return (states[nth - 1]?.offset ?? Infinity) <= source && source < (states[nth]?.offset ?? 0);
+    });
+    const place = `${cursor?.id ?? 0} ${index} ${source}`;
+    if (cursor === undefined || seen.has(place)) {
+      const what = `didn't move the cursor ${reader.name} past offset ${source}`;
+      world.violate("exactly-once", `${nameOf(write)} is in the log, but ${what}`);
+    }
+    seen.add(place);
+  }
+}

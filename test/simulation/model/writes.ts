@@ -1,0 +1,148 @@
+/**
+ * All appends of a run, and the promises that hold for each of them: it is in the log that was
+ * meant, whole, at most once and only if its conditions were met, and its `outcome` is true.
+ */
+import type { AppendOptions } from "../../../src/client/producer.js";
+import { isRefused } from "./call.js";
+import type { Call } from "./call.js";
+import type { Handle } from "./handle.js";
+import type { Ledger, TrueRecord } from "./ledger.js";
+import type { Program } from "./program.js";
+import type { World } from "../world.js";
+
+/** One append as the program means it. Its values are unique in the run. */
+export interface Write extends Pick<AppendOptions, "expectedOffset" | "ifUnchanged"> {
+  readonly handle: Handle;
+  readonly records: readonly { readonly value: string; readonly key?: string }[];
+  /** The id that the program gave to the producer. Only such an append can be repeated. */
+  readonly producer?: string;
+  /** The first call, and its repeats. */
+  readonly calls: Call<{ readonly offset: number } | undefined>[];
+}
+
+export type Terms = Pick<Write, "expectedOffset" | "ifUnchanged" | "producer">;
+
+/** Errors which say that the cluster has judged an append and found a condition unmet. */
+const verdicts = new Set(["key-changed", "expected-offset-mismatch", "cursor-moved"]);
+
+export class Writes {
+  readonly all: Write[] = [];
+  readonly #world: World;
+  readonly #ledger: Ledger;
+  readonly #namedMax: number;
+  #valueCount = 0;
+
+  /** @param namedMax How many producers with an id the cluster remembers. */
+  constructor(world: World, ledger: Ledger, namedMax: number) {
+    this.#world = world;
+    this.#ledger = ledger;
+    this.#namedMax = namedMax;
+  }
+
+  /** Makes an append with one record for each key. */
+  make(handle: Handle, keys: readonly (string | undefined)[], terms: Terms = {}): Write {
+    const records = keys.map((key) => {
+      this.#valueCount += 1;
+      return { value: `v${this.#valueCount}`, ...(key === undefined ? {} : { key }) };
+    });
+    const write = { ...terms, handle, records, calls: [] };
+    this.all.push(write);
+    return write;
+  }
+
+  /** Sends an append through its log's object, and checks the answer. */
+  async send(program: Program, write: Write, options: AppendOptions = {}): Promise<Call> {
+    const { handle, records, expectedOffset, ifUnchanged } = write;
+    const terms = { ...options, expectedOffset, ifUnchanged };
+    const call = await this.follow(program, write, handle.api.produceBatch(records, terms));
+    // With `after`, the missing log may be the cursor's.
+    if (options.after === undefined) handle.checkError(call);
+    return call;
+  }
+
+  /** Checks the answer to a call that sends an append in another way. */
+  async follow(program: Program, write: Write, work: Promise<{ offset: number }>): Promise<Call> {
+    const call = program.begin(nameOf(write), work);
+    write.calls.push(call);
+    await call.ended;
+    this.check(write);
+    return call;
+  }
+
+  /** Returns the first record of each copy of an append in any log. */
+  copiesOf({ records: [first] }: Write): readonly TrueRecord[] {
+    return this.#ledger.byValue.get(first?.value ?? "") ?? [];
+  }
+
+  judge(): void {
+    for (const write of this.all) this.check(write);
+    const sent = new Set(this.all.flatMap(({ records }) => records.map(({ value }) => value)));
+    const stranger = [...this.#ledger.byValue.keys()].find((value) => !sent.has(value));
+    if (stranger !== undefined) this.#world.violate("stranger", `nobody sent ${stranger}`);
+  }
+
+  /** Checks an append against what has happened so far. */
+  check(write: Write): void {
+    const copies = this.copiesOf(write);
+    for (const copy of copies) this.#checkPlace(write, copy);
+    for (const { answer, error } of write.calls) {
+      const offset = error?.outcome === "applied" ? error.fields["offset"] : answer?.value?.offset;
+      if (offset === undefined || copies.some((copy) => copy.offset === offset)) continue;
+      this.#violate("lost", write, `was acknowledged at ${JSON.stringify(offset)}`);
+    }
+    const [first] = copies;
+    if (first === undefined || this.mayBeForgotten(write)) return;
+    if (copies.length > 1) this.#violate("duplicate", write, "was appended twice");
+    if (write.calls.every(isRefused)) this.#violate("rejected-applied", write, "was refused");
+    const denial = write.calls.find(
+      (call) => first.at < call.beganAt && isRefused(call) && verdicts.has(call.error?.code ?? ""),
+    );
+    if (denial === undefined) return;
+    this.#violate("rejected-applied", write, `got ${denial.error?.code ?? ""} for its repeat`);
+  }
+
+  #checkPlace(write: Write, { log, offset }: TrueRecord): void {
+    const { handle, records, expectedOffset = offset } = write;
+    handle.used(log, nameOf(write));
+    const isWhole = records.every(({ key, value }, nth) => {
+      const held = log.records[offset + nth];
+      return held?.value === value && held.key === key;
+    });
+    if (!isWhole) this.#violate("torn-batch", write, "isn't whole");
+    if (expectedOffset !== offset) this.#violate("condition", write, `expected ${expectedOffset}`);
+  }
+
+  /**
+   * Returns true if so many other producers with an id have appended that the cluster may have
+   * forgotten this append before its last try. The client's own producers have no such excuse.
+   */
+  mayBeForgotten(write: Write): boolean {
+    const copies = this.copiesOf(write);
+    const [first] = copies;
+    if (write.producer === undefined || first === undefined) return false;
+    const ends = [...write.calls.map(({ endedAt }) => endedAt), ...copies.map(({ at }) => at)];
+    const untilAt = Math.max(...ends);
+    const rows = this.all.flatMap((other) =>
+      this.copiesOf(other)
+        .filter(
+          ({ index, at }) => other.producer !== undefined && index >= first.index && at <= untilAt,
+        )
+        .map(({ log }) => `${log.id} ${other.producer ?? ""}`),
+    );
+    return new Set(rows).size > this.#namedMax;
+  }
+
+  #violate(promise: string, write: Write, what: string): never {
+    const places = this.copiesOf(write).map(
+      ({ log, offset, at }) => `at ${offset} of ${String(log)} since step ${at}`,
+    );
+    const where = places.join(", and ") || "in no log";
+    return this.#world.violate(promise, `${nameOf(write)} ${what}; it is ${where}`);
+  }
+}
+
+/** Describes an append for the trace and for failures. */
+export function nameOf({ handle, records, calls: _, ...terms }: Write): string {
+  const values = records.map(({ key, value }) => (key === undefined ? value : `${key}=${value}`));
+  return `append of ${values.join(" ")} ${JSON.stringify(terms)} through ${String(handle)}`;
+}
