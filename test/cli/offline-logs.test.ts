@@ -106,6 +106,21 @@ test("a recovered cluster has every log, record and cursor, and no claim", async
   expect((await run("inspect", dataDir)).code).toBe(0);
 });
 
+test("a recovered cluster never gives out the numbers and epochs of lost entries", async () => {
+  async function changes(httpAddr: string) {
+    const log = await ask(httpAddr, "PUT /logs/new", {});
+    const cursor = await ask(httpAddr, "PUT /logs/orders/cursors/new", { offset: 0 });
+    const claim = await ask(httpAddr, "POST /logs/orders/cursors/new/claim", { holder: "h" });
+    return [log["id"], cursor["id"], claim["epoch"]].map(Number);
+  }
+  const lostDir = join(scratch, "lost");
+  cpSync(dataDir, lostDir, { recursive: true });
+  const lost = await withNode(lostDir, changes);
+  await recover();
+  const given = await withNode(dataDir, changes);
+  expect(given.map((number, at) => number > (lost[at] ?? NaN))).toEqual([true, true, true]);
+});
+
 function flip(path: string, position: number): void {
   const bytes = readFileSync(path);
   const at = position < 0 ? bytes.length + position : position;
