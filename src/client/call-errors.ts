@@ -34,3 +34,10 @@ export function closedError(outcome: Outcome | null): ProglogError {
 export function stillUnknown({ code, message, retryable, fields }: ProglogError): ProglogError {
   return new ProglogError(code, message, { outcome: "unknown", retryable, fields });
 }
+
+/** Returns the error of a step as the error of the whole call, which has this outcome. */
+export function withOutcome(error: ProglogError, outcome: Outcome): ProglogError {
+  if (error.outcome === outcome) return error;
+  const { code, message, retryable, fields } = error;
+  return new ProglogError(code, message, { outcome, retryable, fields, cause: error });
+}

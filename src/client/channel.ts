@@ -16,7 +16,6 @@ import { ClusterServiceService as clusterMethods } from "../gen/cluster/v1/clust
 import { LogService as logMethods } from "../gen/log/v1/log.js";
 import { changeMethod } from "../wire/cluster-change.js";
 import { cursorChangeToWire, cursorFromWire } from "../wire/cursors.js";
-import type { BatchRequest, Together } from "../wire/log-codec.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../wire/log-codec.js";
 import { logFromWire, settingsToWire } from "../wire/logs.js";
 import type { CallMarks, ConnectionParts } from "../wire/node-connection.js";
@@ -38,28 +37,12 @@ import type {
 
 const channelLimits = { messageBytesMax: 64 * 1024 * 1024, keepAliveMs: 2000 };
 
-/**
- * Opens a stream of appends to a node.
- *
- * @param log Number of the log for all appends. If undefined, each message names its own log, and a
- *   message that names no log goes to the default log.
- */
-export function openProduceBatch(
-  connection: NodeConnection,
-  { log, ...marks }: CallMarks & { readonly log?: number | undefined } = {},
-): ProduceBatchCall {
+/** Opens a stream of appends to a node. */
+export function openProduceBatch(connection: NodeConnection, marks?: CallMarks): ProduceBatchCall {
   const { path, requestSerialize, responseDeserialize } = produceBatchMethod;
-  const withLog = (request: BatchRequest): BatchRequest => ({ ...request, log });
-  const serialize =
-    log === undefined
-      ? requestSerialize
-      : (request: BatchRequest | Together<BatchRequest>) =>
-          requestSerialize(
-            "together" in request ? { together: request.together.map(withLog) } : withLog(request),
-          );
   return connection.start(
     (client, metadata) =>
-      client.makeBidiStreamRequest(path, serialize, responseDeserialize, metadata),
+      client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata),
     marks,
   );
 }
@@ -89,12 +72,12 @@ class NodeChannel implements NodeCalls {
     this.#traceparent = parts.traceparent;
   }
 
-  produceBatch(log?: number): ProduceBatchCall {
-    return openProduceBatch(this.#connection, { log });
+  produceBatch(): ProduceBatchCall {
+    return openProduceBatch(this.#connection);
   }
 
   consumeBatches(asked: BatchesRequest): ConsumeBatchesCall {
-    const { offset, consistency, follow, match, log } = asked;
+    const { offset, consistency, follow, match, log, logName } = asked;
     const traceparent = asked.traceparent ?? this.#traceparent?.();
     const { path, requestSerialize } = logMethods.consumeBatches;
     const request = {
@@ -102,6 +85,7 @@ class NodeChannel implements NodeCalls {
       consistency: wireConsistency(consistency),
       follow,
       log,
+      logName,
       ...match,
     };
     const call = this.#readers.start((client, metadata) => {
@@ -113,8 +97,10 @@ class NodeChannel implements NodeCalls {
     return holdOneMessage(call);
   }
 
-  async read({ offset, consistency, log }: ReadRequest, limits: CallLimits): Promise<LogRecord> {
-    const request = { offset: BigInt(offset), consistency: wireConsistency(consistency), log };
+  async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {
+    const { offset, log, logName } = asked;
+    const consistency = wireConsistency(asked.consistency);
+    const request = { offset: BigInt(offset), consistency, log, logName };
     const terms = { ...limits, kind: "read" } as const;
     const { record } = await this.#connection.ask(logMethods.consume, request, terms);
     if (record !== undefined) return recordFromWire(record);
@@ -142,9 +128,9 @@ class NodeChannel implements NodeCalls {
     return logFromWire((await this.#connection.ask(logMethods.putLog, request, terms)).log);
   }
 
-  async deleteLog(name: string, limits: CallLimits): Promise<void> {
+  async deleteLog(name: string, id: number, limits: CallLimits): Promise<void> {
     const terms = { ...limits, kind: "write" } as const;
-    await this.#connection.ask(logMethods.deleteLog, { name }, terms);
+    await this.#connection.ask(logMethods.deleteLog, { name, id }, terms);
   }
 
   async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {

@@ -11,6 +11,7 @@ import { ProglogError } from "../common/errors.js";
 import type { LogDescription, LogSettings } from "../common/log-description.js";
 import { backoffMs } from "../common/random.js";
 import { credentialsWith } from "../wire/credentials.js";
+import { withOutcome } from "./call-errors.js";
 import { Channels } from "./channel.js";
 import { ClientLog } from "./client-log.js";
 import type { ClientLogParts, ReadOptions } from "./client-log.js";
@@ -19,7 +20,7 @@ import { KeysCheck } from "./keys-check.js";
 import { refuseUnknownOptions } from "./known-options.js";
 import { LeaderCalls } from "./leader-calls.js";
 import type { AdminOptions } from "./leader-calls.js";
-import { LogNumber } from "./log-number.js";
+import { LogNumber, numberOf } from "./log-number.js";
 import { LogReads } from "./log-reads.js";
 import type { ClientChannels } from "./node-calls.js";
 import { Hold, Operations } from "./operations.js";
@@ -221,16 +222,23 @@ export class Client extends ClientLog implements AsyncDisposable {
   }
 
   /**
-   * Deletes a log with all its records.
+   * Deletes a log with all its records. Even if the request arrives late, it never deletes a later
+   * log of the same name.
    *
    * @throws ProglogError `unknown-log`, `outcome-unknown` and others, as for `createLog`.
    */
   async deleteLog(name: string, options: AdminOptions = {}): Promise<void> {
     refuseUnknownOptions(options, adminNames);
     checkName(name);
-    await this.#calls.run("write", options, async (node, tryLimits) =>
-      node.deleteLog(name, tryLimits),
-    );
+    const { clock } = this.#options;
+    let id: number | undefined;
+    await this.#calls.run("write", options, async (node, tryLimits) => {
+      const endMs = clock.now() + tryLimits.timeoutMs;
+      id ??= await numberOf(node, name, "linearizable", tryLimits).catch((error: unknown) => {
+        throw error instanceof ProglogError ? withOutcome(error, "not_applied") : error;
+      });
+      await node.deleteLog(name, id, { ...tryLimits, timeoutMs: Math.max(1, endMs - clock.now()) });
+    });
     this.#logs.get(name)?.number.miss();
   }
 

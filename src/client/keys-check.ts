@@ -7,6 +7,7 @@
  * keys. Named logs need no check, because a node that supports named logs also supports keys.
  */
 import { ProglogError } from "../common/errors.js";
+import { withOutcome } from "./call-errors.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
 import type { CallLimits, ClientChannels, NodeCalls } from "./node-calls.js";
@@ -51,9 +52,7 @@ export async function passBeforeAppend(check: KeysCheck, limits: Deadline): Prom
   try {
     await check.pass(limits);
   } catch (cause) {
-    const { code, message, fields, retryable } = ProglogError.from(cause);
-    const options = { outcome: "not_applied", fields, retryable, cause } as const;
-    throw new ProglogError(code, message, options);
+    throw withOutcome(ProglogError.from(cause), "not_applied");
   }
 }
 

@@ -2,14 +2,15 @@
  * The number of a named log, which stands for the log's name in requests for records.
  *
  * Invariant: the number is looked up on first use and never changes. If the log is deleted and a
- * new log gets its name, nothing that was meant for the old log reaches the new one.
+ * new log gets its name, nothing that was meant for the old log reaches the new one. Requests carry
+ * the name too, because a new cluster at the same addresses may give the number to another log.
  */
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderCalls } from "./leader-calls.js";
 import { channelsOfLog } from "./log-channels.js";
 import { LogReads, endOf } from "./log-reads.js";
-import type { CallLimits, ClientChannels, NodeCalls } from "./node-calls.js";
+import type { CallLimits, ClientChannels, NodeCalls, WhichLog } from "./node-calls.js";
 import type { Consistency } from "./read-options.js";
 import type { Deadline } from "./servers.js";
 
@@ -37,11 +38,16 @@ export class LogNumber {
     return this.#value;
   }
 
+  /** What a request says about the log. Read it only after the number was found. */
+  get which(): WhichLog {
+    return { log: this.value, logName: this.#name };
+  }
+
   /** Makes an object that reads this log. Find the log's number before you use it. */
   reads(): LogReads {
     return new LogReads({
       ...this.#reads.parts,
-      channels: channelsOfLog(this.#channels, () => this.value),
+      channels: channelsOfLog(this.#reads.parts.channels, () => this.which),
       checkLog: async (limits) => {
         this.doubt();
         await this.find(limits);
@@ -95,7 +101,7 @@ export class LogNumber {
     try {
       const found = await this.#reads
         .ask(limits, async ({ address }, tryLimits) =>
-          this.#ask(this.#channels.to(address), consistency, tryLimits),
+          numberOf(this.#channels.to(address), this.#name, consistency, tryLimits),
         )
         .catch(async (error: unknown) => {
           if (creator === undefined || !isUnknownLog(error)) throw error;
@@ -123,19 +129,25 @@ export class LogNumber {
     const detail = `The log ${name} was deleted, and another one has its name.`;
     return new ProglogError("unknown-log", detail);
   }
+}
 
-  async #ask(node: NodeCalls, consistency: Consistency, limits: CallLimits): Promise<number> {
-    const { id } = await node.findLog(this.#name, limits);
-    if (consistency === "local") return id;
-    try {
-      // The node may not know yet that the log was deleted. The node is up to date once the leader
-      // has confirmed where the log ends.
-      await endOf(node, { log: id, consistency }, limits);
-      return id;
-    } catch (error) {
-      if (!isUnknownLog(error)) throw error;
-      return (await node.findLog(this.#name, limits)).id;
-    }
+/** Asks a node for the number of the log that has this name. @throws ProglogError */
+export async function numberOf(
+  node: NodeCalls,
+  name: string,
+  consistency: Consistency,
+  limits: CallLimits,
+): Promise<number> {
+  const { id } = await node.findLog(name, limits);
+  if (consistency === "local") return id;
+  try {
+    // The node may not know yet that the log was deleted. The node is up to date once the leader
+    // has confirmed where the log ends.
+    await endOf(node, { log: id, logName: name, consistency }, limits);
+    return id;
+  } catch (error) {
+    if (!isUnknownLog(error)) throw error;
+    return (await node.findLog(name, limits)).id;
   }
 }
 

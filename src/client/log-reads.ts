@@ -19,6 +19,7 @@ import type { ResolvedOptions } from "./options.js";
 import type { Consistency } from "./read-options.js";
 import type { Deadline } from "./servers.js";
 import { Servers } from "./servers.js";
+import { sharedStreams } from "./shared-streams.js";
 import { pauseBeforeTry } from "./try-pause.js";
 
 export interface ReadParts {
@@ -81,7 +82,7 @@ export class LogReads {
     this.parts = parts;
   }
 
-  /** Makes the reads of a client from its options. */
+  /** Makes the reads of a client from its options. Its producers use the same `parts`. */
   static of(options: ResolvedOptions, channels: ClientChannels): LogReads {
     const { clock, random } = options;
     const servers = new Servers({
@@ -90,7 +91,7 @@ export class LogReads {
       ask: async (address, timeoutMs) => channels.to(address).clusterStatus({ timeoutMs }),
       onMembers: (addresses) => channels.keepOnly(addresses),
     });
-    return new LogReads({ servers, channels, clock, random });
+    return new LogReads({ servers, channels: sharedStreams(channels, clock), clock, random });
   }
 
   /** Reads a record. @throws ProglogError; the signal's reason. */

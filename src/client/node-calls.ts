@@ -63,8 +63,16 @@ export interface ConsumeBatchesCall extends StreamCall<RecordBatch> {
   removeAllListeners(event: "data"): unknown;
 }
 
+/** The log that a request is about. Both fields are undefined for the default log. */
+export interface WhichLog {
+  /** Number of the log. */
+  readonly log?: number | undefined;
+  /** Its name. If the log with this number has another name, the call fails with `unknown-log`. */
+  readonly logName?: string | undefined;
+}
+
 /** What to read from a node. With `follow`, the stream waits for new records at the end. */
-export interface BatchesRequest {
+export interface BatchesRequest extends WhichLog {
   readonly offset: number;
   readonly consistency: Consistency;
   readonly follow: boolean;
@@ -73,8 +81,6 @@ export interface BatchesRequest {
    * its offset.
    */
   readonly match?: KeyMatch | undefined;
-  /** Number of the log. Undefined for the default log. */
-  readonly log?: number | undefined;
   /** The trace that the stream belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
 }
@@ -91,11 +97,8 @@ export interface ListLogsRequest {
 /** The calls to one node that append and read records. */
 export interface RecordCalls {
   readonly address: string;
-  /**
-   * @param log Number of the log for all appends. If undefined, each message names its own log. A
-   *   message that names no log is for the default log.
-   */
-  produceBatch(log?: number): ProduceBatchCall;
+  /** Each batch on the stream names its own log. */
+  produceBatch(): ProduceBatchCall;
   consumeBatches(request: BatchesRequest): ConsumeBatchesCall;
   read(request: ReadRequest, limits: CallLimits): Promise<LogRecord>;
 }
@@ -117,7 +120,8 @@ export interface NodeCalls extends RecordCalls {
   ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }>;
   /** Creates a log, or changes its settings. */
   putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription>;
-  deleteLog(name: string, limits: CallLimits): Promise<void>;
+  /** @param id If another log has the name now, the call fails with `unknown-log`. */
+  deleteLog(name: string, id: number, limits: CallLimits): Promise<void>;
   /** Describes a cursor of the log with this name, as the leader knows it. */
   findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription>;
   listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]>;

@@ -12,8 +12,10 @@ import type { CursorMove } from "../common/log-description.js";
 import type { NewContent } from "../common/record.js";
 import type { BatchRequest } from "../wire/log-codec.js";
 import { tracesOfCalls } from "./active-trace.js";
+import { withOutcome } from "./call-errors.js";
 import { joinRecords } from "./encoded-records.js";
 import type { Encoded } from "./encoded-records.js";
+import type { WhichLog } from "./node-calls.js";
 
 /** Where the records of an append are. */
 export interface BatchReceipt {
@@ -139,6 +141,11 @@ export interface ProduceBatch {
    */
   ordinal: number;
   sequence: number;
+  /**
+   * The cluster's position that the client knew when the frame got its sequence. Undefined for a
+   * producer with an id.
+   */
+  since: number | undefined;
   /** True while the frame waits for an answer on the open stream. */
   isSent: boolean;
   /** True once the node was told to stop waiting for copies. */
@@ -151,7 +158,7 @@ export interface ProduceBatch {
 /** Makes one frame from entries. */
 export function frameOf(
   entries: readonly ProduceCall[],
-  place: { readonly ordinal: number; readonly sequence: number },
+  place: Pick<ProduceBatch, "ordinal" | "sequence" | "since">,
 ): ProduceBatch {
   const records = joinRecords(entries);
   let count = 0;
@@ -162,6 +169,7 @@ export function frameOf(
     count,
     ordinal: place.ordinal,
     sequence: place.sequence,
+    since: place.since,
     isSent: false,
     isWithdrawn: false,
     tries: 0,
@@ -175,8 +183,9 @@ export function frameOf(
 export function requestOf(
   frame: ProduceBatch,
   { id, producerId, timeoutMs }: { id: number; producerId: string; timeoutMs: number },
+  log: WhichLog | undefined,
 ): BatchRequest {
-  const { records, count, sequence, entries } = frame;
+  const { records, count, sequence, since, entries } = frame;
   const { expectedOffset, w, cursor, ifUnchanged } = entries[0] ?? {};
   return {
     id,
@@ -185,6 +194,9 @@ export function requestOf(
     timeoutMs,
     producerId,
     sequence,
+    since,
+    log: log?.log,
+    logName: log?.logName,
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(typeof w === "number" ? { copies: w } : {}),
     ...(w === "all" ? { allCopies: true } : {}),
@@ -250,10 +262,16 @@ export function givenUp(
  * recognized the append before it checked the conditions.
  */
 export function refusalOf(frame: ProduceBatch, error: ProglogError): ProglogError {
-  if (!frame.mayBeApplied || error.outcome !== "not_applied") return error;
+  if (!frame.mayBeApplied || error.outcome === "applied") return error;
   const expected = frame.entries[0]?.expectedOffset ?? -1;
   const { code, fields } = error;
   const isPast = code === "expected-offset-mismatch" && Number(fields["actualOffset"]) > expected;
   if (isPast || code === "key-changed") return error;
-  return new ProglogError(code, error.message, { outcome: "unknown", fields, cause: error });
+  return withOutcome(error, "unknown");
+}
+
+/** The error for a frame that the cluster may have applied and then forgotten. */
+export function forgottenError(cause: ProglogError): ProglogError {
+  const detail = "The append had no answer for so long that the cluster may have forgotten it.";
+  return new ProglogError("outcome-unknown", detail, { retryable: false, cause });
 }

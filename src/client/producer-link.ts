@@ -8,6 +8,8 @@
  *   only the last five appends of a producer.
  * - A frame that is sent again keeps its sequence, unless the log has said that this sequence was
  *   never applied.
+ * - A frame's `since` changes only together with its sequence. So a cluster that has forgotten the
+ *   producer never takes a repeat, or a frame that the repeat could follow, for a new append.
  * - No new frame is sent while another one has to be sent again.
  */
 import type { Clock, Timer } from "../common/clock.js";
@@ -18,9 +20,17 @@ import { fromProduceError } from "../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../wire/log-codec.js";
 import type { Backlog } from "./backlog.js";
 import { BatchStream } from "./batch-stream.js";
+import { withOutcome } from "./call-errors.js";
 import { copiesMs } from "./copies.js";
 import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
-import { frameOf, refusalOf, requestOf, settleApplied, withdrawalOf } from "./produce-call.js";
+import {
+  forgottenError,
+  frameOf,
+  refusalOf,
+  requestOf,
+  settleApplied,
+  withdrawalOf,
+} from "./produce-call.js";
 import type { RecordChannels } from "./log-channels.js";
 import type { LogNumber } from "./log-number.js";
 import type { ProducerLimits } from "./options.js";
@@ -99,6 +109,8 @@ export class ProducerLink {
   #nextId = 1;
   #nextOrdinal = 0;
   #nextSequence = 0;
+  /** The `since` of the frame with the highest sequence. */
+  #since: number | undefined;
   #lastError: ProglogError | undefined;
 
   /** @param settle Resolves or rejects an entry. */
@@ -223,7 +235,7 @@ export class ProducerLink {
         this.#failures += 1;
         this.#restInElection();
       } else {
-        this.#refuseAll(error);
+        this.#refuseAll(withOutcome(error, "not_applied"));
       }
       return false;
     }
@@ -238,11 +250,18 @@ export class ProducerLink {
       if (entries.length === 0) return;
       const ordinal = this.#nextOrdinal++;
       const sequence = entries[0]?.sequence ?? this.#nextSequence++;
-      const frame = frameOf(entries, { ordinal, sequence });
+      const frame = frameOf(entries, { ordinal, sequence, since: this.#takeSince() });
       this.#frames.push(frame);
       this.#isSingle = entries.length === 1;
       this.#send(stream, frame);
     }
+  }
+
+  /** Returns the `since` for a frame that gets a new sequence. */
+  #takeSince(): number | undefined {
+    const { isNamed, servers } = this.#parts;
+    if (!isNamed) this.#since = servers.position;
+    return this.#since;
   }
 
   /**
@@ -287,7 +306,7 @@ export class ProducerLink {
   }
 
   #send(stream: BatchStream, frame: ProduceBatch): void {
-    const { clock, requestTimeoutMs, id: producerId } = this.#parts;
+    const { clock, requestTimeoutMs, id: producerId, log } = this.#parts;
     const nowMs = clock.now();
     let deadlineMs = 0;
     for (const entry of frame.entries) deadlineMs = Math.max(deadlineMs, entry.deadlineMs);
@@ -304,7 +323,7 @@ export class ProducerLink {
     frame.isSent = true;
     frame.tries += 1;
     this.#sent.set(id, frame);
-    stream.send(requestOf(frame, { id, producerId, timeoutMs }));
+    stream.send(requestOf(frame, { id, producerId, timeoutMs }, log?.which));
     this.#watch ??= clock.setTimer(silenceMs.baseMs, () => this.#listen());
   }
 
@@ -350,17 +369,20 @@ export class ProducerLink {
     }
     // A new leader may not know the log yet. So ask again before the next try.
     log.doubt();
+    if (error.outcome === "unknown") frame.mayBeApplied = true;
     this.#retry(error);
   }
 
   #refused(frame: ProduceBatch, error: ProglogError): void {
     if (error.leader !== undefined) this.#parts.servers.learnLeader(error.leader);
-    if (error.outcome === "unknown") frame.mayBeApplied = true;
+    const isTooOld = error.code === "sequence-too-old" && !this.#parts.isNamed;
+    // The outcome of this error is about earlier tries, and the client knows more about those.
+    if (error.outcome === "unknown" && !isTooOld) frame.mayBeApplied = true;
     const open = frame.entries.filter((entry) => !entry.isSettled);
     if (open.length === 0) {
       this.#remove(frame);
-    } else if (error.code === "sequence-too-old" && !this.#parts.isNamed) {
-      this.#renumber(frame);
+    } else if (isTooOld) {
+      this.#tooOld(frame, error);
     } else if (error.retryable || error.code === "outcome-unknown") {
       this.#retry(error);
       return;
@@ -376,11 +398,28 @@ export class ProducerLink {
   }
 
   /**
-   * Gives a frame a new sequence. The log has never applied the old sequence, and never will,
-   * because it has applied later sequences.
+   * Handles a sequence that the log refuses: either the log has later sequences but not this one,
+   * or it may have forgotten the producer, and then the error has the cluster's position.
+   *
+   * The log may also have forgotten the producer and then taken a later frame. That frame must have
+   * had a newer `since`.
    */
+  #tooOld(frame: ProduceBatch, error: ProglogError): void {
+    const { position } = error.fields;
+    if (typeof position === "number") this.#parts.servers.position = position;
+    const mayBeForgotten = position !== undefined || frame.since !== this.#since;
+    if (frame.mayBeApplied && mayBeForgotten) {
+      this.#remove(frame);
+      this.#fail(frame, forgottenError(error));
+    } else {
+      this.#renumber(frame);
+    }
+  }
+
+  /** Gives a frame a new sequence. The log has never applied the old sequence, and never will. */
   #renumber(frame: ProduceBatch): void {
     frame.sequence = this.#nextSequence++;
+    frame.since = this.#takeSince();
     frame.ordinal = this.#nextOrdinal++;
     frame.mayBeApplied = false;
     this.#frames = [...this.#frames.filter((other) => other !== frame), frame];
@@ -430,7 +469,9 @@ export class ProducerLink {
       return;
     }
     // The node doesn't know the current leader, but another node may.
-    if (address !== undefined && !isNamedElsewhere) servers.passOver(address);
+    // If only this log is missing at the leader, the appends to other logs stay there.
+    const isOwnFault = error.code === "unknown-log" && address === servers.leader;
+    if (address !== undefined && !isNamedElsewhere && !isOwnFault) servers.passOver(address);
     this.#drop();
     this.#restInElection();
   }

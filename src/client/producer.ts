@@ -8,10 +8,10 @@
  *
  * A node remembers the newest five appends of a producer (ADR-0011). So while an append has no
  * answer, at most four more are sent after it. No matter how often the unanswered append is sent
- * again, the node still knows whether it was applied. So for a producer with a random id, the error
- * `sequence-too-old` can only mean that the append was never applied.
+ * again, the node still knows whether it was applied, unless it has forgotten the whole producer.
+ * A random id starts with `~`, so that it never makes a node forget an id that a program chose.
  */
-import { travelsAlone } from "../common/append-terms.js";
+import { textBytesOf, travelsAlone } from "../common/append-terms.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { CursorMove } from "../common/log-description.js";
@@ -118,6 +118,11 @@ export interface ProducerParts extends Omit<LinkParts, "limits" | "isNamed" | "i
 
 /** Largest append: the default limit of a node. */
 const appendBytesMax = 4 * 1024 * 1024;
+/**
+ * Maximum bytes of an append's records and conditions together. A node ends a stream at a message
+ * above 18 MiB, and other appends use the same stream. The rest is for the message's other fields.
+ */
+const messageBytesMax = 18 * 1024 * 1024 - 8192;
 /** Shortest time between two checks of the deadlines. */
 const sweepMsMin = 10;
 const idBytesMax = 126;
@@ -146,7 +151,7 @@ function receiptOf({ offset, timestampMs, duplicate }: BatchReceipt): Receipt {
 }
 
 /**
- * Appends records in the order of the calls, with its own buffer, connection and limits. Made by
+ * Appends records in the order of the calls, with its own buffer and limits. Made by
  * `client.producer()`.
  */
 export class Producer implements AsyncDisposable {
@@ -172,7 +177,7 @@ export class Producer implements AsyncDisposable {
   /** @throws ProglogError `invalid-request`. */
   constructor(options: ProducerOptions, limits: ProducerLimits, parts: ProducerParts) {
     checkProducer(options);
-    this.id = options.id ?? parts.random.uuid();
+    this.id = options.id ?? `~${parts.random.uuid()}`;
     this.#isNamed = options.id !== undefined;
     this.#nextSequence = options.sequence;
     // The log would refuse a sequence if a later one was applied before it.
@@ -275,7 +280,7 @@ export class Producer implements AsyncDisposable {
     return all.filter(({ isSettled }) => !isSettled);
   }
 
-  /** Rejects appends that have no answer, and closes the connection. */
+  /** Rejects appends that have no answer, and takes no more. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#closing.abort();
@@ -329,7 +334,7 @@ export class Producer implements AsyncDisposable {
     if (options !== noOptions) checkAppend(options, this.#isNamed);
     const signal = signalOf(options.signal);
     if (signal?.aborted === true) throw aborted(signal);
-    const entry = new ProduceCall(contents, bytes, this.#terms(options, move));
+    const entry = new ProduceCall(contents, bytes, this.#terms(options, bytes, move));
     const check = entry.ifUnchanged === undefined ? undefined : this.#openCheck;
     entry.isHeld = move !== undefined || check !== undefined;
     entry.traceparent = this.#traceparent();
@@ -368,11 +373,12 @@ export class Producer implements AsyncDisposable {
     }
   }
 
-  #terms(options: AppendOptions, move: object | undefined): EntryTerms {
+  #terms(options: AppendOptions, bytes: number, move: object | undefined): EntryTerms {
     const { expectedOffset, w, timeoutMs = this.#limits.deliveryTimeoutMs } = options;
     // Round the time, because JavaScript engines store a fraction as a separate object.
     const sinceMs = Math.floor(this.#clock.now());
     const ifUnchanged = conditionsOf(options.ifUnchanged);
+    if (ifUnchanged !== undefined) checkMessage(bytes + textBytesOf({ ifUnchanged }));
     // `majority` is the default, so a call that asks for it can share an append with other calls.
     const copies = w === "majority" ? undefined : w;
     return {
@@ -482,6 +488,13 @@ function checkAppend(options: AppendOptions, isNamed: boolean): void {
   if (!Number.isSafeInteger(w) || w < 2 || w >= 2 ** 32) {
     throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
   }
+}
+
+function checkMessage(bytes: number): void {
+  if (bytes <= messageBytesMax) return;
+  const size = `The append has ${String(bytes)} bytes with the keys of ifUnchanged`;
+  const detail = `${size}; the limit is ${String(messageBytesMax)}.`;
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: messageBytesMax } });
 }
 
 function checkInteger(name: string, value: number | undefined): void {

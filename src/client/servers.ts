@@ -88,6 +88,11 @@ interface Failing {
 }
 
 export class Servers {
+  /**
+   * A position that the cluster has reached: the number of records in all its logs. A node tells it
+   * when an append needs a newer one (producer-link.ts).
+   */
+  position = 0;
   readonly #parts: ServersParts;
   #members: readonly ServerInfo[] = [];
   /** The newest list, from which `#members` come. */
@@ -342,6 +347,7 @@ export class Servers {
     const dialable = list.members.filter((member) => isAddress(member.rpcAddr));
     const isNewer = list.term !== newest?.term || list.commitIndex >= newest.commitIndex;
     if (isNewer && dialable.length > 0) {
+      if (newest === undefined) this.position = 0;
       this.#newest = list;
       this.#members = dialable
         .slice(0, membersMax)

@@ -1,30 +1,40 @@
 /**
- * Lets several producers share one ProduceBatch stream to a node. The batches that they send in the
- * same turn of the event loop travel in one message, and so do the answers.
+ * Lets all producers of a client share one ProduceBatch stream to a node, because a node serves a
+ * limited number of streams. Each producer gets a `Share`, and uses it like a stream of its own.
  *
- * Each producer gets a `Share`, and uses it like a stream of its own. Only nodes that support keys
- * can read a message with several batches. So producers share streams only for appends with
- * conditions about keys, which need such a node anyway.
+ * Batches of the same turn of the event loop travel in one message, and so do their answers. A node
+ * of release 0.1.0 can't read such a message. So only those batches wait for others that need a
+ * newer node anyway: those for a named log, and those with conditions about keys.
+ *
+ * Invariant: batches are written in the order in which they were sent.
  */
 import { EventEmitter } from "node:events";
 
-import { togetherMax } from "../common/append-terms.js";
-import { assert } from "../common/assert.js";
+import { inMessages, textBytesOf } from "../common/append-terms.js";
 import type { Clock } from "../common/clock.js";
-import type { BatchRequest, BatchResponse, Together } from "../wire/log-codec.js";
+import { ProglogError } from "../common/errors.js";
+import { fromServiceError } from "../wire/call-errors.js";
+import type { BatchId, BatchRequest, BatchResponse, Together } from "../wire/log-codec.js";
 import { separate } from "../wire/log-codec.js";
 import type { RecordChannels } from "./log-channels.js";
 import type { ProduceBatchCall } from "./node-calls.js";
+import { withdrawalOf } from "./produce-call.js";
+
+/** A stream that the node hasn't accepted after this time gets no new shares. */
+const acceptMs = 1000;
 
 /** A batch of a share that has no answer yet. */
 interface Sent {
   readonly share: Share;
   /** The id that the share has given the batch. */
-  readonly id: BatchRequest["id"];
+  readonly id: BatchId;
+  readonly bytes: number;
 }
 
 /** One producer's part of a stream. */
 class Share extends EventEmitter implements ProduceBatchCall {
+  /** For each batch that may wait for copies: its id on the stream, by the share's id for it. */
+  readonly patient = new Map<BatchId, number>();
   readonly #stream: SharedStream;
 
   constructor(stream: SharedStream) {
@@ -49,23 +59,22 @@ class Share extends EventEmitter implements ProduceBatchCall {
 class SharedStream {
   readonly call: ProduceBatchCall;
   readonly #clock: Clock;
+  readonly #openedMs: number;
+  readonly #onEnd: () => void;
   readonly #shares = new Set<Share>();
   /** The batches without an answer, by their id on the stream. */
   readonly #sent = new Map<number, Sent>();
   #nextId = 1;
-  /** What was sent in this turn. */
+  /** The batches that wait for the end of this turn. */
   #turn: BatchRequest[] = [];
   #isAccepted = false;
-  /**
-   * False once the stream has ended, or a producer has left it without waiting for an answer. New
-   * shares then get a new stream.
-   */
-  isOpen = true;
   #hasEnded = false;
 
-  constructor(call: ProduceBatchCall, clock: Clock) {
+  constructor(call: ProduceBatchCall, clock: Clock, onEnd: () => void) {
     this.call = call;
     this.#clock = clock;
+    this.#openedMs = clock.now();
+    this.#onEnd = onEnd;
     call.on("metadata", () => {
       this.#isAccepted = true;
       this.#tell("metadata");
@@ -73,13 +82,17 @@ class SharedStream {
     call.on("data", (message) => {
       for (const response of separate(message)) this.#answer(response);
     });
-    call.on("error", (error) => this.#tell("error", error));
+    call.on("error", (error) => this.#fail(error));
     call.on("status", () => {
-      this.isOpen = false;
-      this.#hasEnded = true;
+      this.#end();
       this.#tell("status");
     });
     call.once("end", () => this.#tell("end"));
+  }
+
+  /** True if the stream should have been accepted by now. */
+  get isLate(): boolean {
+    return !this.#isAccepted && this.#clock.now() - this.#openedMs >= acceptMs;
   }
 
   join(): ProduceBatchCall {
@@ -95,42 +108,48 @@ class SharedStream {
 
   leave(share: Share): void {
     if (!this.#shares.delete(share)) return;
-    if (!this.#isAccepted) this.isOpen = false;
-    for (const sent of this.#sent.values()) if (sent.share === share) this.isOpen = false;
-    if (this.#shares.size > 0) return;
-    this.isOpen = false;
+    if (this.#shares.size > 0) {
+      for (const id of share.patient.values()) this.#post(withdrawalOf(id));
+      return;
+    }
+    this.#end();
     this.call.cancel();
   }
 
+  #end(): void {
+    this.#hasEnded = true;
+    this.#onEnd();
+  }
+
   send(share: Share, request: BatchRequest): void {
-    assert(request.isWithdrawn !== true, "an append that waits for copies shares no stream");
+    if (request.isWithdrawn === true) {
+      const id = share.patient.get(request.id);
+      if (id !== undefined) this.#post(withdrawalOf(id));
+      return;
+    }
     const id = this.#nextId++;
-    this.#sent.set(id, { share, id: request.id });
-    this.#turn.push({ ...request, id });
-    if (this.#turn.length === 1) this.#clock.defer(() => this.#flush());
+    this.#sent.set(id, { share, id: request.id, bytes: sizeOf(request) });
+    if (request.copies !== undefined || request.allCopies === true) {
+      share.patient.set(request.id, id);
+    }
+    this.#post({ ...request, id });
+  }
+
+  #post(request: BatchRequest): void {
+    this.#turn.push(request);
+    const canTravelTogether = request.log !== undefined || request.ifUnchanged !== undefined;
+    if (!canTravelTogether || this.#shares.size === 1) this.#flush();
+    else if (this.#turn.length === 1) this.#clock.defer(() => this.#flush());
   }
 
   #flush(): void {
     const turn = this.#turn;
     this.#turn = [];
-    if (!this.isOpen && this.#shares.size === 0) return;
-    let together: BatchRequest[] = [];
-    let bytes = 0;
-    for (const request of turn) {
-      bytes += sizeOf(request);
-      if (together.length >= togetherMax.count || bytes > togetherMax.bytes) {
-        this.#write(together);
-        together = [];
-        bytes = sizeOf(request);
-      }
-      together.push(request);
+    if (this.#hasEnded) return;
+    for (const together of inMessages(turn, sizeOf)) {
+      const [first] = together;
+      this.call.write(first !== undefined && together.length === 1 ? first : { together });
     }
-    this.#write(together);
-  }
-
-  #write(together: readonly BatchRequest[]): void {
-    const [first] = together;
-    if (first !== undefined) this.call.write(together.length === 1 ? first : { together });
   }
 
   #answer(response: BatchResponse): void {
@@ -138,7 +157,25 @@ class SharedStream {
     const sent = this.#sent.get(id);
     if (sent === undefined) return;
     this.#sent.delete(id);
+    sent.share.patient.delete(sent.id);
     if (this.#shares.has(sent.share)) sent.share.emit("data", { ...response, id: sent.id });
+  }
+
+  /**
+   * A proxy may have a lower limit for messages than the node. Only the share with the largest batch
+   * gets that error. For the others, the stream has just broken.
+   */
+  #fail(error: unknown): void {
+    if (fromServiceError(error).code !== "record-too-large") {
+      this.#tell("error", error);
+      return;
+    }
+    let largest: Sent | undefined;
+    for (const sent of this.#sent.values()) if (sent.bytes > (largest?.bytes ?? -1)) largest = sent;
+    const broken = new ProglogError("outcome-unknown", "Another append was too large.");
+    for (const share of [...this.#shares]) {
+      share.emit("error", share === largest?.share ? error : broken);
+    }
   }
 
   #tell(event: string, ...values: readonly unknown[]): void {
@@ -147,8 +184,8 @@ class SharedStream {
 }
 
 /** Returns roughly how many bytes a batch adds to a message. */
-function sizeOf({ records, ifUnchanged = [] }: BatchRequest): number {
-  return ifUnchanged.reduce((sum, { key }) => sum + 4 * key.length, records.length);
+function sizeOf(request: BatchRequest): number {
+  return request.records.length + textBytesOf(request) + 64 * (request.traceparents?.length ?? 0);
 }
 
 /** Makes channels on which all producers that append to the same node share one stream. */
@@ -163,8 +200,10 @@ export function sharedStreams(channels: RecordChannels, clock: Clock): RecordCha
         read: async (request, limits) => node.read(request, limits),
         produceBatch: () => {
           const known = streams.get(address);
-          if (known?.isOpen === true) return known.join();
-          const stream = new SharedStream(node.produceBatch(), clock);
+          if (known?.isLate === false) return known.join();
+          const stream: SharedStream = new SharedStream(node.produceBatch(), clock, () => {
+            if (streams.get(address) === stream) streams.delete(address);
+          });
           streams.set(address, stream);
           return stream.join();
         },

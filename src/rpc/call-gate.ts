@@ -105,11 +105,8 @@ export class CallGate {
   readonly #scopes: CallScopes;
   readonly #tracer: Tracer | undefined;
   readonly #streams = new Set<AbortController>();
-  /**
-   * Number of open streams that append. They have a limit of their own, so that readers can't crowd
-   * them out.
-   */
-  #appendStreams = 0;
+  /** Number of open streams of each kind. No kind can crowd out another. */
+  readonly #streamCounts = { reads: 0, appends: 0, relays: 0 };
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
   #callsInFlight = 0;
@@ -220,15 +217,18 @@ export class CallGate {
     return (call) => {
       const controller = this.#controller(call);
       const span = appends ? undefined : traceCall(this.#tracer, call);
+      const isRelay = appends && call.metadata.get(forwardedKey).length > 0;
+      const clientKind = appends ? "appends" : "reads";
+      const kind = isRelay ? "relays" : clientKind;
       const run = async (): Promise<void> => {
         this.#closing.signal.throwIfAborted();
         checkCluster(call.metadata, this.#identify);
-        const alike = appends ? this.#appendStreams : this.#streams.size - this.#appendStreams;
-        if (alike >= this.#options.streamsMax) {
+        const { streamsMax, relayStreamsMax } = this.#options;
+        if (this.#streamCounts[kind] >= (isRelay ? relayStreamsMax : streamsMax)) {
           throw new ProglogError("overloaded", "The node has too many open streams.");
         }
         this.#streams.add(controller);
-        if (appends) this.#appendStreams += 1;
+        this.#streamCounts[kind] += 1;
         await handle(call, this.#contextOf(call, controller.signal, span));
       };
       void run()
@@ -249,7 +249,7 @@ export class CallGate {
           },
         )
         .finally(() => {
-          if (this.#streams.delete(controller) && appends) this.#appendStreams -= 1;
+          if (this.#streams.delete(controller)) this.#streamCounts[kind] -= 1;
         });
     };
   }

@@ -31,10 +31,11 @@ const pauseMs = 100;
 const openWork = 20;
 const messageWork = 5;
 const bytesPerWork = 8 * 1024;
+import type { LogFields } from "./log-sources.js";
 
 export interface ConsumeParts {
   /** The records of a log, by its number, if the caller may use it. */
-  readonly recordsIn: (log: number | undefined, scope: LogScope) => LogService;
+  readonly recordsIn: (log: LogFields, scope: LogScope) => LogService;
   readonly clock: Clock;
   /** Shared by all streams of the node. */
   readonly turns: Turns;
@@ -153,7 +154,7 @@ export function consumeStream(parts: ConsumeParts) {
     const offset = offsetFrom(request.offset, "offset");
     const consistency = consistencyFrom(request.consistency);
     const reader = new Reader(call, signal, parts.readerBytesMax);
-    const from = { log: parts.recordsIn(request.log, scope), offset, consistency, signal, span };
+    const from = { log: parts.recordsIn(request, scope), offset, consistency, signal, span };
     try {
       for await (const batch of batchesFrom(parts, from, true)) {
         const turn = parts.turns.take(messageWork * batch.count);
@@ -189,7 +190,7 @@ export function consumeBatches(parts: ConsumeParts) {
     const offset = offsetFrom(request.offset, "offset");
     const consistency = consistencyFrom(request.consistency);
     const reader = new Reader(call, signal, parts.readerBytesMax);
-    const log = parts.recordsIn(request.log, scope);
+    const log = parts.recordsIn(request, scope);
     const from = { log, offset, consistency, match: matchFrom(request), signal, span };
     try {
       for await (const batch of batchesFrom(parts, from, request.follow)) {

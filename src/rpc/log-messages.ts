@@ -31,6 +31,7 @@ import { contentFromWire, offsetFrom } from "../wire/records.js";
 export interface ProducerFields {
   readonly producerId?: string | undefined;
   readonly sequence?: number | undefined;
+  readonly since?: number | undefined;
 }
 
 /**
@@ -41,7 +42,7 @@ export interface ProducerFields {
  * @throws ProglogError `invalid-request`.
  */
 export function producerFrom(
-  { producerId, sequence }: ProducerFields,
+  { producerId, sequence, since }: ProducerFields,
   read: (id: string, sequence: number) => ProducerSequence,
 ): ProducerSequence | undefined {
   if (producerId === undefined && sequence === undefined) return undefined;
@@ -51,7 +52,8 @@ export function producerFrom(
   if (sequence === undefined) {
     throw new ProglogError("invalid-request", "A producer_id needs a sequence.");
   }
-  return read(producerId, sequence);
+  const producer = read(producerId, sequence);
+  return since === undefined ? producer : { ...producer, since };
 }
 
 /** A record to append, and its conditions. */
@@ -65,6 +67,7 @@ export interface SingleAppend {
   readonly writeConcern: WriteConcern | undefined;
   /** Number of the log; undefined for the default log. */
   readonly log: number | undefined;
+  readonly logName: string | undefined;
 }
 
 /**
@@ -73,7 +76,7 @@ export interface SingleAppend {
  * @throws ProglogError `invalid-request`, `record-too-large`.
  */
 export function singleAppendFrom(request: ProduceRequest, bytesMax: number): SingleAppend {
-  const { record, expectedOffset, timeoutMs, producerId, sequence } = request;
+  const { record, expectedOffset, timeoutMs, producerId, sequence, since } = request;
   if (record === undefined) {
     throw new ProglogError("invalid-request", "The request has no record.");
   }
@@ -94,11 +97,16 @@ export function singleAppendFrom(request: ProduceRequest, bytesMax: number): Sin
     timeoutMs: timeoutMs === 0 ? undefined : timeoutMs,
     // Nodes relay appends only with ProduceBatch, so this id comes from a client.
     producer: producerFrom(
-      { producerId, sequence: optionalFrom(sequence, "sequence") },
+      {
+        producerId,
+        sequence: optionalFrom(sequence, "sequence"),
+        since: optionalFrom(since, "since"),
+      },
       namedProducer,
     ),
     writeConcern: concernFrom(request).writeConcern,
     log: request.log === 0 ? undefined : request.log,
+    logName: request.logName,
   };
 }
 

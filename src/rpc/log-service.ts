@@ -54,6 +54,7 @@ import {
   singleAppendFrom,
   tooFewCopiesFrom,
 } from "./log-messages.js";
+import type { LogFields } from "./log-sources.js";
 import { cursorsOf, logsOf, recordsOf } from "./log-sources.js";
 import type { ProduceBatchCall } from "./produce-batch.js";
 import { ProduceBatchStream } from "./produce-batch.js";
@@ -101,7 +102,7 @@ async function produce(
     // If the node stops, the append stops waiting for more copies, so its client gets an answer.
     const gone = patient ? AbortSignal.any([signal, gate.closing]) : undefined;
     const terms = { relay: !isForwarded, signal: gone };
-    const log = recordsOf(parts, request.log, scope);
+    const log = recordsOf(parts, request, scope);
     return produceResponseFrom(await log.produce(appendRequest, terms));
   } catch (error) {
     return tooFewCopiesFrom(error);
@@ -207,8 +208,7 @@ function namedLogHandlers(parts: LogServiceParts) {
 export function addLogService(server: Server, parts: LogServiceParts): void {
   const { cluster, clock, gate, options } = parts;
   const { readerBytesMax } = options;
-  const recordsIn = (log: number | undefined, scope: LogScope): LogService =>
-    recordsOf(parts, log, scope);
+  const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const turns = new Turns(clock);
   const consumeParts: ConsumeParts = { recordsIn, clock, turns, readerBytesMax };
   server.addService(serverDefinition, {
@@ -216,10 +216,10 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
       produce(parts, request, context),
     ),
     consume: gate.unary("Consume", (request: ConsumeRequest, context) =>
-      consume(recordsOf(parts, request.log, context.scope), request, context),
+      consume(recordsOf(parts, request, context.scope), request, context),
     ),
     getOutcome: gate.unary("GetOutcome", (request: GetOutcomeRequest, context) =>
-      getOutcome(recordsOf(parts, request.log, context.scope), request, context),
+      getOutcome(recordsOf(parts, request, context.scope), request, context),
     ),
     ...cursorHandlers(parts),
     ...namedLogHandlers(parts),

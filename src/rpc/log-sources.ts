@@ -30,22 +30,39 @@ export function cursorsOf({ cursors }: LogSources): CursorsService {
   throw new ProglogError("unknown-cursor", "This server has no cursors.");
 }
 
+/** The fields with which a request names a log. */
+export interface LogFields {
+  readonly log?: number | undefined;
+  readonly logName?: string | undefined;
+}
+
 /**
  * The records of a log.
  *
- * @throws ProglogError `unknown-log`, `permission-denied`.
+ * @throws ProglogError `unknown-log`, `permission-denied`, `invalid-request`.
  */
 export function recordsOf(
   sources: LogSources,
-  log: number | undefined = 0,
+  { log = 0, logName = "" }: LogFields,
   scope: LogScope,
 ): LogService {
-  if (log === 0) scope.check(defaultLogName);
-  else if (!scope.isWhole) {
-    const name = sources.logNameOf?.(log);
-    if (name === undefined) throw unknownLog("This node doesn't know the log.");
-    // The error has only the number, because the caller must not learn the names of other logs.
-    if (!scope.has(name)) throw scope.denied(`may not use the log with the number ${String(log)}`);
+  if (log === 0) {
+    if (logName !== "" && logName !== defaultLogName) {
+      throw new ProglogError("invalid-request", "A log_name needs the log's number in log.");
+    }
+    scope.check(defaultLogName);
+    return sources.log;
   }
-  return log === 0 ? sources.log : logsOf(sources).records(log);
+  const known = sources.logNameOf?.(log);
+  if (logName !== "") {
+    scope.check(logName);
+    if (known !== undefined && known !== logName) throw unknownLog("Another log has this number.");
+  }
+  if (!scope.isWhole) {
+    // The caller's word isn't enough, because a leader of release 0.2.0 doesn't compare the name.
+    if (known === undefined) throw unknownLog("This node doesn't know the log.");
+    // The error has only the number, because the caller must not learn the names of other logs.
+    if (!scope.has(known)) throw scope.denied(`may not use the log with the number ${String(log)}`);
+  }
+  return logsOf(sources).records(log, logName === "" ? undefined : logName);
 }

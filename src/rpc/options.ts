@@ -23,6 +23,11 @@ export interface RpcOptions {
    */
   readonly streamsMax: number;
   /**
+   * Maximum number of open streams over which nodes and gateways relay appends. They don't count
+   * towards `streamsMax`, so that clients can't crowd them out.
+   */
+  readonly relayStreamsMax: number;
+  /**
    * Maximum number of unary calls under way on one connection. HTTP/2 has a single limit for calls
    * and streams together. The server sets that limit to the sum of this option and `streamsMax`. A
    * client delays calls that would exceed this sum.
@@ -60,6 +65,7 @@ export type GivenRpcOptions = Partial<RpcOptions> & Pick<RpcOptions, RequiredLim
 const defaults: Omit<RpcOptions, RequiredLimit> = Object.freeze({
   messageBytesMax: messageBytesMaxDefault,
   callsInFlightMax: 4096,
+  relayStreamsMax: 1024,
   callsPerConnectionMax: 1024,
   connectionsMax: 4096,
   streamRecordsInFlightMax: 16_384,

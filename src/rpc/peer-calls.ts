@@ -233,8 +233,9 @@ export class GrpcPeerCalls implements PeerCalls {
     { rpcAddr }: LeaderHint,
     { id, sequence }: ProducerSequence,
     log: number | undefined,
+    logName?: string,
   ): Promise<AppendOutcome> {
-    const request = { producerId: id, sequence: BigInt(sequence), log };
+    const request = { producerId: id, sequence: BigInt(sequence), log, logName };
     const { changeMsMax: timeoutMs } = this.#options;
     const terms = { kind: "read", timeoutMs, isForwarded: true } as const;
     return outcomeFromWire(await this.#call(rpcAddr, logMethods.getOutcome, request, terms));

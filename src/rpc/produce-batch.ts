@@ -16,6 +16,7 @@
 import { Metadata } from "@grpc/grpc-js";
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
+import { inMessages } from "../common/append-terms.js";
 import { ProglogError } from "../common/errors.js";
 import { countRecords } from "../common/record.js";
 import type { AppendRequest } from "../service/api.js";
@@ -24,7 +25,7 @@ import type { CallContext } from "./call-gate.js";
 import { endBatch, traceBatch } from "./call-span.js";
 import { produceErrorFrom } from "./grpc-errors.js";
 import type { BatchId, BatchRequest, BatchResponse, Together } from "../wire/log-codec.js";
-import { batchesIn, decodeBatchRequest } from "../wire/log-codec.js";
+import { batchesIn, batchIdIn, decodeBatchRequest } from "../wire/log-codec.js";
 import { batchAppendFrom } from "./log-messages.js";
 import { recordsOf } from "./log-sources.js";
 import type { ProduceParts } from "./produce-stream.js";
@@ -46,6 +47,13 @@ function checkBatch(request: BatchRequest, recordBytesMax: number): void {
   if (counted === count) return;
   const detail = `The count of the batch is ${count}, but it has ${counted} records.`;
   throw new ProglogError("invalid-request", detail);
+}
+
+/** Returns roughly the size of an answer's error, which can quote a long key. */
+function errorBytesOf({ response }: Answer): number {
+  if (!("error" in response)) return 0;
+  const { detail, fields } = response.error;
+  return Buffer.byteLength(detail + Object.values(fields).join(""));
 }
 
 export class ProduceBatchStream {
@@ -98,10 +106,27 @@ export class ProduceBatchStream {
     try {
       const batches = batchesIn(wire);
       this.#takesTogether ||= batches.length > 1;
-      for (const batch of batches) this.#take(decodeBatchRequest(batch), batch.length);
+      for (const batch of batches) this.#decode(batch);
     } catch (error) {
       this.#stop({ error });
     }
+  }
+
+  /** @throws ProglogError `invalid-request` if not even the batch's id can be read. */
+  #decode(batch: Buffer): void {
+    let request: BatchRequest;
+    try {
+      request = decodeBatchRequest(batch);
+    } catch (error) {
+      this.#refuse(batchIdIn(batch), error);
+      return;
+    }
+    this.#take(request, batch.length);
+  }
+
+  #refuse(id: BatchId, error: unknown): void {
+    this.#ledger.hold(1, 0);
+    this.#answer({ response: this.#refusal(id, error), count: 1, bytes: 0 });
   }
 
   /**
@@ -125,25 +150,26 @@ export class ProduceBatchStream {
       checkBatch(request, this.#parts.options.recordBytesMax);
       this.#parts.gate.enter(bytes, isPatient(append.writeConcern));
     } catch (error) {
-      this.#ledger.hold(1, 0);
-      this.#answer({ response: this.#refusal(request.id, error), count: 1, bytes: 0 });
+      this.#refuse(request.id, error);
       return;
     }
-    this.#ledger.hold(request.count, bytes);
     this.#underway += 1;
     void this.#append(request, append, bytes);
   }
 
   async #append(request: BatchRequest, append: AppendRequest, bytes: number): Promise<void> {
-    const { id, count } = request;
+    const { id } = request;
     const { isForwarded, scope } = this.#context;
     const { tracer } = this.#parts;
     const span = tracer && traceBatch(tracer, request.traceparents, isForwarded);
     const wait = isPatient(append.writeConcern) ? new AbortController() : undefined;
     if (wait !== undefined) this.#patient.set(id, wait);
+    // A batch that waits for copies must not stop the stream for others. The gate limits its bytes.
+    const held = wait === undefined ? { count: request.count, bytes } : { count: 1, bytes: 0 };
+    this.#ledger.hold(held.count, held.bytes);
     let response: BatchResponse;
     try {
-      const receipt = await recordsOf(this.#parts, request.log, scope).produce(
+      const receipt = await recordsOf(this.#parts, request, scope).produce(
         { ...append, span },
         { relay: !isForwarded, signal: wait?.signal },
       );
@@ -156,7 +182,7 @@ export class ProduceBatchStream {
     }
     this.#underway -= 1;
     if (span !== undefined) endBatch(span, "error" in response ? response.error.code : undefined);
-    this.#answer({ response, count, bytes });
+    this.#answer({ response, ...held });
   }
 
   #refusal(id: BatchId, thrown: unknown, traceId?: string): BatchResponse {
@@ -177,9 +203,11 @@ export class ProduceBatchStream {
     this.#answers = [];
     if (this.#finish === undefined) return;
     if (this.#takesTogether && answers.length > 1) {
-      this.#call.write({ together: answers.map(({ response }) => response) }, () => {
-        for (const { count, bytes } of answers) this.#ledger.release(count, bytes);
-      });
+      for (const some of inMessages(answers, errorBytesOf)) {
+        this.#call.write({ together: some.map(({ response }) => response) }, () => {
+          for (const { count, bytes } of some) this.#ledger.release(count, bytes);
+        });
+      }
     } else {
       for (const { response, count, bytes } of answers) {
         this.#call.write(response, () => this.#ledger.release(count, bytes));

@@ -140,7 +140,7 @@ export class ProduceStream {
       const untraced = appendRequestFrom(group.appends, isForwarded);
       const request = span === undefined ? untraced : { ...untraced, span };
       const terms = { relay: !isForwarded, signal: patient ? gone : undefined };
-      const log = recordsOf(this.#parts, group.appends[0]?.log, scope);
+      const log = recordsOf(this.#parts, group.appends[0] ?? {}, scope);
       const answer = await log.produce(request, terms);
       group.result = { answer };
     } catch (error) {

@@ -16,7 +16,7 @@
  */
 import { BatchStream } from "../client/batch-stream.js";
 import type { NodeCalls } from "../client/node-calls.js";
-import { canJoin, togetherMax } from "../common/append-terms.js";
+import { canJoin, textBytesOf, togetherMax } from "../common/append-terms.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { countRecords } from "../common/record.js";
@@ -50,7 +50,7 @@ const answerMarginMs = 1000;
 /**
  * Maximum bytes of a message without its records: a few numbers, the producer's id and the traces.
  */
-const framingBytesMax = 64 + producerIdBytesMax + 64 * tracesMax;
+const framingBytesMax = 160 + producerIdBytesMax + 64 * tracesMax;
 /** The message that ends the leader's wait for copies of a batch. */
 const withdrawal = { records: Buffer.alloc(0), count: 0, timeoutMs: 0, isWithdrawn: true };
 /**
@@ -127,7 +127,7 @@ export class RelayStream {
   async produce(request: AppendRequest, signal?: AbortSignal): Promise<AppendAnswer> {
     if (this.#isClosed) throw unavailable("The node is stopping.");
     const { relayCountMax, relayBytesMax, messageBytesMax } = this.#parts.limits;
-    const bytes = request.records.length;
+    const bytes = request.records.length + textBytesOf(request);
     if (bytes + framingBytesMax > messageBytesMax) {
       throw new ProglogError(
         "record-too-large",
@@ -204,7 +204,7 @@ export class RelayStream {
     if (first === undefined || this.#isClosed) return;
     const id = this.#nextId++;
     const { expectedOffset, timeoutMs, producer, writeConcern, log } = first.request;
-    const { cursor, ifUnchanged } = first.request;
+    const { logName, cursor, ifUnchanged } = first.request;
     const records =
       appends.length === 1
         ? first.request.records
@@ -217,8 +217,10 @@ export class RelayStream {
       ...(expectedOffset === undefined ? {} : { expectedOffset }),
       timeoutMs: timeoutMs ?? 0,
       ...(producer === undefined ? {} : { producerId: producer.id, sequence: producer.sequence }),
+      since: producer?.since,
       ...copyFields(writeConcern),
       log,
+      logName,
       cursor,
       ifUnchanged,
       traceparents: tracesOf(appends),

@@ -62,6 +62,8 @@ export interface GatewayLogParts {
 /** What a gateway knows about a named log. The members' status is only about the default log. */
 export interface NamedLog {
   readonly id: number;
+  /** Undefined if the gateway has only been told the number. */
+  readonly name?: string | undefined;
   readonly bounds: KnownBounds;
   /**
    * Called if a member doesn't know the log. Asks the leader whether the log exists.
@@ -114,7 +116,10 @@ export class GatewayLog implements LogService {
       this.#reads = new LogReads({ ...parts, servers, gateway });
       this.#keys = new KeysCheck(this.#reads, parts.channels);
     } else {
-      const channels = channelsOfLog(parts.channels, () => named.id);
+      const channels = channelsOfLog(parts.channels, () => ({
+        log: named.id,
+        logName: named.name,
+      }));
       const { bounds, check: checkLog } = named;
       this.#bounds = bounds;
       this.#reads = new LogReads({
@@ -136,7 +141,7 @@ export class GatewayLog implements LogService {
       await passBeforeAppend(this.#keys, this.#limits(signal));
     }
     const timeoutMs = request.timeoutMs ?? requestTimeoutMs;
-    const append = { ...request, log: named?.id, timeoutMs, forwarded: true };
+    const append = { ...request, log: named?.id, logName: named?.name, timeoutMs, forwarded: true };
     const answer = await members.onLeader((leader) => peers.produce(leader, append, signal));
     if (isCommitted(answer)) this.#bounds.noteEnd(answer.offset + answer.count);
     return answer;
@@ -145,7 +150,7 @@ export class GatewayLog implements LogService {
   /** Safe to repeat, because an outcome never changes once it's decided. */
   async outcome(producer: ProducerSequence): Promise<AppendOutcome> {
     const { peers, members, named } = this.#parts;
-    return members.onLeader((leader) => peers.outcome(leader, producer, named?.id));
+    return members.onLeader((leader) => peers.outcome(leader, producer, named?.id, named?.name));
   }
 
   async read(

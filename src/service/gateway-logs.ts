@@ -6,7 +6,7 @@
  * knowledge.
  */
 import { endOf, LogReads } from "../client/log-reads.js";
-import type { CallLimits, NodeCalls } from "../client/node-calls.js";
+import type { CallLimits, NodeCalls, WhichLog } from "../client/node-calls.js";
 import { ProglogError } from "../common/errors.js";
 import type {
   LogDescription,
@@ -32,6 +32,7 @@ const knownMax = 1000;
 const leaderMsMax = 1000;
 
 interface KnownLog {
+  readonly name: string | undefined;
   readonly bounds: KnownBounds;
   readonly records: GatewayLog;
 }
@@ -55,12 +56,14 @@ export class GatewayLogs implements LogsService {
     this.#reads = new LogReads({ ...parts, servers: members.servers, gateway: { patienceMs } });
   }
 
-  records(id: number): LogService {
-    return id === 0 ? this.default : this.#know(id).records;
+  records(id: number, name?: string): LogService {
+    return id === 0 ? this.default : this.#know(id, name).records;
   }
 
-  #know(id: number): KnownLog {
-    const known = this.#known.get(id) ?? this.#open(id);
+  #know(id: number, name: string | undefined): KnownLog {
+    const before = this.#known.get(id);
+    const isSame = before !== undefined && (name ?? before.name) === before.name;
+    const known = isSame ? before : this.#open(id, name);
     this.#known.delete(id);
     this.#known.set(id, known);
     const [oldest] = this.#known.keys();
@@ -68,15 +71,16 @@ export class GatewayLogs implements LogsService {
     return known;
   }
 
-  #open(id: number): KnownLog {
+  #open(id: number, name: string | undefined): KnownLog {
     const bounds = new KnownBounds();
-    const check = async (): Promise<void> => this.#check(id, bounds);
-    return { bounds, records: new GatewayLog({ ...this.#parts, named: { id, bounds, check } }) };
+    const check = async (): Promise<void> => this.#check({ log: id, logName: name }, bounds);
+    const named = { id, name, bounds, check };
+    return { name, bounds, records: new GatewayLog({ ...this.#parts, named }) };
   }
 
-  async #check(id: number, bounds: KnownBounds): Promise<void> {
+  async #check(log: WhichLog, bounds: KnownBounds): Promise<void> {
     const { members, channels, requestTimeoutMs: timeoutMs } = this.#parts;
-    const request = { log: id, consistency: "linearizable" } as const;
+    const request = { ...log, consistency: "linearizable" } as const;
     try {
       const end = await members.onLeader(async ({ rpcAddr }) =>
         endOf(channels.to(rpcAddr), request, { timeoutMs }),
@@ -91,14 +95,24 @@ export class GatewayLogs implements LogsService {
   /** Callers that ask for the same name at the same time share the answer. */
   async find(name: string): Promise<LogDescription> {
     const underway = this.#finding.get(name);
-    if (underway !== undefined) return underway;
+    if (underway === undefined) return this.#find(name);
+    try {
+      return await underway;
+    } catch (error) {
+      if (!(error instanceof ProglogError) || error.code !== "unknown-log") throw error;
+      // That look-up may have been answered before this caller created the log.
+      return this.#finding.get(name) ?? this.#find(name);
+    }
+  }
+
+  async #find(name: string): Promise<LogDescription> {
     const finding = this.ask(async (node, limits) => node.findLog(name, limits)).finally(() =>
       this.#finding.delete(name),
     );
     this.#finding.set(name, finding);
     const log = await finding;
     if (log.id !== 0) {
-      const { bounds } = this.#know(log.id);
+      const { bounds } = this.#know(log.id, name);
       bounds.noteStart(log.startOffset);
       bounds.noteEnd(log.endOffset);
     }

@@ -60,6 +60,7 @@ export interface PeerCalls {
     leader: LeaderHint,
     producer: ProducerSequence,
     log: number | undefined,
+    logName?: string,
   ): Promise<AppendOutcome>;
   /** Asks the leader to create or change a log. */
   putLog(leader: LeaderHint, name: string, settings: LogSettings): Promise<PutLog>;

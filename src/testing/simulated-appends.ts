@@ -66,11 +66,6 @@ export class SimulatedRelays {
 interface AppendTerms {
   /** True if a node relays the appends. */
   readonly isForwarded?: boolean;
-  /**
-   * Number of the log for all appends. If undefined, each message names its own log. A message
-   * that names no log goes to the default log.
-   */
-  readonly log?: number | undefined;
 }
 
 export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
@@ -79,7 +74,6 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
   readonly #parts: StreamParts;
   readonly #stream: SimulatedStream;
   readonly #isForwarded: boolean;
-  readonly #log: number | undefined;
   /**
    * The open requests, by id, that may have to wait for more copies after their commit. Aborting a
    * request's controller ends that wait.
@@ -93,7 +87,6 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     this.#parts = parts;
     this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
     this.#isForwarded = terms.isForwarded === true;
-    this.#log = terms.log;
     void this.#follow(
       this.#stream.ask(async () => Promise.resolve()),
       "metadata",
@@ -140,9 +133,9 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     const isForwarded = this.#isForwarded;
     const { id } = request;
     try {
-      const log = this.#log ?? request.log ?? 0;
+      const log = logs.records(request.log ?? 0, request.logName);
       const append = batchAppendFrom(request, isForwarded);
-      const answer = await logs.records(log).produce(append, { relay: !isForwarded, signal });
+      const answer = await log.produce(append, { relay: !isForwarded, signal });
       return { id, ...answer };
     } catch (error) {
       return { id, error: produceErrorFrom(ProglogError.from(error)) };

@@ -114,9 +114,14 @@ export class SimulatedCalls implements PeerCalls {
     return this.#relays.produce(leader.rpcAddr, request, signal);
   }
 
-  async outcome(leader: LeaderHint, producer: ProducerSequence, log = 0): Promise<AppendOutcome> {
+  async outcome(
+    leader: LeaderHint,
+    producer: ProducerSequence,
+    log = 0,
+    logName?: string,
+  ): Promise<AppendOutcome> {
     const ask = async ({ logs }: NodeCore): Promise<AppendOutcome> =>
-      logs.records(log).outcome(producer, { forwarded: true });
+      logs.records(log, logName).outcome(producer, { forwarded: true });
     return this.#call(leader.rpcAddr, ask, { timeoutMs: changeTimeoutMs });
   }
 

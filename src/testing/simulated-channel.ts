@@ -61,10 +61,10 @@ function valueOf<T>(answer: Answer<T>): T {
 async function* batchesFrom(
   core: NodeCore,
   clock: Clock,
-  { offset, follow, consistency, match, log: number = 0 }: BatchesRequest,
+  { offset, follow, consistency, match, log: number = 0, logName }: BatchesRequest,
   signal: AbortSignal,
 ): AsyncGenerator<RecordBatch, void, undefined> {
-  const log = core.logs.records(number);
+  const log = core.logs.records(number, logName);
   while (follow && offset > log.bounds().endOffset && !signal.aborted) {
     try {
       await log.read(offset, { consistency, waitMs, signal });
@@ -98,8 +98,8 @@ class SimulatedChannel implements NodeCalls {
     this.address = address;
   }
 
-  produceBatch(log?: number): ProduceBatchCall {
-    return new SimulatedAppends(this.#parts, this.address, { log });
+  produceBatch(): ProduceBatchCall {
+    return new SimulatedAppends(this.#parts, this.address, {});
   }
 
   consumeBatches(request: BatchesRequest): ConsumeBatchesCall {
@@ -123,9 +123,9 @@ class SimulatedChannel implements NodeCalls {
   }
 
   async read(request: ReadRequest, limits: CallLimits): Promise<LogRecord> {
-    const { offset, consistency, log = 0 } = request;
+    const { offset, consistency, log = 0, logName } = request;
     return this.#ask("read", limits, async ({ logs }) => {
-      const record = await logs.records(log).read(offset, { consistency });
+      const record = await logs.records(log, logName).read(offset, { consistency });
       return { ...record, value: Buffer.from(record.value) };
     });
   }
@@ -145,8 +145,8 @@ class SimulatedChannel implements NodeCalls {
     return this.#ask("write", limits, async ({ logs }) => (await logs.put(name, settings)).log);
   }
 
-  async deleteLog(name: string, limits: CallLimits): Promise<void> {
-    return this.#ask("write", limits, async ({ logs }) => logs.delete(name));
+  async deleteLog(name: string, id: number, limits: CallLimits): Promise<void> {
+    return this.#ask("write", limits, async ({ logs }) => logs.delete(name, id));
   }
 
   async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {

@@ -27,6 +27,7 @@ import {
   lengthFieldBytes,
   presentFieldBytes,
   presentLengthFieldBytes,
+  withLongTag,
 } from "./protobuf.js";
 
 /** The id of a batch. The client chooses it, and the answer repeats it. */
@@ -42,6 +43,8 @@ export interface BatchRequest {
   readonly timeoutMs: number;
   readonly producerId?: string;
   readonly sequence?: number;
+  /** As in `ProducerSequence`. */
+  readonly since?: number | undefined;
   /** 0 stands for a majority. */
   readonly copies?: number | undefined;
   readonly allCopies?: boolean | undefined;
@@ -52,6 +55,8 @@ export interface BatchRequest {
   readonly isWithdrawn?: boolean | undefined;
   /** Number of the log; undefined for the default log. */
   readonly log?: number | undefined;
+  /** The name by which the caller knows that log. */
+  readonly logName?: string | undefined;
   /** A cursor to move together with the append. */
   readonly cursor?: CursorMove | undefined;
   readonly ifUnchanged?: readonly KeyCondition[] | undefined;
@@ -153,9 +158,26 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     else if (field === 12) request.cursor = decodeMove(reader.message());
     else if (field === 13) request.ifUnchanged = decodeConditions(reader.message());
     else if (field === 14) request.traceparents = withTrace(request.traceparents, reader.bytes());
+    else if (field === 16) request.logName = reader.text("log_name");
+    else if (field === 17) request.since = reader.safeInteger("since");
     else reader.skip();
   }
   return request;
+}
+
+/**
+ * Reads only the id of a `ProduceBatchRequest`. This works even if another field has a bad value.
+ *
+ * @throws ProglogError `invalid-request` if the bytes aren't a protobuf message.
+ */
+export function batchIdIn(wire: Buffer): BatchId {
+  const reader = new FieldReader(wire);
+  let id: BatchId = 0;
+  for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
+    if (field === 1) id = reader.uint64();
+    else reader.skip();
+  }
+  return id;
 }
 
 /** Adds a trace to the list. An invalid `traceparent` never makes an append fail. */
@@ -234,7 +256,8 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   const { copies = 0, allCopies = false, isWithdrawn = false, log = 0 } = request;
   const producer = producerId === undefined ? undefined : Buffer.from(producerId);
   const move = request.cursor === undefined ? undefined : encodeMove(request.cursor);
-  const { ifUnchanged } = request;
+  const { ifUnchanged, logName, since } = request;
+  const name = logName === undefined ? noBytes : Buffer.from(logName);
   const conditions = ifUnchanged === undefined ? undefined : encodeConditions(ifUnchanged);
   const traces = request.traceparents?.map((text) => Buffer.from(text, "latin1")) ?? noTraces;
   const writer = new FieldWriter(
@@ -251,7 +274,9 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
       fieldBytes(log) +
       (move === undefined ? 0 : presentLengthFieldBytes(move.length)) +
       (conditions === undefined ? 0 : presentLengthFieldBytes(conditions.length)) +
-      traces.reduce((sum, text) => sum + presentLengthFieldBytes(text.length), 0),
+      traces.reduce((sum, text) => sum + presentLengthFieldBytes(text.length), 0) +
+      withLongTag(lengthFieldBytes(name.length)) +
+      withLongTag(presentFieldBytes(since)),
   );
   writer.varintField(1, id);
   writer.bytesField(2, records);
@@ -267,6 +292,8 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   if (move !== undefined) writer.presentBytesField(12, move);
   if (conditions !== undefined) writer.presentBytesField(13, conditions);
   for (const text of traces) writer.presentBytesField(14, text);
+  writer.bytesField(16, name);
+  if (since !== undefined) writer.presentVarintField(17, since);
   return writer.finish();
 }
 

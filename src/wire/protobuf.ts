@@ -191,7 +191,12 @@ export function presentFieldBytes(value: number | undefined): number {
   return value === undefined ? 0 : 1 + varintBytes(value);
 }
 
-/** Writes fields with one-byte tags into a buffer of exactly the right size. */
+/** The size of a field from number 16 on, whose tag has two bytes. */
+export function withLongTag(bytes: number): number {
+  return bytes === 0 ? 0 : bytes + 1;
+}
+
+/** Writes fields into a buffer of exactly the right size. */
 export class FieldWriter {
   readonly #target: Buffer;
   #position = 0;
@@ -207,7 +212,7 @@ export class FieldWriter {
 
   /** Writes the field even if it's 0, because its presence has a meaning. */
   presentVarintField(field: number, value: Uint64): void {
-    this.#target[this.#position++] = (field << 3) | wireVarint;
+    this.#varint((field << 3) | wireVarint);
     this.#varint(value);
   }
 
@@ -223,7 +228,7 @@ export class FieldWriter {
 
   /** Writes the tag and length of a field. The caller must then write this many bytes. */
   startBytesField(field: number, bytes: number): void {
-    this.#target[this.#position++] = (field << 3) | wireBytes;
+    this.#varint((field << 3) | wireBytes);
     this.#varint(bytes);
   }
 

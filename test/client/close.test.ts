@@ -121,15 +121,17 @@ describe("close()", () => {
     expect(await pending).toMatchObject({ outcome: "not_applied", retryable: false });
   });
 
-  test("of a producer closes its stream, and the client can still be used", async () => {
+  test("of the last producer closes the stream, and the client can still be used", async () => {
     const cluster = await FakeCluster.start(1);
     await using client = new Client({ servers: cluster.addresses });
-    await client.produce("a");
-    const producer = client.producer();
+    const [first, producer] = [client.producer(), client.producer()];
+    await first.produce("a");
     await producer.produce("b");
-    expect(cluster.node(0).openStreams).toBe(2);
+    await first.close();
+    await producer.produce("b");
+    expect(cluster.node(0).openStreams).toBe(1);
     await producer.close();
-    await until("one stream", () => cluster.node(0).openStreams === 1);
+    await until("no stream", () => cluster.node(0).openStreams === 0);
     expect(await failureOf(producer.produce("c"))).toMatchObject({ retryable: false });
     await client.produce("d");
   });

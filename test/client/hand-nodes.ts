@@ -63,7 +63,6 @@ class HandStream extends EventEmitter {
 
 export class AppendStream extends HandStream {
   readonly requests: BatchRequest[] = [];
-  log: number | undefined;
 
   write(message: BatchRequest | Together<BatchRequest>): boolean {
     this.requests.push(...separate(message));
@@ -172,9 +171,8 @@ export class HandNodes implements ClientChannels {
     const calls: Partial<NodeCalls> = {
       address,
       clusterStatus: async () => Promise.resolve(this.status()),
-      produceBatch: (log) => {
+      produceBatch: () => {
         const stream = new AppendStream(address);
-        stream.log = log;
         this.appendStreams.push(stream);
         const accept = (): void => void stream.emit("metadata");
         if (this.acceptMs === 0) queueMicrotask(accept);

@@ -5,9 +5,16 @@ import type { Client } from "../../src/client/client.js";
 import type { CallLimits } from "../../src/client/node-calls.js";
 import { present } from "../../src/common/assert.js";
 import type { ProglogError } from "../../src/common/errors.js";
+import type { LogDescription } from "../../src/common/log-description.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "./hand-clock.js";
 import { HandNodes, leaderIs, watch } from "./hand-nodes.js";
+
+/** The calls with which a client finds the log that it deletes. */
+const findsLog = {
+  findLog: async (name: string) => Promise.resolve({ name, id: 1 } as LogDescription),
+  read: async () => Promise.reject(refusal("offset-out-of-range", { fields: { endOffset: 0 } })),
+};
 
 /** Nodes that fail the calls with these errors in turn, and then keep failing with the last one. */
 function failingWith(...errors: readonly ProglogError[]) {
@@ -21,7 +28,14 @@ function failingWith(...errors: readonly ProglogError[]) {
       return Promise.reject(tries.length > 500 ? new Error("too many tries") : error);
     };
     const reads = { listLogs: fail, findCursor: fail, listCursors: fail, explain: fail };
-    return { ...reads, change: fail, putLog: fail, deleteLog: fail, changeCursor: fail };
+    return {
+      ...reads,
+      ...findsLog,
+      change: fail,
+      putLog: fail,
+      deleteLog: fail,
+      changeCursor: fail,
+    };
   };
   return { nodes, tries, client: nodes.client() };
 }
@@ -170,7 +184,7 @@ test.each<(client: Client) => Promise<unknown>>([
 ])("a pause between tries ends at the call's deadline (%#)", async (make) => {
   const nodes = new HandNodes();
   const fail = async (): Promise<never> => Promise.reject(refusal("unavailable"));
-  nodes.calls = () => ({ deleteLog: fail, read: fail });
+  nodes.calls = () => ({ findLog: fail, read: fail });
   const call = watch(make(nodes.client()));
   await nodes.clock.advance(3001);
   expect(call.end).toMatchObject({ code: "unavailable" });

@@ -81,21 +81,21 @@ test("a call on a deleted log doesn't make the client forget the new log with it
   expect(client.log("orders")).toBe(second);
   const flushed = watch(client.flush());
   await turns();
-  expect([nodes.appends.log, flushed.end]).toEqual([2, "open"]);
+  expect([nodes.appends.requests.at(-1)?.log, flushed.end]).toEqual([2, "open"]);
   await nodes.appends.apply(0);
   expect(flushed.end).toBeUndefined();
 });
 
-test("the streams of a deleted log are closed, but only after their appends have ended", async () => {
+test("the stream of a deleted log is closed, but only after its appends have ended", async () => {
   const { nodes, client } = start(1);
   const log = client.log("orders");
   const calls = [watch(log.produce("a")), watch(log.produce("b", { w: "all" }))];
   await turns();
   await client.deleteLog("orders");
   await turns();
-  for (const stream of nodes.appendStreams) await stream.apply(0);
+  for (const { id } of nodes.appends.requests) await nodes.appends.apply(0, { id });
   expect(calls).toMatchObject([{ end: { offset: 0 } }, { end: { offset: 0 } }]);
-  expect(nodes.appendStreams.map(({ isCancelled }) => isCancelled)).toEqual([true, true]);
+  expect(nodes.appendStreams.map(({ isCancelled }) => isCancelled)).toEqual([true]);
   // Later calls learn from the nodes that the log is gone.
   for (const w of ["majority", "all"] as const) {
     const late = watch(log.produce("c", { w }));
@@ -147,7 +147,8 @@ test("an append goes on if the answer to the creation of its log is lost", async
   const call = watch(client.log("orders", { create: true }).produce("a"));
   await nodes.clock.advance(200);
   expect(call.end).toBe("open");
-  expect(nodes.appends).toMatchObject({ log: 5, texts: [["a"]] });
+  expect(nodes.appends.requests).toMatchObject([{ log: 5, logName: "orders" }]);
+  expect(nodes.appends.texts).toEqual([["a"]]);
 });
 
 test("a lookup that fails for another reason doesn't count as a deletion", async () => {
@@ -157,4 +158,55 @@ test("a lookup that fails for another reason doesn't count as a deletion", async
   orders.error = refusal("unauthenticated");
   await expect(log.endOffset()).rejects.toMatchObject({ code: "unauthenticated" });
   expect(client.log("orders")).toBe(log);
+});
+
+test("every try of deleteLog names the log that had the name at first", async () => {
+  const { nodes, orders, client } = start(1);
+  const { calls } = nodes;
+  const deleted: number[] = [];
+  nodes.calls = (address) => ({
+    ...calls(address),
+    deleteLog: async (_name, id) => {
+      deleted.push(id);
+      orders.id = 2;
+      return Promise.reject(refusal(deleted.length === 1 ? "no-leader" : "unknown-log"));
+    },
+  });
+  const call = watch(client.deleteLog("orders"));
+  await nodes.clock.advance(1000);
+  expect(deleted).toEqual([1, 1]);
+  expect(call.end).toMatchObject({ code: "unknown-log", outcome: "not_applied" });
+});
+
+test("a deleteLog that couldn't look up its log is not applied", async () => {
+  const { nodes, orders, client } = start(1);
+  orders.error = refusal("cannot-confirm");
+  const call = watch(client.deleteLog("orders", { timeoutMs: 500 }));
+  await nodes.clock.advance(1000);
+  expect(call.end).toMatchObject({ code: "cannot-confirm", outcome: "not_applied" });
+});
+
+test("an append whose log was deleted during a try has an unknown outcome", async () => {
+  const { nodes, orders, client } = start(1);
+  const call = watch(client.log("orders").produce("a"));
+  await turns();
+  orders.id = undefined;
+  await nodes.appends.refuse(refusal("unknown-log", { outcome: "unknown" }));
+  await nodes.clock.advance(200);
+  expect(call.end).toMatchObject({ code: "unknown-log", outcome: "unknown" });
+});
+
+test("all logs and producers of a client share one stream, which outlasts a refusal", async () => {
+  const { nodes, client } = start(1);
+  const logs = [client, ...["a", "b", "c"].map((name) => client.log(name))];
+  for (const log of logs) {
+    watch(log.produce("plain"));
+    watch(log.produce("copied", { w: "all" }));
+    watch(log.producer({ id: "till", sequence: 1 }).produce("named"));
+  }
+  await nodes.clock.advance(1);
+  expect(nodes.appends.requests).toHaveLength(12);
+  await nodes.appends.refuse(refusal("unknown-log"));
+  await nodes.clock.advance(200);
+  expect(nodes.appendStreams).toMatchObject([{ address: "a:1", isCancelled: false }]);
 });

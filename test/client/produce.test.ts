@@ -281,7 +281,7 @@ describe("a call with `w`", () => {
     expect(node.requests[1]).toMatchObject({ id: node.requests[0]?.id, withdrawn: true });
   });
 
-  test("uses one of a limited number of streams, which are reused", async () => {
+  test("uses one of a limited number of producers, which are reused", async () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster);
     for (const round of [1, 2]) {
@@ -291,7 +291,8 @@ describe("a call with `w`", () => {
       cluster.release();
       await Promise.all(calls);
     }
-    expect(cluster.node(0).openStreams).toBe(16);
+    expect(new Set(cluster.node(0).requests.map(({ producerId }) => producerId)).size).toBe(16);
+    expect(cluster.node(0).openStreams).toBe(1);
   });
 });
 
@@ -305,7 +306,7 @@ test("an idle producer closes its stream, and opens a new one for the next recor
   };
   const client = clientOf(cluster, { clock });
   await Promise.all([client.produce("a"), client.produce("b", { w: "all" })]);
-  expect(cluster.node(0).openStreams).toBe(2);
+  expect(cluster.node(0).openStreams).toBe(1);
   leapMs = 10_000;
   await until("its streams to end", () => cluster.node(0).openStreams === 0);
   await client.produce("c");

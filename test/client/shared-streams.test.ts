@@ -5,10 +5,12 @@ import { expect, test } from "vitest";
 
 import type { ProduceBatchCall } from "../../src/client/node-calls.js";
 import { sharedStreams } from "../../src/client/shared-streams.js";
+import type { Clock } from "../../src/common/clock.js";
+import { ProglogError } from "../../src/common/errors.js";
 import { systemClock } from "../../src/common/system.js";
 import type { BatchRequest, BatchResponse, Together } from "../../src/wire/log-codec.js";
 import { separate } from "../../src/wire/log-codec.js";
-import { turns } from "./hand-clock.js";
+import { HandClock, turns } from "./hand-clock.js";
 
 class Call extends EventEmitter {
   readableEnded = true;
@@ -31,17 +33,14 @@ class Call extends EventEmitter {
 }
 
 /** Opens streams to one node. `calls` has the real ones. */
-function streams() {
+function streams(clock: Clock = systemClock) {
   const calls: Call[] = [];
   const produceBatch = (): ProduceBatchCall => {
     const call = new Call();
     calls.push(call);
     return call;
   };
-  const channels = sharedStreams(
-    { to: (address) => ({ address, produceBatch }) as never },
-    systemClock,
-  );
+  const channels = sharedStreams({ to: (address) => ({ address, produceBatch }) as never }, clock);
   const open = () => {
     const call = channels.to("a:1").produceBatch();
     const events: string[] = [];
@@ -55,7 +54,7 @@ function streams() {
 }
 
 function batch(id: number, value = "x"): BatchRequest {
-  return { id, records: Buffer.from(value), count: 1, timeoutMs: 0 };
+  return { id, records: Buffer.from(value), count: 1, timeoutMs: 0, log: 1 };
 }
 
 test("what several producers send in one turn travels in one message, and each gets its answers", async () => {
@@ -110,10 +109,14 @@ test("what a producer sent is written although another one gives the stream up f
   expect(calls[0]?.batches.map(({ records }) => String(records))).toEqual(["a"]);
 });
 
-test("a producer that gives up a stream that wasn't accepted gets a new one", () => {
-  const { calls, open } = streams();
+test("a stream that isn't accepted in time gets no more producers", async () => {
+  const clock = new HandClock();
+  const { calls, open } = streams(clock);
   const [one] = [open(), open()];
   one.call.cancel();
+  open();
+  expect(calls).toHaveLength(1);
+  await clock.advance(1000);
   open();
   expect(calls).toHaveLength(2);
 });
@@ -131,20 +134,21 @@ test("the end of the stream reaches all producers, and the next one gets a new s
   expect(calls).toHaveLength(2);
 });
 
-test("a producer that gives up an append without an answer gets a new stream, and no late answer", async () => {
+test("a producer that gives up an append without an answer opens no more streams, and gets no late answer", async () => {
   const { calls, open } = streams();
   const [one, other] = [open(), open()];
   one.call.write(batch(1));
   await turns();
   one.call.cancel();
   const next = open();
-  expect(calls).toHaveLength(2);
+  expect(calls).toHaveLength(1);
   next.call.write(batch(1));
   await turns();
   calls[0]?.emit("data", { id: calls[0].batches[0]?.id, offset: 0, count: 1, timestampMs: 5 });
   expect([one.answers, next.answers]).toEqual([[], []]);
   expect(calls[0]?.isCancelled).toBe(false);
   other.call.cancel();
+  next.call.cancel();
   expect(calls[0]?.isCancelled).toBe(true);
 });
 
@@ -161,7 +165,7 @@ test("a producer that has all answers leaves the stream open for the others", ()
 
 test("a message has at most 1 MiB of records, unless a single batch is larger", async () => {
   const { calls, open } = streams();
-  const { call } = open();
+  const [{ call }] = [open(), open()];
   const half = "x".repeat(600_000);
   for (const [at, value] of [half, half, half + half, "x", "y"].entries()) {
     call.write(batch(at, value));
@@ -172,7 +176,7 @@ test("a message has at most 1 MiB of records, unless a single batch is larger", 
 
 test("a message has at most 4096 batches, which is all that a node accepts", async () => {
   const { calls, open } = streams();
-  const { call } = open();
+  const [{ call }] = [open(), open()];
   for (let at = 0; at < 4097; at += 1) call.write(batch(at));
   await turns();
   expect(calls[0]?.messages.map((message) => separate(message).length)).toEqual([4096, 1]);
@@ -180,7 +184,7 @@ test("a message has at most 4096 batches, which is all that a node accepts", asy
 
 test("the keys of conditions count towards the size of a message", async () => {
   const { calls, open } = streams();
-  const { call } = open();
+  const [{ call }] = [open(), open()];
   const ifUnchanged = [{ key: "k".repeat(60_000), lastOffset: null }];
   for (let at = 0; at < 20; at += 1) call.write({ ...batch(at), ifUnchanged });
   await turns();
@@ -218,4 +222,45 @@ test("a producer whose appends were answered can leave without ending the sharin
   one.call.cancel();
   open();
   expect(calls).toHaveLength(1);
+});
+
+test("batches for the default log leave at once and alone, as release 0.1.0 needs them", () => {
+  const { calls, open } = streams();
+  for (const { call } of [open(), open()]) call.write({ ...batch(1), log: undefined });
+  expect(calls[0]?.messages).toMatchObject([{ count: 1 }, { count: 1 }]);
+});
+
+test("a batch that leaves at once doesn't overtake those that wait for the end of the turn", () => {
+  const { calls, open } = streams();
+  const [{ call }] = [open(), open()];
+  call.write({ ...batch(1, "a"), log: undefined, ifUnchanged: [] });
+  call.write({ ...batch(2, "b"), log: undefined });
+  expect(calls[0]?.batches.map(({ records }) => String(records))).toEqual(["a", "b"]);
+});
+
+test("a producer ends only its own waits for copies, by a withdrawal or by leaving", async () => {
+  const { calls, open } = streams();
+  const shares = [open(), open(), open()];
+  for (const { call } of shares) call.write({ ...batch(1), allCopies: true });
+  await turns();
+  shares[1]?.call.write({ ...batch(1), isWithdrawn: true });
+  shares[2]?.call.cancel();
+  const [, second, third, ...withdrawals] = calls[0]?.batches ?? [];
+  expect(withdrawals).toMatchObject([
+    { id: second?.id, isWithdrawn: true },
+    { id: third?.id, isWithdrawn: true },
+  ]);
+});
+
+test("only the producer with the largest batch hears that a message was too large", async () => {
+  const { calls, open } = streams();
+  const codes: unknown[] = [];
+  for (const value of ["x", "large", "y"]) {
+    const { call } = open();
+    call.on("error", (error) => codes.push(ProglogError.from(error).code));
+    call.write(batch(1, value));
+  }
+  await turns();
+  calls[0]?.emit("error", new ProglogError("record-too-large", "It is too large."));
+  expect(codes).toEqual(["outcome-unknown", "record-too-large", "outcome-unknown"]);
 });

@@ -19,8 +19,16 @@ import { everyLog } from "../../src/security/log-scope.js";
 import type { LogsService } from "../../src/service/api.js";
 import type { BatchRequest, BatchResponse } from "../../src/wire/log-codec.js";
 import { encodeBatchRequest } from "../../src/wire/log-codec.js";
+import { forwardedKey } from "../../src/wire/node-connection.js";
 import { turns } from "../client/hand-clock.js";
-import { nodeLimits, produceRequest, recordsOf, testClusterId, wireRecord } from "./loopback.js";
+import {
+  marked,
+  nodeLimits,
+  produceRequest,
+  recordsOf,
+  testClusterId,
+  wireRecord,
+} from "./loopback.js";
 import { MemoryLog } from "./memory-node.js";
 
 const member = { id: "a", name: "one", rpcAddr: "127.0.0.1:1", httpAddr: "" };
@@ -125,7 +133,8 @@ describe.each(["stream", "batch"] as const)("a %s of appends", (kind) => {
       send(terms, 9);
       expect(call.isPaused).toBe(false);
       send(terms, 1);
-      expect(call.isPaused).toBe(true);
+      // A batch that waits for copies counts as one record, so that it doesn't stop the others.
+      expect(call.isPaused).toBe(kind === "stream" || !("copies" in terms));
       log.release();
       await turns();
       expect(call.isPaused).toBe(false);
@@ -510,8 +519,9 @@ describe("the gate", () => {
     }
   });
 
-  const open = (gate: CallGate, appends: boolean) => {
+  const open = (gate: CallGate, appends: boolean, isRelay = false) => {
     const call = new Call();
+    if (isRelay) Reflect.set(call, "metadata", marked(forwardedKey));
     const end = new AbortController();
     const refusal: unknown[] = [];
     call.on("error", (status) => refusal.push(status));
@@ -540,6 +550,15 @@ describe("the gate", () => {
         expect(gate.streams).toBe(0);
       }
     }
+  });
+
+  test("keeps streams for relays while clients hold all of theirs, up to a limit", async () => {
+    const gate = newGate({ ...options, relayStreamsMax: 3 });
+    const ofClients = [1, 2, 3].map(() => open(gate, true));
+    const relays = [1, 2, 3, 4].map(() => open(gate, true, true));
+    await turns();
+    expect(ofClients.map(({ refusal }) => refusal.length)).toEqual([0, 0, 1]);
+    expect(relays.map(({ refusal }) => refusal.length)).toEqual([0, 0, 0, 1]);
   });
 
   test("tells a handler if the client left before the handler started", async () => {

@@ -55,6 +55,8 @@ const wireRequest = fc.record({
     { nil: undefined },
   ),
   traceparents: fc.array(fc.string({ maxLength: 60 }), { maxLength: 3 }),
+  logName: fc.option(fc.string({ minLength: 1, maxLength: 249 }), { nil: undefined }),
+  since: fc.option(safe.map(BigInt), { nil: undefined }),
 });
 
 test("batch requests are encoded and decoded like in the generated codec", () => {
@@ -62,7 +64,7 @@ test("batch requests are encoded and decoded like in the generated codec", () =>
     fc.property(wireRequest, (message) => {
       const wire = Buffer.from(ProduceBatchRequest.encode(message).finish());
       const { expectedOffset, producerId, sequence, copies, allCopies, log } = message;
-      const { traceparents } = message;
+      const { traceparents, logName, since } = message;
       const conditions = message.ifUnchanged?.conditions.map(({ key, lastOffset }) => ({
         key,
         lastOffset: lastOffset === undefined ? null : Number(lastOffset),
@@ -72,6 +74,8 @@ test("batch requests are encoded and decoded like in the generated codec", () =>
         records: message.records,
         count: message.count,
         timeoutMs: message.timeoutMs,
+        ...(logName === undefined ? {} : { logName }),
+        ...(since === undefined ? {} : { since: Number(since) }),
         ...(expectedOffset === undefined ? {} : { expectedOffset: Number(expectedOffset) }),
         ...(producerId === undefined ? {} : { producerId }),
         ...(sequence === undefined ? {} : { sequence: Number(sequence) }),

@@ -312,7 +312,22 @@ export interface ProduceRequest {
     | boolean
     | undefined;
   /** The number of the log. 0 is the default log. */
-  log?: number | undefined;
+  log?:
+    | number
+    | undefined;
+  /**
+   * The name of that log. If the log with this number has another name, the call is refused with
+   * unknown-log. This protects a client that got the number from an earlier cluster.
+   */
+  logName?:
+    | string
+    | undefined;
+  /**
+   * Only with producer_id: a position that the cluster had reached before the append was first
+   * sent, or 0. If the cluster may have applied and forgotten the append, it is refused with
+   * sequence-too-old, and the error's field `position` has the current position.
+   */
+  since?: bigint | undefined;
 }
 
 export interface ProduceResponse {
@@ -342,7 +357,11 @@ export interface ConsumeRequest {
   offset: bigint;
   consistency: Consistency;
   /** The number of the log. 0 is the default log. */
-  log?: number | undefined;
+  log?:
+    | number
+    | undefined;
+  /** The name of that log, as in ProduceRequest. */
+  logName?: string | undefined;
 }
 
 export interface ConsumeResponse {
@@ -434,10 +453,18 @@ export interface ProduceBatchRequest {
   /**
    * Several batches in one message, which then has no other field. Their answers can come together,
    * too. Nodes of release 0.1.0 ignore this field, so use it only if no member runs 0.1.0. You can
-   * be sure of that if the log has an index by key, because a cluster refuses such an index while a
-   * member runs 0.1.0.
+   * be sure of that if the cluster has a named log or an index by key, because it refuses both while
+   * a member runs 0.1.0.
    */
-  together?: ProduceBatches | undefined;
+  together?:
+    | ProduceBatches
+    | undefined;
+  /** The name of the log, as in ProduceRequest. */
+  logName?:
+    | string
+    | undefined;
+  /** As in ProduceRequest. */
+  since?: bigint | undefined;
 }
 
 /** At most 4096 batches. */
@@ -511,7 +538,11 @@ export interface GetOutcomeRequest {
   producerId: string;
   sequence: bigint;
   /** The number of the log. 0 is the default log. */
-  log?: number | undefined;
+  log?:
+    | number
+    | undefined;
+  /** The name of that log, as in ProduceRequest. */
+  logName?: string | undefined;
 }
 
 export interface GetOutcomeResponse {
@@ -539,7 +570,11 @@ export interface ConsumeBatchesRequest {
     | string
     | undefined;
   /** Only records whose keys start with this. */
-  keyPrefix?: string | undefined;
+  keyPrefix?:
+    | string
+    | undefined;
+  /** The name of the log, as in ProduceRequest. */
+  logName?: string | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -2184,6 +2219,8 @@ function createBaseProduceRequest(): ProduceRequest {
     copies: undefined,
     allCopies: undefined,
     log: undefined,
+    logName: undefined,
+    since: undefined,
   };
 }
 
@@ -2218,6 +2255,15 @@ export const ProduceRequest: MessageFns<ProduceRequest> = {
     }
     if (message.log !== undefined) {
       writer.uint32(64).uint32(message.log);
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(74).string(message.logName);
+    }
+    if (message.since !== undefined) {
+      if (BigInt.asUintN(64, message.since) !== message.since) {
+        throw new globalThis.Error("value provided for field message.since of type uint64 too large");
+      }
+      writer.uint32(80).uint64(message.since);
     }
     return writer;
   },
@@ -2297,6 +2343,22 @@ export const ProduceRequest: MessageFns<ProduceRequest> = {
             }
 
             message.log = reader.uint32();
+            continue;
+          }
+          case 9: {
+            if (tag !== 74) {
+              break;
+            }
+
+            message.logName = reader.string();
+            continue;
+          }
+          case 10: {
+            if (tag !== 80) {
+              break;
+            }
+
+            message.since = reader.uint64() as bigint;
             continue;
           }
         }
@@ -2466,7 +2528,7 @@ export const WriteConcernTimeout: MessageFns<WriteConcernTimeout> = {
 };
 
 function createBaseConsumeRequest(): ConsumeRequest {
-  return { offset: 0n, consistency: 0, log: undefined };
+  return { offset: 0n, consistency: 0, log: undefined, logName: undefined };
 }
 
 export const ConsumeRequest: MessageFns<ConsumeRequest> = {
@@ -2482,6 +2544,9 @@ export const ConsumeRequest: MessageFns<ConsumeRequest> = {
     }
     if (message.log !== undefined) {
       writer.uint32(32).uint32(message.log);
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(42).string(message.logName);
     }
     return writer;
   },
@@ -2521,6 +2586,14 @@ export const ConsumeRequest: MessageFns<ConsumeRequest> = {
             }
 
             message.log = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.logName = reader.string();
             continue;
           }
         }
@@ -2781,6 +2854,8 @@ function createBaseProduceBatchRequest(): ProduceBatchRequest {
     ifUnchanged: undefined,
     traceparents: [],
     together: undefined,
+    logName: undefined,
+    since: undefined,
   };
 }
 
@@ -2839,6 +2914,15 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
     }
     if (message.together !== undefined) {
       ProduceBatches.encode(message.together, writer.uint32(122).fork()).join();
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(130).string(message.logName);
+    }
+    if (message.since !== undefined) {
+      if (BigInt.asUintN(64, message.since) !== message.since) {
+        throw new globalThis.Error("value provided for field message.since of type uint64 too large");
+      }
+      writer.uint32(136).uint64(message.since);
     }
     return writer;
   },
@@ -2974,6 +3058,22 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
             }
 
             message.together = ProduceBatches.decode(reader, reader.uint32());
+            continue;
+          }
+          case 16: {
+            if (tag !== 130) {
+              break;
+            }
+
+            message.logName = reader.string();
+            continue;
+          }
+          case 17: {
+            if (tag !== 136) {
+              break;
+            }
+
+            message.since = reader.uint64() as bigint;
             continue;
           }
         }
@@ -3490,7 +3590,7 @@ export const ProduceError_FieldsEntry: MessageFns<ProduceError_FieldsEntry> = {
 };
 
 function createBaseGetOutcomeRequest(): GetOutcomeRequest {
-  return { producerId: "", sequence: 0n, log: undefined };
+  return { producerId: "", sequence: 0n, log: undefined, logName: undefined };
 }
 
 export const GetOutcomeRequest: MessageFns<GetOutcomeRequest> = {
@@ -3506,6 +3606,9 @@ export const GetOutcomeRequest: MessageFns<GetOutcomeRequest> = {
     }
     if (message.log !== undefined) {
       writer.uint32(24).uint32(message.log);
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(34).string(message.logName);
     }
     return writer;
   },
@@ -3545,6 +3648,14 @@ export const GetOutcomeRequest: MessageFns<GetOutcomeRequest> = {
             }
 
             message.log = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.logName = reader.string();
             continue;
           }
         }
@@ -3646,7 +3757,15 @@ export const GetOutcomeResponse: MessageFns<GetOutcomeResponse> = {
 };
 
 function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
-  return { offset: 0n, consistency: 0, follow: false, log: undefined, key: undefined, keyPrefix: undefined };
+  return {
+    offset: 0n,
+    consistency: 0,
+    follow: false,
+    log: undefined,
+    key: undefined,
+    keyPrefix: undefined,
+    logName: undefined,
+  };
 }
 
 export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
@@ -3671,6 +3790,9 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.keyPrefix !== undefined) {
       writer.uint32(50).string(message.keyPrefix);
+    }
+    if (message.logName !== undefined) {
+      writer.uint32(58).string(message.logName);
     }
     return writer;
   },
@@ -3734,6 +3856,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             }
 
             message.keyPrefix = reader.string();
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.logName = reader.string();
             continue;
           }
         }
