@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 
 import { ProglogError } from "../common/errors.js";
+import { mayHoldSecret } from "../common/secret-text.js";
 import { Access } from "../security/access.js";
 import type { AccessTerms } from "../security/access.js";
 import { UsageError } from "./usage-error.js";
@@ -17,6 +18,7 @@ import { readSettings } from "./settings-file.js";
  */
 export function readAccess(path: string | undefined, terms?: AccessTerms): Access | undefined {
   if (path === undefined) return terms === undefined ? undefined : new Access(undefined, terms);
+  if (mayHoldSecret(path)) throw new UsageError("Give the access file's path, not its content.");
   const content = readSettings("access file", path, (file) => readFileSync(file, "utf8"));
   try {
     return new Access(content, terms);

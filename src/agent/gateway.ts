@@ -54,6 +54,7 @@ export async function startGateway(
 ): Promise<RunningGateway> {
   const clock = systemClock;
   const security = openSecurity(options, clock);
+  await security.verify();
   const { access, tls, credentials } = security;
   const appendMax = appendBytesMax(options);
   const messageBytesMax = Math.max(8 * mebibyte, appendMax + mebibyte);

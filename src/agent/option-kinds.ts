@@ -4,6 +4,7 @@
  * A value that doesn't fit its row is refused, never adjusted. Zero is a value like any other and
  * never means "use the default".
  */
+import { isPemBody, isPemText, mayHoldSecret, withoutUrlSecrets } from "../common/secret-text.js";
 import { shownValue } from "../common/shown-value.js";
 import type { Tags } from "../common/tags.js";
 import { parseTags, tagCountMax, tagsText } from "../common/tags.js";
@@ -27,6 +28,8 @@ interface KindValues {
   readonly word: string;
   readonly name: string;
   readonly path: string;
+  /** The path of a PEM file, or its text. Errors never show the value, which may be a key. */
+  readonly pem: string;
   /** An address of a web server. */
   readonly url: string;
   readonly address: string;
@@ -78,7 +81,7 @@ export type OptionRow =
   | (Row<"integer" | "bytes"> & NumberLimits)
   | (Row<"word"> & { readonly words: readonly string[] })
   | Row<"boolean">
-  | Row<"name" | "path" | "url" | "address" | "listenAddress">
+  | Row<"name" | "path" | "pem" | "url" | "address" | "listenAddress">
   | Row<"addresses" | "origins" | "tags">;
 
 /** Options by their keys. */
@@ -109,8 +112,16 @@ export function readValue<Option extends OptionRow>(
 ): NonNullable<ValueOf<Option>> {
   const value = parse(row, given);
   if (value !== undefined) return value as NonNullable<ValueOf<Option>>;
-  const shown = given === undefined ? "nothing" : shownValue(given);
-  throw new UsageError(`${name} can't be ${shown}. Use ${allowedText(row)}.`);
+  throw new UsageError(`${name} can't be ${refusedText(row, given)}. Use ${allowedText(row)}.`);
+}
+
+/** A refused value for an error message, without the secrets that it may have. */
+function refusedText({ kind }: OptionRow, given: unknown): string {
+  if (given === undefined) return "nothing";
+  if (kind === "pem" && given !== "") return "this value";
+  const shown = shownValue(given);
+  if (mayHoldSecret(shown)) return "the content of a file";
+  return kind === "url" ? withoutUrlSecrets(shown) : shown;
 }
 
 /** Adds the defaults of a table to the values that were given. */
@@ -141,7 +152,9 @@ function parse(row: OptionRow, given: unknown): unknown {
     case "name":
       return parseText(given, /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/);
     case "path":
-      return parseText(given, /^[^\0]{1,4096}$/);
+      return parsePath(given);
+    case "pem":
+      return parseText(given, /^[^\0]{1,1048576}$/);
     case "url":
       return URL.canParse(String(given)) ? parseText(given, /^https?:\/\/\S{1,2048}$/) : undefined;
     case "address":
@@ -180,6 +193,12 @@ function withinLimits(value: unknown, { range, isOdd, orZero }: NumberLimits): n
 
 function parseText(given: unknown, pattern: RegExp): string | undefined {
   return typeof given === "string" && pattern.test(given) ? given : undefined;
+}
+
+/** Refuses the content of a file, because later errors would quote it as the path. */
+function parsePath(given: unknown): string | undefined {
+  const path = parseText(given, /^[^\0]{1,4096}$/);
+  return path === undefined || mayHoldSecret(path) ? undefined : path;
 }
 
 function parseHostAndPort(given: unknown, portMin: number): string | undefined {
@@ -227,6 +246,8 @@ export function allowedText(row: OptionRow): string {
       return "1 to 63 letters, digits, dots, hyphens and underscores, with a letter or digit first";
     case "path":
       return "a path";
+    case "pem":
+      return "a path, or PEM text of up to 1 MiB";
     case "url":
       return "a URL that starts with http:// or https://";
     case "address":
@@ -271,6 +292,13 @@ export function valueText({ kind }: OptionRow, value: AnyValue): string {
   if (kind === "bytes") return formatBytes(Number(value)).replace(" ", "");
   if (kind === "tags") return tagsText(value as Tags);
   return String((value as Exclude<AnyValue, Tags>) ?? "");
+}
+
+/** A value as it can be printed. PEM text, and the password and query of a URL, are left out. */
+export function printableValue<Value>({ kind }: OptionRow, value: Value): Value | string {
+  if (typeof value !== "string") return value;
+  if (kind === "url") return withoutUrlSecrets(value);
+  return kind === "pem" && (isPemText(value) || isPemBody(value)) ? "(PEM text)" : value;
 }
 
 /** A size in the largest unit that leaves no fraction, such as `64 MiB`. */

@@ -5,6 +5,8 @@
  * or file key is an error. An unknown `PROGLOG_` variable is only a warning, because other programs
  * set variables too.
  */
+import { isPemText, mayHoldSecret } from "../common/secret-text.js";
+import { listedIn } from "../observability/trace-settings.js";
 import { UsageError } from "./usage-error.js";
 import type { OptionRow } from "./option-kinds.js";
 import { optionTable } from "./option-table.js";
@@ -44,6 +46,10 @@ export interface ResolvedOptions {
 
 const prefix = "PROGLOG_";
 
+/** If this variable asks for OTLP without an endpoint, OpenTelemetry's default applies. */
+const exporterName = "OTEL_TRACES_EXPORTER";
+const otlpDefault = "http://localhost:4318";
+
 /** Options of `proglog`, which can run in the same environment. */
 const clientNames = ["PROGLOG_SERVER", "PROGLOG_TOKEN", "PROGLOG_LOG"];
 
@@ -76,7 +82,7 @@ export function resolveOptions({ argv, env, hostname, readFile }: OptionInputs):
     const name = environmentNameOf(key);
     // An empty variable counts as not set, because compose files pass on unset variables as empty.
     const value = env[name] === "" ? undefined : env[name];
-    if (value !== undefined && optionTable[key].kind === "path") checkPath(name, value);
+    if (value !== undefined && isPath(key, value)) checkPath(name, value);
     take(key, value, { kind: "environment", name }, name);
   }
   const path = given.config;
@@ -95,6 +101,9 @@ export function resolveOptions({ argv, env, hostname, readFile }: OptionInputs):
         warnings.push(`${error.message} It is ignored.`);
       }
     }
+  }
+  if (listedIn(env[exporterName]).includes("otlp")) {
+    take("otlpEndpoint", otlpDefault, { kind: "environment", name: exporterName }, exporterName);
   }
   const values = completeOptions(given as Partial<OptionValues>, hostname);
   const all = optionKeys.map((key) => [key, sources[key] ?? { kind: "default" }] as const);
@@ -136,6 +145,11 @@ function flagValue(key: OptionKey, value: unknown): unknown {
   throw new UsageError(`--${flagOf(key)} is given ${String(value.length)} times. Use it once.`);
 }
 
+function isPath(key: OptionKey, value: string): boolean {
+  const { kind } = optionTable[key];
+  return kind === "path" || (kind === "pem" && !isPemText(value));
+}
+
 /**
  * Refuses a path that is in quotes or ends with white space. Env files and mounted secrets can
  * pass these characters on literally. A node would then keep its data in a directory that nobody
@@ -172,7 +186,8 @@ function fileValues(path: string, readFile: OptionInputs["readFile"]): [OptionKe
   }
   return Object.entries(content).map(([key, value]) => {
     if (!isOptionKey(key) || "isNotInFile" in optionTable[key]) {
-      throw new UsageError(`There is no option ${key}, but the options file ${path} sets it.`);
+      const shown = mayHoldSecret(key) ? "whose name is PEM text" : key;
+      throw new UsageError(`There is no option ${shown}, but the options file ${path} sets it.`);
     }
     return [key, value];
   });

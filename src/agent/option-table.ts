@@ -112,19 +112,19 @@ const cluster = {
     isForGateways: true,
   },
   tlsCert: {
-    kind: "path",
+    kind: "pem",
     help: "Certificate of this node, PEM. It must have the DNS name `node.proglog`.",
     default: undefined,
     isForGateways: true,
   },
   tlsKey: {
-    kind: "path",
+    kind: "pem",
     help: "Private key of the certificate, PEM.",
     default: undefined,
     isForGateways: true,
   },
   tlsCa: {
-    kind: "path",
+    kind: "pem",
     help: "Certificates of the authorities that sign nodes and clients, PEM.",
     default: undefined,
     isForGateways: true,

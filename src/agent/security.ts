@@ -11,6 +11,7 @@ import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls-files.js";
 import { readAccess } from "./access-file.js";
 import type { NodeOptions } from "./options.js";
+import { StartError } from "./start-error.js";
 import { UsageError } from "./usage-error.js";
 
 export type SecurityOptions = Pick<
@@ -25,6 +26,8 @@ export interface Security {
   readonly tls: TlsFiles | undefined;
   /** Makes the credentials for a new connection to another node. */
   readonly credentials: () => ReturnType<typeof credentialsWith>;
+  /** Checks that other nodes will accept the certificate. @throws StartError */
+  readonly verify: () => Promise<void>;
   /** The certificate of this node or gateway, if it expires soon or has expired. */
   readonly expiring: () => ExpiringCertificate | undefined;
 }
@@ -39,6 +42,10 @@ export function openSecurity(options: SecurityOptions, clock: Clock): Security {
     access,
     tls,
     credentials: () => credentialsWith({ token, tls, mayBePlain: !requiresTls }),
+    verify: async () =>
+      tls?.verify().catch((error: unknown) => {
+        throw new StartError(ProglogError.from(error).message, { cause: error });
+      }),
     expiring: () => (tls === undefined ? undefined : expiring(tls, clock.wallNow())),
   };
 }
@@ -76,18 +83,23 @@ export function watchCertificate(
   logger: Pick<Logger, "warn">,
 ): () => void {
   if (tls === undefined) return () => undefined;
-  let told: string | undefined;
+  let toldProblem: string | undefined;
+  let toldExpiry = "";
+  const report = (): void => {
+    const { problem } = tls;
+    if (problem !== undefined && problem !== toldProblem) {
+      logger.warn({ reason: problem }, "certificate-not-replaced");
+    }
+    toldProblem = problem;
+    const soon = isExpiring();
+    const expiry = JSON.stringify(soon ?? {});
+    if (soon !== undefined && expiry !== toldExpiry)
+      logger.warn({ ...soon }, "certificate-expires");
+    toldExpiry = expiry;
+  };
   const check = (): void => {
     timer = clock.setTimer(checkIntervalMs, check);
-    tls.refresh();
-    const { problem } = tls;
-    const soon = isExpiring();
-    const news = problem ?? soon?.expiresAt;
-    if (news !== undefined && news !== told) {
-      if (problem === undefined) logger.warn({ ...soon }, "certificate-expires");
-      else logger.warn({ reason: problem }, "certificate-not-replaced");
-    }
-    told = news;
+    void tls.latest().then(report);
   };
   let timer = clock.setTimer(0, check);
   return () => timer.cancel();

@@ -3,8 +3,11 @@
  *
  * Without the option, OpenTelemetry isn't loaded at all, because loading it is slow.
  */
+import { readFileSync } from "node:fs";
+
 import type { Clock } from "../common/clock.js";
 import type { Logger } from "../observability/logger.js";
+import { readTraceSettings } from "../observability/trace-settings.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { GatewayOptions } from "./gateway-options.js";
 
@@ -15,18 +18,16 @@ export const lastSpansMs = 1000;
 export async function openTracer(
   { otlpEndpoint, nodeName }: Pick<GatewayOptions, "otlpEndpoint" | "nodeName">,
   clock: Clock,
-  logger: Logger,
+  logger: Pick<Logger, "warn">,
 ): Promise<Tracer | undefined> {
   if (otlpEndpoint === undefined) return undefined;
-  const { openOtlpTracer } = await import("../observability/otlp-tracer.js");
-  return openOtlpTracer({ url: tracesUrl(otlpEndpoint), instance: nodeName, clock, logger });
-}
-
-/** The URL for traces. The endpoint is either this URL or the base of the URLs for all signals. */
-function tracesUrl(endpoint: string): string {
-  const url = new URL(endpoint);
-  if (!url.pathname.endsWith("/traces")) {
-    url.pathname = `${url.pathname.replace(/\/$/, "")}/v1/traces`;
-  }
-  return url.href;
+  const settings = readTraceSettings({
+    endpoint: otlpEndpoint,
+    env: process.env,
+    readFile: (path) => readFileSync(path, "utf8"),
+    warn: (warning) => logger.warn({ warning }, "option-ignored"),
+  });
+  if (settings === undefined) return undefined;
+  const { OtlpTracer } = await import("../observability/otlp-tracer.js");
+  return new OtlpTracer({ settings, instance: nodeName, clock, logger });
 }

@@ -10,6 +10,7 @@ import type { ChildProcess } from "node:child_process";
 import { closeSync, fstatSync, mkdirSync, openSync, readSync } from "node:fs";
 import { join, resolve } from "node:path";
 
+import { printableValue } from "../agent/option-kinds.js";
 import { optionTable } from "../agent/option-table.js";
 import { environmentNameOf } from "../agent/options.js";
 import type { OptionKey } from "../agent/options.js";
@@ -160,10 +161,17 @@ function childEnvironment(env: ChildNodeOptions["env"]): Record<string, string |
   return { UV_THREADPOOL_SIZE: "8", ...Object.fromEntries(kept) };
 }
 
-/** The options that the node gets from the command's environment, as `NAME=value` for a shell. */
+/**
+ * The options that the node gets from the command's environment, as `NAME=value` for a shell.
+ * Options that contain a secret are left out, because the result is printed.
+ */
 function settingsIn(env: ChildNodeOptions["env"]): string[] {
-  const names = new Set(Object.keys(optionTable).map(environmentNameOf));
-  return Object.entries(childEnvironment(env)).flatMap(([name, value]) =>
-    names.has(name) && value !== undefined ? [`${name}=${value}`] : [],
+  const rows = new Map(
+    Object.entries(optionTable).map(([key, row]) => [environmentNameOf(key), row]),
   );
+  return Object.entries(childEnvironment(env)).flatMap(([name, value]) => {
+    const row = rows.get(name);
+    const isShown = row !== undefined && value !== undefined;
+    return isShown && printableValue(row, value) === value ? [`${name}=${value}`] : [];
+  });
 }

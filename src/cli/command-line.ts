@@ -17,7 +17,7 @@ import { addFlags, addNodeFlags, optionsFrom } from "./node-flags.js";
 import { addRecoverFlags, recoverOptions, runRecover } from "./recover.js";
 import { exitCodes } from "./surroundings.js";
 import type { Run, Surroundings } from "./surroundings.js";
-import { messageOf, refuseHelpValues, usageMessage } from "./usage.js";
+import { messageOf, refuseHelpValues, usageMessage, withPemJoined } from "./usage.js";
 
 const columns = 80;
 
@@ -86,7 +86,9 @@ async function decide(args: readonly string[], surroundings: Surroundings): Prom
   const choose = (chosen: Run): void => {
     run = chosen;
   };
-  const plain = (yargs([...args]) as ConfigurableArgv).usageConfiguration({ "hide-types": true });
+  const plain = (yargs(withPemJoined(args)) as ConfigurableArgv).usageConfiguration({
+    "hide-types": true,
+  });
   const isHelpAsked = args.some((arg) => helpRequest.test(arg));
   const decision = { surroundings, choose, isHelpAsked };
   const parser = addTools(addCommands(plain, decision), decision)

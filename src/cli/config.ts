@@ -1,10 +1,10 @@
 /**
  * `proglog-node config`: prints the value of every option and where it was set. It starts nothing,
- * so you can check the options of a node before you start it.
+ * so you can check the options of a node before you start it. It never prints a secret.
  */
 import { describeSource } from "../agent/option-sources.js";
 import type { ResolvedOptions } from "../agent/option-sources.js";
-import { defaultText, plainText, valueText } from "../agent/option-kinds.js";
+import { defaultText, plainText, printableValue, valueText } from "../agent/option-kinds.js";
 import { optionTable } from "../agent/option-table.js";
 import { flagOf, optionKeys } from "../agent/options.js";
 import type { OptionKey } from "../agent/options.js";
@@ -26,7 +26,8 @@ export function printOptions(
   if (asJson) {
     const entries = optionKeys.map((key) => {
       const source = resolved.sources[key];
-      return [key, { value: resolved.values[key] ?? null, ...sourceFields(source) }];
+      const value = printableValue(optionTable[key], resolved.values[key] ?? null);
+      return [key, { value, ...sourceFields(source) }];
     });
     print(JSON.stringify(Object.fromEntries(entries), null, 2));
     return exitCodes.asAsked;
@@ -46,7 +47,7 @@ function sourceFields(source: ResolvedOptions["sources"][OptionKey]): object {
 
 function shown(key: OptionKey, { values }: ResolvedOptions): string {
   const row = optionTable[key];
-  const value = valueText(row, values[key]);
+  const value = valueText(row, printableValue(row, values[key]));
   if (value !== "") return value;
   const standard = plainText(defaultText(row));
   return `(${standard === "" ? "none" : standard})`;

@@ -3,11 +3,13 @@
  * was thrown.
  */
 import { UsageError } from "../agent/usage-error.js";
+import { mayHoldSecret } from "../common/secret-text.js";
 
 /** Rewrites an error message of yargs in the style of proglog's own messages. */
 export function usageMessage(message: string): string {
   const [, flag] = /^Not enough arguments following: (.+)$/.exec(message) ?? [];
   if (flag !== undefined) return `--${flag} needs a value.`;
+  if (mayHoldSecret(message)) return "An unknown argument looks like the content of a file.";
   return `${message.replace(/\.$/, "")}.`;
 }
 
@@ -21,6 +23,25 @@ export function refuseHelpValues(split: Readonly<Record<string, unknown>>): void
     const isAsked = split[name] === undefined || split[name] === true;
     if (!isAsked) throw new UsageError(`--${name} takes no value.`);
   }
+}
+
+/**
+ * Joins each TLS flag with the PEM text that follows it. Such text starts with dashes, so yargs
+ * would take it for an unknown flag, and print it.
+ *
+ * @throws UsageError if PEM text stands anywhere else before `--`, or the shell has split it.
+ */
+export function withPemJoined(args: readonly string[]): string[] {
+  const joined: string[] = [];
+  for (const [at, arg] of args.entries()) {
+    if (arg === "--") return [...joined, ...args.slice(at)];
+    const flag = joined.at(-1) ?? "";
+    const isValue = /^--tls-(?:ca|cert|key)$/.test(flag) && /^-----BEGIN \S/.test(arg);
+    if (isValue) joined[joined.length - 1] = `${flag}=${arg}`;
+    else if (!/^-----(?:BEGIN|END)/.test(arg)) joined.push(arg);
+    else throw new UsageError("Put PEM text in quotes, after --tls-ca, --tls-cert or --tls-key.");
+  }
+  return joined;
 }
 
 /** The message of an error in one line. */

@@ -26,6 +26,7 @@ interface ActiveSpan {
     readonly traceId: string;
     readonly spanId: string;
     readonly traceFlags: number;
+    readonly traceState?: { serialize(): string };
   };
 }
 
@@ -37,8 +38,9 @@ const spanKey = Symbol.for("OpenTelemetry Context Key SPAN");
 function activeTrace(): string | undefined {
   const span = globals[registryKey]?.context?.active().getValue(spanKey);
   if (span === undefined) return undefined;
-  const { traceId, spanId, traceFlags } = span.spanContext();
-  return valid(formatTraceparent({ traceId, spanId, isSampled: (traceFlags & 1) === 1 }));
+  const { traceId, spanId, traceFlags, traceState } = span.spanContext();
+  const isSampled = (traceFlags & 1) === 1;
+  return valid(formatTraceparent({ traceId, spanId, isSampled, state: traceState?.serialize() }));
 }
 
 /** A `traceparent` in the form that nodes write, or undefined if it's malformed. */

@@ -4,7 +4,7 @@
  *
  * A query can hold a record's key and headers, so the query is never recorded.
  */
-import { parseTraceparent } from "../common/traceparent.js";
+import { parseTraceparent, withState } from "../common/traceparent.js";
 import type { Exchange } from "./exchange.js";
 
 /** The fields of a span that describe the route of its request. */
@@ -52,6 +52,8 @@ export function traceIdOf(exchange: Exchange): string | undefined {
 }
 
 function headerOf({ request }: Exchange): string | undefined {
-  const { traceparent } = request.headers;
-  return typeof traceparent === "string" ? traceparent : undefined;
+  const { traceparent, tracestate } = request.headers;
+  return typeof traceparent === "string"
+    ? withState(traceparent, tracestate?.toString())
+    : undefined;
 }

@@ -2,39 +2,53 @@
  * Sends traces to an OpenTelemetry collector (OTLP over HTTP).
  *
  * Only this file uses OpenTelemetry. The file is loaded only if traces are turned on, and the build
- * bundles OpenTelemetry's packages into it (ADR-0026). These packages read OpenTelemetry's
- * environment variables themselves, such as those for the sampler and the name of the service.
+ * bundles OpenTelemetry's packages into it (ADR-0026). They get all their settings from
+ * trace-settings.ts, so that they don't read the environment themselves.
  *
  * A collector that is slow or unreachable must never delay a request or a node's shutdown. So
  * finished spans wait in a queue of limited length, and spans that don't fit are dropped.
  */
 import type { Context, Span as ApiSpan, Tracer as ApiTracer } from "@opentelemetry/api";
-import { ROOT_CONTEXT, SpanKind, SpanStatusCode, TraceFlags, trace } from "@opentelemetry/api";
-import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
 import {
-  defaultResource,
-  detectResources,
-  envDetector,
-  resourceFromAttributes,
-} from "@opentelemetry/resources";
+  createTraceState,
+  ROOT_CONTEXT,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  TraceFlags,
+} from "@opentelemetry/api";
+import { OTLPExporterBase } from "@opentelemetry/otlp-exporter-base";
+import {
+  createOtlpHttpExportDelegate,
+  httpAgentFactoryFromOptions,
+} from "@opentelemetry/otlp-exporter-base/node-http";
+import {
+  JsonTraceSerializer,
+  ProtobufTraceSerializer,
+  TraceExporterMetricsHelper,
+} from "@opentelemetry/otlp-transformer";
+import { defaultResource, resourceFromAttributes } from "@opentelemetry/resources";
 import type { IdGenerator, Sampler, SpanExporter } from "@opentelemetry/sdk-trace-base";
 import {
+  AlwaysOnSampler,
   BasicTracerProvider,
   BatchSpanProcessor,
+  ParentBasedSampler,
   RandomIdGenerator,
   SamplingDecision,
+  TraceIdRatioBasedSampler,
 } from "@opentelemetry/sdk-trace-base";
 
 import type { Clock } from "../common/clock.js";
 import type { TraceContext } from "../common/traceparent.js";
 import { formatTraceparent, parseTraceparent, tracesMax } from "../common/traceparent.js";
 import type { Logger } from "./logger.js";
+import type { ExportSettings, TraceSettings } from "./trace-settings.js";
 import type { Span, SpanAttributes, TracedRequest, Tracer } from "./tracing.js";
 import { combineSpans } from "./tracing.js";
 
 export interface OtlpTracerParts {
-  /** URL to which the exporter sends traces. */
-  readonly url: string;
+  readonly settings: TraceSettings;
   /** Tells this node or gateway apart from others of the same service. */
   readonly instance: string;
   readonly clock: Clock;
@@ -49,21 +63,17 @@ const notRecorded = SamplingDecision.NOT_RECORD;
 
 /** Maximum number of sampling decisions that are made in one batch. */
 const drawsMax = 256;
+/** Maximum number of requests to the collector that are under way. */
+const exportsMax = 30;
 /** How far the wall clock may fall behind the monotonic one before `#wallMs` is corrected. */
 const driftMsMax = 2;
 
-/** Opens a tracer, unless `OTEL_SDK_DISABLED` turns OpenTelemetry off. */
-export function openOtlpTracer(parts: OtlpTracerParts): Tracer | undefined {
-  const isDisabled = process.env["OTEL_SDK_DISABLED"]?.toLowerCase() === "true";
-  return isDisabled ? undefined : new OtlpTracer(parts);
-}
-
-class OtlpTracer implements Tracer {
+export class OtlpTracer implements Tracer {
   readonly #provider: BasicTracerProvider;
   readonly #tracer: ApiTracer;
   readonly #ids = new DrawnIds();
-  /** Undefined if this version of OpenTelemetry keeps its sampler elsewhere. */
-  readonly #sampler: Sampler | undefined;
+  readonly #sampler: Sampler;
+  readonly #continuesTraces: boolean;
   /** The next `#skipCount` requests aren't traced. */
   #skipCount = 0;
   /** True if the first request after the skipped ones is traced. */
@@ -72,25 +82,34 @@ class OtlpTracer implements Tracer {
   /** Difference between the wall clock and the monotonic clock. */
   #wallMs = -Infinity;
 
-  constructor({ url, instance, clock, logger }: OtlpTracerParts) {
+  constructor({ settings, instance, clock, logger }: OtlpTracerParts) {
+    const { queue, attributes, resource } = settings;
     this.#clock = clock;
-    const own = { "service.name": "proglog", "service.instance.id": instance };
+    this.#sampler = samplerOf(settings);
+    this.#continuesTraces = settings.continuesTraces;
+    const own = { "service.name": "proglog", "service.instance.id": instance, ...resource };
+    const processor = new BatchSpanProcessor(reporting(exporterOf(settings.export), logger), {
+      maxQueueSize: queue.spansMax,
+      maxExportBatchSize: queue.batchSpansMax,
+      scheduledDelayMillis: queue.delayMs,
+      exportTimeoutMillis: queue.timeoutMs,
+    });
     this.#provider = new BasicTracerProvider({
-      resource: defaultResource()
-        .merge(resourceFromAttributes(own))
-        .merge(detectResources({ detectors: [envDetector] })),
+      resource: defaultResource().merge(resourceFromAttributes(own)),
+      sampler: this.#sampler,
       idGenerator: this.#ids,
-      spanProcessors: [
-        new BatchSpanProcessor(reportingExporter(new OTLPTraceExporter({ url }), logger)),
-      ],
+      spanLimits: {
+        attributeCountLimit: attributes.countMax,
+        attributeValueLengthLimit: attributes.lengthMax,
+      },
+      spanProcessors: [processor],
     });
     this.#tracer = this.#provider.getTracer("proglog");
-    this.#sampler = Reflect.get(this.#tracer, "_sampler") as Sampler | undefined;
   }
 
   begin({ name, attributes = {}, traceparents, mayStart }: TracedRequest): Span | undefined {
     const contexts: Context[] = [];
-    for (const traceparent of traceparents) {
+    for (const traceparent of this.#continuesTraces ? traceparents : []) {
       const caller = parseTraceparent(traceparent);
       if (caller !== undefined && contexts.length < tracesMax) contexts.push(contextOf(caller));
     }
@@ -115,8 +134,7 @@ class OtlpTracer implements Tracer {
    * times as long.
    */
   #isChosen(): boolean {
-    if (this.#sampler === undefined) return true;
-    if (this.#skipCount === 0 && !this.#isNextChosen) this.#drawNext(this.#sampler);
+    if (this.#skipCount === 0 && !this.#isNextChosen) this.#drawNext();
     if (this.#skipCount > 0) {
       this.#skipCount -= 1;
       return false;
@@ -127,10 +145,10 @@ class OtlpTracer implements Tracer {
   }
 
   /** Finds out how many requests come before the next one that is traced. */
-  #drawNext(sampler: Sampler): void {
+  #drawNext(): void {
     while (!this.#isNextChosen && this.#skipCount < drawsMax) {
       const id = this.#ids.draw();
-      const { decision } = sampler.shouldSample(rootContext, id, "", serverKind, {}, []);
+      const { decision } = this.#sampler.shouldSample(rootContext, id, "", serverKind, {}, []);
       if (decision === notRecorded) this.#skipCount += 1;
       else this.#isNextChosen = true;
     }
@@ -211,9 +229,9 @@ class OtlpSpan implements Span {
   }
 
   get traceparents(): readonly string[] {
-    const { traceId, spanId, traceFlags } = this.#span.spanContext();
+    const { traceId, spanId, traceFlags, traceState } = this.#span.spanContext();
     const isSampled = (traceFlags & TraceFlags.SAMPLED) !== 0;
-    return [formatTraceparent({ traceId, spanId, isSampled })];
+    return [formatTraceparent({ traceId, spanId, isSampled, state: traceState?.serialize() })];
   }
 
   set(attributes: SpanAttributes): void {
@@ -261,16 +279,39 @@ class OtlpSpan implements Span {
 }
 
 /** The caller's span, as the parent of a span on this node. */
-function contextOf({ traceId, spanId, isSampled }: TraceContext): Context {
+function contextOf({ traceId, spanId, isSampled, state }: TraceContext): Context {
   const traceFlags = isSampled ? TraceFlags.SAMPLED : TraceFlags.NONE;
-  return trace.setSpanContext(ROOT_CONTEXT, { traceId, spanId, traceFlags, isRemote: true });
+  const more = state === undefined ? {} : { traceState: createTraceState(state) };
+  const caller = { traceId, spanId, traceFlags, isRemote: true, ...more };
+  return trace.setSpanContext(ROOT_CONTEXT, caller);
+}
+
+function samplerOf({ share, followsCallers }: TraceSettings): Sampler {
+  const root = share === 1 ? new AlwaysOnSampler() : new TraceIdRatioBasedSampler(share);
+  return followsCallers ? new ParentBasedSampler({ root }) : root;
+}
+
+/** OpenTelemetry's ready-made exporters are made of the same parts, but read the environment. */
+function exporterOf(settings: ExportSettings): SpanExporter {
+  const { url, protocol, headers, compression, timeoutMs, tls } = settings;
+  const [type, serializer] =
+    protocol === "http/json"
+      ? ["application/json", JsonTraceSerializer]
+      : ["application/x-protobuf", ProtobufTraceSerializer];
+  const options = {
+    url,
+    headers: async () => ({ ...headers, "content-type": type }),
+    compression,
+    timeoutMillis: timeoutMs,
+    concurrencyLimit: exportsMax,
+    agentFactory: httpAgentFactoryFromOptions({ keepAlive: true, ...tls }),
+  };
+  const metrics = ["otlp_http_span_exporter", TraceExporterMetricsHelper, undefined] as const;
+  return new OTLPExporterBase(createOtlpHttpExportDelegate(options, serializer, ...metrics));
 }
 
 /** Logs that spans are lost, but only once until sending works again. */
-function reportingExporter(
-  exporter: SpanExporter,
-  logger: OtlpTracerParts["logger"],
-): SpanExporter {
+function reporting(exporter: SpanExporter, logger: OtlpTracerParts["logger"]): SpanExporter {
   let isFailing = false;
   return {
     export: (spans, done) => {

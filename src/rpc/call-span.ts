@@ -7,7 +7,7 @@ import type { ServerUnaryCall, StatusObject } from "@grpc/grpc-js";
 import { status } from "@grpc/grpc-js";
 
 import { errorTable, isErrorCode } from "../common/errors.js";
-import { parseTraceparent } from "../common/traceparent.js";
+import { parseTraceparent, withState } from "../common/traceparent.js";
 import { LogService } from "../gen/log/v1/log.js";
 import type { Span, SpanAttributes, Tracer } from "../observability/tracing.js";
 import { parseAddress } from "../wire/addresses.js";
@@ -36,7 +36,9 @@ function described(name: string): { readonly name: string; readonly attributes: 
 type Call = Pick<ServerUnaryCall<unknown, unknown>, "getPath" | "metadata">;
 
 function traceparentOf({ metadata }: Call): string | undefined {
-  return metadata.get(traceparentKey)[0]?.toString();
+  const traceparent = metadata.get(traceparentKey)[0]?.toString();
+  if (traceparent === undefined) return undefined;
+  return withState(traceparent, metadata.get("tracestate").join());
 }
 
 /**

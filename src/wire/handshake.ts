@@ -1,5 +1,5 @@
 /**
- * The TLS handshake of a program that connects to a node.
+ * Both sides of the TLS handshake with a node.
  *
  * The node must have a certificate with the DNS name `node.proglog`, signed by a trusted authority.
  * So a client can't use its certificate to pose as a node. The name of the node's host doesn't
@@ -7,11 +7,20 @@
  */
 import { X509Certificate } from "node:crypto";
 import type { Socket } from "node:net";
-import { connect } from "node:tls";
-import type { TLSSocket } from "node:tls";
+import { duplexPair } from "node:stream";
+import type { Duplex } from "node:stream";
+import { connect, createServer } from "node:tls";
+import type { SecureContext, SecureContextOptions, Server, TLSSocket } from "node:tls";
 
 import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
-import type { TlsFiles } from "./tls-files.js";
+import type { Caller } from "../common/caller.js";
+
+/** What one side shows and whom it trusts. */
+export interface TlsSide {
+  readonly options: SecureContextOptions;
+  /** Made from `options`. */
+  readonly context: SecureContext;
+}
 
 const handshakeMsMax = 10_000;
 
@@ -24,13 +33,24 @@ export function isPlainPeer(error: unknown): boolean {
 }
 
 /** Turns a connected socket into a TLS socket. @throws Error that says what is wrong. */
-export async function secure(socket: Socket, files: TlsFiles): Promise<TLSSocket> {
+export async function secure(
+  socket: Socket,
+  files: { readonly latest: () => Promise<TlsSide> },
+): Promise<TLSSocket> {
   const { remoteAddress = "", remotePort = 0 } = socket;
   const where = `${remoteAddress}:${String(remotePort)}`;
+  // An error destroys the socket, which is checked after the wait.
+  socket.on("error", () => undefined);
+  const side = await files.latest();
+  if (socket.destroyed) throw new Error(`${where} closed the connection`);
+  return shakeHands(socket, side, where);
+}
+
+async function shakeHands(socket: Duplex, side: TlsSide, where: string): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const secured = connect({
       socket,
-      secureContext: files.context,
+      secureContext: side.context,
       servername: nodeDnsName,
       ALPNProtocols: ["h2"],
       checkServerIdentity: (_, { raw }) =>
@@ -45,6 +65,62 @@ export async function secure(socket: Socket, files: TlsFiles): Promise<TLSSocket
     secured.on("error", (error: Error) => reject(described(error, where)));
     secured.once("close", () => reject(new Error(`${where} closed the connection`)));
   });
+}
+
+/**
+ * Makes a server that does the handshakes of the connections that are given to it. A bad
+ * certificate doesn't end a connection, so that each request can be answered with the reason.
+ */
+export function handshakeServer(side: TlsSide, protocol: string): Server {
+  const server = createServer({
+    ...side.options,
+    ALPNProtocols: [protocol],
+    requestCert: true,
+    rejectUnauthorized: false,
+  });
+  // A server makes its own context, and leaves out `allowPartialTrustChain`. So this sets a private
+  // field of Node.js. If a later version doesn't have it, `refusalOf` finds that an intermediate
+  // authority isn't trusted.
+  Reflect.set(server, "_sharedCreds", side.context);
+  return server;
+}
+
+/** Who has connected to a server of `handshakeServer`. */
+export function callerFrom(socket: TLSSocket): Caller {
+  const certificate = socket.getPeerX509Certificate();
+  if (certificate === undefined) return { isSecure: true };
+  if (socket.authorized) return { isSecure: true, certificate };
+  const code = String(socket.authorizationError);
+  return { isSecure: true, fault: certificateFault(code) ?? `isn't valid (${code})` };
+}
+
+/**
+ * Does a handshake in memory between two nodes that both have these files. So OpenSSL applies all
+ * the rules that it will apply later: dates, key usages, name constraints and key sizes.
+ *
+ * @returns What is wrong with the certificate, such as "has expired". Undefined if it's accepted.
+ */
+export async function refusalOf(side: TlsSide): Promise<string | undefined> {
+  const [near, far] = duplexPair();
+  const server = handshakeServer(side, "h2");
+  const seen = new Promise<string | undefined>((resolve) => {
+    server.on("secureConnection", (socket) => {
+      socket.on("error", () => undefined);
+      resolve(callerFrom(socket).fault);
+    });
+    server.on("tlsClientError", (error) => resolve(`can't be used: ${handshakeFault(error)}`));
+  });
+  server.emit("connection", far);
+  try {
+    await shakeHands(near, side, "this node");
+    return await seen;
+  } catch (error) {
+    const cause = ((error as Error).cause ?? error) as HandshakeError;
+    return certificateFault(cause.code ?? "") ?? `can't be used: ${handshakeFault(cause)}`;
+  } finally {
+    near.destroy();
+    far.destroy();
+  }
 }
 
 const notNode = `lacks the DNS name ${nodeDnsName}, so it isn't the certificate of a node`;
@@ -81,7 +157,7 @@ export function handshakeFault({ code = "", reason, message }: HandshakeError): 
 }
 
 /** Says what is wrong with a certificate. Undefined if OpenSSL's code isn't about a certificate. */
-export function certificateFault(code: string): string | undefined {
+function certificateFault(code: string): string | undefined {
   switch (code) {
     case "CERT_HAS_EXPIRED":
       return "has expired";

@@ -11,6 +11,7 @@ import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
@@ -26,6 +27,11 @@ export const forwardedKey = "proglog-forwarded";
 export const localKey = "proglog-local";
 /** Metadata that names the trace of a call, as in HTTP (common/traceparent.ts). */
 export const traceparentKey = "traceparent";
+
+/** Adds the trace that a call belongs to, if there is one. */
+export function setTrace(metadata: Metadata, traceparent: string | undefined): void {
+  for (const [key, value] of Object.entries(traceHeaders(traceparent))) metadata.set(key, value);
+}
 
 export interface ConnectionParts {
   readonly clock: Clock;
@@ -79,7 +85,8 @@ export class NodeConnection {
     this.address = address;
     this.#parts = parts;
     const target = requireAddress(address, "rpcAddr");
-    this.#calls = new SpreadCalls(() => holdChannel(target, parts.credentials(), parts.limits));
+    const connect = (): HeldChannel => holdChannel(target, parts.credentials(), parts.limits);
+    this.#calls = new SpreadCalls(connect, parts.clock);
   }
 
   #metadata({ isLocal, isForwarded, isForAnybody }: CallMarks = {}): Metadata {
@@ -108,8 +115,7 @@ export class NodeConnection {
     const { timeoutMs, signal } = terms;
     signal?.throwIfAborted();
     const metadata = this.#metadata(terms);
-    const traceparent = terms.traceparent ?? this.#parts.traceparent?.();
-    if (traceparent !== undefined) metadata.set(traceparentKey, traceparent);
+    setTrace(metadata, terms.traceparent ?? this.#parts.traceparent?.());
     let abort = (): void => undefined;
     const answer = new Promise<Response>((resolve, reject) => {
       const deadline = this.#parts.clock.wallNow() + timeoutMs;

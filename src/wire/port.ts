@@ -4,17 +4,18 @@
  *
  * Callers without a valid certificate are passed on too, so that each of their requests gets an
  * answer that says what is wrong. The server must ask `callerOf` who sent a request, and refuse the
- * request if that caller isn't allowed to make it.
+ * request if that caller isn't allowed to make it. Such a connection ends after ten seconds, because
+ * only a new handshake shows whether the certificate or the authorities have been replaced.
  */
 import type { Server, Socket } from "node:net";
-import { createServer } from "node:tls";
 import type { Server as TlsServer, TLSSocket } from "node:tls";
 
 import { plainCaller } from "../common/caller.js";
 import type { Caller } from "../common/caller.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { Seldom } from "../common/seldom.js";
-import { certificateFault, handshakeFault } from "./handshake.js";
+import { callerFrom, handshakeFault, handshakeServer } from "./handshake.js";
+import type { TlsSide } from "./handshake.js";
 import type { TlsFiles } from "./tls-files.js";
 
 export interface PortSettings {
@@ -39,9 +40,12 @@ interface Ends {
 /** A connection that hasn't been passed on yet. */
 interface Greeting {
   readonly socket: Socket;
-  /** Ends the connection if its first byte and handshake take too long. */
+  /** Ends the connection, unless its caller is accepted in time. */
   readonly late: Timer;
 }
+
+/** Does the TLS handshake of a connection, and passes the connection on. */
+type Handshaker = (socket: Socket) => Promise<void>;
 
 /** How long the first byte of a connection and its TLS handshake may take together. */
 const greetingMsMax = 10_000;
@@ -88,7 +92,7 @@ export class Port {
     for (const { socket } of this.#greetings.values()) socket.destroy();
   }
 
-  #greet(socket: Socket, serve: (socket: Socket) => void, secured: TlsServer | undefined): void {
+  #greet(socket: Socket, serve: (socket: Socket) => void, secured: Handshaker | undefined): void {
     const key = keyOf(socket);
     if (key === undefined) {
       socket.destroy();
@@ -109,12 +113,12 @@ export class Port {
         return;
       }
       socket.unshift(start);
-      socket.off("error", ignoreError);
       const isTls = start[0] === tlsByte;
       if (isTls && secured !== undefined) {
-        secured.emit("connection", socket);
+        void secured(socket);
         return;
       }
+      socket.off("error", ignoreError);
       // A caller that speaks TLS notices its mistake, because the answer is plain text.
       if (isTls) this.noteTls(socket);
       this.#passOn(key, plainCaller);
@@ -122,36 +126,29 @@ export class Port {
     });
   }
 
-  /**
-   * Notes the caller of a connection that now goes to a server, and cancels the connection's timer.
-   */
+  /** Notes the caller of a connection that now goes to a server. */
   #passOn(key: string, caller: Caller): void {
-    this.#greetings.get(key)?.late.cancel();
+    if (caller.fault === undefined) this.#greetings.get(key)?.late.cancel();
     this.#greetings.delete(key);
     // Replaces the caller of any earlier connection that had the same addresses and ports.
     if (caller.isSecure) this.#callers.set(key, caller);
     else this.#callers.delete(key);
   }
 
-  /** Makes the TLS server that does the handshakes for one server. Undefined without TLS. */
-  #secured(serve: (socket: Socket) => void): TlsServer | undefined {
-    const { tls, protocol } = this.#settings;
+  /** Makes the handshaker for one server. Undefined without TLS. */
+  #secured(serve: (socket: Socket) => void): Handshaker | undefined {
+    const { tls } = this.#settings;
     if (tls === undefined) return undefined;
-    let { options } = tls;
-    const server = createServer({
-      ...options,
-      ALPNProtocols: [protocol],
-      requestCert: true,
-      // A bad certificate doesn't end the connection. Instead, the answer to each request says why
-      // the certificate was refused.
-      rejectUnauthorized: false,
-    });
-    server.prependListener("connection", () => {
-      const latest = tls.options;
-      if (latest === options) return;
-      options = latest;
-      server.setSecureContext(options);
-    });
+    let current: { readonly side: TlsSide; readonly server: TlsServer } | undefined;
+    return async (socket) => {
+      const side = await tls.latest();
+      if (current?.side !== side) current = { side, server: this.#tlsServer(side, serve) };
+      if (!socket.destroyed) current.server.emit("connection", socket);
+    };
+  }
+
+  #tlsServer(side: TlsSide, serve: (socket: Socket) => void): TlsServer {
+    const server = handshakeServer(side, this.#settings.protocol);
     server.on("secureConnection", (socket) => {
       const key = keyOf(socket);
       if (key === undefined) {
@@ -184,14 +181,6 @@ export class Port {
   #refuse({ remoteAddress = "unknown" }: Socket, reason: string): void {
     if (this.#seldom.isDue(reason)) this.#settings.onRefused(remoteAddress, reason);
   }
-}
-
-function callerFrom(socket: TLSSocket): Caller {
-  const certificate = socket.getPeerX509Certificate();
-  if (certificate === undefined) return { isSecure: true };
-  if (socket.authorized) return { isSecure: true, certificate };
-  const code = String(socket.authorizationError);
-  return { isSecure: true, fault: certificateFault(code) ?? `isn't valid (${code})` };
 }
 
 /** A connection's key. Undefined if the caller has gone, because its address is then unknown. */

@@ -7,12 +7,19 @@
  * of 1000 resets, and then 33 a second. Any call may end in a reset. So a connection gets a new
  * call only if it can afford a reset of every call under way.
  *
+ * A node judges a certificate once for each connection. So a connection on which the caller was
+ * refused gets no new calls once it is a second old. The next one shows the renewed certificate.
+ *
  * Invariant: the number of calls under way on a connection plus the number of its resets is at most
  * `resetsMax`. A connection that has reached this limit is closed when its last call has ended.
  */
 import { status } from "@grpc/grpc-js";
 
+import type { Clock } from "../common/clock.js";
+
 const resetsMax = 800;
+/** A caller that stays refused does one handshake in this time, not one for each call. */
+const refusedMsMax = 1000;
 
 /** The statuses of calls that grpc-js ended by itself, by resetting the stream. */
 const resetting: ReadonlySet<number> = new Set([
@@ -21,6 +28,8 @@ const resetting: ReadonlySet<number> = new Set([
   status.RESOURCE_EXHAUSTED,
   status.INTERNAL,
 ]);
+
+const refusedCode: number = status.UNAUTHENTICATED;
 
 export interface Connection {
   /** Ends all calls and destroys the connection. Resolves when its sockets are closed. */
@@ -34,22 +43,22 @@ export interface SpreadCall {
 
 interface Use<Held> {
   readonly connection: Held;
+  readonly sinceMs: number;
   callsInFlight: number;
   resets: number;
-}
-
-function hasRoom({ callsInFlight, resets }: Use<unknown>): boolean {
-  return callsInFlight + resets < resetsMax;
+  isRefused: boolean;
 }
 
 export class SpreadCalls<Held extends Connection> {
   readonly #connect: () => Held;
+  readonly #clock: Pick<Clock, "now">;
   readonly #uses = new Set<Use<Held>>();
   readonly #dropped = new Set<Promise<void>>();
   #isClosed = false;
 
   /** @param connect Creates a connection, which needn't connect before its first call. */
-  constructor(connect: () => Held) {
+  constructor(connect: () => Held, clock: Pick<Clock, "now">) {
+    this.#clock = clock;
     this.#connect = connect;
   }
 
@@ -66,6 +75,7 @@ export class SpreadCalls<Held extends Connection> {
     call.on("status", ({ code }) => {
       use.callsInFlight -= 1;
       if (resetting.has(code)) use.resets += 1;
+      if (code === refusedCode) use.isRefused = true;
       if (use.callsInFlight === 0 && this.#isSpare(use)) this.#drop(use);
     });
     if (this.#isClosed) this.#drop(use);
@@ -77,12 +87,22 @@ export class SpreadCalls<Held extends Connection> {
    * room.
    */
   #isSpare(use: Use<Held>): boolean {
-    return !hasRoom(use) || [...this.#uses].some((other) => other !== use && hasRoom(other));
+    if (!this.#hasRoom(use)) return true;
+    return [...this.#uses].some((other) => other !== use && this.#hasRoom(other));
+  }
+
+  #hasRoom({ callsInFlight, resets, isRefused, sinceMs }: Use<Held>): boolean {
+    if (isRefused && this.#clock.now() - sinceMs >= refusedMsMax) return false;
+    return callsInFlight + resets < resetsMax;
   }
 
   #withRoom(): Use<Held> {
-    for (const use of this.#uses) if (hasRoom(use)) return use;
-    const use = { connection: this.#connect(), callsInFlight: 0, resets: 0 };
+    for (const use of this.#uses) {
+      if (this.#hasRoom(use)) return use;
+      if (use.callsInFlight === 0) this.#drop(use);
+    }
+    const fresh = { sinceMs: this.#clock.now(), callsInFlight: 0, resets: 0, isRefused: false };
+    const use = { connection: this.#connect(), ...fresh };
     this.#uses.add(use);
     return use;
   }

@@ -4,16 +4,23 @@
  *
  * The files are read again for new connections, at most once a second. Connections that are open
  * stay as they are. If the new files can't be used, for example because the certificate has been
- * replaced but its key hasn't yet, the old files stay in use.
+ * replaced but its key hasn't yet, the old files stay in use. A node uses new files only if they
+ * pass a handshake with themselves.
  */
-import { createPrivateKey, X509Certificate } from "node:crypto";
+import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { createSecureContext } from "node:tls";
-import type { SecureContext, SecureContextOptions } from "node:tls";
+import type { SecureContextOptions } from "node:tls";
 
 import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { isPemBody, isPemText } from "../common/secret-text.js";
+import { endMsOf, pathOf } from "./certificate-path.js";
+import { refusalOf } from "./handshake.js";
+import type { TlsSide } from "./handshake.js";
+import { isEncrypted, pemBlocks } from "./pem.js";
+import type { PemBlock } from "./pem.js";
 
 /** Paths of PEM files, or the PEM text itself. */
 export interface TlsSources {
@@ -27,47 +34,49 @@ export interface TlsSources {
 const readIntervalMs = 1000;
 /** The largest file that is read. A chain of certificates has a few KiB. */
 const bytesMax = 1024 * 1024;
-const certificatePattern = /-----BEGIN (?:\w+ )?CERTIFICATE-----[^-]+-----END [^-]+-----/g;
 
-interface Contents {
-  readonly options: SecureContextOptions;
-  readonly context: SecureContext;
+const fixedOptions = {
+  minVersion: "TLSv1.2",
+  honorCipherOrder: true,
+  // An intermediate authority is trusted by itself, without the root above it.
+  allowPartialTrustChain: true,
+  // Sessions can't be resumed, because a resumed session doesn't check the certificate again.
+  secureOptions: constants.SSL_OP_NO_TICKET,
+  sessionIdContext: "proglog",
+} as const;
+
+/** One version of the files. */
+interface Contents extends TlsSide {
   /** This program's certificate, and then the intermediate ones. Empty without a certificate. */
   readonly chain: readonly X509Certificate[];
-  readonly authorities: readonly X509Certificate[];
+  /** The certificate and its signers. Undefined if it doesn't lead to one of the authorities. */
+  readonly path: readonly X509Certificate[] | undefined;
 }
 
 export class TlsFiles {
-  readonly #load: () => Contents;
+  readonly #sources: TlsSources;
   readonly #clock: Clock;
+  readonly #isNode: boolean;
   #contents: Contents;
   #readMs: number;
+  #reading: Promise<void> | undefined;
   #problem: string | undefined;
 
   /**
-   * @param isNode True if other nodes must recognize the certificate as that of a node.
+   * @param isNode True if other nodes must recognize the certificate as that of a node. A node must
+   *   also call `verify`.
    * @throws ProglogError `invalid-request` that names the file and what is wrong with it.
    */
   constructor(sources: TlsSources, clock: Clock, { isNode = false } = {}) {
-    this.#load = () => {
-      const contents = load(sources);
-      if (isNode) requireNode(contents, sources);
-      return contents;
-    };
+    this.#sources = sources;
     this.#clock = clock;
+    this.#isNode = isNode;
     this.#contents = this.#load();
     this.#readMs = clock.now();
   }
 
-  /** The secure context for connections that this program opens. */
-  get context(): SecureContext {
-    this.refresh();
-    return this.#contents.context;
-  }
-
-  /** The options for a server. They are the same object until the files change. */
+  /** The options of the files that are in use. They are the same object until the files change. */
   get options(): SecureContextOptions {
-    this.refresh();
     return this.#contents.options;
   }
 
@@ -77,36 +86,56 @@ export class TlsFiles {
   }
 
   /**
-   * `fromMs` is when the certificate becomes valid. `toMs` is when the certificate expires, or when
-   * the last of the authorities expires, whichever is earlier.
+   * `fromMs` is when the certificate becomes valid. `toMs` is when the certificate or one of its
+   * signers expires, whichever is earlier.
    */
   get validity(): { readonly fromMs: number; readonly toMs: number } {
-    const { chain, authorities } = this.#contents;
-    const [certificate] = chain;
-    const untilMs = Math.max(...authorities.map(({ validTo }) => Date.parse(validTo)));
-    if (certificate === undefined) return { fromMs: -Infinity, toMs: untilMs };
-    const { validFrom, validTo } = certificate;
-    return { fromMs: Date.parse(validFrom), toMs: Math.min(untilMs, Date.parse(validTo)) };
+    const { chain, path = chain } = this.#contents;
+    const [certificate] = path;
+    const fromMs = certificate === undefined ? -Infinity : Date.parse(certificate.validFrom);
+    return { fromMs, toMs: Math.min(...path.map(endMsOf)) };
   }
 
-  /** Reads the files again if they haven't been read for a second. */
-  refresh(): void {
-    if (this.#clock.now() - this.#readMs < readIntervalMs) return;
-    this.#readMs = this.#clock.now();
+  /** Checks that other nodes will accept the files in use. @throws ProglogError `invalid-request` */
+  async verify(): Promise<void> {
+    await requireAccepted(this.#contents, this.#sources);
+  }
+
+  /**
+   * Returns what a new connection must use. Reads the files again if they haven't been read for a
+   * second. The result is the same object until the files change. Never rejects.
+   */
+  async latest(): Promise<TlsSide> {
+    if (this.#reading === undefined && this.#clock.now() - this.#readMs >= readIntervalMs) {
+      this.#readMs = this.#clock.now();
+      this.#reading = this.#readAgain().finally(() => (this.#reading = undefined));
+    }
+    await this.#reading;
+    return this.#contents;
+  }
+
+  async #readAgain(): Promise<void> {
     try {
       const contents = this.#load();
-      if (!isSame(contents.options, this.#contents.options)) this.#contents = contents;
+      if (!isSame(contents.options, this.#contents.options)) {
+        if (this.#isNode) await requireAccepted(contents, this.#sources);
+        this.#contents = contents;
+      }
       this.#problem = undefined;
     } catch (error) {
       this.#problem = ProglogError.from(error).message;
     }
   }
+
+  #load(): Contents {
+    const contents = load(this.#sources);
+    if (this.#isNode) requireNode(contents, this.#sources);
+    return contents;
+  }
 }
 
-/**
- * Makes the same checks as the other nodes will, so that a wrong file is found before it's used.
- */
-function requireNode({ chain, authorities }: Contents, { ca, cert = "" }: TlsSources): void {
+/** Finds the usual mistakes in a node's files, for which a handshake has no helpful message. */
+function requireNode({ chain, path }: Contents, { ca, cert = "" }: TlsSources): void {
   const [certificate] = chain;
   const name = nameOf("certificate", cert);
   if (certificate === undefined || !isNodeCertificate(certificate)) {
@@ -114,12 +143,17 @@ function requireNode({ chain, authorities }: Contents, { ca, cert = "" }: TlsSou
     const what = `doesn't have the DNS name ${nodeDnsName}, by which nodes recognize each other`;
     throw invalid(`${name} ${what}. ${remedy}`);
   }
-  const isSigned = chain.some((one) =>
-    authorities.some((authority) => one.checkIssued(authority) && one.verify(authority.publicKey)),
-  );
-  if (isSigned) return;
-  const authority = isPem(ca) ? "the authority" : `an authority in ${ca}`;
+  if (path !== undefined) return;
+  const authority = isPemText(ca) ? "the authority" : `an authority in ${ca}`;
   throw invalid(`${name} isn't signed by ${authority}, so other nodes would refuse it.`);
+}
+
+async function requireAccepted(contents: Contents, { cert = "" }: TlsSources): Promise<void> {
+  const fault = await refusalOf(contents);
+  if (fault === undefined) return;
+  const what = `${nameOf("certificate", cert)}, or an authority that signs it, ${fault}`;
+  const needs = "must be valid now, for both server and client authentication";
+  throw invalid(`${what}. Other nodes would refuse it. The whole chain ${needs}.`);
 }
 
 function isSame(one: SecureContextOptions, other: SecureContextOptions): boolean {
@@ -127,23 +161,17 @@ function isSame(one: SecureContextOptions, other: SecureContextOptions): boolean
 }
 
 function load({ ca: caSource, cert: certSource, key: keySource }: TlsSources): Contents {
-  const ca = readPem("authority", caSource);
-  const authorities = certificatesIn(ca, "authority", caSource);
+  const { text: ca, certificates: authorities } = readCertificates("authority", caSource);
   if (certSource === undefined || keySource === undefined) {
-    return { ...contextOf({ ca }, caSource), chain: [], authorities };
+    return { ...sideOf({ ca }, caSource), chain: [], path: undefined };
   }
-  const cert = readPem("certificate", certSource);
-  const chain = certificatesIn(cert, "certificate", certSource);
-  const key = readPem("key", keySource);
-  checkKey(key, keySource, chain[0], certSource);
-  return { ...contextOf({ ca, cert, key }, certSource), chain, authorities };
+  const { text: cert, certificates: chain } = readCertificates("certificate", certSource);
+  const key = readKey(keySource, chain[0], certSource);
+  return { ...sideOf({ ca, cert, key }, certSource), chain, path: pathOf(chain, authorities) };
 }
 
-function contextOf(
-  pem: SecureContextOptions,
-  source: string,
-): Pick<Contents, "options" | "context"> {
-  const options = { ...pem, minVersion: "TLSv1.2" } as const;
+function sideOf(pem: SecureContextOptions, source: string): TlsSide {
+  const options = { ...pem, ...fixedOptions };
   try {
     return { options, context: createSecureContext(options) };
   } catch (error) {
@@ -153,14 +181,16 @@ function contextOf(
   }
 }
 
-function checkKey(
-  key: string,
+/** Reads the key, and checks that it belongs to the certificate. */
+function readKey(
   source: string,
   certificate: X509Certificate | undefined,
   certSource: string,
-): void {
+): string {
   const name = nameOf("key", source);
-  if (/ENCRYPTED/.test(key)) {
+  const blocks = readBlocks("key", source);
+  const key = textOf(blocks);
+  if (blocks.some(isEncrypted)) {
     const remedy = "Remove it with: openssl pkey -in KEY -out NEW";
     throw invalid(`${name} is protected by a passphrase. ${remedy}`);
   }
@@ -171,39 +201,55 @@ function checkKey(
     const remedy = "Convert it with: openssl pkey -in KEY -out NEW";
     throw invalid(`${name} doesn't have a private key in PEM form. ${remedy}`, error);
   }
-  if (certificate?.checkPrivateKey(privateKey) === true) return;
-  const other = isPem(certSource) ? "the certificate" : `the certificate in ${certSource}`;
+  if (certificate?.checkPrivateKey(privateKey) === true) return key;
+  const other = isPemText(certSource) ? "the certificate" : `the certificate in ${certSource}`;
   throw invalid(`${name} doesn't belong to ${other}.`);
 }
 
-function certificatesIn(pem: string, what: string, source: string): X509Certificate[] {
-  const found = pem.match(certificatePattern) ?? [];
+function readCertificates(
+  what: string,
+  source: string,
+): { readonly text: string; readonly certificates: X509Certificate[] } {
+  const blocks = readBlocks(what, source).filter(({ label }) => label.endsWith("CERTIFICATE"));
+  if (blocks.length === 0) {
+    const remedy = "Convert it with: openssl x509 -in FILE -out NEW";
+    throw invalid(`${nameOf(what, source)} doesn't have a certificate in PEM form. ${remedy}`);
+  }
   try {
-    const [first, ...others] = found.map((text) => new X509Certificate(text));
-    if (first !== undefined) return [first, ...others];
+    const certificates = blocks.map(({ text }) => new X509Certificate(text));
+    return { text: textOf(blocks), certificates };
   } catch (error) {
     throw invalid(`${nameOf(what, source)} is damaged.`, error);
   }
-  const remedy = "Convert it with: openssl x509 -in FILE -out NEW";
-  throw invalid(`${nameOf(what, source)} doesn't have a certificate in PEM form. ${remedy}`);
 }
 
-/**
- * Reads PEM text. A file may have a byte-order mark or be UTF-16, because some editors write such
- * files.
- */
-function readPem(what: string, source: string): string {
-  // PEM text from an environment variable often has its line ends written as \n.
-  if (isPem(source)) return source.replaceAll("\\n", "\n");
+function textOf(blocks: readonly PemBlock[]): string {
+  return blocks.map(({ text }) => text).join("");
+}
+
+function readBlocks(what: string, source: string): PemBlock[] {
+  const isText = isPemText(source);
+  const blocks = pemBlocks(isText ? source : readFile(what, source));
+  if (blocks !== undefined) return blocks;
+  const remedy = isText ? " In an env file, put it in quotes, or write its line ends as \\n." : "";
+  throw invalid(`${nameOf(what, source)} is cut off: an END line is missing.${remedy}`);
+}
+
+/** A file may have a byte-order mark or be UTF-16, because some editors write such files. */
+function readFile(what: string, source: string): string {
   let bytes: Buffer;
   try {
     if (statSync(source).size > bytesMax) throw invalid(`${nameOf(what, source)} is over 1 MiB.`);
     bytes = readFileSync(source);
   } catch (error) {
     if (error instanceof ProglogError) throw error;
+    if (isPemBody(source)) {
+      throw invalid(`${nameOf(what, source)} has no BEGIN line. Give the whole text, or a path.`);
+    }
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const why = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
-    throw invalid(`${nameOf(what, source)} ${why}.`, error);
+    // The error isn't kept as the cause, because it quotes the source.
+    throw invalid(`${nameOf(what, source)} ${why}.`);
   }
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
@@ -213,13 +259,9 @@ function encodingOf([first, second]: Uint8Array): string {
   return (first === 0xfe && second === 0xff) || first === 0 ? "utf-16be" : "utf-8";
 }
 
-function isPem(source: string): boolean {
-  return source.includes("-----BEGIN ");
-}
-
 /** Names a source for an error. Never quotes PEM text or bare Base64, which may be a key. */
 function nameOf(what: string, source: string): string {
-  return isPem(source) || /^[\w+/=\s]{128,}$/.test(source)
+  return isPemText(source) || isPemBody(source) || /^[\w+/=\s]{128,}$/.test(source)
     ? `The ${what} for TLS`
     : `The ${what} file ${source}`;
 }

@@ -46,10 +46,13 @@ function watch(parts: TlsParts): Scene {
   const options = { tls: "require", tlsCa, tlsCert, tlsKey, accessFile: undefined } as const;
   const warnings: unknown[] = [];
   const warn = (fields: object, event: string): void => void warnings.push([event, fields]);
-  const stop = watchCertificate(openSecurity(options, clock), clock, { warn });
+  const security = openSecurity(options, clock);
+  const stop = watchCertificate(security, clock, { warn });
   let endMs = endOf(parts);
   const heard = async (): Promise<unknown[]> => {
     await clock.advance(3 * minuteMs);
+    // New files are tried in a handshake, which the clock doesn't wait for.
+    await security.tls?.latest();
     return warnings.splice(0);
   };
   const replace = async (changed: Partial<TlsParts>): Promise<unknown[]> => {
@@ -112,6 +115,13 @@ test("files that can't replace a certificate are reported even if it expires soo
   const { replace, told } = watch(await authority.node());
   await told(dayMs);
   expect(await replace({ key: "x" })).toMatchObject([["certificate-not-replaced", {}]]);
+});
+
+test("an expiry is reported when it comes, even while new files are refused", async () => {
+  const { replace, told } = watch(await authority.node());
+  expect(await replace({ key: "x" })).toMatchObject([["certificate-not-replaced", {}]]);
+  expect(await told(dayMs)).toMatchObject([["certificate-expires", { hasExpired: false }]]);
+  expect(await told(-1)).toMatchObject([["certificate-expires", { hasExpired: true }]]);
 });
 
 test("a certificate for one day is reported when a fifth of the day is left", async () => {

@@ -160,6 +160,14 @@ describe("a command", () => {
   });
 });
 
+test("PEM text can follow its flag, and isn't printed if the shell has split it", async () => {
+  const pem = "-----BEGIN CERTIFICATE-----\nc2VjcmV0\n-----END CERTIFICATE-----";
+  expect((await hear(["status", "--tls-ca", pem])).connection?.tlsCa).toBe(pem);
+  const { code, complaints } = await hear(["status", "--tls-ca", ...pem.split(/\s/)]);
+  expect(code).toBe(exitCodes.usage);
+  expect(complaints.join()).not.toContain("c2VjcmV0");
+});
+
 test("a command belongs to the trace in its environment", async () => {
   const traceparent = `00-${"a".repeat(32)}-${"b".repeat(16)}-01`;
   const client = { ready: async () => Promise.resolve(), produce: async () => ({ offset: 7 }) };
@@ -167,6 +175,10 @@ test("a command belongs to the trace in its environment", async () => {
   const connect = vi.fn(async () => whole as unknown as Client);
   await runWith(client, ["produce", "x"], { env: { TRACEPARENT: traceparent }, connect });
   expect(connect).toHaveBeenCalledWith(expect.objectContaining({ traceparent }));
+  const env = { TRACEPARENT: traceparent, TRACESTATE: "a=1" };
+  await runWith(client, ["produce", "x"], { env, connect });
+  const joined = `a=1,${traceparent}`;
+  expect(connect).toHaveBeenLastCalledWith(expect.objectContaining({ traceparent: joined }));
 });
 
 test("the outcome is unknown if the offset of a record can't be printed", async () => {

@@ -1,7 +1,7 @@
 /** The choice of traced requests, the times of their steps, and log events about lost traces. */
 import { expect, onTestFinished, test, vi } from "vitest";
 
-import { openOtlpTracer } from "../../src/observability/otlp-tracer.js";
+import { openTracer } from "../../src/agent/tracer.js";
 import type { TracedRequest, Tracer } from "../../src/observability/tracing.js";
 import { HandClock } from "../client/hand-clock.js";
 import { TraceCollector } from "./trace-collector.js";
@@ -29,7 +29,7 @@ async function start(settings: Readonly<Record<string, string>> = {}): Promise<S
   const clock = new WallClock();
   const warnings: string[] = [];
   const logger = { warn: (_: object, event: string) => void warnings.push(event) };
-  const tracer = openOtlpTracer({ url: collector.url, instance: "n1", clock, logger });
+  const tracer = await openTracer({ otlpEndpoint: collector.url, nodeName: "n1" }, clock, logger);
   vi.unstubAllEnvs();
   if (tracer === undefined) throw new Error("traces are off");
   onTestFinished(() => collector.close());
@@ -133,6 +133,48 @@ test("the sampler decides about each new trace, by its id", async () => {
   await tracer.close(1000);
   const ids = collector.spans.map(({ traceId }) => traceId);
   expect(new Set(ids).size).toBe(tracedCount);
+});
+
+test("a caller's tracestate goes to the collector, and on to other nodes", async () => {
+  const { tracer, collector } = await start();
+  const span = tracer.begin({ ...request, traceparents: [`ot=th:c,shop=1,${caller("a")}`] });
+  expect(span?.call("step", {}).traceparents).toEqual([
+    expect.stringMatching(/^ot=th:c,shop=1,00-a{32}-/),
+  ]);
+  span?.end();
+  await tracer.close(1000);
+  expect(collector.spans).toMatchObject(Array(2).fill({ traceState: "ot=th:c,shop=1" }));
+});
+
+test("without the propagator tracecontext, a caller's trace isn't continued", async () => {
+  const { tracer } = await start({ OTEL_PROPAGATORS: "none" });
+  const span = tracer.begin({ ...request, traceparents: [caller("a")] });
+  expect(span?.traceId).toMatch(/^(?!a{32})[0-9a-f]{32}$/);
+});
+
+test("an invalid variable is logged, and the tracer works as if it weren't set", async () => {
+  const settings = { OTEL_BSP_MAX_QUEUE_SIZE: "-1", OTEL_ATTRIBUTE_COUNT_LIMIT: "-1" };
+  const { tracer, collector, warnings } = await start(settings);
+  tracer.begin({ ...request, attributes: { one: 1 } })?.end();
+  await tracer.close(1000);
+  expect(warnings).toEqual(["option-ignored", "option-ignored"]);
+  expect(collector.spans).toMatchObject([{ attributes: { one: 1 } }]);
+});
+
+test("spans can be sent as compressed protobuf", async () => {
+  const { tracer, collector, warnings } = await start({
+    OTEL_EXPORTER_OTLP_PROTOCOL: "http/protobuf",
+    OTEL_EXPORTER_OTLP_COMPRESSION: "GZIP",
+  });
+  tracer.begin(request)?.end();
+  await tracer.close(1000);
+  expect(collector.last?.headers).toMatchObject({
+    "content-type": "application/x-protobuf",
+    "content-encoding": "gzip",
+  });
+  // Field 5 of a span is its name, which has 9 bytes.
+  expect(collector.bodies).toEqual([expect.stringContaining("\x2a\x09GET /Data")]);
+  expect(warnings).toEqual([]);
 });
 
 test("a collector that doesn't answer delays a stop no longer than it may", async () => {

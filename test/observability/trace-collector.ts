@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { IncomingHttpHeaders, Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { gunzipSync } from "node:zlib";
 
 /** A span as the collector received it. */
 export interface CollectedSpan {
@@ -13,6 +14,7 @@ export interface CollectedSpan {
   readonly spanId: string;
   /** Empty for the first span of a trace. */
   readonly parentSpanId: string;
+  readonly traceState?: string;
   readonly name: string;
   /** 1 internal, 2 server, 3 client. */
   readonly kind: number;
@@ -64,7 +66,11 @@ export class TraceCollector {
       request.on("data", (chunk: Buffer) => chunks.push(chunk));
       request.on("end", () => {
         this.last = { path: request.url ?? "", headers: request.headers };
-        this.#take(Buffer.concat(chunks).toString());
+        const { "content-encoding": encoding, "content-type": type } = request.headers;
+        const bytes = Buffer.concat(chunks);
+        const body = (encoding === "gzip" ? gunzipSync(bytes) : bytes).toString();
+        this.bodies.push(body);
+        if (type === "application/json") this.#take(body);
         if (this.status === 0) return;
         response.writeHead(this.status, { "content-type": "application/json" });
         response.end("{}");
@@ -89,7 +95,6 @@ export class TraceCollector {
   }
 
   #take(body: string): void {
-    this.bodies.push(body);
     for (const { resource, scopeSpans } of (JSON.parse(body) as WireMessage).resourceSpans) {
       for (const span of scopeSpans.flatMap(({ spans }) => spans)) {
         this.spans.push({

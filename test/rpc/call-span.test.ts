@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { systemClock } from "../../src/common/system.js";
 import type { ConsumeResponse, ProduceResponse } from "../../src/gen/log/v1/log.js";
-import { openOtlpTracer } from "../../src/observability/otlp-tracer.js";
+import { openTracer } from "../../src/agent/tracer.js";
 import { isPatient } from "../../src/service/api.js";
 import type { CollectedSpan } from "../observability/trace-collector.js";
 import { TraceCollector } from "../observability/trace-collector.js";
@@ -31,8 +31,8 @@ interface Traced extends Loopback {
 async function startTraced(): Promise<Traced> {
   const collector = await TraceCollector.start();
   const logger = { warn: () => undefined };
-  const parts = { url: `${collector.url}/v1/traces`, instance: "one", clock: systemClock, logger };
-  const tracer = openOtlpTracer(parts);
+  const options = { otlpEndpoint: collector.url, nodeName: "one" };
+  const tracer = await openTracer(options, systemClock, logger);
   const node = await startLoopback({ tracer });
   onTestFinished(async () => {
     await tracer?.close(1000);

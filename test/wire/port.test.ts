@@ -66,16 +66,17 @@ test("other programs can connect if they offer the port's protocol, or offer non
   expect(refused).toEqual([expect.stringMatching(/one side speaks gRPC and the other HTTP/)]);
 });
 
-test("a resumed TLS session has the certificate of the first one", async () => {
+test("a TLS session can't be resumed, so each connection has its certificate checked", async () => {
   const { number } = await startPort(server);
   const own = await authority.client();
+  const expired = await authority.client("orders.example", { isExpired: true });
   for (const maxVersion of ["TLSv1.2", "TLSv1.3"] as const) {
     const first = await dialForeign(number, { ...own, maxVersion });
     expect(await say(first, "a")).toBe("orders.example: a");
     const session = first.getSession();
-    const again = await dialForeign(number, { ...own, maxVersion, session });
-    expect(again.isSessionReused()).toBe(true);
-    expect(await say(again, "b")).toBe("orders.example: b");
+    const again = await dialForeign(number, { ...expired, maxVersion, session });
+    expect(again.isSessionReused()).toBe(false);
+    expect(await say(again, "b")).toBe("has expired: b");
   }
 });
 
@@ -92,6 +93,20 @@ test("a caller with a wrong certificate is passed on with the reason", async () 
     expect(await say(await dialTls(number, caller), "a")).toBe(`${reason}: a`);
   }
   expect(refused).toEqual(reasons.map(([, reason]) => `The certificate of the caller ${reason}.`));
+});
+
+test("a connection with a refused certificate ends after ten seconds, and others go on", async () => {
+  const clock = new HandClock();
+  const { number } = await startPort(server, clock);
+  const expired = await authority.client("late.example", { isExpired: true });
+  const refused = await dialTls(number, new TlsFiles(expired, systemClock));
+  const accepted = await dialTls(number, client);
+  expect(await say(accepted, "a")).toBe("orders.example: a");
+  await clock.advance(9999);
+  expect(await say(refused, "b")).toBe("has expired: b");
+  await clock.advance(1);
+  await ended(refused);
+  expect(await say(accepted, "c")).toBe("orders.example: c");
 });
 
 test("new connections use the replaced files, and open ones go on", async () => {

@@ -5,6 +5,7 @@ import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
 import { SpreadCalls } from "../../src/wire/spread-calls.js";
+import { HandClock } from "../client/hand-clock.js";
 
 /** What a server of Node.js 20 allows. */
 const resetsAllowed = 1000;
@@ -51,7 +52,7 @@ class FakeCall extends EventEmitter {
   }
 }
 
-function spread(): {
+function spread(clock = new HandClock()): {
   readonly calls: SpreadCalls<FakeConnection>;
   readonly made: FakeConnection[];
   readonly start: () => FakeCall;
@@ -61,9 +62,27 @@ function spread(): {
     const connection = new FakeConnection();
     made.push(connection);
     return connection;
-  });
+  }, clock);
   return { calls, made, start: () => calls.start((connection) => new FakeCall(connection)) };
 }
+
+test("a connection on which the caller was refused is replaced after a second", async () => {
+  const clock = new HandClock();
+  const { made, start } = spread(clock);
+  const running = start();
+  for (let nth = 0; nth < 3; nth += 1) start().end(status.UNAUTHENTICATED);
+  expect(made).toHaveLength(1);
+  await clock.advance(1000);
+  start().end(status.UNAUTHENTICATED);
+  expect(made.map(({ isDropped }) => isDropped)).toEqual([false, false]);
+  running.end(status.OK);
+  await clock.advance(1000);
+  start().end(status.OK);
+  await clock.advance(1000);
+  start().end(status.OK);
+  expect(made.map(({ isDropped }) => isDropped)).toEqual([true, true, false]);
+  expect(made.map(({ broken }) => broken)).toEqual([0, 0, 0]);
+});
 
 test("calls that end by themselves share one connection", () => {
   const { made, start } = spread();

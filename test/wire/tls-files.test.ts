@@ -1,20 +1,18 @@
 /** Certificates and keys as people save and replace them. */
-import { createPrivateKey, generateKeyPairSync, X509Certificate } from "node:crypto";
+import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { inspect } from "node:util";
 
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { makeAuthority, makeKey } from "../../src/cli/certificate.js";
 import { systemClock } from "../../src/common/system.js";
 import { TlsFiles } from "../../src/wire/tls-files.js";
 import { HandClock } from "../client/hand-clock.js";
 import { chained, savedIn, TestAuthority } from "../security/certificates.js";
 import type { TlsParts } from "../security/certificates.js";
 import { dialTls, say, startPort } from "./echo-port.js";
-
-const dayMs = 86_400_000;
 
 let authority: TestAuthority;
 let other: TestAuthority;
@@ -61,13 +59,28 @@ test.each(savings)("a file saved %s works", async (_, save) => {
   expect(await callerSeen(files, files)).toBe("node: hello");
 });
 
+const base64 = (text: string): string => Buffer.from(text).toString("base64");
+
 test.each([
-  ["a byte-order mark", (text: string) => `\ufeff${text}`],
-  ["escaped line ends", (text: string) => text.replaceAll("\n", "\\n")],
-])("PEM text with %s works without a file", async (_, write) => {
-  const text = { ca: write(node.ca), cert: write(node.cert), key: write(node.key) };
-  const files = new TlsFiles(text, systemClock);
-  expect(await callerSeen(files, files)).toBe("node: hello");
+  ["with a byte-order mark", (text: string) => `\ufeff${text}`],
+  ["with escaped line ends", (text: string) => text.replaceAll("\n", "\\n")],
+  ["with escaped Windows line ends", (text: string) => text.replaceAll("\n", "\\r\\n")],
+  ["with spaces for line ends", (text: string) => text.replaceAll("\n", " ")],
+  ["without line ends", (text: string) => text.replaceAll("\n", "")],
+  ["with indents", (text: string) => text.replace(/^/gm, " \t")],
+  ["in quotes", (text: string) => `'${text}'`],
+  ["as JSON with escaped slashes", (text: string) => JSON.stringify(text).replaceAll("/", "\\/")],
+  ["as JSON twice", (text: string) => JSON.stringify(JSON.stringify(text))],
+  ["in Base64", base64],
+  ["in Base64 with lines", (text: string) => base64(text).replace(/.{76}/g, "$&\n")],
+])("PEM text %s works, and so does a file with that text", async (_, write) => {
+  // The authority that counts is the second one, and no line end comes before it.
+  const ca = write(other.ca.trim() + node.ca);
+  const text = { ca, cert: write(node.cert), key: write(node.key) };
+  for (const sources of [text, savedIn(directory, text)]) {
+    const files = new TlsFiles(sources, systemClock);
+    expect(await callerSeen(files, files)).toBe("node: hello");
+  }
 });
 
 test("one file can hold the certificate and the key", async () => {
@@ -108,6 +121,8 @@ describe("files that can't be used are refused with the reason:", () => {
       expect(error).toMatchObject({ code: "invalid-request" });
       const { message } = error as Error;
       expect(message).not.toContain("PRIVATE KEY");
+      // Programs print errors with their causes.
+      if (parts.key.startsWith("M")) expect(inspect(error)).not.toContain(parts.key);
       return message;
     }
   };
@@ -143,7 +158,10 @@ describe("files that can't be used are refused with the reason:", () => {
     const cut = node.cert.replace(/(?<=CERTIFICATE-----\n.{64}\n).{64}\n/, "");
     expect(refusal({ ...node, cert: cut })).toBe("The certificate for TLS is damaged.");
     const half = node.cert.slice(0, 300);
-    expect(refusal({ ...node, cert: half })).toMatch(/doesn't have a certificate/);
+    expect(refusal({ ...node, cert: half })).toMatch(/is cut off/);
+    expect(refusal({ ...node, ca: node.ca + half })).toMatch(/is cut off/);
+    const [firstLine = ""] = node.cert.split("\n");
+    expect(refusal({ ...node, cert: firstLine })).toMatch(/is cut off.+env file/);
   });
 
   test("the key of another certificate", () => {
@@ -173,8 +191,14 @@ describe("files that can't be used are refused with the reason:", () => {
   });
 
   test("the body of a key in place of a path, without repeating the key", () => {
-    const key = der(node.key).toString("base64");
-    expect(refusal({ ...node, key })).toBe("The key for TLS doesn't exist.");
+    const short = generateKeyPairSync("ed25519").privateKey.export({
+      type: "pkcs8",
+      format: "der",
+    });
+    for (const key of [der(node.key).toString("base64"), short.toString("base64")]) {
+      expect(refusal({ ...node, key })).toMatch(/^The key for TLS has no BEGIN line/);
+      expect(refusal({ ...node, key })).not.toContain(key.slice(-20));
+    }
   });
 
   test("for a node, a certificate that the other nodes would refuse", () => {
@@ -183,27 +207,6 @@ describe("files that can't be used are refused with the reason:", () => {
     expect(refusal({ ...node, ca: other.ca }, true)).toMatch(/isn't signed by the authority/);
     expect(refusal({ ...node, ca: other.ca + authority.ca }, true)).toBe("");
   });
-});
-
-/** The certificate of an authority that expires after this many days. */
-async function authorityFor(days: number): Promise<string> {
-  return makeAuthority(makeKey(), Date.now() - (3650 - days) * dayMs);
-}
-
-test.each([
-  ["its own end", [3000], 396],
-  ["the end of its authority", [50], 50],
-  ["the end of the last authority", [50, 100, 70], 100],
-  ["its own end, if one authority lasts longer", [50, 3000], 396],
-])("a certificate can be used until %s", async (_, authorities, days) => {
-  const ca = (await Promise.all(authorities.map(authorityFor))).join("");
-  const daysLeft = ({ validity }: TlsFiles): number =>
-    Math.round((validity.toMs - Date.now()) / dayMs);
-  const files = new TlsFiles({ ...node, ca }, systemClock);
-  expect(daysLeft(files)).toBe(days);
-  expect(files.validity.fromMs).toBe(Date.parse(new X509Certificate(node.cert).validFrom));
-  // Without a certificate of its own, a client only depends on the authorities.
-  expect(daysLeft(new TlsFiles({ ca }, systemClock))).toBe(Math.max(...authorities));
 });
 
 describe("replaced files", () => {
@@ -281,7 +284,7 @@ describe("replaced files", () => {
     expect(files.problem).toMatch(/^The key file .+ doesn't belong to the certificate in /);
     rmSync(join(directory, "key.pem"));
     await clock.advance(1000);
-    files.refresh();
+    await files.latest();
     expect(files.problem).toMatch(/^The key file .+ doesn't exist/);
     savedIn(directory, { key: next.key });
     await clock.advance(1000);
@@ -320,7 +323,7 @@ describe("replaced files", () => {
     expect(files.problem).toMatch(reason);
     savedIn(directory, node);
     await clock.advance(1000);
-    files.refresh();
+    await files.latest();
     expect(files.problem).toBeUndefined();
   });
 });

@@ -10,8 +10,9 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../agent/usage-error.js";
 import type { Client } from "../../client/client.js";
+import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../node-flags.js";
-import { refuseHelpValues, usageMessage } from "../usage.js";
+import { refuseHelpValues, usageMessage, withPemJoined } from "../usage.js";
 import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
 import { complaintOf } from "./complaint.js";
@@ -71,7 +72,7 @@ async function decide(
   { env, version }: ProglogSurroundings,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
-  const parser = addConnectionFlags(yargs([...args]));
+  const parser = addConnectionFlags(yargs(withPemJoined(args)));
   for (const command of proglogCommands) {
     addCommand(parser, command, (split) => {
       chosen = { run: command.plan(split), connection: connectionOf(split, env) };
@@ -138,6 +139,7 @@ async function runChosen(
 ): Promise<number> {
   const { servers, secrets, discovery, timeoutMs, logName } = connection;
   const { clock, complain, stdout } = surroundings;
+  const { TRACEPARENT: traceparent, TRACESTATE: tracestate } = surroundings.env;
   const stop = surroundings.listenForStop();
   const stopping = new AbortController();
   const output = new Output(stdout, clock);
@@ -154,8 +156,8 @@ async function runChosen(
       discovery,
       readTimeoutMs: timeoutMs,
       deliveryTimeoutMs: timeoutMs,
-      // A script's tracing tool sets this variable for the commands that it runs.
-      traceparent: surroundings.env["TRACEPARENT"],
+      // A script's tracing tool sets these variables for the commands that it runs.
+      traceparent: traceparent && withState(traceparent, tracestate),
     });
     const session: Session = {
       client,
