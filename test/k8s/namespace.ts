@@ -7,14 +7,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { inject } from "vitest";
-
 import { until } from "../cluster/poll.js";
 import { callApi, writeConfig } from "./api-server.js";
 import type { Access } from "./api-server.js";
 import { chartDirectory, valueFlags } from "./helm.js";
 import type { StatefulSetSpec, StatefulSetStatus, Stored } from "./manifests.js";
 import { run } from "./programs.js";
+import { starterVariable } from "./setup.js";
 
 export const setName = "log-proglog";
 
@@ -41,7 +40,7 @@ export class Namespace {
   }
 
   static async create(): Promise<Namespace> {
-    const answer = await fetch(inject("apiServerStarter"));
+    const answer = await fetch(process.env[starterVariable] ?? "");
     if (!answer.ok) throw new Error(await answer.text());
     const namespace = new Namespace((await answer.json()) as Access);
     const labels = {

@@ -6,20 +6,14 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 
-import type { TestProject } from "vitest/node";
-
 import { ApiServer } from "./api-server.js";
 import type { Access } from "./api-server.js";
 
-declare module "vitest" {
-  interface ProvidedContext {
-    /** Answers with the `Access` to the API server, as soon as that runs. */
-    apiServerStarter: string;
-  }
-}
+/** The variable with the URL that answers with the `Access` to the API server, once that runs. */
+export const starterVariable = "API_SERVER_STARTER";
 
 /** @returns The function that ends the server. */
-export async function setup(project: TestProject): Promise<() => void> {
+export async function setup(): Promise<() => void> {
   let server: ApiServer | undefined;
   let access: Promise<Access> | undefined;
   const starter = createServer((_, response) => {
@@ -31,7 +25,7 @@ export async function setup(project: TestProject): Promise<() => void> {
   });
   await once(starter.listen(0, "127.0.0.1"), "listening");
   const { port } = starter.address() as AddressInfo;
-  project.provide("apiServerStarter", `http://127.0.0.1:${port}`);
+  process.env[starterVariable] = `http://127.0.0.1:${port}`;
   const close = (): void => {
     starter.close();
     server?.close();

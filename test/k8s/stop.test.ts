@@ -96,6 +96,6 @@ test.concurrent("the hook fails when its time is up, or if the node refuses it",
   expect(await stop({ views: needed, waitSeconds: 1 })).toMatchObject({ code: 1 });
   expect(await stop({ views: needed, env: { STATUS_TOKEN: "" } })).toEqual({
     code: 1,
-    lookCount: 1,
+    lookCount: 3,
   });
 });

@@ -18,6 +18,7 @@ import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 
 const askTimeoutMs = 10_000;
+const askCountMax = 3;
 const lookEveryMs = 250;
 /** A voter may be this many looks behind the leader, and an election may take this many. */
 const patienceLookCount = 20;
@@ -55,6 +56,17 @@ async function clusterStatus() {
   return body;
 }
 
+/** A busy node may miss a request, and the quorum may need it all the same. */
+async function askPatiently(askCount = 1) {
+  try {
+    return await clusterStatus();
+  } catch (error) {
+    if (askCount === askCountMax) throw error;
+    await pause(lookEveryMs);
+    return askPatiently(askCount + 1);
+  }
+}
+
 /** True if the other voters are a quorum that has the entries up to `index`, or never can be. */
 function isSpare({ node, members }, index) {
   const voters = members.filter(({ voter }) => voter);
@@ -75,7 +87,7 @@ async function isUninstalled() {
 async function untilSpare() {
   let recent = [];
   while (performance.now() < waitSeconds * 1000) {
-    const status = await clusterStatus();
+    const status = await askPatiently();
     recent = [...recent, status].slice(-patienceLookCount);
     if (isSpare(status, recent[0].commitIndex)) return;
     const isLost = recent.filter(({ quorum }) => !quorum).length === patienceLookCount;
