@@ -41,7 +41,7 @@ export function cursors(scene: Scene): Feature {
 
 function checkEpochs({ ledger, world }: Scene): void {
   const highest = new Map<string, number>();
-  for (const { log, name, states } of ledger.cursors.values()) {
+  for (const { log, name, states, deletedAt } of ledger.cursors.values()) {
     const path = `${log.name}/${name}`;
     for (const [nth, { epoch, holder, at }] of states.entries()) {
       if (holder === "" || states[nth - 1]?.epoch === epoch) continue;
@@ -54,6 +54,8 @@ function checkEpochs({ ledger, world }: Scene): void {
       }
       highest.set(path, epoch);
     }
+    // The old format keeps nothing of a deleted cursor.
+    if (deletedAt <= ledger.raisedAt && deletedAt < Infinity) highest.delete(path);
   }
 }
 

@@ -90,6 +90,8 @@ export class Ledger {
   readonly byValue = new Map<string, TrueRecord[]>();
   /** The highest numbers of named logs and of cursors that existed at the same time. */
   readonly peaks = { logs: 0, cursors: 0 };
+  /** When the cluster got disk format 3. Some promises hold only from then on. */
+  raisedAt = Infinity;
   readonly #simulation: Simulation;
   #index = 0;
 
@@ -159,6 +161,7 @@ export class Ledger {
   #note(state: Checkpoint, added: readonly (readonly [number, LogRecord])[]): void {
     this.#index = state.appliedIndex;
     const moment = { index: this.#index, at: this.now };
+    if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
     for (const [id, { offset, key, value }] of added) {
       const log = this.#logOf(id);

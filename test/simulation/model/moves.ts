@@ -83,7 +83,10 @@ function isMoved(
 ): boolean {
   const wantedFrom = (offset: number): number =>
     log.next(cursorFilters[name] ?? {}, offset)?.offset ?? Infinity;
-  const fences = [before, after].map(({ holder, epoch }) => (holder === "" ? 0 : epoch));
+  // A former holder may move the cursor until somebody else claims it.
+  const fences = [before, after].flatMap(({ holder, epoch }) =>
+    holder === "" ? [0, epoch - 1] : [epoch],
+  );
   const endOf = (move: Move, from: number): number | undefined => {
     if (!("to" in move) || !fences.includes("epoch" in move ? move.epoch : 0)) return undefined;
     if (move.type === "set") return move.reset ? move.to : Math.max(from, move.to);

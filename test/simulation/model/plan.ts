@@ -2,6 +2,7 @@
  * What a seed decides for the model: the programs, the logs and cursors that they share, and limits
  * that are so small that a short run reaches them.
  */
+import type { NodeLimits } from "../../../src/agent/node-core.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 
@@ -18,15 +19,7 @@ export interface ModelPlan {
   readonly createRate: number;
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
-  readonly limits: {
-    readonly producers?: {
-      readonly named: number;
-      readonly clients: number;
-      readonly keys: number;
-    };
-    readonly cursorsMax?: number;
-    readonly format?: 2;
-  };
+  readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */
