@@ -10,6 +10,7 @@ import { hostMutants } from "./host-mutants.js";
 import { foundMutants } from "./found-mutants.js";
 import { leftoverMutants } from "./leftover-mutants.js";
 import { logMutants } from "./log-mutants.js";
+import { modelMutants } from "./model-mutants.js";
 import { moduleMutants } from "./module-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { retentionMutants } from "./retention-mutants.js";
@@ -24,4 +25,5 @@ export const mutants: readonly Mutant[] = [
   ...moduleMutants,
   ...leftoverMutants,
   ...logMutants,
+  ...modelMutants,
 ];

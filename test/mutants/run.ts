@@ -13,7 +13,8 @@ import { parseArgs } from "node:util";
 
 import { format, resolveConfig } from "prettier";
 
-import { planOf } from "../simulation/plan.js";
+import { firstModelSeed, modelSteps, planOf } from "../simulation/plan.js";
+import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
@@ -97,6 +98,14 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
   }
 }
 
+/** Returns the runs to try for a bug that only the model can find. */
+function* modelTrials(hint: Trial | undefined): Generator<Trial, void, undefined> {
+  if (hint !== undefined && !options.cold) yield hint;
+  for (let seed = seedFrom; seed <= seedTo; seed += 1) {
+    yield { arena: "nodes", seed: firstModelSeed + seed, steps: modelSteps };
+  }
+}
+
 /** Runs seeds until one finds the mutant or the time is up. */
 async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined): Promise<Kill> {
   try {
@@ -117,7 +126,8 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
     };
   }
   let runs = 0;
-  for (const trial of trialsFor(hint, mutant.file)) {
+  const trials = modelMutants.includes(mutant) ? modelTrials(hint) : trialsFor(hint, mutant.file);
+  for (const trial of trials) {
     if (secondsSoFar() > Number(options.seconds)) break;
     const result = await workshop.run(trial);
     runs += 1;

@@ -22,6 +22,9 @@ export const firstLogSeed = 2_000_000;
 /** From this seed on, programs mix all features, and one model checks them (see model/). */
 export const firstModelSeed = 3_000_000;
 
+/** Steps with faults that are enough for a seed of the model. */
+export const modelSteps = 5000;
+
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
   "links",
