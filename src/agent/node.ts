@@ -331,6 +331,7 @@ class Node implements RunningNode {
     const transport = new PeerTransport({
       self: () => this.#self,
       clusterId: () => this.clusterId ?? undefined,
+      format: () => this.#core?.replica.appliedFormat ?? 1,
       clock,
       random,
       logger: this.#logger,

@@ -5,6 +5,9 @@
  * A node accepts nothing from a stream until it has checked the handshake. The caller must belong
  * to the same cluster and must want to reach this node. So a call to the wrong address, or from
  * another cluster, can't change a term, a timer or a vote. The refusal says which node answered.
+ *
+ * The caller must also know the cluster's disk format. A member that went back to an older release
+ * can't copy the log, so it must not count as in contact. The refusal tells it why.
  */
 import { Metadata, status } from "@grpc/grpc-js";
 
@@ -45,6 +48,8 @@ export interface Refusal {
 export interface Local {
   readonly self: Member;
   readonly clusterId: string | undefined;
+  /** The disk format of the entries that this node has applied. */
+  readonly format: number;
 }
 
 const keys = {
@@ -126,6 +131,12 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
   const fault = faultOf(from, lane);
   if (fault !== undefined) return { code: status.INVALID_ARGUMENT, details: fault };
   if (from.id === local.self.id) return precondition(`Node ${from.id} called itself.`);
+  if (from.format < local.format) {
+    return precondition(
+      `Node ${from.name} runs a release without disk format ${String(local.format)}, ` +
+        "which this cluster uses. Upgrade it.",
+    );
+  }
   return { clusterId, from, to, lane: lanes.find((known) => known === lane) };
 }
 

@@ -77,6 +77,8 @@ export interface PeerTransportParts {
   readonly self: () => Introduction;
   /** Returns undefined until the node belongs to a cluster. Until then, the node has no streams. */
   readonly clusterId: () => string | undefined;
+  /** Returns the disk format that a peer must know. The default is the oldest one. */
+  readonly format?: () => number;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: LanePort["logger"];
@@ -219,7 +221,8 @@ export class PeerTransport implements Transport {
     if (this.#closing.signal.aborted) {
       return { code: status.UNAVAILABLE, details: "The node is stopping." };
     }
-    const local = { self: this.#parts.self(), clusterId: this.#parts.clusterId() };
+    const { self, clusterId, format } = this.#parts;
+    const local = { self: self(), clusterId: clusterId(), format: format?.() ?? 1 };
     const outcome = readHandshake(call.metadata, local);
     if (!isRefusal(outcome)) return outcome;
     this.#tellRefusal(call.getPeer(), outcome.details);

@@ -315,7 +315,9 @@ function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
       severity: "warning",
       member: named,
       detail: `${name}, a ${kind} at ${member.rpcAddr}, is silent: ${status.node.name} ${heard}.`,
-      action: `Start it, or repair the network to it. ${removal}`,
+      action:
+        "Start it, or repair the network to it. If it runs, look for peer-refused in the log of " +
+        `${status.node.name}. ${removal}`,
     });
   }
   if (!isLeader || id === status.node.id) return findings;
