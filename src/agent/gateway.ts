@@ -56,8 +56,7 @@ export async function startGateway(
   const security = openSecurity(options, clock);
   await security.verify();
   const { access, tls, credentials } = security;
-  const appendMax = appendBytesMax(options);
-  const messageBytesMax = Math.max(8 * mebibyte, appendMax + mebibyte);
+  const messageBytesMax = Math.max(8 * mebibyte, appendBytesMax(options) + mebibyte);
   const clusterId = (): string | null => members.clusterId;
   const peers = new GrpcPeerCalls({ clock, clusterId, credentials, options: { messageBytesMax } });
   const limits = { messageBytesMax, windowBytes: readerWindowBytes };

@@ -208,7 +208,7 @@ class Variables {
     );
   }
 
-  /** The known words of a list. Undefined if it has none. */
+  /** The known words of a list. Undefined if no word is known. */
   words(name: string, words: readonly string[]): string[] | undefined {
     const listed = listedIn(this.text(name));
     const known = listed.filter((word) => words.includes(word));

@@ -15,7 +15,7 @@ import type { SecureContext, SecureContextOptions, Server, TLSSocket } from "nod
 import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
 import type { Caller } from "../common/caller.js";
 
-/** What one side shows and whom it trusts. */
+/** The certificate of one side, and the authorities that it trusts. */
 export interface TlsSide {
   readonly options: SecureContextOptions;
   /** Made from `options`. */

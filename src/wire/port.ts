@@ -4,8 +4,8 @@
  *
  * Callers without a valid certificate are passed on too, so that each of their requests gets an
  * answer that says what is wrong. The server must ask `callerOf` who sent a request, and refuse the
- * request if that caller isn't allowed to make it. Such a connection ends after ten seconds, because
- * only a new handshake shows whether the certificate or the authorities have been replaced.
+ * request if that caller isn't allowed to make it. Such a connection ends after ten seconds,
+ * because only a new handshake shows whether the certificate or the authorities were replaced.
  */
 import type { Server, Socket } from "node:net";
 import type { Server as TlsServer, TLSSocket } from "node:tls";

@@ -96,7 +96,7 @@ export class TlsFiles {
     return { fromMs, toMs: Math.min(...path.map(endMsOf)) };
   }
 
-  /** Checks that other nodes will accept the files in use. @throws ProglogError `invalid-request` */
+  /** Checks that other nodes will accept the files. @throws ProglogError `invalid-request` */
   async verify(): Promise<void> {
     await requireAccepted(this.#contents, this.#sources);
   }
