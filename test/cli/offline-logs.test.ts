@@ -56,8 +56,8 @@ async function withNode<T>(directory: string, work: (httpAddr: string) => Promis
   const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
   const node = await startNode({ ...anywhere, dataDir: directory });
   try {
-    // The client waits for a leader.
-    await node.client.logs();
+    // This call waits until a leader has confirmed the end of the log.
+    await node.client.endOffset();
     return await work(node.httpAddr);
   } finally {
     await node.close();

@@ -32,8 +32,8 @@ async function withNode(name: string, work: (httpAddr: string) => Promise<void>)
   const dataDir = join(directory, name);
   const node = await startNode({ httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0", dataDir });
   try {
-    // The client waits for a leader.
-    await node.client.logs();
+    // This call waits until a leader has confirmed the end of the log.
+    await node.client.endOffset();
     await work(node.httpAddr);
   } finally {
     await node.close();

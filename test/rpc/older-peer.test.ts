@@ -38,7 +38,7 @@ test("a peer of format 2 is accepted until the format is raised, and is then tol
     return events[0] ?? {};
   }
 
-  await node.client.logs();
+  await node.client.endOffset();
   expect(await connect(2)).toMatchObject({ event: "peer-stream-up" });
   await node.client.createLog("raises-the-format");
   const reason: unknown = expect.stringContaining("disk format 3");
