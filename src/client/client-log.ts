@@ -8,7 +8,7 @@
 import { hostname } from "node:os";
 
 import { ProglogError } from "../common/errors.js";
-import type { CursorDescription } from "../common/log-description.js";
+import type { CursorDescription, CursorMove } from "../common/log-description.js";
 import type { LogRecord } from "../common/record.js";
 import { closedError } from "./call-errors.js";
 import { ownRecords } from "./consumed-batch.js";
@@ -20,11 +20,12 @@ import type { KeyOptions } from "./key-options.js";
 import { KeyStream } from "./key-stream.js";
 import type { KeysCheck } from "./keys-check.js";
 import { KeyTurns } from "./key-turns.js";
-import { noOptions, refuseUnknownOptions } from "./known-options.js";
+import { noOptions } from "./known-options.js";
 import type { AdminOptions, LeaderCalls } from "./leader-calls.js";
 import { leavable } from "./leavable.js";
 import type { Ready } from "./leavable.js";
 import type { RecordChannels } from "./log-channels.js";
+import { CursorAdmin } from "./cursor-admin.js";
 import type { LogNumber } from "./log-number.js";
 import type { LogReads } from "./log-reads.js";
 import type { Attend, Hold, Operations } from "./operations.js";
@@ -34,14 +35,7 @@ import type { BatchReceipt } from "./produce-call.js";
 import { isInput, Producer, promised } from "./producer.js";
 import type { AppendOptions, ProduceOptions, ProducerOptions, Receipt } from "./producer.js";
 import { RangeReader } from "./range-reader.js";
-import {
-  checkConsume,
-  checkCursor,
-  checkCursorName,
-  checkOffset,
-  checkRead,
-  startOf,
-} from "./read-options.js";
+import { checkConsume, checkCursor, checkOffset, checkRead, startOf } from "./read-options.js";
 import type { Consistency, From } from "./read-options.js";
 import { ConsumedRecord } from "./record.js";
 import type { RecordInput, RecordValue } from "./record.js";
@@ -137,9 +131,8 @@ export interface ClientLogParts {
 }
 
 /**
- * Maximum number of producers in each of two pools: one for appends with a `w`, and one for appends
- * with `ifUnchanged`. The pools are small because the log remembers only a limited number of
- * producers.
+ * Maximum number of producers in each pool of `Apart`. The pools are small because the log
+ * remembers only a limited number of producers.
  */
 const apartMax = 16;
 /** Maximum number of appends with `ifUnchanged` that are under way at once. */
@@ -150,8 +143,21 @@ interface Apart {
   readonly copies: IdleProducers<Producer>;
   /** For appends with `ifUnchanged`. */
   readonly conditional: IdleProducers<Producer>;
+  /**
+   * For updates with `after`. In the other pools, they could queue behind later calls that wait for
+   * them.
+   */
+  readonly updates: IdleProducers<Producer>;
 }
-const adminNames = ["signal", "timeoutMs"];
+
+/** What a loop does with the records that it reads. */
+interface Delivery {
+  readonly make: (record: LogRecord) => ConsumedRecord;
+  readonly ready: Ready<ConsumedRecord>;
+  /** Gets the offset before which no further record matches. */
+  readonly onProgress?: (offset: number) => void;
+}
+
 const cursorNames = ["cursor", "exclusive"];
 
 /** Returns the value as a record with this key. @throws ProglogError `invalid-request` */
@@ -168,6 +174,9 @@ function withKey(value: StreamValue, key: string): RecordInput {
 export class ClientLog {
   readonly #parts: ClientLogParts;
   readonly #turns: KeyTurns;
+  readonly #cursors: CursorAdmin;
+  /** True once a call about cursors has found the log. */
+  #isFound = false;
   #own: Producer | undefined;
   /** The producers for appends that aren't kept in order. */
   #apart: Apart;
@@ -175,6 +184,14 @@ export class ClientLog {
   constructor(parts: ClientLogParts) {
     this.#parts = parts;
     this.#turns = new KeyTurns(parts.options.clock);
+    this.#cursors = new CursorAdmin({
+      ...parts,
+      log: parts.name,
+      findId: async (limits) => this.#findId(limits),
+      onError: (error) => this.#note(error),
+      clock: parts.options.clock,
+      timeoutMs: parts.options.readTimeoutMs,
+    });
     this.#apart = this.#makeApart();
     parts.number?.onMissing(() => void this.#release());
   }
@@ -183,13 +200,28 @@ export class ClientLog {
     const appendsInFlightMax = conditionalMax / apartMax;
     const { options, reads } = this.#parts;
     const shared = sharedStreams(reads.parts.channels, options.clock);
+    const conditional = (): Producer => this.#makeProducer({ appendsInFlightMax }, shared);
     return {
       copies: new IdleProducers(() => this.producer(), apartMax),
-      conditional: new IdleProducers(
-        () => this.#makeProducer({ appendsInFlightMax }, shared),
-        apartMax,
-      ),
+      conditional: new IdleProducers(conditional, apartMax),
+      updates: new IdleProducers(conditional, apartMax),
     };
+  }
+
+  /** Finds the log's id, which is undefined for the default log. */
+  async #findId(limits: Deadline): Promise<number | undefined> {
+    const { number } = this.#parts;
+    await number?.find(limits);
+    this.#isFound = true;
+    return number?.value;
+  }
+
+  /** Lets the client forget this object if a call about cursors says that the log is gone. */
+  #note(error: unknown): void {
+    const { number } = this.#parts;
+    if (!this.#isFound || !(error instanceof ProglogError) || error.code !== "unknown-log") return;
+    number?.doubt();
+    number?.miss();
   }
 
   /** The producers for an append that may delay others; undefined for any other append. */
@@ -289,8 +321,9 @@ export class ClientLog {
 
   /** The producers that this object has made for itself. */
   #producers(): readonly Producer[] {
-    const { copies, conditional } = this.#apart;
-    return [...(this.#own === undefined ? [] : [this.#own]), ...copies.all, ...conditional.all];
+    const { copies, conditional, updates } = this.#apart;
+    const own = this.#own === undefined ? [] : [this.#own];
+    return [...own, ...copies.all, ...conditional.all, ...updates.all];
   }
 
   /**
@@ -367,10 +400,10 @@ export class ClientLog {
   consume(options: ConsumeOptions = {}): AsyncGenerator<ConsumedRecord, void, undefined> {
     const { attendLoop = (loop: RecordLoop) => loop } = this.#parts;
     const begin = (left: AbortSignal, ready: Ready<ConsumedRecord>): RecordLoop => {
-      const plain = (record: LogRecord): ConsumedRecord => new ConsumedRecord(record);
+      const make = (record: LogRecord): ConsumedRecord => new ConsumedRecord(record);
       const { cursor } = Object(options) as ConsumeOptions;
       return cursor === undefined
-        ? this.#records(options, plain, ready, left)
+        ? this.#records(options, { make, ready }, left)
         : this.#recordsFrom(cursor, options, left);
     };
     return attendLoop(leavable(begin), options);
@@ -385,29 +418,27 @@ export class ClientLog {
     const { clock, random, readTimeoutMs: timeoutMs } = own;
     const { servers } = reads.parts;
     const terms = { log, name, servers, reader: hostname(), clock, random, timeoutMs };
-    const loop = new CursorLoop({ ...this.#parts, ...terms });
     const operation = operations.begin(options.signal, left);
     try {
       const { signal } = operation;
-      const waitMs = options.follow === true ? Infinity : (options.timeoutMs ?? timeoutMs);
-      const from = exclusive
-        ? await loop.claim(signal, waitMs)
-        : await loop.open({ signal, deadlineMs: clock.now() + waitMs });
+      const patienceMs = options.follow === true ? Infinity : (options.timeoutMs ?? timeoutMs);
+      const logId = await this.#findId({ signal, deadlineMs: clock.now() + patienceMs });
+      const loop = new CursorLoop({ ...this.#parts, ...terms, logId });
       const make = (record: LogRecord): CursorRecord => new CursorRecord(record, loop);
-      for await (const record of this.#records({ ...rest, from }, make, {}, left, loop.lost)) {
-        if (!loop.isHeld) await loop.hold(signal, waitMs);
-        yield record;
-      }
+      yield* loop.records({ exclusive, signal, patienceMs }, (from, onProgress) =>
+        this.#records({ ...rest, from }, { make, ready: {}, onProgress }, left, loop.lost),
+      );
+    } catch (error) {
+      this.#note(error);
+      throw error;
     } finally {
-      await loop.close();
       operation.end();
     }
   }
 
   async *#records(
     options: ConsumeOptions,
-    make: (record: LogRecord) => ConsumedRecord,
-    ready: Ready<ConsumedRecord>,
+    { make, ready, onProgress }: Delivery,
     ...ends: readonly AbortSignal[]
   ): RecordLoop {
     checkConsume(options, cursorNames);
@@ -429,6 +460,7 @@ export class ClientLog {
       if (number !== undefined) await number.find(range, consistency);
       if (match !== undefined) await keys?.pass(range);
       for await (const batch of new RangeReader(reads, range).batches()) {
+        if (batch.count === 0) onProgress?.(batch.offset);
         const records = ownRecords(batch, make, signal);
         ready.items = records;
         yield* records;
@@ -446,19 +478,32 @@ export class ClientLog {
    * @throws ProglogError `invalid-request`
    */
   stream(key: string): RecordStream {
-    const { options: own, operations, attend } = this.#parts;
+    const { options: own, operations, attend, reads } = this.#parts;
     return new KeyStream(key, {
       turns: this.#turns,
       ...own,
       operations,
       attend,
       consume: (options) => this.consume(options),
-      append: async (values, options) =>
-        this.produceBatch(
-          values.map((value) => withKey(value, key)),
-          options,
-        ),
+      append: async (values, options, move) => {
+        const records = values.map((value) => withKey(value, key));
+        return this.#appendToStream(records, options, move);
+      },
+      inTurn: async (after, update) =>
+        CursorRecord.loopOf(after).append(after.offset + 1, reads.parts.servers, update),
     });
+  }
+
+  async #appendToStream(
+    records: readonly RecordInput[],
+    options: Omit<AppendOptions, "sequence">,
+    move: Promise<CursorMove> | undefined,
+  ): Promise<BatchReceipt> {
+    if (move === undefined || options.after === undefined) {
+      return this.produceBatch(records, options);
+    }
+    const terms = { ...options, after: CursorRecord.withMove(options.after, move) };
+    return this.#apart.updates.run(async (producer) => producer.produceBatch(records, terms));
   }
 
   /**
@@ -468,9 +513,7 @@ export class ClientLog {
    *   reason.
    */
   async cursors(options: AdminOptions = {}): Promise<readonly CursorDescription[]> {
-    refuseUnknownOptions(options, adminNames);
-    const { calls, name } = this.#parts;
-    return calls.run("read", options, async (node, limits) => node.listCursors(name, limits));
+    return this.#cursors.list(options);
   }
 
   /**
@@ -479,10 +522,7 @@ export class ClientLog {
    * @throws ProglogError `unknown-cursor`; the errors of `cursors()`.
    */
   async cursor(name: string, options: AdminOptions = {}): Promise<CursorDescription> {
-    refuseUnknownOptions(options, adminNames);
-    checkCursorName(name);
-    const { calls, name: log } = this.#parts;
-    return calls.run("read", options, async (node, limits) => node.findCursor(log, name, limits));
+    return this.#cursors.find(name, options);
   }
 
   /**
@@ -496,13 +536,7 @@ export class ClientLog {
     offset: number,
     options: SetCursorOptions = {},
   ): Promise<CursorDescription> {
-    refuseUnknownOptions(options, ["reset", ...adminNames]);
-    checkCursorName(name);
-    checkOffset(offset);
-    const { reset = false, ...rest } = options;
-    const { calls, name: log } = this.#parts;
-    const request = { type: "put", log, name, offset, reset } as const;
-    return calls.run("write", rest, async (node, limits) => node.changeCursor(request, limits));
+    return this.#cursors.set(name, offset, options);
   }
 
   /**
@@ -511,10 +545,6 @@ export class ClientLog {
    * @throws ProglogError `unknown-cursor`, `outcome-unknown`; the errors of `cursors()`.
    */
   async deleteCursor(name: string, options: AdminOptions = {}): Promise<void> {
-    refuseUnknownOptions(options, adminNames);
-    checkCursorName(name);
-    const { calls, name: log } = this.#parts;
-    const request = { type: "delete", log, name } as const;
-    await calls.run("write", options, async (node, limits) => node.changeCursor(request, limits));
+    await this.#cursors.delete(name, options);
   }
 }

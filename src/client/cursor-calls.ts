@@ -13,11 +13,21 @@ interface TryLimits {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** With `logId`, the call fails with `unknown-log` if another log has the name now. */
+type LogLimits = TryLimits & { readonly logId?: number | undefined };
+
 /** The calls to one node. */
 export interface CursorNode {
   findLog(name: string, limits: TryLimits): Promise<LogDescription>;
-  findCursor(log: string, name: string, limits: TryLimits): Promise<CursorDescription>;
+  findCursor(log: string, name: string, limits: LogLimits): Promise<CursorDescription>;
+  listCursors(log: string, limits: LogLimits): Promise<readonly CursorDescription[]>;
   changeCursor(request: CursorRequest, limits: TryLimits): Promise<CursorDescription>;
+}
+
+/** How long a call may take, with all its tries. */
+export interface CallDeadline {
+  readonly signal: AbortSignal;
+  readonly deadlineMs: number;
 }
 
 type Ask<T> = (node: CursorNode, limits: TryLimits) => Promise<T>;
@@ -31,11 +41,5 @@ export type CursorPace = "read" | "write" | "repeatable";
 /** Asks one node after another. */
 export interface CursorCalls {
   /** @throws ProglogError; the signal's reason. */
-  ask<T>(
-    pace: CursorPace,
-    limits: { readonly signal: AbortSignal; readonly deadlineMs: number },
-    ask: Ask<T>,
-  ): Promise<T>;
-  /** Like `ask`, but with a time limit that starts now. */
-  run<T>(pace: CursorPace, options: { readonly timeoutMs: number }, ask: Ask<T>): Promise<T>;
+  ask<T>(pace: CursorPace, limits: CallDeadline, ask: Ask<T>): Promise<T>;
 }

@@ -1,26 +1,29 @@
 /**
- * Manages the cursor of one loop over records: finds or claims the cursor, and moves it past the
- * records that the program is done with. An append with the option `after` moves the cursor too. In
- * this file, "the append's record" means the record in `after`.
+ * Manages the cursor of one loop over records: finds or claims the cursor, passes the records on,
+ * and releases the claim. cursor-moves.ts decides when the cursor moves, and how far.
  *
- * Invariants:
- * - The cursor moves in the order of the program's calls. So it never passes a record whose append
- *   is under way or has just failed.
- * - At most one commit is under way. Commits that are requested meanwhile are sent together.
- * - The loop gets no records while its claim may have expired.
+ * Invariant: the loop gets no records while its claim may have expired.
  *
  * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import type { ErrorCode } from "../common/errors.js";
 import type { CursorDescription, CursorMove } from "../common/log-description.js";
 import type { Random } from "../common/random.js";
-import type { CursorCalls } from "./cursor-calls.js";
+import type { CallDeadline, CursorCalls } from "./cursor-calls.js";
+import { CursorMoves } from "./cursor-moves.js";
+import type { Stretch } from "./cursor-moves.js";
+import { startOfLog } from "./cursor-admin.js";
+import { beforeChange, notApplied } from "./not-applied.js";
 import type { Attend, Operations } from "./operations.js";
+import { trimmedTo } from "./trimmed-start.js";
 
 export interface CursorParts {
   /** The log's name. */
   readonly log: string;
+  /** The log's id. Undefined for the default log. */
+  readonly logId?: number | undefined;
   readonly name: string;
   readonly calls: CursorCalls;
   /** The cluster. Only appends to this cluster can move the cursor. */
@@ -35,21 +38,17 @@ export interface CursorParts {
   readonly timeoutMs: number;
 }
 
-/** How long a call may take, with all its tries. */
-type Deadline = Parameters<CursorCalls["ask"]>[1];
+/** Reads the records from an offset on, and reports how far it has looked for matching ones. */
+export type ReadFrom<Item> = (
+  from: number,
+  onProgress: (offset: number) => void,
+) => AsyncIterable<Item>;
 
-/** Commits that are sent together. */
-interface Commit {
-  offset: number;
-  readonly done: Promise<void>;
-}
-
-/** How an append moves the cursor. */
-interface Step {
-  readonly to: number;
-  /** Undefined until earlier commits have ended. */
-  from: number | undefined;
-  hasFailed: boolean;
+export interface LoopTerms {
+  readonly exclusive: boolean;
+  readonly signal: AbortSignal;
+  /** How long to wait while no node can answer. */
+  readonly patienceMs: number;
 }
 
 /** How long a claim lasts without a renewal. */
@@ -58,11 +57,16 @@ const claimMs = 30_000;
 const renewMs = 5000;
 /** How long a node lets a claim wait in line, and how long the answer may take after that. */
 const lineMs = { waitMs: 30_000, answerMs: 5000 };
-/** How long the end of a loop may wait until its claim is released. */
-const releaseMs = 2000;
+/** How long a change may take that the program hasn't asked for: a release, or a skip. */
+const ownChangeMs = 2000;
+/** How often the cursor is moved past records that the filter has left out. */
+const skipMs = 1000;
 
 /** Errors which say that another reader has the cursor now, or that the cursor was deleted. */
 const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "unknown-cursor"]);
+
+/** What a record needs of its loop. */
+export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit" | "append">;
 
 export class CursorLoop {
   readonly #parts: CursorParts;
@@ -76,24 +80,18 @@ export class CursorLoop {
    * was sent.
    */
   #heldUntilMs = Infinity;
-  /** Where the cursor stands once all calls so far are done. */
-  #stands = 0;
-  /** The commit that is sent next. Undefined once it is sent, or once an append follows it. */
-  #next: Commit | undefined;
-  /** Settles when all commits so far have ended. */
-  #committed: Promise<void> = Promise.resolve();
-  /** Appends under way that move the cursor. */
-  readonly #appends = new Set<Promise<unknown>>();
+  readonly #moves = new CursorMoves(async (move) => this.#commit(move));
+  /** The offset after the last record that the program got, or where the loop started. */
+  #given = 0;
   /**
-   * The moves of the cursor that failed appends asked for. Each key is the cursor's new offset, and
-   * each value is its old offset.
-   *
-   * If the program repeats such an append, the repeat makes the same move. So if the first try was
-   * applied after all, the cluster refuses the repeat. If the first try wasn't applied, the cluster
-   * refuses appends for later records until the repeat succeeds, because they would skip the failed
-   * append's record.
+   * If the loop has just created the cursor, where the log ended then; otherwise 0. Such a cursor
+   * stands for the start of the log, even if retention moves the start before the first read.
    */
-  readonly #failed = new Map<number, number>();
+  #createdAtEnd = 0;
+  #skipping: Timer | undefined;
+  #isClosed = false;
+  /** `sent`: the loop has ended, but the release of its claim isn't confirmed. */
+  #release: "none" | "sent" | "done" = "none";
   readonly #losing = new AbortController();
   /** Aborts when the claim is released. */
   readonly #releasing = new AbortController();
@@ -112,16 +110,80 @@ export class CursorLoop {
     return this.#losing.signal;
   }
 
+  /** Yields the records from the cursor on, and closes the loop. */
+  async *records<Item extends { readonly offset: number }>(
+    { exclusive, signal, patienceMs }: LoopTerms,
+    read: ReadFrom<Item>,
+  ): AsyncGenerator<Item, void, undefined> {
+    const limits = (): CallDeadline => ({
+      signal,
+      deadlineMs: this.#parts.clock.now() + patienceMs,
+    });
+    try {
+      await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
+      for (;;) {
+        try {
+          for await (const record of read(this.#given, (offset) => this.#leaveOut(offset))) {
+            if (!this.isHeld) await this.hold(signal, patienceMs);
+            this.#leaveOut(record.offset);
+            this.#given = record.offset + 1;
+            yield record;
+          }
+          return;
+        } catch (error) {
+          const from = this.#given;
+          const to = trimmedTo(error);
+          if (to <= from || to > this.#createdAtEnd) throw error;
+          this.#begin(await this.#put({ from, to }, limits()));
+        }
+      }
+    } finally {
+      await this.close();
+    }
+  }
+
+  #begin({ id, offset }: CursorDescription): number {
+    this.#id = id;
+    this.#given = offset;
+    this.#moves.reach(offset);
+    return offset;
+  }
+
+  /** Notes that the program gets no further record before an offset. */
+  #leaveOut(offset: number): void {
+    this.#createdAtEnd = 0;
+    if (offset <= this.#given) return;
+    this.#moves.leaveOut({ from: this.#given, to: offset });
+    this.#skipLater();
+  }
+
+  #skipLater(): void {
+    if (this.#isClosed) return;
+    this.#skipping ??= this.#parts.clock.setTimer(skipMs, () => {
+      void this.#moves.inTurn(async () => this.#skip());
+    });
+  }
+
+  /** Never rejects. The program may only want to read, and may not even be allowed to commit. */
+  async #skip(): Promise<void> {
+    this.#skipping = undefined;
+    if (this.lost.aborted) return;
+    try {
+      await this.#moves.skip(async (move) => this.#move(move, ownChangeMs));
+    } catch (error) {
+      if (!(error instanceof ProglogError)) return;
+      if (error.code === "cursor-moved") this.#noteLoss(error);
+      else if (error.retryable || error.outcome === "unknown") this.#skipLater();
+    }
+  }
+
   /**
    * Finds the cursor, or creates it at the start of the log.
    *
    * @returns The offset at which it stands.
    */
-  async open(limits: Deadline): Promise<number> {
-    const { id, offset } = await this.#findOrCreate(limits);
-    this.#id = id;
-    this.#stands = offset;
-    return offset;
+  async open(limits: CallDeadline): Promise<number> {
+    return this.#begin(await this.#findOrCreate(limits));
   }
 
   /**
@@ -134,12 +196,10 @@ export class CursorLoop {
     const { random, clock, reader } = this.#parts;
     this.#holder = `${reader}-${random.uuid().slice(0, 8)}`;
     this.#heldUntilMs = clock.now() + claimMs;
-    const { id, epoch, offset } = await this.#claim(this.#holder, signal, patienceMs);
-    this.#id = id;
-    this.#epoch = epoch;
-    this.#stands = offset;
+    const claimed = await this.#claim(this.#holder, signal, patienceMs);
+    this.#epoch = claimed.epoch;
     this.#renewLater();
-    return offset;
+    return this.#begin(claimed);
   }
 
   /** False if the claim may have expired, because no node has confirmed a renewal for too long. */
@@ -159,18 +219,25 @@ export class CursorLoop {
     while (!this.isHeld) await this.#renew({ signal, deadlineMs });
   }
 
-  async #findOrCreate(limits: Deadline): Promise<CursorDescription> {
-    const { log, name, calls } = this.#parts;
-    try {
-      return await calls.ask("read", limits, async (node, tryLimits) =>
-        node.findCursor(log, name, tryLimits),
-      );
-    } catch (error) {
-      if (!(error instanceof ProglogError) || error.code !== "unknown-cursor") throw error;
-      const { startOffset } = await calls.ask("read", limits, async (node, tryLimits) =>
-        node.findLog(log, tryLimits),
-      );
-      return this.#put(startOffset, limits);
+  async #findOrCreate(limits: CallDeadline): Promise<CursorDescription> {
+    const { log, logId, name, calls } = this.#parts;
+    for (;;) {
+      try {
+        return await calls.ask("read", limits, async (node, tryLimits) =>
+          node.findCursor(log, name, { ...tryLimits, logId }),
+        );
+      } catch (error) {
+        if (!hasCode(error, "unknown-cursor")) throw error;
+      }
+      const to = await startOfLog(this.#parts, limits);
+      try {
+        const created = await this.#put({ from: 0, to }, limits);
+        if (created.offset === to) this.#createdAtEnd = to + created.lag;
+        return created;
+      } catch (error) {
+        // Another reader has created the cursor and claimed it in the meantime.
+        if (!hasCode(error, "cursor-taken")) throw error;
+      }
     }
   }
 
@@ -180,20 +247,23 @@ export class CursorLoop {
     patienceMs: number,
   ): Promise<CursorDescription> {
     const { log, name, calls, clock } = this.#parts;
-    const { waitMs, answerMs } = lineMs;
-    const request = { type: "claim", log, name, holder, waitMs } as const;
     for (;;) {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
       // An earlier try may have succeeded although its answer was lost.
       if (found.holder === holder) return found;
+      // A cursor isn't new any more after another reader has had it. So the loop must notice a wait.
+      const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs.waitMs;
+      const request = { type: "claim", log, name, id: found.id, holder, waitMs } as const;
+      const timeoutMs = waitMs + lineMs.answerMs;
       try {
         const limits = { signal, deadlineMs: clock.now() + patienceMs + waitMs };
         return await calls.ask("write", limits, async (node, tryLimits) =>
-          node.changeCursor(request, { signal: tryLimits.signal, timeoutMs: waitMs + answerMs }),
+          node.changeCursor(request, { signal: tryLimits.signal, timeoutMs }),
         );
       } catch (error) {
         signal.throwIfAborted();
         if (!(error instanceof ProglogError)) throw error;
+        this.#createdAtEnd = 0;
         // Somebody may have deleted the cursor.
         const isPassing = error.code === "cursor-taken" || error.code === "unknown-cursor";
         if (!isPassing && error.outcome !== "unknown") throw error;
@@ -210,12 +280,12 @@ export class CursorLoop {
       void this.#renew({ signal, deadlineMs: clock.now() + renewMs })
         .catch(() => undefined)
         .then(() => {
-          if (!signal.aborted && !this.lost.aborted) this.#renewLater();
+          if (!signal.aborted && this.#hasClaim) this.#renewLater();
         });
     });
   }
 
-  async #renew(limits: Deadline): Promise<void> {
+  async #renew(limits: CallDeadline): Promise<void> {
     const { log, name, calls, clock } = this.#parts;
     const claim = { holder: this.#holder, epoch: this.#epoch };
     const request = { type: "claim", log, name, id: this.#id, ...claim } as const;
@@ -230,114 +300,93 @@ export class CursorLoop {
     }
   }
 
-  async #put(offset: number, limits: Deadline): Promise<CursorDescription> {
-    const { log, name, calls } = this.#parts;
-    const move = { offset, epoch: this.#epoch };
-    const request = { type: "put", log, name, id: this.#id, ...move } as const;
+  /** True if the loop has claimed the cursor, and hasn't been told that the claim has ended. */
+  get #hasClaim(): boolean {
+    return this.#epoch > 0 && (!this.lost.aborted || hasCode(this.lost.reason, "cursor-moved"));
+  }
+
+  /**
+   * The epoch for a move. A release adds 1 to the cursor's epoch. So after the loop's end, the
+   * cluster accepts a move only if no other reader has claimed the cursor since then.
+   */
+  async #epochNow(limits: CallDeadline): Promise<number> {
+    if (this.#release === "sent") await beforeChange(this.#sendRelease(limits));
+    return this.#release === "done" ? this.#epoch + 1 : this.#epoch;
+  }
+
+  async #put({ from, to }: Stretch, limits: CallDeadline): Promise<CursorDescription> {
+    const { log, logId, name, calls } = this.#parts;
+    // A cursor's id names its log too.
+    const meant =
+      this.#id === undefined ? { logId } : { id: this.#id, from: from > 0 ? from : undefined };
+    const epoch = await this.#epochNow(limits);
+    const request = { type: "put", log, name, ...meant, offset: to, epoch } as const;
     return calls.ask("repeatable", limits, async (node, tryLimits) =>
       node.changeCursor(request, tryLimits),
     );
   }
 
-  /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
-  async commit(offset: number): Promise<void> {
-    const commit = this.#next ?? this.#newCommit(offset);
-    commit.offset = Math.max(commit.offset, offset);
-    await this.#parts.attend(commit.done);
-  }
-
-  #newCommit(offset: number): Commit {
-    // If one of these appends fails, the cursor must not pass its record.
-    const before = Promise.all([this.#committed, ...this.#appends]).catch((error: unknown) => {
-      this.#begin(commit);
-      throw error;
-    });
-    const commit: Commit = { offset, done: before.then(async () => this.#send(commit)) };
-    this.#next = commit;
-    // The callers of `commit` get the error. The next commit makes up for a failed one.
-    this.#committed = commit.done.catch(() => undefined);
-    return commit;
-  }
-
-  /** Stops later calls from joining this commit. */
-  #begin(commit: Commit): void {
-    if (this.#next === commit) this.#next = undefined;
-  }
-
-  async #send(commit: Commit): Promise<void> {
-    this.#begin(commit);
-    const { operations, clock, timeoutMs } = this.#parts;
+  async #within<T>(timeoutMs: number, call: (limits: CallDeadline) => Promise<T>): Promise<T> {
+    const { operations, clock } = this.#parts;
     const operation = operations.begin();
     try {
-      const { signal } = operation;
-      await this.#put(commit.offset, { signal, deadlineMs: clock.now() + timeoutMs });
-      this.#stands = Math.max(this.#stands, commit.offset);
-    } catch (error) {
-      throw this.#noteLoss(error);
+      return await call({ signal: operation.signal, deadlineMs: clock.now() + timeoutMs });
     } finally {
       operation.end();
     }
+  }
+
+  async #move(move: Stretch, timeoutMs: number): Promise<void> {
+    await this.#within(timeoutMs, async (limits) => this.#put(move, limits));
+  }
+
+  async #commit(move: Stretch): Promise<void> {
+    try {
+      await this.#move(move, this.#parts.timeoutMs);
+    } catch (error) {
+      throw this.#noteLoss(error);
+    }
+  }
+
+  /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
+  async commit(offset: number): Promise<void> {
+    await this.#parts.attend(this.#moves.commit(offset));
   }
 
   /**
    * Makes an append that moves the cursor to an offset.
    *
    * @param servers The cluster that gets the append.
-   * @param produce Must take its place in the order of appends at once, and must wait for the move
-   *   before it sends anything.
+   * @param produce An async function. It is called at once, and must wait for the move before it
+   *   sends anything. Returns undefined if it has decided not to append.
    */
-  async append<T>(
+  append<T>(
     offset: number,
     servers: object,
     produce: (move: Promise<CursorMove>) => Promise<T>,
   ): Promise<T> {
     if (servers !== this.#parts.servers) {
       const detail = "Option after must be a record that the same client has read.";
-      throw new ProglogError("invalid-request", detail);
+      return Promise.reject(new ProglogError("invalid-request", detail));
     }
-    this.#next = undefined;
-    const append = this.#append(offset, produce);
-    this.#appends.add(append);
-    try {
-      return await append;
-    } finally {
-      this.#appends.delete(append);
-    }
-  }
-
-  async #append<T>(to: number, produce: (move: Promise<CursorMove>) => Promise<T>): Promise<T> {
-    const step: Step = { to, from: undefined, hasFailed: false };
-    const move = this.#move(step);
-    // If the append fails early, nothing awaits the move, so nothing else handles its error.
-    move.catch(() => undefined);
-    try {
-      const receipt = await produce(move);
-      for (const failed of this.#failed.keys()) if (failed <= to) this.#failed.delete(failed);
-      return receipt;
-    } catch (error) {
-      step.hasFailed = true;
-      if (step.from !== undefined) {
-        this.#failed.set(to, step.from);
-        this.#noteLoss(error);
-      }
-      throw error;
-    }
-  }
-
-  /** Waits until earlier commits have ended, and returns how the append moves the cursor. */
-  async #move(step: Step): Promise<CursorMove> {
-    await this.#committed;
-    const { log, name } = this.#parts;
-    const { to } = step;
-    const from = this.#failed.get(to) ?? this.#stands;
-    if (to <= from) {
-      const detail = `The cursor is already past this record, at offset ${String(from)}.`;
-      throw new ProglogError("cursor-moved", detail, { fields: { offset: from } });
-    }
-    this.#stands = Math.max(this.#stands, to);
-    step.from = from;
-    if (step.hasFailed) this.#failed.set(to, from);
-    return { log, name, id: this.#id, from, to, epoch: this.#epoch };
+    let isSent = false;
+    const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
+      const { log, name, timeoutMs } = this.#parts;
+      const { from, to } = await stretch;
+      const epoch = await this.#within(timeoutMs, async (limits) => this.#epochNow(limits));
+      isSent = true;
+      return { log, name, id: this.#id, from, to, epoch };
+    };
+    return this.#moves.append(offset, (stretch) => {
+      const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
+      // If the append fails early, nothing awaits the move, so nothing else handles its error.
+      move.catch(() => undefined);
+      const call = produce(move);
+      call.catch((error: unknown) => {
+        if (isSent) this.#noteLoss(error);
+      });
+      return call;
+    });
   }
 
   /** Ends the loop if an error says that the cursor is lost. @returns The error for the caller. */
@@ -359,19 +408,37 @@ export class CursorLoop {
 
   /** Waits until all calls so far have ended, and releases the claim. */
   async close(): Promise<void> {
-    await Promise.allSettled([this.#committed, ...this.#appends]);
-    if (this.#epoch === 0) return;
-    this.#releasing.abort();
-    this.#renewal?.cancel();
-    if (this.lost.aborted) return;
+    this.#isClosed = true;
+    this.#skipping?.cancel();
+    const end = async (): Promise<void> => {
+      await this.#skip();
+      this.#releasing.abort();
+      this.#renewal?.cancel();
+      if (!this.#hasClaim) return;
+      this.#release = "sent";
+      // If this fails, the claim ends by itself, because nobody renews it.
+      await this.#within(ownChangeMs, async (limits) => this.#sendRelease(limits)).catch(
+        () => undefined,
+      );
+    };
+    await this.#parts.attend(this.#moves.inTurn(end));
+  }
+
+  async #sendRelease(limits: CallDeadline): Promise<void> {
     const { log, name, calls } = this.#parts;
     const request = { type: "release", log, name, id: this.#id, epoch: this.#epoch } as const;
     try {
-      await calls.run("write", { timeoutMs: releaseMs }, async (node, limits) =>
-        node.changeCursor(request, limits),
+      await calls.ask("repeatable", limits, async (node, tryLimits) =>
+        node.changeCursor(request, tryLimits),
       );
-    } catch {
-      // The claim then ends by itself, because nobody renews it.
+    } catch (error) {
+      // The claim has ended already.
+      if (!hasCode(error, "cursor-taken")) throw error;
     }
+    this.#release = "done";
   }
+}
+
+function hasCode(error: unknown, code: ErrorCode): boolean {
+  return error instanceof ProglogError && error.code === code;
 }

@@ -2,15 +2,17 @@
  * The records of a loop with a cursor. Each can move the cursor past itself, with `commit()` or
  * together with an append.
  */
+import { ProglogError } from "../common/errors.js";
+import type { CursorMove } from "../common/log-description.js";
 import type { LogRecord } from "../common/record.js";
-import type { CursorLoop } from "./cursor-loop.js";
+import type { RecordsLoop } from "./cursor-loop.js";
 import { ConsumedRecord } from "./record.js";
 
 /** A record from a loop with a cursor. */
 export class CursorRecord extends ConsumedRecord {
-  readonly #loop: CursorLoop;
+  readonly #loop: RecordsLoop;
 
-  constructor(record: LogRecord, loop: CursorLoop) {
+  constructor(record: LogRecord, loop: RecordsLoop) {
     super(record);
     this.#loop = loop;
   }
@@ -25,8 +27,23 @@ export class CursorRecord extends ConsumedRecord {
     return this.#loop.epoch;
   }
 
-  static loopOf(record: CursorRecord): CursorLoop {
-    return record.#loop;
+  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
+  static loopOf(record: CursorRecord): RecordsLoop {
+    const isRecord: boolean = record instanceof CursorRecord;
+    if (isRecord) return record.#loop;
+    const detail = "Option after must be a record from a loop with a cursor.";
+    throw new ProglogError("invalid-request", detail);
+  }
+
+  /** Returns the option `after` for the appends of a call that already has its move. */
+  static withMove(record: CursorRecord, move: Promise<CursorMove>): CursorRecord {
+    const { offset, timestampMs, value, epoch } = record;
+    const loop: RecordsLoop = {
+      epoch,
+      commit: async () => record.commit(),
+      append: async (_offset, _servers, produce) => produce(move),
+    };
+    return new CursorRecord({ offset, timestampMs, value }, loop);
   }
 
   /**

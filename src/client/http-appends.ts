@@ -5,8 +5,8 @@
  * Records that are appended while a request is under way go together in the next request. Each call
  * ends once: with an answer, with an error, or because its caller aborted it.
  *
- * Invariants: a request that may have been applied is sent again with the same records and the same
- * sequence. A call that ended with `not_applied` is never sent afterwards.
+ * Invariants: a request that may have been applied is sent again with the same records, sequence
+ * and `since`. A call that ended with `not_applied` is never sent afterwards.
  */
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -28,7 +28,7 @@ import { refuseUnknownOptions } from "./known-options.js";
 import { linkedAbort } from "./linked-abort.js";
 import { onAbort, signalOf } from "./on-abort.js";
 import { unlessAborted } from "./operations.js";
-import { checkTimeout } from "./read-options.js";
+import { checkOffset, checkTimeout } from "./read-options.js";
 import { checkRecord, JsonValue } from "./record-input.js";
 import { pauseBeforeTry } from "./try-pause.js";
 
@@ -90,6 +90,8 @@ export interface HttpAppendsParts {
   readonly random: Random;
   readonly deliveryTimeoutMs: number;
   readonly appendsWaitingMax: number;
+  /** Shared by all queues of the client: a position that the cluster has reached, or 0. */
+  readonly known: { position: number };
   /** Aborts when the client closes. */
   readonly closing: AbortSignal;
 }
@@ -101,6 +103,12 @@ const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
 const messagesMax = 1000;
 const messageCharsMax = 256 * 1024;
+/** No node accepts a longer request, however large its records may be. */
+const requestCharsMax = (16 * 1024 + 64) * 1024;
+/** A node accepts 16 KiB for the URL and the headers of a request together. */
+const pathCharsMax = 16 * 1024;
+/** The fields and parameters that release 0.2.0 refuses. */
+const newerNames = ["since", "json"];
 /** Errors that a single append in a request may have caused. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
 
@@ -174,11 +182,15 @@ class Append {
   }
 }
 
+type Numbering = Pick<Sending, "sequence" | "since">;
+
 /** One request, with all its tries. */
 class Sending {
   /** The appends that it carries. They don't change once a try may have been applied. */
   appends: readonly Append[];
-  readonly sequence: number;
+  sequence: number;
+  /** A position that the cluster had reached before the first try with this sequence. */
+  since: number;
   /** The latest deadline of its appends. */
   readonly deadlineMs: number;
   /** Aborts once no caller is waiting for any of this request's appends. */
@@ -189,9 +201,10 @@ class Sending {
   /** Why the last try failed. */
   last = notSent();
 
-  constructor(appends: readonly Append[], sequence: number) {
+  constructor(appends: readonly Append[], { sequence, since }: Numbering) {
     this.appends = appends;
     this.sequence = sequence;
+    this.since = since;
     this.deadlineMs = Math.max(...appends.map((append) => append.deadlineMs));
     for (const append of appends) append.sending = this;
   }
@@ -227,7 +240,8 @@ export class HttpAppends {
 
   constructor(parts: HttpAppendsParts) {
     this.#parts = parts;
-    this.#producerId = parts.random.uuid();
+    // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+    this.#producerId = `~${parts.random.uuid()}`;
   }
 
   /**
@@ -251,7 +265,7 @@ export class HttpAppends {
       throw invalid("Over HTTP, bytes can't be part of a batch. Append them alone.");
     }
     const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
-    const { w, timeoutMs = deliveryTimeoutMs } = options;
+    const { timeoutMs = deliveryTimeoutMs } = options;
     const signal = signalOf(options.signal);
     if (closing.aborted) throw closed("not_applied");
     if (this.#queue.size >= appendsWaitingMax) {
@@ -260,7 +274,7 @@ export class HttpAppends {
         "Too many appends are waiting in this client (appendsWaitingMax).",
       );
     }
-    if (typeof w === "number" && !(w >= 2)) throw invalid("Option w must be at least 2 members.");
+    checkNumbers(options);
     if (signal?.aborted === true) throw abortedError(false, signal);
     const deadlineMs = clock.now() + timeoutMs;
     const append = new Append(values, { ...options, headers }, deadlineMs, move);
@@ -289,11 +303,28 @@ export class HttpAppends {
     // Wait, so that all calls of this turn of the event loop share a request.
     await Promise.resolve();
     while (this.#queue.size > 0 && !this.#parts.closing.aborted) {
-      await this.#send(new Sending(this.#take(), this.#sequence++));
+      await this.#send(new Sending(this.#take(), this.#number()));
     }
     for (const append of this.#queue) append.settle(closed("not_applied"));
     this.#queue.clear();
     this.#isSending = false;
+  }
+
+  #number(): Numbering {
+    return { sequence: this.#sequence++, since: this.#parts.known.position };
+  }
+
+  /**
+   * Handles the answer that the cluster may have applied and forgotten the request. If no try can
+   * have been applied, the request starts over from the cluster's position.
+   *
+   * @returns True if the request can be sent again.
+   */
+  #startsOver(sending: Sending, position: number): boolean {
+    this.#parts.known.position = position;
+    if (sending.mayBeApplied) return false;
+    Object.assign(sending, this.#number());
+    return true;
   }
 
   #take(): Append[] {
@@ -327,6 +358,10 @@ export class HttpAppends {
         break;
       } catch (thrown) {
         const last = asError(thrown, "unknown");
+        const { position } = last.fields;
+        if (last.code === "sequence-too-old" && typeof position === "number") {
+          if (this.#startsOver(sending, position)) continue;
+        }
         sending.last = last;
         if (last.outcome === "unknown") sending.mayBeApplied = true;
         if (!last.retryable && last.code !== "outcome-unknown") break;
@@ -365,14 +400,20 @@ export class HttpAppends {
     }
     const open = sending.next();
     const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
-    const producer = { producerId: this.#producerId, sequence: sending.sequence };
-    const terms = { ...producer, timeoutMs: copiesMs(timeoutMs) };
-    const request = requestOf(open, { ...terms, cursor }, place);
+    const { sequence, since } = sending;
+    const terms = {
+      producerId: this.#producerId,
+      sequence,
+      timeoutMs: copiesMs(timeoutMs),
+      cursor,
+    };
     sending.isUnderWay = true;
     try {
       const [traceparent = null] = tracesOfCalls(open) ?? [];
-      const asked = { ...request, ...limits, traceparent };
-      const answer = await servers.ask(server, asked, toJson);
+      const answer = await servers.withNewer(server, newerNames, async (isOld) => {
+        const request = checkSize(requestOf(open, { ...terms, since, isOld }, place));
+        return servers.ask(server, { ...request, ...limits, traceparent }, toJson);
+      });
       const { offset, timestampMs } = receiptOf(answer);
       for (const [nth, append] of open.entries()) {
         append.settle({ offset: offset + nth, timestampMs });
@@ -404,6 +445,39 @@ export class HttpAppends {
   }
 }
 
+interface AppendRequest {
+  readonly path: string;
+  readonly init: PlainInit & { readonly body: string | Blob };
+}
+
+/**
+ * Refuses numbers that JSON can't represent. Such a call would fail on each try, and delay others.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+function checkNumbers({ expectedOffset, w = "all" }: HttpProduceOptions): void {
+  if (expectedOffset !== undefined) checkOffset(expectedOffset);
+  if (w === "majority" || w === "all" || (Number.isSafeInteger(w) && w >= 2)) return;
+  throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
+}
+
+/**
+ * Refuses a request that is too large for any node. The node would cut the connection, so the
+ * client would take the outcome for unknown, and delay other calls with its retries.
+ *
+ * @throws ProglogError `record-too-large`, `invalid-request`
+ */
+function checkSize(request: AppendRequest): AppendRequest {
+  const { body } = request.init;
+  if (request.path.length > pathCharsMax) {
+    const detail = "With bytes as the value, the key, headers and conditions must fit in 16 KiB.";
+    throw new ProglogError("invalid-request", detail);
+  }
+  if ((typeof body === "string" ? body.length : body.size) <= requestCharsMax) return request;
+  const detail = "The append is over 16 MiB, so no node accepts it.";
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestCharsMax } });
+}
+
 /**
  * Makes the request for some appends.
  *
@@ -414,18 +488,23 @@ function requestOf(
   sent: {
     readonly producerId: string;
     readonly sequence: number;
+    readonly since: number;
     readonly timeoutMs: number;
     readonly cursor: CursorMove | undefined;
+    /** True for a server that refuses `newerNames`. */
+    readonly isOld: boolean;
   },
   place: LogPlace,
-): { readonly path: string; readonly init: PlainInit } {
+): AppendRequest {
   const [first] = appends;
   const [only] = first?.values ?? [];
-  const { producerId, sequence, cursor } = sent;
+  const { producerId, sequence, cursor, isOld } = sent;
+  const since = isOld ? undefined : sent.since;
   const timeoutMs = first?.terms.w === undefined ? undefined : sent.timeoutMs;
   if (first !== undefined && only instanceof Uint8Array) {
     const query = new URLSearchParams({ producerId, sequence: String(sequence) });
     const { key, headers = {}, expectedOffset, ifUnchanged, w } = first.terms;
+    if (since !== undefined) query.set("since", String(since));
     if (key !== undefined) query.set("key", key);
     if (expectedOffset !== undefined) query.set("expectedOffset", String(expectedOffset));
     if (ifUnchanged !== undefined) query.set("ifUnchanged", JSON.stringify(ifUnchanged));
@@ -438,13 +517,25 @@ function requestOf(
     const body = new Blob([only]);
     return { path: place.path(query.toString()), init: { method: "POST", headers: type, body } };
   }
-  const texts = appends
-    .flatMap(({ values }) => values)
-    .map((value) => (value instanceof JsonValue ? value.text : JSON.stringify(value)));
+  const values = appends.flatMap((append) => append.values);
+  const texts = values.map((value) =>
+    value instanceof JsonValue ? value.text : JSON.stringify(value),
+  );
+  // Without this field, the server would store `json("42")` as the text 42.
+  const hasJsonString = values.some((value) => value instanceof JsonValue && /^"/.test(value.text));
+  const json = hasJsonString && !isOld ? values.map((one) => one instanceof JsonValue) : undefined;
   const message =
     texts.length === 1 ? `"message":${texts[0] ?? ""}` : `"messages":[${texts.join(",")}]`;
   // Insert the JSON text unchanged. Parsing it would round large numbers.
-  const terms = JSON.stringify({ ...first?.terms, producerId, sequence, timeoutMs, cursor });
+  const terms = JSON.stringify({
+    ...first?.terms,
+    producerId,
+    sequence,
+    since,
+    timeoutMs,
+    cursor,
+    json,
+  });
   const body = `{${message},${terms.slice(1)}`;
   const headers = { "content-type": "application/json" };
   return { path: place.path(), init: { method: "POST", headers, body } };

@@ -9,7 +9,7 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import { backoffMs } from "../common/random.js";
-import { stillUnknown } from "./call-errors.js";
+import { closedError, stillUnknown } from "./call-errors.js";
 import { asError } from "./http-errors.js";
 import type { CursorPace } from "./cursor-calls.js";
 import type { HttpServers } from "./http-servers.js";
@@ -75,6 +75,7 @@ export class HttpCalls {
     const { servers, clock, random, closing, readTimeoutMs } = this.parts;
     const { timeoutMs = readTimeoutMs } = options;
     const deadlineMs = clock.now() + timeoutMs;
+    if (pace !== "read" && closing.aborted) throw closedError("not_applied");
     const call = linkedAbort(closing, options.signal);
     const { signal } = call;
     /** The error of a try that may have made the change. Later refusals don't undo the change. */
@@ -89,6 +90,8 @@ export class HttpCalls {
           const patienceMs = pace === "write" ? leftMs : shortMs;
           return await ask({ server, timeoutMs: Math.min(leftMs, patienceMs), deadlineMs, signal });
         } catch (thrown) {
+          // The request was on its way when the client was closed.
+          if (pace !== "read" && closing.aborted) throw closedError("unknown");
           signal.throwIfAborted();
           error = asError(thrown, pace === "read" ? null : "unknown");
           const isUnsure = pace !== "read" && error.outcome === "unknown";
@@ -101,20 +104,25 @@ export class HttpCalls {
         const pauseMs = backoffMs(random, tries, backoff);
         if (!(await pauseBeforeTry(clock, pauseMs, { deadlineMs, signal }))) throw unsure ?? error;
       }
+    } catch (error) {
+      const isCutShort = unsure !== undefined && error === closing.reason;
+      throw isCutShort ? closedError("unknown") : error;
     } finally {
       call.end();
     }
   }
 
-  /**
-   * Starts the timeout of a call that has several steps.
-   *
-   * @returns A function that gives the options for the next step, with the time that is left.
-   */
-  startSteps({ signal, timeoutMs }: HttpCallOptions): () => HttpCallOptions {
-    const { clock, readTimeoutMs } = this.parts;
-    const deadlineMs = clock.now() + (timeoutMs ?? readTimeoutMs);
-    return () => ({ signal, timeoutMs: Math.max(1, deadlineMs - clock.now()) });
+  /** Like `run`, for one of several steps of a call that has a single deadline. */
+  async until<T>(
+    {
+      signal,
+      deadlineMs,
+    }: { readonly signal?: AbortSignal | undefined; readonly deadlineMs: number },
+    ask: (one: HttpTry) => Promise<T>,
+    pace: Pace = "read",
+  ): Promise<T> {
+    const timeoutMs = Math.max(1, deadlineMs - this.parts.clock.now());
+    return this.run({ signal, timeoutMs }, ask, pace);
   }
 }
 

@@ -29,6 +29,7 @@ import type { HttpServers } from "./http-servers.js";
 import type { LogPlace } from "./http-place.js";
 import { HttpStream } from "./http-stream.js";
 import { linkedAbort } from "./linked-abort.js";
+import { trimmedTo } from "./trimmed-start.js";
 import type { WaitLimit } from "./wait-limit.js";
 
 export interface HttpConsumerParts {
@@ -49,6 +50,10 @@ export interface HttpConsumerParts {
 
 export interface HttpRange {
   readonly from: number;
+  /** Before the first record, the reader may skip deleted records up to this offset. */
+  readonly startMax: number;
+  /** Only with `match`: gets the offset before which no further record matches. */
+  readonly onProgress?: ((offset: number) => void) | undefined;
   readonly follow: boolean;
   /** Only these records. */
   readonly match?: KeyMatch | undefined;
@@ -72,6 +77,8 @@ export class HttpConsumer {
   readonly #range: HttpRange;
   readonly #holders = new HolderSearch(async (server, _, signal) => this.#asks(server, signal));
   #next: number;
+  /** Where the reader starts. */
+  #start: number;
   /** True after a reconnect, until something shows that the log hasn't been replaced. */
   #isInDoubt = false;
   /** Number of streams that failed since the last record. */
@@ -83,6 +90,7 @@ export class HttpConsumer {
     this.#parts = parts;
     this.#range = range;
     this.#next = range.from;
+    this.#start = range.from;
   }
 
   /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
@@ -103,7 +111,7 @@ export class HttpConsumer {
       const consistency = isConfirmed ? this.#range.consistency : "local";
       const stream = this.#open(better ?? servers.current, consistency);
       better = undefined;
-      this.#isInDoubt = this.#next > this.#range.from;
+      this.#isInDoubt = this.#next > this.#start;
       try {
         for (;;) {
           const taken = await this.#take(stream);
@@ -120,6 +128,7 @@ export class HttpConsumer {
             signal.throwIfAborted();
           }
           this.#next = Math.max(this.#next, taken.next);
+          if (taken.next > 0) this.#range.onProgress?.(this.#next);
         }
         if (better === undefined && !this.#range.follow) {
           await this.#checkReach(stream.server, signal);
@@ -130,6 +139,7 @@ export class HttpConsumer {
         }
       } catch (error) {
         signal.throwIfAborted();
+        if (this.#startsLater(trimmedTo(error))) continue;
         if (!(error instanceof ProglogError) || !error.retryable) throw error;
         limit.failed(error);
       } finally {
@@ -144,6 +154,15 @@ export class HttpConsumer {
       this.#failures += 1;
       await sleep(clock, backoffMs(random, this.#failures, backoff), signal);
     }
+  }
+
+  /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
+  #startsLater(startOffset: number): boolean {
+    const isAllowed = this.#next === this.#start && startOffset <= this.#range.startMax;
+    if (!isAllowed || startOffset <= this.#next) return false;
+    this.#start = startOffset;
+    this.#next = startOffset;
+    return true;
   }
 
   /**

@@ -8,16 +8,18 @@ import type {
   CursorRequest,
   LogDescription,
 } from "../common/log-description.js";
-import type { CursorCalls, CursorNode } from "./cursor-calls.js";
+import type { CallDeadline, CursorCalls, CursorNode } from "./cursor-calls.js";
 import type { CursorLoop } from "./cursor-loop.js";
 import type { HttpCalls } from "./http-calls.js";
-import type { HttpCallOptions, Pace } from "./http-calls.js";
+import type { HttpTry, Pace } from "./http-calls.js";
+import { invalid } from "./http-errors.js";
 import type { HttpRecord } from "./http-record.js";
 import { toJson } from "./http-servers.js";
-import type { HttpServers } from "./http-servers.js";
+import type { Asked, HttpServers } from "./http-servers.js";
 
-type Limits = Parameters<CursorNode["findLog"]>[1];
-type Ask<T> = (node: HttpNode, limits: Limits) => Promise<T>;
+type Limits = Parameters<CursorNode["findCursor"]>[2];
+type Ask<T> = (node: CursorNode, limits: Limits) => Promise<T>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /** The calls about cursors to one server. */
 class HttpNode implements CursorNode {
@@ -34,59 +36,68 @@ class HttpNode implements CursorNode {
   }
 
   async findCursor(log: string, name: string, limits: Limits): Promise<CursorDescription> {
-    return (await this.#ask(limits, pathOf(log, name))) as CursorDescription;
+    const { logId } = limits;
+    return (await this.#ask(limits, pathOf(log, name), "GET", { logId })) as CursorDescription;
   }
 
   async listCursors(log: string, limits: Limits): Promise<readonly CursorDescription[]> {
-    const answer = await this.#ask(limits, `${pathOf(log)}/cursors`);
+    const { logId } = limits;
+    const answer = await this.#ask(limits, `${pathOf(log)}/cursors`, "GET", { logId });
     return (answer as { readonly cursors: readonly CursorDescription[] }).cursors;
   }
 
   /** @returns The cursor after the change; nothing if it was released or deleted. */
   async changeCursor(request: CursorRequest, limits: Limits): Promise<CursorDescription> {
-    return (await this.#change(request, limits)) as CursorDescription;
-  }
-
-  async #change(request: CursorRequest, limits: Limits): Promise<unknown> {
     const { type, log, name, ...fields } = request;
-    const path = pathOf(log, name);
-    switch (type) {
-      case "put":
-        return this.#ask(limits, path, "PUT", fields);
-      case "claim":
-        return this.#ask(limits, `${path}/claim`, "POST", fields);
-      case "release": {
-        const { id, epoch } = request;
-        const idQuery = id === undefined ? "" : `&id=${String(id)}`;
-        return this.#ask(limits, `${path}/claim?epoch=${String(epoch)}${idQuery}`, "DELETE");
-      }
-      case "delete":
-        return this.#ask(limits, path, "DELETE");
-    }
+    const [method, suffix] = routes[type];
+    const answer = await this.#ask(limits, pathOf(log, name) + suffix, method, fields);
+    return answer as CursorDescription;
   }
 
-  async #ask(limits: Limits, path: string, method = "GET", fields?: object): Promise<unknown> {
-    const { timeoutMs, signal = new AbortController().signal } = limits;
-    const headers = { "content-type": "application/json" };
-    const init = fields === undefined ? { method } : { method, headers, body: bodyOf(fields) };
+  async #ask(limits: Limits, path: string, method = "GET", fields: Fields = {}): Promise<unknown> {
+    const { signal = new AbortController().signal } = limits;
     const take = async (response: Response): Promise<unknown> =>
       response.status === 204 ? undefined : toJson(response);
-    return this.#servers.ask(this.#server, { path, init, timeoutMs, signal }, take);
+    return this.#servers.withNewer(this.#server, newerNames, async (isOld) => {
+      const given = Object.entries(fields).filter(
+        // An epoch of 0 means that there is no claim.
+        ([name, value]) =>
+          value !== undefined &&
+          !(name === "epoch" && value === 0) &&
+          !(isOld && newerNames.includes(name)),
+      );
+      const asked = { ...limits, ...requestOf(path, method, given), signal };
+      return this.#servers.ask(this.#server, asked, take);
+    });
   }
+}
+
+/** The fields and parameters that release 0.2.0 refuses. */
+const newerNames = ["logId", "from"];
+const routes = {
+  put: ["PUT", ""],
+  delete: ["DELETE", ""],
+  claim: ["POST", "/claim"],
+  release: ["DELETE", "/claim"],
+} as const;
+
+/** Puts the fields into the body, or into the query if the method has no body. */
+function requestOf(
+  path: string,
+  method: string,
+  fields: readonly (readonly [string, unknown])[],
+): Pick<Asked, "path" | "init"> {
+  if (method === "PUT" || method === "POST") {
+    const headers = { "content-type": "application/json" };
+    return { path, init: { method, headers, body: JSON.stringify(Object.fromEntries(fields)) } };
+  }
+  const query = fields.map(([name, value]) => `${name}=${String(value)}`).join("&");
+  return { path: query === "" ? path : `${path}?${query}`, init: { method } };
 }
 
 function pathOf(log: string, cursor?: string): string {
   const path = `/logs/${encodeURIComponent(log)}`;
   return cursor === undefined ? path : `${path}/cursors/${encodeURIComponent(cursor)}`;
-}
-
-/**
- * Makes the JSON of a request. An epoch of 0 is left out, because it means that there is no claim.
- */
-function bodyOf(fields: object): string {
-  return JSON.stringify(fields, (name, value: unknown) =>
-    name === "epoch" && value === 0 ? undefined : value,
-  );
 }
 
 export class HttpCursorCalls implements CursorCalls {
@@ -96,22 +107,11 @@ export class HttpCursorCalls implements CursorCalls {
     this.#calls = calls;
   }
 
-  async ask<T>(
-    pace: Pace,
-    { signal, deadlineMs }: Parameters<CursorCalls["ask"]>[1],
-    ask: Ask<T>,
-  ): Promise<T> {
-    const timeoutMs = Math.max(1, deadlineMs - this.#calls.parts.clock.now());
-    return this.run(pace, { signal, timeoutMs }, ask);
-  }
-
-  async run<T>(pace: Pace, options: HttpCallOptions, ask: Ask<T>): Promise<T> {
+  async ask<T>(pace: Pace, limits: CallDeadline, ask: Ask<T>): Promise<T> {
     const { servers } = this.#calls.parts;
-    return this.#calls.run(
-      options,
-      async ({ server, ...limits }) => ask(new HttpNode(servers, server), limits),
-      pace,
-    );
+    const askOne = async ({ server, ...tryLimits }: HttpTry): Promise<T> =>
+      ask(new HttpNode(servers, server), tryLimits);
+    return this.#calls.until(limits, askOne, pace);
   }
 }
 
@@ -138,8 +138,11 @@ export class HttpCursorRecord implements HttpRecord {
     return this.#loop.epoch;
   }
 
+  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
   static loopOf(record: HttpCursorRecord): CursorLoop {
-    return record.#loop;
+    const isRecord: boolean = record instanceof HttpCursorRecord;
+    if (isRecord) return record.#loop;
+    throw invalid("Option after must be a record from a loop with a cursor.");
   }
 
   /**

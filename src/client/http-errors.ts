@@ -4,6 +4,10 @@
  */
 import { isErrorCode, ProglogError } from "../common/errors.js";
 import type { ErrorFields, Outcome } from "../common/errors.js";
+import { notApplied } from "./not-applied.js";
+
+/** The statuses with which a proxy refuses a request for its size, without passing it on. */
+const tooLarge = [413, 414, 431];
 
 /** Reads the error from a response that isn't a success. Never rejects. */
 export async function problemFrom(response: Response): Promise<ProglogError> {
@@ -14,6 +18,10 @@ export async function problemFrom(response: Response): Promise<ProglogError> {
     unknown
   >;
   if (typeof code !== "string" || !isErrorCode(code)) {
+    if (tooLarge.includes(response.status)) {
+      const sentence = `The request is too large for a proxy (status ${String(response.status)}).`;
+      return new ProglogError("record-too-large", sentence);
+    }
     // The answer isn't from a node, but perhaps from a proxy. So it isn't known whether the request
     // was applied.
     const sentence = `The server answered ${String(response.status)}.`;
@@ -43,9 +51,7 @@ export function asError(thrown: unknown, outcome: Outcome | null): ProglogError 
 
 /** The error for an append that failed before its records were sent. */
 export function beforeSending(thrown: unknown): ProglogError {
-  const error = asError(thrown, "not_applied");
-  if (error.outcome !== "unknown") return error;
-  return new ProglogError("unavailable", error.message, { cause: error });
+  return notApplied(asError(thrown, "not_applied"));
 }
 
 /** The error for a server that didn't answer in time. */

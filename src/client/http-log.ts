@@ -5,11 +5,17 @@
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
  */
-import type { CursorDescription, CursorMove, CursorRequest } from "../common/log-description.js";
+import type { CursorDescription, CursorMove } from "../common/log-description.js";
 import { IdleProducers, waitsForCopies } from "./copies.js";
+import type { CallDeadline } from "./cursor-calls.js";
 import { CursorLoop } from "./cursor-loop.js";
 import { HttpAppends } from "./http-appends.js";
-import type { HttpProduceOptions, HttpReceipt, HttpValue } from "./http-appends.js";
+import type {
+  HttpAppendsParts,
+  HttpProduceOptions,
+  HttpReceipt,
+  HttpValue,
+} from "./http-appends.js";
 import { HttpCalls } from "./http-calls.js";
 import type { HttpCallOptions, HttpCallsParts } from "./http-calls.js";
 import { HttpConsumer } from "./http-consumer.js";
@@ -24,19 +30,13 @@ import { matchOf } from "./key-options.js";
 import type { KeyOptions } from "./key-options.js";
 import { KeyStream } from "./key-stream.js";
 import { KeyTurns } from "./key-turns.js";
-import { refuseUnknownOptions } from "./known-options.js";
 import { leavable } from "./leavable.js";
 import { linkedAbort } from "./linked-abort.js";
-import {
-  checkConsume,
-  checkCursor,
-  checkCursorName,
-  checkOffset,
-  checkRead,
-  checkTimeout,
-  startOf,
-} from "./read-options.js";
+import { CursorAdmin } from "./cursor-admin.js";
+import type { Attend } from "./operations.js";
+import { checkConsume, checkCursor, checkOffset, checkRead, startOf } from "./read-options.js";
 import type { Consistency, From } from "./read-options.js";
+import { startMaxOf } from "./trimmed-start.js";
 import { WaitLimit } from "./wait-limit.js";
 
 /** Options of `consume`. `read` takes `consistency`, `signal` and `timeoutMs`. */
@@ -88,9 +88,7 @@ export type HttpRecordStream = KeyStream<
 
 type ReadTerms = Pick<HttpConsumeOptions, "consistency" | "signal" | "timeoutMs">;
 
-export interface HttpLogParts extends HttpCallsParts {
-  readonly deliveryTimeoutMs: number;
-  readonly appendsWaitingMax: number;
+export interface HttpLogParts extends HttpCallsParts, Omit<HttpAppendsParts, "place"> {
   /** The log's name. Undefined for the default log. */
   readonly name?: string | undefined;
   /** Undefined for the default log. */
@@ -104,7 +102,7 @@ export interface HttpLogParts extends HttpCallsParts {
  * connections to a server.
  */
 const apartMax = 3;
-const callNames = ["signal", "timeoutMs"];
+const attend: Attend = async (work) => work;
 const cursorNames = ["cursor", "exclusive"];
 
 /** Appends to one log and reads it. `client.log(name)` returns one. */
@@ -112,12 +110,22 @@ export class HttpLog {
   readonly #parts: HttpLogParts;
   readonly #place: LogPlace;
   readonly #calls: HttpCalls;
-  readonly #cursors: HttpCursorCalls;
+  readonly #cursorCalls: HttpCursorCalls;
+  readonly #cursors: CursorAdmin;
+  readonly #operations = {
+    begin: (...signals: readonly (AbortSignal | undefined)[]) =>
+      linkedAbort(this.#parts.closing, ...signals),
+  };
   readonly #name: string;
   readonly #appends: HttpAppends;
   readonly #turns: KeyTurns;
   /** The queues for appends with a `w` or `ifUnchanged`. */
   readonly #apart: IdleProducers<HttpAppends>;
+  /**
+   * The queues for updates with `after`. In the other queues, they could wait behind later calls
+   * that wait for them.
+   */
+  readonly #updates: IdleProducers<HttpAppends>;
 
   constructor(parts: HttpLogParts) {
     const { place = defaultPlace, name = "default" } = parts;
@@ -125,10 +133,28 @@ export class HttpLog {
     this.#turns = new KeyTurns(parts.clock);
     this.#place = place;
     this.#calls = new HttpCalls(parts);
-    this.#cursors = new HttpCursorCalls(this.#calls);
+    this.#cursorCalls = new HttpCursorCalls(this.#calls);
+    this.#cursors = new CursorAdmin({
+      log: name,
+      findId: async (limits) => this.#findId(limits),
+      onError: (error) => this.#note(error),
+      calls: this.#cursorCalls,
+      operations: this.#operations,
+      attend,
+      clock: parts.clock,
+      timeoutMs: parts.readTimeoutMs,
+    });
     this.#name = name;
-    this.#appends = new HttpAppends({ ...parts, place });
-    this.#apart = new IdleProducers(() => new HttpAppends({ ...parts, place }), apartMax);
+    const makeQueue = (): HttpAppends => new HttpAppends({ ...parts, place });
+    this.#appends = makeQueue();
+    this.#apart = new IdleProducers(makeQueue, apartMax);
+    this.#updates = new IdleProducers(makeQueue, apartMax);
+  }
+
+  /** Finds the log's id, which is undefined for the default log. */
+  async #findId(limits: CallDeadline): Promise<number | undefined> {
+    await this.#calls.until(limits, async (one) => this.#place.find(one, "linearizable"));
+    return this.#place.id;
   }
 
   /**
@@ -150,11 +176,16 @@ export class HttpLog {
       isApart
         ? this.#apart.run(async (appends) => appends.add(values, options, move))
         : this.#appends.add(values, options, move);
-    if (after === undefined) return this.#watch(add());
-    const isRecord: boolean = after instanceof HttpCursorRecord;
-    if (!isRecord) throw invalid("Option after must be a record from a loop with a cursor.");
+    return after === undefined ? this.#watch(add()) : this.#inTurn(after, add);
+  }
+
+  /** Makes a call that moves a cursor past a record. */
+  async #inTurn<T>(
+    after: HttpCursorRecord,
+    call: (move: Promise<CursorMove>) => Promise<T>,
+  ): Promise<T> {
     const { servers } = this.#parts;
-    return this.#watch(HttpCursorRecord.loopOf(after).append(after.offset + 1, servers, add));
+    return this.#watch(HttpCursorRecord.loopOf(after).append(after.offset + 1, servers, call));
   }
 
   /**
@@ -195,7 +226,7 @@ export class HttpLog {
     const { cursor } = Object(options) as HttpConsumeOptions;
     return leavable((left) =>
       cursor === undefined
-        ? this.#records(options, left)
+        ? this.#records(options, undefined, left)
         : this.#recordsFrom(cursor, options, left),
     );
   }
@@ -210,38 +241,31 @@ export class HttpLog {
     checkCursor(options);
     const { cursor: _, exclusive = false, ...rest } = options;
     const { clock, closing, readTimeoutMs: timeoutMs } = this.#parts;
-    const loop = new CursorLoop({
-      ...this.#parts,
-      log: this.#name,
-      name,
-      calls: this.#cursors,
-      reader: "http",
-      operations: { begin: () => linkedAbort(closing) },
-      attend: async (work) => work,
-      timeoutMs,
-    });
     const call = linkedAbort(closing, options.signal, left);
     const { signal } = call;
     try {
-      const waitMs = options.follow === true ? Infinity : (options.timeoutMs ?? timeoutMs);
-      const from = exclusive
-        ? await loop.claim(signal, waitMs)
-        : await loop.open({ signal, deadlineMs: clock.now() + waitMs });
-      for await (const record of this.#records({ ...rest, from }, left, loop.lost)) {
-        if (!loop.isHeld) await loop.hold(signal, waitMs);
-        yield new HttpCursorRecord(record, loop);
-      }
+      const patienceMs = options.follow === true ? Infinity : (options.timeoutMs ?? timeoutMs);
+      const logId = await this.#findId({ signal, deadlineMs: clock.now() + patienceMs });
+      const loop = new CursorLoop({
+        ...this.#parts,
+        ...{ log: this.#name, logId, name, reader: "http", timeoutMs },
+        ...{ calls: this.#cursorCalls, operations: this.#operations, attend },
+      });
+      const records = loop.records({ exclusive, signal, patienceMs }, (from, onProgress) =>
+        this.#records({ ...rest, from }, onProgress, left, loop.lost),
+      );
+      for await (const record of records) yield new HttpCursorRecord(record, loop);
     } catch (error) {
       this.#note(error);
       throw error;
     } finally {
-      await loop.close();
       call.end();
     }
   }
 
   async *#records(
     options: HttpConsumeOptions,
+    onProgress: ((offset: number) => void) | undefined,
     ...ends: readonly AbortSignal[]
   ): AsyncGenerator<HttpRecord, void, undefined> {
     checkConsume(options, cursorNames);
@@ -255,10 +279,13 @@ export class HttpLog {
     const { signal } = call;
     try {
       const limits = { consistency, signal, timeoutMs };
-      const from = await this.#startOf(startOf(options), limits);
+      const from = startOf(options);
+      const { start, end } = await this.#startOf(from, limits);
+      const startMax = startMaxOf({ from, follow }, end);
       const place = this.#place;
       const parts = { ...this.#parts, place, readTimeoutMs: timeoutMs, limit, signal };
-      yield* new HttpConsumer(parts, { from, follow, match, consistency }).records();
+      const range = { from: start, startMax, follow, match, consistency, onProgress };
+      yield* new HttpConsumer(parts, range).records();
     } catch (error) {
       this.#note(error);
       throw error;
@@ -268,11 +295,11 @@ export class HttpLog {
   }
 
   /** Finds the log, and the first offset to read. */
-  async #startOf(from: From, options: ReadTerms): Promise<number> {
+  async #startOf(from: From, options: ReadTerms): Promise<ReturnType<typeof pageStartOf>> {
     if (typeof from === "number" && from >= 0) {
       const { consistency = "linearizable" } = options;
       await this.#calls.run(options, async (one) => this.#place.find(one, consistency));
-      return from;
+      return { start: from, end: Infinity };
     }
     const start = from instanceof Date ? `timestamp:${from.toISOString()}` : String(from);
     return this.#get(`from=${encodeURIComponent(start)}&limit=1`, options, pageStartOf);
@@ -297,14 +324,17 @@ export class HttpLog {
    * @throws ProglogError `invalid-request`
    */
   stream(key: string): HttpRecordStream {
-    const { closing } = this.#parts;
     return new KeyStream(key, {
       turns: this.#turns,
       ...this.#parts,
-      operations: { begin: (...signals) => linkedAbort(closing, ...signals) },
-      attend: async (work) => work,
+      operations: this.#operations,
+      attend,
       consume: (options) => this.consume(options),
-      append: async (values, options) => this.#append(values, { ...options, key }),
+      append: async (values, options, move) =>
+        move === undefined
+          ? this.#append(values, { ...options, key })
+          : this.#updates.run(async (appends) => appends.add(values, { ...options, key }, move)),
+      inTurn: async (after, update) => this.#inTurn(after, update),
     });
   }
 
@@ -315,21 +345,12 @@ export class HttpLog {
    *   reason.
    */
   async cursors(options: HttpCallOptions = {}): Promise<readonly CursorDescription[]> {
-    refuseUnknownOptions(options, callNames);
-    checkTimeout(options);
-    return this.#cursors.run("read", options, async (node, limits) =>
-      node.listCursors(this.#name, limits),
-    );
+    return this.#cursors.list(options);
   }
 
   /** Shows where a cursor stands. @throws ProglogError `unknown-cursor` and those of `cursors`. */
   async cursor(name: string, options: HttpCallOptions = {}): Promise<CursorDescription> {
-    refuseUnknownOptions(options, callNames);
-    checkTimeout(options);
-    checkCursorName(name);
-    return this.#cursors.run("read", options, async (node, limits) =>
-      node.findCursor(this.#name, name, limits),
-    );
+    return this.#cursors.find(name, options);
   }
 
   /**
@@ -343,12 +364,7 @@ export class HttpLog {
     offset: number,
     options: HttpSetCursorOptions = {},
   ): Promise<CursorDescription> {
-    refuseUnknownOptions(options, ["reset", ...callNames]);
-    checkTimeout(options);
-    checkCursorName(name);
-    checkOffset(offset);
-    const { reset = false, ...rest } = options;
-    return this.#change({ type: "put", log: this.#name, name, offset, reset }, rest);
+    return this.#cursors.set(name, offset, options);
   }
 
   /**
@@ -357,21 +373,7 @@ export class HttpLog {
    * @throws ProglogError `unknown-cursor`, `outcome-unknown` and those of `cursors`.
    */
   async deleteCursor(name: string, options: HttpCallOptions = {}): Promise<void> {
-    refuseUnknownOptions(options, callNames);
-    checkTimeout(options);
-    checkCursorName(name);
-    await this.#change({ type: "delete", log: this.#name, name }, options);
-  }
-
-  async #change(request: CursorRequest, options: HttpCallOptions): Promise<CursorDescription> {
-    const step = this.#calls.startSteps(options);
-    // First find a server that answers, because a change that gets no answer can't be repeated.
-    await this.#cursors.run("read", step(), async (node, limits) =>
-      node.findLog(this.#name, limits),
-    );
-    return this.#cursors.run("write", step(), async (node, limits) =>
-      node.changeCursor(request, limits),
-    );
+    await this.#cursors.delete(name, options);
   }
 
   async #watch<T>(call: Promise<T>): Promise<T> {

@@ -20,6 +20,8 @@ export interface LogPlace {
    * @throws ProglogError `unknown-log` and others; what `fetch` throws.
    */
   find(one: HttpTry, use: Consistency | "append"): Promise<void>;
+  /** The log's id, once it has been found. Undefined for the default log. */
+  readonly id?: number | undefined;
   /** The path for a request with these parameters. */
   path(query?: string): string;
 }
@@ -46,6 +48,10 @@ export class NamedPlace implements LogPlace {
   /** True once the log has been found, even if it was deleted later. */
   get isFound(): boolean {
     return this.#id !== undefined;
+  }
+
+  get id(): number | undefined {
+    return this.#id === undefined ? undefined : Number(this.#id);
   }
 
   /** True if the log has been found, and its id differs from `id`. */

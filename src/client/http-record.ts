@@ -22,11 +22,16 @@ export interface HttpRecord {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Returns the offset at which a page of records starts. @throws ProglogError `unavailable` */
-export function pageStartOf(shown: unknown): number {
-  const { messages, next } = Object(shown) as Readonly<Record<string, unknown>>;
+/**
+ * Returns the offset at which a page of records starts, and where the log ends.
+ *
+ * @throws ProglogError `unavailable`
+ */
+export function pageStartOf(shown: unknown): { readonly start: number; readonly end: number } {
+  const { messages, next, endOffset } = Object(shown) as Readonly<Record<string, unknown>>;
   if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
-  return messages.length === 0 ? next : recordOf(messages[0]).offset;
+  const start = messages.length === 0 ? next : recordOf(messages[0]).offset;
+  return { start, end: typeof endOffset === "number" ? endOffset : start };
 }
 
 /** If a line of a stream by key has no record, returns where the stream can continue. */
@@ -37,23 +42,33 @@ export function progressOf(shown: unknown): number | undefined {
 
 /** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
 export function recordOf(shown: unknown): HttpRecord {
-  const { offset, timestamp, message, key, headers, encoding } = Object(shown) as {
+  const { offset, timestamp, message, key, headers, encoding, unparsed } = Object(shown) as {
     readonly offset?: number;
     readonly timestamp: string;
     readonly message: unknown;
     readonly key?: string;
     readonly headers?: Readonly<Record<string, string>>;
     readonly encoding?: string;
+    readonly unparsed?: boolean;
   };
   if (typeof offset !== "number") throw notOfNode();
-  const isBytes = encoding === "base64" && typeof message === "string";
+  const decode = encoding === "base64" ? bytesOf : unparsed === true ? parsed : undefined;
   return {
     offset,
     timestampMs: Date.parse(timestamp),
-    message: isBytes ? bytesOf(message) : message,
+    message: typeof message === "string" && decode !== undefined ? decode(message) : message,
     key,
     headers: headers ?? {},
   };
+}
+
+/** Parses JSON that nests too deep for a server. Returns the text if it isn't JSON after all. */
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
 }
 
 function bytesOf(base64: string): Uint8Array {

@@ -5,6 +5,7 @@
  * used. So if two calls fail at the same server, the client moves on by one server, not by two.
  */
 import type { Clock } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
 import type { TraceSource } from "./active-trace.js";
 import { problemFrom, silent } from "./http-errors.js";
 import { linkedAbort } from "./linked-abort.js";
@@ -35,11 +36,16 @@ export interface Asked {
   readonly traceparent?: string | null;
 }
 
+/** How long a server counts as one of release 0.2.0 or earlier. It may be upgraded at any time. */
+const oldMs = 10_000;
+
 export class HttpServers {
   readonly fetch: typeof fetch;
   readonly traceparent: TraceSource;
   readonly #urls: readonly string[];
   readonly #clock: Clock;
+  /** By server: until when it gets only the fields and parameters that release 0.2.0 knows. */
+  readonly #oldUntilMs = new Map<string, number>();
   #at = 0;
 
   constructor({ urls, fetch, clock, traceparent }: HttpServersParts) {
@@ -69,6 +75,28 @@ export class HttpServers {
   /** Makes `better` the current server, unless another call has already moved on from `server`. */
   leave(server: string, better: string): void {
     if (this.current === server) this.#at = this.#urls.indexOf(better);
+  }
+
+  /**
+   * Makes a request with fields or parameters that release 0.2.0 doesn't know. If the server
+   * refuses one of them, it has done nothing, and gets the request again without them.
+   *
+   * @param names The names of these fields and parameters.
+   */
+  async withNewer<T>(
+    server: string,
+    names: readonly string[],
+    send: (isOld: boolean) => Promise<T>,
+  ): Promise<T> {
+    if (this.#clock.now() < (this.#oldUntilMs.get(server) ?? -Infinity)) return send(true);
+    try {
+      return await send(false);
+    } catch (error) {
+      const isRefused = error instanceof ProglogError && error.code === "invalid-request";
+      if (!isRefused || !names.some((name) => name === error.fields["field"])) throw error;
+      this.#oldUntilMs.set(server, this.#clock.now() + oldMs);
+      return send(true);
+    }
   }
 
   /**

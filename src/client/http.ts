@@ -16,7 +16,7 @@ import { shownValue } from "../common/shown-value.js";
 import type { TraceOption } from "./active-trace.js";
 import { traceSourceOf } from "./active-trace.js";
 import { HttpCalls } from "./http-calls.js";
-import type { HttpCallOptions } from "./http-calls.js";
+import type { HttpCallOptions, Pace } from "./http-calls.js";
 import { closed, invalid, notOfNode } from "./http-errors.js";
 import { HttpLog } from "./http-log.js";
 import type { HttpLogParts } from "./http-log.js";
@@ -24,6 +24,7 @@ import { NamedPlace } from "./http-place.js";
 import { HttpServers, toJson } from "./http-servers.js";
 import type { Asked } from "./http-servers.js";
 import { checkPorts, refuseUnknownOptions } from "./known-options.js";
+import { beforeChange } from "./not-applied.js";
 import { checkRead, checkTimeout } from "./read-options.js";
 import { checkToken } from "./token.js";
 import { webClock, webRandom } from "./web-system.js";
@@ -136,6 +137,7 @@ export class HttpClient extends HttpLog {
       clock,
       random,
       closing: closing.signal,
+      known: { position: 0 },
       readTimeoutMs: options.readTimeoutMs ?? 10_000,
       deliveryTimeoutMs: options.deliveryTimeoutMs ?? 30_000,
       appendsWaitingMax: options.appendsWaitingMax ?? 10_000,
@@ -201,8 +203,8 @@ export class HttpClient extends HttpLog {
    * Creates a log. If the log already exists, changes the settings that are given in the options.
    *
    * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change` if a member doesn't
-   *   know named logs, or the last error if no try succeeds within `timeoutMs`; the signal's
-   *   reason.
+   *   know named logs, `outcome-unknown` if the answers were lost, or the last error if no try
+   *   succeeds within `timeoutMs`; the signal's reason.
    */
   async createLog(name: string, options: HttpCreateLogOptions = {}): Promise<LogDescription> {
     checkCall(options, ["retentionBytes", "retentionMs", "keys"]);
@@ -211,7 +213,8 @@ export class HttpClient extends HttpLog {
     const body = JSON.stringify({ retentionBytes, retentionMs, keys });
     const headers = { "content-type": "application/json" };
     const init = { method: "PUT", headers, body };
-    const log = (await this.#ask(options, { path: pathOf(name), init })) as LogDescription;
+    const asked = { path: pathOf(name), init };
+    const log = (await this.#ask(options, asked, "repeatable")) as LogDescription;
     if (this.#logs.get(name)?.place.isOther(log.id) === true) this.#logs.delete(name);
     return log;
   }
@@ -225,16 +228,18 @@ export class HttpClient extends HttpLog {
   async deleteLog(name: string, options: HttpCallOptions = {}): Promise<void> {
     checkCall(options);
     checkName(name);
-    const step = this.#calls.startSteps(options);
-    // First find a server that answers, because an unanswered deletion can't be repeated.
-    await this.#ask(step(), { path: pathOf(name) });
-    const init = { method: "DELETE" };
-    await this.#calls.run(
-      step(),
-      async ({ server, ...limits }) =>
-        this.#parts.servers.ask(server, { path: pathOf(name), init, ...limits }, async () =>
-          Promise.resolve(),
-        ),
+    const { servers, clock, readTimeoutMs } = this.#parts;
+    const { signal, timeoutMs = readTimeoutMs } = options;
+    const limits = { signal, deadlineMs: clock.now() + timeoutMs };
+    // With the log's id, a request that arrives late can't delete a later log. The lookup also finds
+    // a server that answers, because an unanswered deletion can't be repeated.
+    const place = new NamedPlace(name, servers);
+    await beforeChange(this.#calls.until(limits, async (one) => place.find(one, "linearizable")));
+    const asked = { path: `${pathOf(name)}?id=${String(place.id)}`, init: { method: "DELETE" } };
+    await this.#calls.until(
+      limits,
+      async ({ server, ...tryLimits }) =>
+        servers.ask(server, { ...asked, ...tryLimits }, async () => Promise.resolve()),
       "write",
     );
     this.#logs.delete(name);
@@ -247,10 +252,16 @@ export class HttpClient extends HttpLog {
   }
 
   /** Sends a request that may be repeated, and returns the JSON of the answer. */
-  async #ask(options: HttpCallOptions, asked: Pick<Asked, "path" | "init">): Promise<unknown> {
+  async #ask(
+    options: HttpCallOptions,
+    asked: Pick<Asked, "path" | "init">,
+    pace?: Pace,
+  ): Promise<unknown> {
     const { servers } = this.#parts;
-    return this.#calls.run(options, async ({ server, ...limits }) =>
-      servers.ask(server, { ...asked, ...limits }, toJson),
+    return this.#calls.run(
+      options,
+      async ({ server, ...limits }) => servers.ask(server, { ...asked, ...limits }, toJson),
+      pace,
     );
   }
 

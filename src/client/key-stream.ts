@@ -10,14 +10,18 @@
 import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import type { CursorMove } from "../common/log-description.js";
 import { backoffMs } from "../common/random.js";
 import type { Random } from "../common/random.js";
 import { checkKey } from "./key-options.js";
 import type { IfUnchanged, KeyOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
 import type { KeyTurns } from "./key-turns.js";
+import { linkedAbort } from "./linked-abort.js";
+import { unlessAborted } from "./operations.js";
 import type { Attend, Operations } from "./operations.js";
 import { checkTimeout } from "./read-options.js";
+import { trimmedTo } from "./trimmed-start.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
@@ -66,13 +70,23 @@ export interface KeyUpdateOptions {
 export type Decision<Value> = Value | readonly Value[] | undefined;
 
 /** The parts of the log that a key's stream uses. */
-export interface KeyStreamParts<Item, Value, Terms> {
+export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   readonly consume: (options: KeyOptions & KeyReadOptions) => AsyncIterable<Item>;
   /** Appends records with the key, all or none. */
   readonly append: (
     values: readonly Value[],
     options: Terms,
+    /** Replaces the option `after`, if the call has taken its turn with `inTurn`. */
+    move?: Promise<CursorMove>,
   ) => Promise<{ readonly offset: number; readonly timestampMs: number }>;
+  /**
+   * Gives an update with the option `after` its place among the moves of the cursor. The update is
+   * called at once, and gets its move when the earlier moves have ended.
+   */
+  readonly inTurn: <T>(
+    after: NonNullable<Terms["after"]>,
+    update: (move: Promise<CursorMove>) => Promise<T>,
+  ) => Promise<T>;
   /** Shared by all streams of the log. */
   readonly turns: KeyTurns;
   readonly operations: Pick<Operations, "begin">;
@@ -80,7 +94,10 @@ export interface KeyStreamParts<Item, Value, Terms> {
   readonly clock: Clock;
   readonly random: Random;
   readonly deliveryTimeoutMs: number;
+  readonly readTimeoutMs: number;
 }
+
+type Decide<Item, Value> = (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>;
 
 /** The option of `append` that both clients have. */
 export interface LastOffset {
@@ -100,8 +117,10 @@ const backoff = { baseMs: 4, maxMs: 60 };
 /** How long a read or an append of the last try may take, even after the call's deadline. */
 const lastTryMs = 1000;
 
-/** Further conditions of an append, for other keys. */
+/** The options of an append that a key's stream has to know. */
 interface KeyTerms {
+  readonly after?: object | undefined;
+  /** Further conditions, for other keys. */
   readonly ifUnchanged?: IfUnchanged | undefined;
 }
 
@@ -123,11 +142,20 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
    */
   async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
     refuseUnknownOptions(options, ["signal", "timeoutMs"]);
-    const records: Item[] = [];
-    for await (const record of this.#parts.consume({ ...options, key: this.key })) {
-      records.push(record);
+    const { clock, readTimeoutMs } = this.#parts;
+    const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
+    for (;;) {
+      const records: Item[] = [];
+      try {
+        for await (const record of this.#parts.consume({ ...options, key: this.key })) {
+          records.push(record);
+        }
+        return { records, lastOffset: records.at(-1)?.offset ?? null };
+      } catch (error) {
+        // Retention has overtaken the read. Deleted records count as never written, so start again.
+        if (trimmedTo(error) === 0 || clock.now() >= deadlineMs) throw error;
+      }
     }
-    return { records, lastOffset: records.at(-1)?.offset ?? null };
   }
 
   /**
@@ -140,6 +168,14 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     values: Value | readonly Value[],
     options?: LastOffset & Terms,
   ): Promise<KeyReceipt> {
+    return this.#append(values, options);
+  }
+
+  async #append(
+    values: Value | readonly Value[],
+    options: (LastOffset & Terms) | undefined,
+    move?: Promise<CursorMove>,
+  ): Promise<KeyReceipt> {
     const { lastOffset, ...rest } = { ...options } as LastOffset & Terms;
     const terms = rest as LastOffset & Terms;
     const ifUnchanged =
@@ -147,7 +183,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
         ? terms.ifUnchanged
         : { ...terms.ifUnchanged, [this.key]: lastOffset };
     const list = listOf(values);
-    const receipt = await this.#parts.append(list, { ...terms, ifUnchanged });
+    const receipt = await this.#parts.append(list, { ...terms, ifUnchanged }, move);
     const { offset, timestampMs } = receipt;
     return { offset, lastOffset: offset + list.length - 1, timestampMs };
   }
@@ -155,7 +191,8 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   /**
    * Reads the records, lets the program decide what to append, and appends it exactly once. If
    * somebody else has appended to the key in the meantime, the call starts again, until `timeoutMs`
-   * has passed.
+   * has passed. With the option `after`, the call starts when the loop's earlier commits, appends
+   * and updates have ended.
    *
    * @param decide Gets the records of the key. Returns a value, a list of values, or nothing. It
    *   may be called several times, so it must have no side effects.
@@ -166,6 +203,16 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   async update(
     decide: (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>,
     options?: KeyUpdateOptions & Terms,
+  ): Promise<KeyReceipt | undefined> {
+    const after = options?.after;
+    if (after === undefined) return this.#update(decide, options, undefined);
+    return this.#parts.inTurn(after, async (move) => this.#update(decide, options, move));
+  }
+
+  async #update(
+    decide: Decide<Item, Value>,
+    options: (KeyUpdateOptions & Terms) | undefined,
+    move: Promise<CursorMove> | undefined,
   ): Promise<KeyReceipt | undefined> {
     checkTimeout({ ...options });
     const { turns, operations, attend, clock, random, deliveryTimeoutMs } = this.#parts;
@@ -178,16 +225,21 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     const { signal } = operation;
     let leave: (() => void) | undefined;
     try {
-      leave = await attend(turns.take(this.key, { signal, waitMs: timeoutMs }));
+      if (move !== undefined) await attend(this.#within(move, signal, timeoutMs));
+      const waitMs = Math.max(1, deadlineMs - clock.now());
+      leave = await attend(turns.take(this.key, { signal, waitMs }));
       for (let tries = 0; ; tries += 1) {
         const state = await this.read({ signal, timeoutMs: leftMs() });
-        const values = listOf(await decide(state));
+        const deciding = Promise.resolve(decide(state));
+        // Later moves of the cursor wait for this call, so it must end even if `decide` hangs.
+        const decided = move === undefined ? deciding : this.#within(deciding, signal, leftMs());
+        const values = listOf(await decided);
         signal.throwIfAborted();
         if (values.length === 0) return undefined;
         const { lastOffset } = state;
         const terms = { ...(options as Terms), lastOffset, timeoutMs: leftMs() };
         try {
-          return await this.append(values, terms);
+          return await this.#append(values, terms, move);
         } catch (error) {
           if (!this.#isConflict(error)) throw error;
           await attend(sleep(clock, backoffMs(random, tries, backoff), signal));
@@ -197,6 +249,24 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     } finally {
       leave?.();
       operation.end();
+    }
+  }
+
+  /** Waits for a step before the append. @throws ProglogError `unavailable`; the signal's reason. */
+  async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
+    const late = new AbortController();
+    const timer = this.#parts.clock.setTimer(timeoutMs, () => {
+      const detail = "Nothing was appended, because decide or an earlier call took too long.";
+      late.abort(new ProglogError("unavailable", detail));
+    });
+    const wait = linkedAbort(signal, late.signal);
+    // Nothing else handles the error of a step that ends too late.
+    step.catch(() => undefined);
+    try {
+      return await unlessAborted(step, wait.signal);
+    } finally {
+      timer.cancel();
+      wait.end();
     }
   }
 

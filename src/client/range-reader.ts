@@ -26,6 +26,7 @@ import type { LogReads } from "./log-reads.js";
 import { unlessAborted } from "./operations.js";
 import type { Consistency, From } from "./read-options.js";
 import type { Deadline } from "./servers.js";
+import { startMaxOf, trimmedTo } from "./trimmed-start.js";
 import type { WaitLimit } from "./wait-limit.js";
 
 /** The range to read. `signal` aborts when the caller's signal does, or at the time limit. */
@@ -57,6 +58,8 @@ export class RangeReader {
   readonly #request: RangeRequest;
   readonly #to: number;
   #next = 0;
+  /** Where the log ended when the reader began, if the reader has asked. */
+  #endAtStart = Infinity;
   /** True until the first batch. */
   #isUntouched = true;
   /** How many times all nodes have failed since the last batch. */
@@ -144,6 +147,7 @@ export class RangeReader {
     if (from === "earliest") return 0;
     if (typeof from === "number" && from >= 0) return from;
     const end = await this.#reads.end(consistency, this.#request);
+    this.#endAtStart = end;
     if (from instanceof Date) return this.#reads.firstSince(from.getTime(), end, this.#request);
     return from === "latest" ? end : Math.max(0, end + from);
   }
@@ -268,13 +272,12 @@ export class RangeReader {
   /** Prepares for the next stream. @throws an error that another stream can't fix. */
   async #recover(address: string, failure: unknown, openedMs: number): Promise<void> {
     const { servers, clock, random } = this.#reads.parts;
-    const { signal, from } = this.#request;
+    const { signal } = this.#request;
     signal.throwIfAborted();
     if (!(failure instanceof ProglogError)) throw failure;
     this.#request.limit.failed(failure);
-    const { startOffset } = failure.fields;
-    const isPlace = typeof from === "number" && from >= 0;
-    if (failure.code === "offset-trimmed" && typeof startOffset === "number" && !isPlace) {
+    const startOffset = trimmedTo(failure);
+    if (startOffset > 0 && startOffset <= startMaxOf(this.#request, this.#endAtStart)) {
       // As long as no record has been returned, the reader can skip the trimmed records. After
       // that, skipping them would leave a gap.
       if (this.#isUntouched) {

@@ -32,7 +32,7 @@ export function contentOf(record: RecordInput): NewContent {
   // Copy the headers, because the caller may change them while the record waits for room.
   const headers = checkRecord(record);
   const { value, key } = record;
-  const isJson = isKeptAsJson(value);
+  const isJson = record instanceof ConsumedRecord ? record.isJson : isKeptAsJson(value);
   if (key === undefined && headers === undefined && !isJson) {
     return { value: valueBytes(value) };
   }

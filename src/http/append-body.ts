@@ -46,6 +46,7 @@ const optionNames = [
   "expectedOffset",
   "producerId",
   "sequence",
+  "since",
   "timeoutMs",
   "w",
   "writeConcern",
@@ -53,7 +54,7 @@ const optionNames = [
 ] as const;
 const queryNames: ReadonlySet<string> = new Set([...optionNames, "cursor", "ifUnchanged"]);
 const fieldNames: ReadonlySet<string> = new Set([
-  ...["message", "messages", "headers", "cursor", "ifUnchanged"],
+  ...["message", "messages", "json", "headers", "cursor", "ifUnchanged"],
   ...optionNames,
 ]);
 /**
@@ -96,7 +97,9 @@ export function parseJsonAppend(
   const conditions = jsonConditions(fields, idempotencyKey);
   const mayCreate = booleanField("create", fields["create"]) ?? false;
   if (message !== undefined) {
-    const record = { ...envelope, ...contentOf(message, () => fieldText(text, "message")) };
+    const [isJson] = jsonMarksOf(fields["json"], 1);
+    const content = contentOf(message, () => fieldText(text, "message"), isJson);
+    const record = { ...envelope, ...content };
     const request = { records: encode([record], limits), ...conditions };
     return { request, isBatch: false, mayCreate };
   }
@@ -104,7 +107,7 @@ export function parseJsonAppend(
     throw invalid("The field message (or messages) is missing.", "message");
   }
   if (!Array.isArray(messages)) throw invalid("The field messages must be an array.", "messages");
-  const records = batchOf(messages, text, { envelope, limits });
+  const records = batchOf(messages, text, { envelope, limits, json: fields["json"] });
   const request = { records: encode(records, limits), ...conditions };
   return { request, isBatch: true, mayCreate };
 }
@@ -149,11 +152,25 @@ function queryConditions(query: Query, idempotencyKey: string | undefined): Cond
 }
 
 /**
- * The bytes of a posted value. A string is stored as its UTF-8 bytes. Anything else is stored as
- * its JSON text, and so is a string that UTF-8 can't represent.
+ * Reads the field `json`, which says for all messages, or for each one, whether a string is stored
+ * as JSON. The result is empty if no string is.
+ *
+ * @throws ProglogError `invalid-request`
  */
-function contentOf(value: unknown, rawText: () => string): RecordContent {
-  if (typeof value === "string" && !loneSurrogate.test(value)) {
+function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
+  if (given === undefined || given === false) return [];
+  const marks: unknown = given === true ? Array<boolean>(count).fill(true) : given;
+  const isList = Array.isArray(marks) && marks.length === count;
+  if (isList && marks.every((mark) => typeof mark === "boolean")) return marks;
+  throw invalid("The field json must be true, false, or a list of these for each message.", "json");
+}
+
+/**
+ * The bytes of a posted value. A string is stored as its UTF-8 bytes. Anything else is stored as
+ * its JSON text, and so is a string that is marked as JSON or that UTF-8 can't represent.
+ */
+function contentOf(value: unknown, rawText: () => string, isJson = false): RecordContent {
+  if (!isJson && typeof value === "string" && !loneSurrogate.test(value)) {
     return { value: Buffer.from(value, "utf8") };
   }
   return { value: Buffer.from(compactJson(rawText()), "utf8"), json: true };
@@ -162,7 +179,7 @@ function contentOf(value: unknown, rawText: () => string): RecordContent {
 function batchOf(
   messages: readonly unknown[],
   text: string,
-  options: { readonly envelope: Envelope; readonly limits: Limits },
+  options: { readonly envelope: Envelope; readonly limits: Limits; readonly json: unknown },
 ): RecordContent[] {
   const { envelope, limits } = options;
   if (messages.length === 0) throw invalid("The field messages must not be empty.", "messages");
@@ -173,10 +190,12 @@ function batchOf(
   const needsTexts = messages.some(
     (message) => typeof message !== "string" || loneSurrogate.test(message),
   );
-  const texts = needsTexts ? elementTexts(fieldText(text, "messages")) : undefined;
-  return messages.map((message) => {
+  const marks = jsonMarksOf(options.json, messages.length);
+  const hasJson = needsTexts || marks.length > 0;
+  const texts = hasJson ? elementTexts(fieldText(text, "messages")) : undefined;
+  return messages.map((message, nth) => {
     const raw: unknown = texts?.next().value;
-    return { ...envelope, ...contentOf(message, () => String(raw)) };
+    return { ...envelope, ...contentOf(message, () => String(raw), marks[nth]) };
   });
 }
 

@@ -20,6 +20,7 @@ interface ProducerFields {
   readonly producerId: string | undefined;
   readonly sequence: number | undefined;
   readonly idempotencyKey: string | undefined;
+  readonly since: number | undefined;
 }
 
 const headerName = "Idempotency-Key";
@@ -65,7 +66,8 @@ export function producerOfFields(
     throw invalid("The field producerId must be a string.", "producerId");
   }
   const sequence = integerField("sequence", fields["sequence"], integer);
-  return producerOf({ producerId, sequence, idempotencyKey });
+  const since = integerField("since", fields["since"], integer);
+  return producerOf({ producerId, sequence, idempotencyKey, since });
 }
 
 /**
@@ -78,10 +80,19 @@ export function producerOfQuery(
   idempotencyKey: string | undefined,
 ): ProducerSequence | undefined {
   const producerId = query.text("producerId");
-  return producerOf({ producerId, sequence: query.integer("sequence", integer), idempotencyKey });
+  const [sequence, since] = [query.integer("sequence", integer), query.integer("since", integer)];
+  return producerOf({ producerId, sequence, idempotencyKey, since });
 }
 
 function producerOf(fields: ProducerFields): ProducerSequence | undefined {
+  const { since } = fields;
+  const producer = namedIn(fields);
+  if (since === undefined) return producer;
+  if (producer !== undefined) return { ...producer, since };
+  throw invalid(`The option since needs a producerId or the header ${headerName}.`, "producerId");
+}
+
+function namedIn(fields: ProducerFields): ProducerSequence | undefined {
   const { producerId, sequence, idempotencyKey } = fields;
   if (idempotencyKey !== undefined) {
     if (producerId === undefined && sequence === undefined) return keyedProducer(idempotencyKey);

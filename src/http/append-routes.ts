@@ -42,6 +42,7 @@ const append: Route = {
     query("expectedOffset", "If the body isn't JSON: append only at this offset", integer),
     query("producerId", "If the body isn't JSON: the producer's id; needs sequence", producerId),
     query("sequence", "If the body isn't JSON: the producer's number for this append", integer),
+    query("since", "If the body isn't JSON: the field since of an Append", integer),
     query("timeoutMs", "If the body isn't JSON: how long to wait, in milliseconds", timeoutMs),
     {
       ...query("header", "If the body isn't JSON: headers, each as `header[NAME]=value`", {
@@ -173,6 +174,8 @@ function withAdvice(thrown: unknown, { producer }: AppendRequest): unknown {
   if (!(thrown instanceof ProglogError)) return thrown;
   const { message, outcome, retryable, fields, cause } = thrown;
   if (outcome !== "unknown" && outcome !== "applied") return thrown;
+  // The cluster may have forgotten the append, so a repeat would get the same answer.
+  if (thrown.code === "sequence-too-old") return thrown;
   const advice =
     producer === undefined
       ? "Don't repeat it blindly: without an Idempotency-Key, a repeat can add it twice."

@@ -5,9 +5,18 @@
  * A web page from another origin must never move a cursor through its visitor's browser.
  */
 import type { ErrorCode } from "../common/errors.js";
+import type { CursorRequest } from "../common/log-description.js";
 import { readBody } from "./body.js";
 import { cursorsOf } from "./cursors-of.js";
-import { cursorId, integer, json, query, schema, text } from "./description.js";
+import {
+  cursorId,
+  integer,
+  json,
+  logId as logIdSchema,
+  query,
+  schema,
+  text,
+} from "./description.js";
 import type { Exchange } from "./exchange.js";
 import { integerField, invalid, parseJsonObject, refuseUnknownFields } from "./json-body.js";
 import { Query, refuseQuery } from "./query.js";
@@ -17,6 +26,11 @@ import { refuseOtherOrigin } from "./same-origin.js";
 const bodyBytesMax = 64 * 1024;
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);
+const logIdParameter = query("logId", logIdSchema.description, logIdSchema);
+const fromSchema = {
+  ...integer,
+  description: "Where you last saw the cursor. If it stands below that, it isn't moved",
+} as const;
 const waitSchema = { type: "integer", minimum: 0, maximum: 300_000 } as const;
 
 const changeProblems: readonly ErrorCode[] = [
@@ -33,6 +47,7 @@ const list: Route = {
   log: "named",
   operationId: "listCursors",
   summary: "List the cursors of a log",
+  parameters: [logIdParameter],
   responses: {
     200: {
       description: "All cursors of the log",
@@ -45,8 +60,7 @@ const list: Route = {
   },
   problems: ["unknown-log", "cannot-confirm"],
   async serve(exchange, log = "") {
-    refuseQuery(exchange.query);
-    const cursors = await cursorsOf(exchange).list(log);
+    const cursors = await cursorsOf(exchange).list(log, readQuery(exchange).logId);
     exchange.sendJson(200, JSON.stringify({ cursors }));
   },
 };
@@ -58,11 +72,12 @@ const show: Route = {
   log: "named",
   operationId: "showCursor",
   summary: "Show where a cursor stands, and who holds it",
+  parameters: [logIdParameter],
   responses: cursorAnswer,
   problems: ["unknown-log", "unknown-cursor", "cannot-confirm"],
   async serve(exchange, log = "", name = "") {
-    refuseQuery(exchange.query);
-    exchange.sendJson(200, JSON.stringify(await cursorsOf(exchange).find(log, name)));
+    const cursor = await cursorsOf(exchange).find(log, name, readQuery(exchange).logId);
+    exchange.sendJson(200, JSON.stringify(cursor));
   },
 };
 
@@ -82,23 +97,39 @@ const put: Route = {
       type: "object",
       required: ["offset"],
       additionalProperties: false,
-      properties: { id: cursorId, offset: integer, epoch: epochSchema, reset: { type: "boolean" } },
+      properties: {
+        id: cursorId,
+        logId: logIdSchema,
+        offset: integer,
+        from: fromSchema,
+        epoch: epochSchema,
+        reset: { type: "boolean" },
+      },
     }),
   },
   responses: cursorAnswer,
-  problems: [...changeProblems, ...bodyProblems],
+  problems: [...changeProblems, "cursor-moved", ...bodyProblems],
   async serve(exchange, log = "", name = "") {
     checkChange(exchange);
     refuseQuery(exchange.query);
-    const fields = await readFields(exchange, ["id", "offset", "epoch", "reset"]);
-    const id = integerField("id", fields["id"], cursorId);
+    const fields = await readFields(exchange, ["id", "logId", "offset", "from", "epoch", "reset"]);
     const offset = integerField("offset", fields["offset"], integer);
     const epoch = integerField("epoch", fields["epoch"], epochSchema);
+    const from = integerField("from", fields["from"], fromSchema);
     const { reset = false } = fields;
     if (offset === undefined) throw invalid("The field offset is missing.", "offset");
     if (typeof reset !== "boolean")
       throw invalid("The field reset must be true or false.", "reset");
-    const request = { type: "put", log, name, id, offset, epoch, reset } as const;
+    const request = {
+      type: "put",
+      log,
+      name,
+      ...idsOf(fields),
+      offset,
+      from,
+      epoch,
+      reset,
+    } as const;
     exchange.sendJson(200, JSON.stringify(await cursorsOf(exchange).change(request)));
   },
 };
@@ -110,13 +141,13 @@ const remove: Route = {
   log: "named",
   operationId: "deleteCursor",
   summary: "Delete a cursor",
-  parameters: [idParameter],
+  parameters: [idParameter, logIdParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
   async serve(exchange, log = "", name = "") {
     checkChange(exchange);
-    const id = new Query(exchange.query, (one) => one === "id").integer("id", cursorId);
-    await cursorsOf(exchange).change({ type: "delete", log, name, id });
+    const { id, logId } = readQuery(exchange, "id");
+    await cursorsOf(exchange).change({ type: "delete", log, logId, name, id });
     exchange.send(204, { "Cache-Control": "no-store" }, "");
   },
 };
@@ -137,7 +168,13 @@ const claim: Route = {
       type: "object",
       required: ["holder"],
       additionalProperties: false,
-      properties: { id: cursorId, holder: text, epoch: epochSchema, waitMs: waitSchema },
+      properties: {
+        id: cursorId,
+        logId: logIdSchema,
+        holder: text,
+        epoch: epochSchema,
+        waitMs: waitSchema,
+      },
     }),
   },
   responses: cursorAnswer,
@@ -145,13 +182,12 @@ const claim: Route = {
   async serve(exchange, log = "", name = "") {
     checkChange(exchange);
     refuseQuery(exchange.query);
-    const fields = await readFields(exchange, ["id", "holder", "epoch", "waitMs"]);
-    const id = integerField("id", fields["id"], cursorId);
+    const fields = await readFields(exchange, ["id", "logId", "holder", "epoch", "waitMs"]);
     const { holder } = fields;
     if (typeof holder !== "string") throw invalid("The field holder must be a string.", "holder");
     const epoch = integerField("epoch", fields["epoch"], epochSchema);
     const waitMs = integerField("waitMs", fields["waitMs"], waitSchema);
-    const request = { type: "claim", log, name, id, holder, epoch, waitMs } as const;
+    const request = { type: "claim", log, name, ...idsOf(fields), holder, epoch, waitMs } as const;
     const claimed = await exchange.patiently((signal) =>
       cursorsOf(exchange).change(request, signal),
     );
@@ -169,16 +205,15 @@ const release: Route = {
   parameters: [
     { ...query("epoch", "The epoch of the claim", epochSchema), required: true },
     idParameter,
+    logIdParameter,
   ],
   responses: { 204: { description: "Released" } },
   problems: changeProblems,
   async serve(exchange, log = "", name = "") {
     checkChange(exchange);
-    const given = new Query(exchange.query, (one) => one === "epoch" || one === "id");
-    const epoch = given.integer("epoch", epochSchema);
-    const id = given.integer("id", cursorId);
+    const { id, logId, epoch } = readQuery(exchange, "id", "epoch");
     if (epoch === undefined) throw invalid("The parameter epoch is missing.", "epoch");
-    await cursorsOf(exchange).change({ type: "release", log, name, id, epoch });
+    await cursorsOf(exchange).change({ type: "release", log, logId, name, id, epoch });
     exchange.send(204, { "Cache-Control": "no-store" }, "");
   },
 };
@@ -187,6 +222,29 @@ export const cursorRoutes: readonly Route[] = [list, show, put, remove, claim, r
 
 function checkChange(exchange: Exchange): void {
   refuseOtherOrigin(exchange, "A page from another origin may not change cursors.");
+}
+
+type Ids = Pick<CursorRequest, "id" | "logId">;
+
+/** Reads the parameter `logId`, and those of the others that the route has. */
+function readQuery(
+  exchange: Exchange,
+  ...others: readonly ("id" | "epoch")[]
+): Ids & { readonly epoch: number | undefined } {
+  const known: readonly string[] = ["logId", ...others];
+  const given = new Query(exchange.query, (name) => known.includes(name));
+  return {
+    id: given.integer("id", cursorId),
+    logId: given.integer("logId", logIdSchema),
+    epoch: given.integer("epoch", epochSchema),
+  };
+}
+
+function idsOf(fields: Readonly<Record<string, unknown>>): Ids {
+  return {
+    id: integerField("id", fields["id"], cursorId),
+    logId: integerField("logId", fields["logId"], logIdSchema),
+  };
 }
 
 async function readFields(

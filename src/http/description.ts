@@ -39,5 +39,13 @@ export const cursorId = {
   description: "Only if the cursor still has this id",
 } as const;
 
+/** A log's id. */
+export const logId = {
+  type: "integer",
+  minimum: 0,
+  maximum: 2 ** 32 - 1,
+  description: "Only if the log still has this id",
+} as const;
+
 /** Offsets, sequences and other safe integers. */
 export const integer = { type: "integer", minimum: 0, maximum: Number.MAX_SAFE_INTEGER } as const;

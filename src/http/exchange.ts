@@ -71,7 +71,6 @@ export class Exchange {
    * The named log that the request asks for. `id` is undefined if any log with this name will do.
    */
   #wanted: { readonly name: string; readonly id: string | undefined } | undefined;
-  /** The id of the named log, once the log has been found. */
   #logId: number | undefined;
   /** The name of a log that doesn't exist, but that the append may create. */
   #missing: { readonly name: string; readonly error: ProglogError } | undefined;
@@ -165,8 +164,13 @@ export class Exchange {
     return logs;
   }
 
+  /** The id of the named log, once the log has been found. */
+  get logId(): number | undefined {
+    return this.#logId;
+  }
+
   #setLog(id: number): void {
-    this.log = this.logs.records(id);
+    this.log = this.logs.records(id, this.logName);
     this.#logId = id;
   }
 

@@ -9,7 +9,7 @@ import type { LogSettings } from "../common/log-description.js";
 import { listVisible } from "../service/visible-logs.js";
 import { appendRoutes } from "./append-routes.js";
 import { readBody } from "./body.js";
-import { integer, json, query, schema, text } from "./description.js";
+import { integer, json, logId, query, schema, text } from "./description.js";
 import type { Exchange } from "./exchange.js";
 import { booleanField, invalid, parseJsonObject, refuseUnknownFields } from "./json-body.js";
 import { outcomeRoutes } from "./outcome-routes.js";
@@ -20,8 +20,7 @@ import { refuseOtherOrigin } from "./same-origin.js";
 
 const bodyBytesMax = 64 * 1024;
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } as const;
-const idRange = { type: "integer", minimum: 0, maximum: 2 ** 32 - 1 } as const;
-const idParameter = query("id", "Only if the log still has this id", idRange);
+const idParameter = query("id", logId.description, logId);
 const settingNames = ["retentionBytes", "retentionMs"] as const;
 
 const changeProblems: readonly ErrorCode[] = [
@@ -116,7 +115,7 @@ const remove: Route = {
   problems: changeProblems,
   async serve(exchange, name) {
     checkChange(exchange);
-    const id = new Query(exchange.query, (one) => one === "id").integer("id", idRange);
+    const id = new Query(exchange.query, (one) => one === "id").integer("id", logId);
     await exchange.logs.delete(name, id);
     exchange.send(204, { "Cache-Control": "no-store" }, "");
   },

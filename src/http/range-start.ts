@@ -13,6 +13,6 @@ export async function rangeStart(exchange: Exchange, given: Query): Promise<Rang
   const name = given.text("cursor");
   if (name === undefined) return given.from();
   if (given.text("from") !== undefined) throw invalid("Give either from or cursor.", "cursor");
-  const { offset } = await cursorsOf(exchange).find(exchange.logName, name);
+  const { offset } = await cursorsOf(exchange).find(exchange.logName, name, exchange.logId);
   return { kind: "offset", offset };
 }

@@ -31,18 +31,21 @@ export function recordJson(record: LogRecord): string {
   // over gRPC, which can't tell empty headers from missing ones.
   const headers = JSON.stringify(record.headers ?? {});
   if (headers !== "{}") text += `,"headers":${headers}`;
-  if (message.isBase64) text += ',"encoding":"base64"';
-  return `${text}}`;
+  return `${text}${message.mark}}`;
 }
 
-function messageOf(record: LogRecord): { readonly text: string; readonly isBase64: boolean } {
+/** The message as JSON, and the field that says how to decode it, if it needs one. */
+function messageOf(record: LogRecord): { readonly text: string; readonly mark: string } {
   const { value } = record;
-  if (!isUtf8(value)) return { text: `"${value.toString("base64")}"`, isBase64: true };
+  if (!isUtf8(value))
+    return { text: `"${value.toString("base64")}"`, mark: ',"encoding":"base64"' };
   const text = value.toString("utf8");
-  if (record.json === true && tooDeepPosition(value) < 0 && isJson(text)) {
-    return { text: compactJson(text), isBase64: false };
+  if (record.json === true) {
+    if (tooDeepPosition(value) >= 0)
+      return { text: JSON.stringify(text), mark: ',"unparsed":true' };
+    if (isJson(text)) return { text: compactJson(text), mark: "" };
   }
-  return { text: JSON.stringify(text), isBase64: false };
+  return { text: JSON.stringify(text), mark: "" };
 }
 
 function isJson(text: string): boolean {

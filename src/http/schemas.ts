@@ -52,6 +52,10 @@ export const schemas = {
     properties: {
       message: { description: "Any JSON value; it is read back as it was posted" },
       messages: { type: "array", minItems: 1, maxItems: 10_000, items: {} },
+      json: {
+        oneOf: [{ type: "boolean" }, { type: "array", items: { type: "boolean" } }],
+        description: "Store a string as JSON, not as text: for all messages, or for each one",
+      },
       key: text,
       headers: { type: "object", additionalProperties: text },
       expectedOffset: integer,
@@ -59,6 +63,12 @@ export const schemas = {
       sequence: {
         ...integer,
         description: "The producer's number for this append: higher each time, gaps are fine",
+      },
+      since: {
+        ...integer,
+        description:
+          "A position that the cluster had reached before the first try, or 0. With it, a repeat " +
+          "is refused if the cluster may have forgotten the first try",
       },
       timeoutMs: { ...timeoutMs, default: 10_000 },
       w: {
@@ -136,6 +146,7 @@ export const schemas = {
       key: text,
       headers: { type: "object", additionalProperties: text },
       encoding: { const: "base64" },
+      unparsed: { const: true, description: "The message is the text of JSON that nests too deep" },
     },
   },
   Progress: {

@@ -138,6 +138,44 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     expect(first.error).toMatchObject({ code: "unknown-cursor" });
   });
 
+  test("waits if another reader creates and claims the cursor just before it", async () => {
+    const world = new CursorWorld();
+    world.append("a");
+    world.deleteCursor();
+    world.onChange = () => {
+      if (world.cursor === undefined) world.createAndClaim();
+    };
+    const worker = world.worker(kind);
+    await world.clock.advance(1000);
+    expect([worker.offsets, worker.error]).toEqual([[], undefined]);
+    await world.clock.advance(claimMs + 1000);
+    expect(worker.offsets).toEqual([0]);
+  });
+
+  test("starts at the first record left if retention passes the cursor that it creates", async () => {
+    const world = new CursorWorld();
+    world.append("a", "b", "c");
+    world.deleteCursor();
+    world.onChange = () => (world.startOffset = 2);
+    const worker = world.worker(kind);
+    await world.clock.advance(1000);
+    expect([worker.offsets, worker.error, world.cursor?.offset]).toEqual([[2], undefined, 2]);
+  });
+
+  test("doesn't skip trimmed records if another reader had the cursor that it created", async () => {
+    const world = new CursorWorld();
+    world.append("a", "b", "c");
+    world.deleteCursor();
+    world.onChange = ({ type }) => {
+      if (type === "claim" && world.cursor?.epoch === 0) world.createAndClaim();
+    };
+    const worker = world.worker(kind);
+    await world.clock.advance(1000);
+    world.startOffset = 2;
+    await world.clock.advance(claimMs + 1000);
+    expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
+  });
+
   test("may commit its records in any order, and the cursor stays after the last one", async () => {
     const world = new CursorWorld();
     world.append("a", "b", "c");

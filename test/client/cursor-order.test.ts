@@ -29,11 +29,11 @@ function start(findCursor: CursorNode["findCursor"] = async () => Promise.resolv
   const node: CursorNode = {
     findLog: async (name) => Promise.resolve({ name, id: 1, ...sizes }),
     findCursor,
+    listCursors: async () => Promise.resolve([]),
     changeCursor: send,
   };
   const calls: CursorCalls = {
     ask: async (_pace, _limits, ask) => ask(node, { timeoutMs: 1000 }),
-    run: async (_pace, limits, ask) => ask(node, limits),
   };
   const servers = {};
   const loop = new CursorLoop({
@@ -135,12 +135,51 @@ test("repeating a failed append doesn't change the moves of later appends", asyn
   await end();
   append(13);
   append(12);
-  await turns();
+  await end("outcome-unknown");
   expect(sent.slice(2)).toMatchObject([
     { from: 10, to: 11 },
     { from: 12, to: 13 },
     { from: 11, to: 12 },
   ]);
+});
+
+test("an append waits for the one before it, which may go to another log", async () => {
+  const { sent, end, append } = await opened();
+  for (const to of [11, 12]) append(to);
+  await turns();
+  expect(sent).toHaveLength(1);
+  await end();
+  expect(sent.slice(1)).toMatchObject([{ from: 11, to: 12 }]);
+});
+
+test("a commit says how far the cursor has certainly come", async () => {
+  const { sent, end, append, commit } = await opened();
+  append(11);
+  await end("write-concern-timeout");
+  append(12);
+  await end("outcome-unknown");
+  commit(12);
+  await end();
+  expect(sent.at(-1)).toMatchObject({ type: "put", from: 11, offset: 12 });
+});
+
+test("a commit with an unknown outcome is made again before the next append", async () => {
+  const { sent, end, append, commit } = await opened();
+  commit(12);
+  await end("outcome-unknown");
+  append(13);
+  await end();
+  expect(sent).toMatchObject([{ offset: 12 }, { offset: 12 }, { from: 12, to: 13 }]);
+});
+
+test("a commit after the loop first repeats a release that has failed", async () => {
+  const { loop, sent, end, commit } = await claimed();
+  watch(loop.close());
+  await end("outcome-unknown");
+  commit(11);
+  await end("cursor-taken");
+  const release = { type: "release", epoch: 7 };
+  expect(sent).toMatchObject([release, release, { type: "put", epoch: 8 }]);
 });
 
 test("an append for a record that is done is refused at once, and the loop goes on", async () => {

@@ -106,6 +106,8 @@ export class CursorWorld {
   /** All changes that have arrived, in order. */
   readonly requests: CursorRequest[] = [];
   startOffset = 0;
+  /** Is called when a change has arrived, before it is made. */
+  onChange: (request: CursorRequest) => void = () => undefined;
   readonly #web = new FakeWeb(1);
   readonly #table = new CursorTable([], 1, () => this.#web.log.length);
   /** When each holder was last heard, by epoch. */
@@ -142,6 +144,13 @@ export class CursorWorld {
     for (const epoch of this.#heardMs.keys()) this.#heardMs.set(epoch, this.clock.now());
   }
 
+  /** Creates the cursor, and claims it for a reader that never renews its claim. */
+  createAndClaim(): void {
+    const { cursor, epoch } = this.#apply({ type: "create", log: 0, name, offset: 0 });
+    const claimed = this.#apply({ type: "claim", cursor, epoch, holder: "other" });
+    this.#heardMs.set(claimed.epoch, this.clock.now());
+  }
+
   deleteCursor(): void {
     this.#apply({ type: "delete", cursor: this.#known().cursor });
   }
@@ -176,6 +185,7 @@ export class CursorWorld {
 
   async #change(request: CursorRequest, signal: AbortSignal): Promise<CursorDescription> {
     this.requests.push(request);
+    this.onChange(request);
     const trouble = this.troubles.shift();
     if (trouble === "lost request") throw new Broken("The connection broke.");
     const row = await this.#changed(request, signal);
@@ -187,7 +197,9 @@ export class CursorWorld {
   async #changed(request: CursorRequest, signal: AbortSignal): Promise<CursorRow> {
     if (request.type === "put" && request.id === undefined) {
       const { offset } = request;
-      return this.#apply({ type: "create", log: 0, name, offset });
+      // A node of release 0.2.0 treats a second creation as a move.
+      const { cursor } = this.#apply({ type: "create", log: 0, name, offset });
+      return this.#apply({ type: "move", cursor, offset, epoch: 0 });
     }
     const row = this.#known(request.id);
     const { cursor } = row;
@@ -287,10 +299,18 @@ export class CursorWorld {
     }
   }
 
+  /** @throws ProglogError `offset-trimmed` */
+  #checkStart(offset: number): void {
+    const { startOffset } = this;
+    if (offset >= startOffset) return;
+    throw new ProglogError("offset-trimmed", "It was deleted.", { fields: { startOffset } });
+  }
+
   #batchesFrom(from: number): PulledBatches {
     let offset = from;
     let wake = (): void => undefined;
     const next = async (): Promise<IteratorResult<RecordBatch, void>> => {
+      this.#checkStart(offset);
       while (offset >= this.#web.log.length) {
         await new Promise<void>((resolve) => {
           wake = resolve;
@@ -313,7 +333,8 @@ export class CursorWorld {
       random,
       fetch: async (input, init) => {
         const { pathname, searchParams } = new URL(input instanceof Request ? input.url : input);
-        if (!pathname.startsWith("/logs/")) return this.#web.fetch(input, init);
+        const isTrimmed = Number(searchParams.get("from") ?? NaN) < this.startOffset;
+        if (!pathname.startsWith("/logs/") && !isTrimmed) return this.#web.fetch(input, init);
         const signal = init?.signal ?? new AbortController().signal;
         const asked = { method: init?.method, body: init?.body as string };
         return answered(way, signal, async () =>
@@ -337,6 +358,7 @@ export class CursorWorld {
     const isClaim = pathname.endsWith("/claim");
     const fields = (): object => JSON.parse(asked.body) as object;
     try {
+      if (searchParams.has("from")) this.#checkStart(Number(searchParams.get("from")));
       if (pathname === `/logs/${log}`) return Response.json(this.#shownLog);
       if (method === "GET") return Response.json(this.#describe(this.#known()));
       if (method === "DELETE") {

@@ -122,18 +122,21 @@ test.each([
 test("after deleteLog, the name gives a new object", async () => {
   const { client, log, next } = await found();
   watch(client.deleteLog("orders"));
-  await (await next()).answer({ id: 1 });
+  await (await next()).findLog(1);
   await (await next()).respond(new Response(null, { status: 204 }));
   expect(client.log("orders")).not.toBe(log);
 });
 
 test("the name of a log or a cursor never changes the rest of a path", async () => {
-  const { client, next } = openDesk();
+  const { client, next, requests } = openDesk();
   const [name, encoded] = ["a/b?c#d", "a%2Fb%3Fc%23d"];
   watch(client.deleteLog(name));
+  expect((await next()).url.pathname).toBe(`/logs/${encoded}/data`);
+  await requests[0]?.findLog(1);
   expect((await next()).url.pathname).toBe(`/logs/${encoded}`);
   watch(client.log(name).read(0));
   expect((await next()).url.pathname).toBe(`/logs/${encoded}/data`);
   watch(client.log(name).cursor(name));
+  await (await next()).findLog(1);
   expect((await next()).url.pathname).toBe(`/logs/${encoded}/cursors/${encoded}`);
 });

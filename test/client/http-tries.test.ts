@@ -31,7 +31,9 @@ test.each(changes)(
     const { client, clock, next, requests } = openDesk();
     const call = watch(change(client, { timeoutMs: 20_000 }));
     expect((await next()).line).toMatch(/^a GET/);
-    await (await next(1050)).answer({});
+    await (
+      await next(1050)
+    ).respond(Response.json({ id: 0 }, { headers: { "x-proglog-log": "1" } }));
     expect((await next()).line).toMatch(/^b (PUT|DELETE)/);
     await clock.advance(15_000);
     expect(call.isDone).toBe(false);
@@ -60,7 +62,7 @@ test.each<readonly [string, Call]>([
   ],
   ["the read of a key", async (client, options) => client.stream("k").read(options)],
   ["the update of a key", async (client, options) => client.stream("k").update(() => "x", options)],
-])("%s ends at its signal, at its timeout, and when the client closes", async (_, call) => {
+])("%s ends at its signal, at its timeout, and when the client closes", async (name, call) => {
   const { client, clock } = openDesk();
   const leaving = new AbortController();
   const left = watch(call(client, { signal: leaving.signal }));
@@ -70,7 +72,12 @@ test.each<readonly [string, Call]>([
   expect(left.error).toBe("enough");
   const late = watch(call(client, { timeoutMs: 500 }));
   await clock.advance(500);
-  expect(late.error).toMatchObject({ code: "unavailable", outcome: null });
+  const isChange = changes.some(([change]) => change === name);
+  expect(late.error).toMatchObject(
+    name === "createLog"
+      ? { code: "outcome-unknown", outcome: "unknown" }
+      : { code: "unavailable", outcome: isChange ? "not_applied" : null },
+  );
   const closed = watch(call(client, {}));
   await turns();
   client.close();

@@ -73,10 +73,12 @@ test("an update waits for at most a second for one that hangs, and not past its 
 test("updates of a key follow each other without a pause, even after one that failed", async () => {
   const { clock, keyTurns } = start();
   const records: { readonly offset: number }[] = [];
-  const stream = new KeyStream("a", {
+  const stream = new KeyStream<{ readonly offset: number }, number, object>("a", {
     ...{ turns: keyTurns, clock, random: randomFrom(1), deliveryTimeoutMs: 5000 },
     operations: { begin: (...signals) => linkedAbort(...signals) },
     attend: async (work) => work,
+    inTurn: async () => Promise.reject(new Error("no call has the option after")),
+    readTimeoutMs: 1000,
     async *consume() {
       await Promise.resolve();
       yield* records;

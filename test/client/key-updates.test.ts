@@ -34,6 +34,8 @@ function start(...errors: Error[]) {
     ...{ clock, random: { ...randomFrom(1), next: () => 1 }, deliveryTimeoutMs: 5000 },
     operations: { begin: (...signals) => linkedAbort(...signals) },
     attend: async (work) => work,
+    inTurn: async () => Promise.reject(new Error("no call has the option after")),
+    readTimeoutMs: 1000,
     async *consume(options) {
       reads.push(options);
       yield await Promise.resolve({ offset: 0 });
