@@ -212,6 +212,20 @@ describe("consume", () => {
     await expect(records.next()).rejects.toMatchObject({ code: "offset-trimmed" });
   });
 
+  test("fails if records after latest are trimmed before the first one arrives", async () => {
+    const cluster = await FakeCluster.start(1);
+    cluster.fill("old");
+    const next = clientOf(cluster).consume({ from: "latest", follow: true }).next();
+    await until("the stream", () => cluster.node(0).openStreams > 0);
+    cluster.node(0).isHanging = true;
+    cluster.node(0).breakStreams();
+    cluster.fill("b");
+    cluster.fill("c");
+    cluster.startOffset = 2;
+    cluster.node(0).isHanging = false;
+    await expect(next).rejects.toMatchObject({ code: "offset-trimmed" });
+  });
+
   test("starts at the first record that isn't trimmed, for earliest and for the last n", async () => {
     const cluster = await FakeCluster.start(1);
     cluster.fill("0", "1");

@@ -20,8 +20,8 @@ interface Reader {
   stop(): void;
 }
 
-/** Starts `proglog consume --cursor mails --exclusive --follow`. */
-function read(cluster: TestCluster): Reader {
+/** Starts `proglog consume --cursor mails --follow` with these flags. */
+function read(cluster: TestCluster, flags = ["--exclusive"]): Reader {
   const client = cluster.client();
   const complaints: string[] = [];
   const stdout = new PassThrough();
@@ -29,7 +29,7 @@ function read(cluster: TestCluster): Reader {
   stdout.on("data", (chunk: Buffer) => (text += chunk.toString()));
   let stop = (_name: string): void => undefined;
   const asked = new Promise<string>((resolve) => (stop = resolve));
-  const args = ["consume", "--cursor", "mails", "--exclusive", "--follow"];
+  const args = ["consume", "--cursor", "mails", "--follow", ...flags];
   const ended = runProglog(args, {
     ...surroundingsOf(client, complaints, stdout),
     listenForStop: () => ({ asked, forced: new Promise<never>(() => undefined) }),
@@ -78,4 +78,26 @@ test("a command fails if another reader has taken over its cursor", async () => 
   ]);
   successor.stop();
   await successor.ended;
+});
+
+test("a command with a filter moves its cursor past the records that don't match", async () => {
+  const cluster = await start();
+  const client = cluster.client();
+  await client.createLog("default", { keys: true });
+  const reader = read(cluster, ["--exclusive", "--key", "mine"]);
+  await client.produceBatch([{ key: "mine", value: "c" }, "d", "e"]);
+  await cluster.until(async () => (await client.cursors())[0]?.offset === 5);
+  reader.stop();
+  expect([await reader.ended, reader.printed()]).toEqual([exitCodes.done, "c\n"]);
+});
+
+test("a command fails if its cursor is reset, and leaves the cursor there", async () => {
+  const cluster = await start();
+  const client = cluster.client();
+  const reader = read(cluster, []);
+  await cluster.until(async () => (await client.cursors())[0]?.offset === 2);
+  await client.setCursor("mails", 0, { reset: true });
+  await client.produce("c");
+  expect(await reader.ended).not.toBe(exitCodes.done);
+  expect(await client.cursor("mails")).toMatchObject({ offset: 0 });
 });
