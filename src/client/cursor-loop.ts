@@ -251,7 +251,7 @@ export class CursorLoop {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
       // An earlier try may have succeeded although its answer was lost.
       if (found.holder === holder) return found;
-      // A cursor isn't new any more after another reader has had it. So the loop must notice a wait.
+      // A new cursor is claimed without waiting. If another reader has it, it isn't new any more.
       const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs.waitMs;
       const request = { type: "claim", log, name, id: found.id, holder, waitMs } as const;
       const timeoutMs = waitMs + lineMs.answerMs;

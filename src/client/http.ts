@@ -231,8 +231,8 @@ export class HttpClient extends HttpLog {
     const { servers, clock, readTimeoutMs } = this.#parts;
     const { signal, timeoutMs = readTimeoutMs } = options;
     const limits = { signal, deadlineMs: clock.now() + timeoutMs };
-    // With the log's id, a request that arrives late can't delete a later log. The lookup also finds
-    // a server that answers, because an unanswered deletion can't be repeated.
+    // With the log's id, a request that arrives late can't delete a later log. The lookup also
+    // finds a server that answers, because an unanswered deletion can't be repeated.
     const place = new NamedPlace(name, servers);
     await beforeChange(this.#calls.until(limits, async (one) => place.find(one, "linearizable")));
     const asked = { path: `${pathOf(name)}?id=${String(place.id)}`, init: { method: "DELETE" } };

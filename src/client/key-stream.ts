@@ -252,7 +252,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     }
   }
 
-  /** Waits for a step before the append. @throws ProglogError `unavailable`; the signal's reason. */
+  /** Waits for a step before the append. @throws ProglogError; the signal's reason. */
   async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
     const late = new AbortController();
     const timer = this.#parts.clock.setTimer(timeoutMs, () => {

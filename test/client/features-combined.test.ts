@@ -144,7 +144,9 @@ describe.each(clientKinds)("over %s", (kind) => {
     ];
     const calls: Promise<unknown>[] = [];
     for await (const record of log.consume({ cursor: "c" })) {
-      calls.push(codeOf(ways[record.offset % ways.length]?.(record) ?? Promise.reject()));
+      calls.push(
+        codeOf(ways[record.offset % ways.length]?.(record) ?? Promise.reject(new Error("no way"))),
+      );
     }
     expect(new Set(await Promise.all(calls))).toEqual(new Set(["ok"]));
     const counts = [(await textsIn(outName)).length, (await textsIn(otherName)).length];
