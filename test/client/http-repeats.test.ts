@@ -109,7 +109,7 @@ test.each([
   ["a number that JSON can't represent", "x", { expectedOffset: 1n }, "invalid-request"],
 ])("an append with %s fails at once, and delays no other", async (_, value, options, code) => {
   const { client, next } = openDesk();
-  const bad = watch(client.produce(value, options));
+  const bad = watch(client.produce(value, Object(options) as object));
   watch(client.produce("good"));
   expect((await next()).body).toMatchObject({ message: "good" });
   expect(bad.error).toMatchObject({ code, outcome: "not_applied" });
