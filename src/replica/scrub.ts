@@ -1,5 +1,5 @@
 /**
- * Slowly reads all sealed segments, again and again, and compares them with those of the other
+ * Slowly reads all segments, again and again, and compares the sealed ones with those of the other
  * members. This finds damage while the other copies are still good, and before a read hits it.
  *
  * For each segment, the scrub checks the bytes against the checksum that they were written with,
@@ -42,6 +42,7 @@ export interface ScrubParts {
 }
 
 const readBytes = 256 * 1024;
+const openBytes = 4096;
 
 export class Scrub {
   readonly #parts: ScrubParts;
@@ -89,15 +90,31 @@ export class Scrub {
     for (let count = 0; ; count += 1) {
       signal.throwIfAborted();
       if (log !== undefined && !logs.has(log)) return count;
-      // The last segment is still being written to. If it's the only one, there is nothing to
-      // scrub, so a resting log isn't woken (storage/commit-logs.ts).
+      // A resting log isn't woken unless it has sealed segments (storage/commit-logs.ts).
       const hasSealed = logs.stateOf(log).segments.length > 1;
       const sealed = hasSealed ? logs.at(log).sealedSegments() : [];
       const ref = sealed.find(({ baseOffset }) => baseOffset > last);
-      if (ref === undefined) return count;
+      if (ref === undefined) {
+        await this.#readNewest(log);
+        return count;
+      }
       last = ref.baseOffset;
       if (await this.#isWhole(ref)) await this.#compare(ref);
     }
+  }
+
+  /** The newest segment is all that a small log has. It has another length on each member. */
+  async #readNewest(log: number | undefined): Promise<void> {
+    const { logs, signal } = this.#parts;
+    // Opening a file counts as a read of some bytes, so that many tiny logs are read slowly too.
+    let owedBytes = logs.stateOf(log).segments.length === 0 ? 0 : openBytes;
+    await logs.checkNewest(log, async (bytes) => {
+      owedBytes += bytes;
+      if (owedBytes < readBytes) return;
+      await this.#pace.spend(owedBytes, signal);
+      owedBytes = 0;
+    });
+    if (owedBytes > 0) await this.#pace.spend(owedBytes, signal);
   }
 
   /** True if the segment is intact. If it's damaged, the commit log requests the repair. */

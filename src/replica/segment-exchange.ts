@@ -43,6 +43,8 @@ export async function answerSegment(
 ): Promise<SegmentAnswer> {
   if (log !== undefined && !logs.has(log)) return { ref: undefined, data: Buffer.alloc(0) };
   const commitLog = logs.at(log);
+  // A named log may keep its newest records in memory for long. Only bytes in files are served.
+  if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);
   const ref = commitLog.sealedSegment(baseOffset);
   const active = commitLog.activeSegment();
   if (ref === undefined && isActive && active?.baseOffset === baseOffset) {

@@ -216,9 +216,16 @@ export class SegmentRepair {
     let rebuilt: Rebuilt | undefined;
     const commitLog = this.#parts.logs.at(log);
     const isActive = await commitLog.rewriteActive(baseOffset, async (ref, draft) => {
-      const copies = [this.#ownCopy(ref), ...this.#copiesOf(ref, members, true)];
+      const lagging = new Set<string>();
+      const others = this.#copiesOf(ref, members, true).map((copy) => notingLag(copy, lagging));
+      const copies = [this.#ownCopy(ref), ...others];
       const pace = async (bytes: number): Promise<void> => this.#pace.spend(bytes, signal);
-      rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
+      try {
+        rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
+      } catch (cause) {
+        if (!(cause instanceof DamageError) || lagging.size === 0) throw cause;
+        throw new Error(`the records haven't reached ${[...lagging].join(", ")} yet`, { cause });
+      }
     });
     if (!isActive) throw new Error("the segment has just been completed");
     return Object.fromEntries(rebuilt?.bytesOf ?? []);
@@ -270,4 +277,14 @@ export class SegmentRepair {
     }
     return Buffer.concat(parts);
   }
+}
+
+/** Notes the name of a member whose copy ends before a read. It may still get the records. */
+function notingLag(copy: SegmentCopy, lagging: Set<string>): SegmentCopy {
+  const read = async (position: number, bytes: number): Promise<Buffer> => {
+    const data = await copy.read(position, bytes);
+    if (data.length === 0) lagging.add(copy.name);
+    return data;
+  };
+  return { ...copy, read };
 }

@@ -30,7 +30,7 @@ import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "./frame.js
 import { OpenSegments } from "./open-segments.js";
 import { restoreSegments } from "./restore-segments.js";
 import type { SegmentRef } from "./segment.js";
-import { Segment, filesOf, logDirectory, storeName } from "./segment.js";
+import { Segment, filesOf, logDirectory, namedDirectory, storeName } from "./segment.js";
 import { SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
@@ -159,8 +159,8 @@ export class CommitLog {
   }
 
   /**
-   * Opens a named log without reading the disk. Its files are checked when they are first used, so
-   * the node doesn't have to check the files of all logs at startup.
+   * Opens a named log without reading the disk. What a crash has left in its directory is removed
+   * before the first write.
    */
   static resume(parts: CommitLogParts, state: CommitLogState): CommitLog {
     const log = new CommitLog(parts);
@@ -370,8 +370,7 @@ export class CommitLog {
       }
       if (!names.includes(storeName(segment.baseOffset))) {
         this.#report(segment, new DamageError(segment.path, 0, "the file is missing"));
-        await this.#disk.makeDirectory(directory);
-        this.#shares.hasNewDirectories = true;
+        await this.#restoreDirectory();
         await (await this.#disk.create(segment.path)).close();
         await this.#disk.syncDirectory(directory);
       }
@@ -385,6 +384,15 @@ export class CommitLog {
     }
     await file.truncate(segment.writtenBytes);
     segment.isUnchecked = false;
+  }
+
+  /** A named log may have lost its whole directory. Makes it again, durably. */
+  async #restoreDirectory(): Promise<void> {
+    const { directory } = this.#options;
+    if ((await this.#disk.list(directory)).length > 0) return;
+    await this.#disk.makeDirectory(directory);
+    await this.#disk.syncDirectory(namedDirectory);
+    await this.#disk.syncDirectory("");
   }
 
   /** Reports damage that other members can repair. @throws The damage, if they can't. */
@@ -505,8 +513,20 @@ export class CommitLog {
     const cached = this.#tail.read(offset, bytesMax);
     if (cached !== undefined) return trimStart(cached, offset);
     const segment = this.#reader.segmentOf(offset);
-    this.#open.use(segment);
+    this.#use(segment);
     return this.#reader.read(segment, offset, bytesMax);
+  }
+
+  /** Counts a file that a read opens. There may be too many named logs to keep each one's open. */
+  #use(segment: Segment): void {
+    if (segment.isSealed || this.#options.log === undefined) {
+      this.#open.use(segment);
+      return;
+    }
+    this.#open.use(segment, () => {
+      // Otherwise the file is open for writing, which has its own limit (commit-logs.ts).
+      if (this.#writes.isAtRest) segment.pause();
+    });
   }
 
   /** The first offset whose timestamp is at or after `timestampMs`, or else the end of the log. */
@@ -543,7 +563,7 @@ export class CommitLog {
       if (this.isTrimmed(baseOffset)) throw segmentTrimmed();
       throw new ProglogError("unavailable", "This node doesn't have that part of the segment.");
     }
-    this.#open.use(segment);
+    this.#use(segment);
     try {
       return await this.#reader.watched(segment, async () => segment.readRaw(position, bytes));
     } catch (error) {
@@ -614,6 +634,7 @@ export class CommitLog {
   async replaceSegment(ref: SegmentRef, write: SegmentWriter): Promise<void> {
     // Syncs a segment that isn't durable yet, so that no later sync goes to the replaced file.
     if (this.#segmentAt(ref.baseOffset)?.isAtRest !== true) await this.sync();
+    if (this.#options.log !== undefined) await this.#restoreDirectory();
     const segment = this.#segmentAt(ref.baseOffset);
     const canReplace = !this.#isClosed && !this.#writes.hasFailed && !this.#isInstalling;
     if (this.isTrimmed(ref.baseOffset)) throw segmentTrimmed();

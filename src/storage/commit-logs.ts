@@ -3,7 +3,7 @@
  *
  * A named log has a directory of its own. Most logs are unused most of the time: they "rest". A
  * resting log has no open file and no object of its own, only the state from which it continues
- * (`CommitLog.resume`). Its files are checked when they are first used.
+ * (`CommitLog.resume`).
  *
  * Named logs are written together when enough data has accumulated, and synced together at a
  * checkpoint. A write for each append of each log would be slow. All logs share the same memory
@@ -18,9 +18,10 @@ import type { RecordBatch } from "../common/record.js";
 import type { Checkpoint, LogState, NamedLogs } from "./checkpoint.js";
 import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
-import type { DamageError } from "./damage.js";
+import { DamageError, isRepairable } from "./damage.js";
 import type { Disk } from "./disk.js";
 import { DiskError, removeIfThere } from "./disk.js";
+import { checkAtStart, checkFrames } from "./segment-check.js";
 import type { SegmentId } from "./segment.js";
 import { incomingName, logDirectory, namedDirectory, segmentPath } from "./segment.js";
 
@@ -62,6 +63,8 @@ export class CommitLogs {
   /** When `#holdCount` last rose from 0. */
   #heldSinceMs = 0;
   #onDamage: DamageListener = () => undefined;
+  /** Damage in named logs that was found at the start. Kept until a listener is set. */
+  #damaged: [SegmentId, DamageError][] = [];
   #onRecords: ((log: number | undefined, batch: RecordBatch) => void) | undefined;
   #syncing: Promise<void> | undefined;
   /**
@@ -79,8 +82,7 @@ export class CommitLogs {
   /**
    * Opens the logs as they were at a checkpoint.
    *
-   * @throws DamageError if the default log is damaged and other members can't repair it. Named logs
-   *   are checked when they are used.
+   * @throws DamageError if a log is damaged and other members can't repair it.
    */
   static async open(
     disk: Disk,
@@ -92,8 +94,15 @@ export class CommitLogs {
     const shares = new CommitLogShares(options);
     const { segments, startOffset, endOffset, named } = checkpoint;
     const state = { segments, startOffset, endOffset };
+    const damaged: [SegmentId, DamageError][] = [];
+    const refs = (named?.logs ?? []).map((log) => log.state.segments);
+    await checkAtStart(disk, refs, (ref, error) => {
+      if (!options.isRepairable || !isRepairable(error)) throw error;
+      damaged.push([{ log: ref.log, baseOffset: ref.baseOffset }, error]);
+    });
     const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
     const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares);
+    logs.#damaged = damaged;
     await logs.#follow(named);
     return logs;
   }
@@ -302,6 +311,17 @@ export class CommitLogs {
     return this.#awake.get(log) ?? this.#deleted.get(log);
   }
 
+  /** Writes what a log has in memory to its files. */
+  async write(log: number | undefined): Promise<void> {
+    const commitLog = this.at(log);
+    if (this.#awake.size <= openLogsMax) {
+      await commitLog.write();
+      return;
+    }
+    await commitLog.sync();
+    commitLog.closeNewest();
+  }
+
   /** Drops the records of a log below an offset. */
   trim(log: number | undefined, startOffset: number): void {
     const commitLog = this.at(log);
@@ -448,6 +468,33 @@ export class CommitLogs {
     this.default.onDamage((baseOffset, damage) => {
       listener({ baseOffset }, damage);
     });
+    for (const [segment, damage] of this.#damaged.splice(0)) listener(segment, damage);
+  }
+
+  /**
+   * Checks what has been written of a log's newest segment, without waking the log. Damage goes to
+   * the listener.
+   *
+   * @throws DiskError; what `pace` throws.
+   */
+  async checkNewest(
+    log: number | undefined,
+    pace: (bytes: number) => Promise<void>,
+  ): Promise<void> {
+    const ref = this.stateOf(log).segments.at(-1);
+    if (ref === undefined) return;
+    const awake = log === undefined ? this.default : this.#awake.get(log);
+    const writtenBytes = awake?.activeSegment()?.writtenBytes ?? ref.bytes;
+    try {
+      await checkFrames(this.#ports.disk, ref, { writtenBytes, pace });
+    } catch (error) {
+      if (!(error instanceof DamageError)) throw error;
+      // The segment may have been trimmed in the meantime, or its log deleted.
+      const { baseOffset } = ref;
+      const segments = log === undefined || this.has(log) ? this.stateOf(log).segments : [];
+      const isHeld = segments.some((held) => held.baseOffset === baseOffset);
+      if (isHeld && !this.#isClosed) this.#onDamage({ log, baseOffset }, error);
+    }
   }
 
   /**
