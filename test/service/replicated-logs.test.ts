@@ -432,3 +432,32 @@ test("a node doesn't report its logs as unknown while it installs a snapshot", a
   expect((await idle).value).toMatchObject({ offset: 1 });
   await follower.return();
 });
+
+test("the first change after every member runs the newest release raises the format", async () => {
+  const leader = leaderOf(await cluster());
+  const replica = net.replica("n1");
+  const [, second, third] = net.members.map((member) => ({ ...member, format: 3 }));
+  if (second === undefined || third === undefined) throw new Error("there are three nodes");
+  replica.hearAddress(second);
+  await leader.put("a", {});
+  expect(replica.appliedFormat).toBe(2);
+  replica.hearAddress(third);
+  net.cut("n3");
+  await until(() => !replica.isHeard("n3"));
+  await leader.put("b", {});
+  expect(replica.appliedFormat).toBe(2);
+  net.heal();
+  await until(() => replica.isHeard("n3"));
+  await leader.put("b", {});
+  expect(replica.appliedFormat).toBe(2);
+  await leader.put("c", {});
+  await until(() => net.members.every(({ id }) => net.replica(id).appliedFormat === 3));
+});
+
+test("a leader counts a format as needed as soon as it proposes an entry of it", async () => {
+  const leader = leaderOf(await cluster(1));
+  const replica = net.replica("n1");
+  const raising = leader.formats.raise();
+  expect([replica.appliedFormat, replica.format]).toEqual([1, 3]);
+  await raising;
+});

@@ -150,8 +150,8 @@ test.each([
   ["is missing", async (disk: SimulatedDisk) => disk.remove(path)],
 ])("a first write reports a file that %s, or stops a node without peers", async (_, spoil) => {
   const node = await restarted(["old"]);
-  await spoil(node.disk);
   const alone = await open(node.disk.fork("kill"), checkpointOf(node));
+  for (const { disk } of [node, alone]) await spoil(disk);
   const found = alone.disk.snapshotBytes(path);
   for (const each of [node, alone]) add(each, 1, "new");
   await node.logs.sync();

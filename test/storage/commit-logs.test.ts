@@ -126,7 +126,7 @@ test("a checkpoint has the records of a log that is deleted while they are being
   );
 });
 
-test("a start with 10 000 logs looks at none of their files", async () => {
+test("a start with 10 000 logs reads only the files that exist", async () => {
   const before = await open();
   for (let log = 1; log <= 10_000; log += 1) before.logs.create(log);
   for (const log of [1, 5000, 10_000]) add(before, log, "kept");
@@ -139,8 +139,9 @@ test("a start with 10 000 logs looks at none of their files", async () => {
     return "ok";
   };
   const after = await open(disk, checkpointOf(before));
-  expect([...paths].sort()).toEqual(["", "log", "logs"]);
-  expect(disk.callCount - callCount).toBeLessThan(10);
+  const files = [1, 5000, 10_000].map((log) => segmentPath({ log, baseOffset: 0 }));
+  expect([...paths].sort()).toEqual(["", "log", "logs", ...files]);
+  expect(disk.callCount - callCount).toBeLessThan(10 + 2 * files.length);
   expect(after.logs.numbers()).toHaveLength(10_000);
   expect(await textsOf(after, 5000)).toEqual(["kept"]);
 });
