@@ -513,8 +513,8 @@ export const moduleMutants: readonly Mutant[] = [
     rule: "R-C6",
     why: "a node that refused many append streams refuses all readers until it restarts",
     file: "src/rpc/call-gate.ts",
-    find: "if (this.#streams.delete(controller) && appends) this.#appendStreams -= 1;",
-    replace: "this.#streams.delete(controller);\n          if (appends) this.#appendStreams -= 1;",
+    find: "if (this.#streams.delete(controller)) this.#streamCounts[kind] -= 1;",
+    replace: "this.#streams.delete(controller);\n          this.#streamCounts[kind] -= 1;",
     killer: "test/rpc/append-streams.test.ts",
   },
   {
