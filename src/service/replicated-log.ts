@@ -313,7 +313,7 @@ export class ReplicatedLog implements LogService {
     }
     const leader = leaderHint(this.#replica);
     if (leader === undefined || options.forwarded === true) throw noLeaderError(this.#replica);
-    return this.#peers.outcome(leader, producer, log);
+    return this.#peers.outcome(leader, producer, log, this.#meantName);
   }
 
   async read(
