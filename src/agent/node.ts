@@ -23,6 +23,7 @@ import { RpcServer } from "../rpc/server.js";
 import { segmentHandler, segmentSource } from "../rpc/segment-wire.js";
 import { snapshotHandler, snapshotSource } from "../rpc/snapshot-wire.js";
 import type { ClusterStatus, MembershipEvent } from "../service/api.js";
+import { ClusterBackups } from "../service/cluster-backups.js";
 import { DamageError, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk.js";
 import { refuseLostIdentity } from "../storage/identity.js";
@@ -394,6 +395,11 @@ class Node implements RunningNode {
     };
     const rpcServer = new RpcServer({
       ...services,
+      backups: new ClusterBackups({
+        ...this.#ports,
+        replica: core.replica,
+        sending: core.snapshots,
+      }),
       logNameOf: (log) => core.replica.logTable.row(log)?.name,
       clock,
       logger: this.#logger,

@@ -1,50 +1,61 @@
 /**
  * Creates the data directory of a new cluster of one node from a backup. Backups of other logs can
- * be added as long as no node has run with the directory (restore-log.ts).
+ * be added as long as no node has run with the directory.
  *
  * The directory looks like that of a node that has just taken a checkpoint: an identity, a Raft log
- * with a term and no entries, the commit log, and the checkpoint. The state machine first applies
- * the two entries that every new cluster starts with, and then the records as further entries. This
- * gives the records the same offsets, timestamps and segments as on any node.
+ * with a term and no entries, the commit logs, and the checkpoint. The backup is read once, and
+ * verified while its records are written.
  *
  * Invariants:
- * - Nothing is written until the whole backup is verified.
- * - The identity is written first and the checkpoint last. After an interruption in between, a node
- *   refuses the directory, because the identity says that there is a checkpoint. A named log is
- *   added only after both are written, so an interruption at that stage leaves a new cluster
- *   without that log.
- * - The new cluster has its own id and never merges with the old one.
+ * - The identity is written first and the checkpoint last, after the whole backup is verified. After
+ *   an interruption in between, a node refuses the directory, because the identity says that there
+ *   is a checkpoint.
+ * - No log is added to a directory once a node has run with it, because other nodes may have copied
+ *   that node's state. The files of an added log are valid only once the checkpoint is saved.
+ * - The new cluster has its own id and never merges with the old one. It doesn't give out the old
+ *   one's numbers again (new-numbers.ts).
  */
-import { assert } from "../common/assert.js";
-import { ProglogError } from "../common/errors.js";
+import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
-import { encodeSettings } from "../machine/command.js";
 import { defaultLogName } from "../machine/log-table.js";
-import { StateMachine } from "../machine/state-machine.js";
 import type { Configuration } from "../raft/index.js";
+import { parseConfiguration } from "../replica/entry-frame.js";
+import { checkpointIn } from "../service/cluster-backups.js";
 import { checkName } from "../service/replicated-logs.js";
-import type { BackupSummary } from "../storage/backup-file.js";
-import { BackupReader } from "../storage/backup-file.js";
-import type { Checkpoint } from "../storage/checkpoint.js";
-import { emptyCheckpoint } from "../storage/checkpoint.js";
-import type { CommitLogState } from "../storage/commit-log.js";
-import { commitLogDefaults, emptyCommitLog } from "../storage/commit-log.js";
-import { CommitLogs } from "../storage/commit-logs.js";
+import type { BackupReader, BackupSummary, SavedLog } from "../storage/backup-file.js";
+import type { Checkpoint, CheckpointStore } from "../storage/checkpoint.js";
+import { allSegments, emptyCheckpoint } from "../storage/checkpoint.js";
 import type { Disk } from "../storage/disk.js";
-import { syncFile } from "../storage/disk.js";
-import { noFormation, writeIdentity } from "../storage/identity.js";
-import { storeName } from "../storage/segment.js";
-import { Failing, createRaftLog, restoredTerm, spareBytes, syncBytes } from "./offline-logs.js";
-import { addLog } from "./restore-log.js";
-import type { AddLogParts, RestoredIds } from "./restore-log.js";
+import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
+import { raftLogDefaults } from "../storage/raft-log.js";
+import { findRaftLog } from "../storage/raft-log-recovery.js";
+import { logDirectory } from "../storage/segment.js";
+import { withNewNumbers } from "./new-numbers.js";
+import { createRaftLog, restoredTerm } from "./offline-logs.js";
+import { RestoreRoom } from "./restore-room.js";
+import { writeCluster, writeLog } from "./restore-writing.js";
+import type { RestoreWriting } from "./restore-writing.js";
 import { UsageError } from "./usage-error.js";
 
 /** Names that an empty directory may contain: the lock, and what a new file system starts with. */
 const emptyNames: ReadonlySet<string> = new Set(["lock", "lost+found"]);
+/** Every cluster starts with two entries: its members and its settings. */
+const foundingCount = 2;
 
-export interface RestoreParts extends AddLogParts {
-  /** The log that gets the records. Default: the log `default`. */
+export interface RestoreParts {
+  /** The data directory. */
+  readonly disk: Disk;
+  /** Opens the checkpoints in the directory. Called after the directory is locked. */
+  readonly openCheckpoints: () => Promise<CheckpointStore>;
+  /** A backup that was just opened. */
+  readonly backup: BackupReader;
+  /** The size of the backup, if it is known. */
+  readonly backupBytes?: number | undefined;
+  /** For a backup of one log: the log that gets the records. Default: the one that was saved. */
   readonly logName?: string | undefined;
+  /** False: the restored logs keep everything, whatever their retention was. */
+  readonly keepsRetention?: boolean | undefined;
+  readonly clock: Clock;
   readonly random: Random;
   readonly nodeName: string;
   /** Where the node will be reached, if known. The node updates its addresses when it starts. */
@@ -53,180 +64,207 @@ export interface RestoreParts extends AddLogParts {
   /** The segment size of the new cluster. */
   readonly segmentBytes: number;
   readonly raftLogFileBytes: number;
+  /** Receives the bytes of the backup that were restored so far. */
+  readonly onProgress?: (bytes: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+interface RestoredIds {
+  readonly nodeId: string;
+  readonly clusterId: string;
 }
 
 /** The result of a restore. */
 export interface Restored extends RestoredIds {
   readonly backup: BackupSummary;
+  /** The log that got the records. Undefined for a backup of a cluster. */
+  readonly logName: string | undefined;
+  /** The state of the new cluster. */
+  readonly checkpoint: Checkpoint;
 }
 
 /**
- * Restores a backup. If a restore into an empty directory fails, it removes what it has created. If
- * adding a log to a restored directory fails, the new files stay until a node starts.
+ * Restores a backup. If that fails, it removes what it has created.
  *
  * @throws UsageError if the directory can't be used; DamageError if the backup is damaged or
  *   incomplete; ProglogError `disk-full`; DiskError; the signal's reason.
  */
 export async function restore(parts: RestoreParts): Promise<Restored> {
-  const { disk, random, logName = defaultLogName } = parts;
-  checkName(logName);
-  const isDefault = logName === defaultLogName;
-  // Check before the long verification, and again under the lock, when nobody else can add files.
-  await checkEmpty(disk, isDefault);
-  const backup = await verify(parts);
+  const { disk } = parts;
+  const log = wantedLog(parts);
+  // Check before the lock is created, and again under the lock, when nobody else can add files.
+  await checkEmpty(disk, log);
   const lock = await disk.lock();
   try {
-    const isEmpty = await checkEmpty(disk, isDefault);
-    await checkRoom(parts, backup);
-    if (!isEmpty) return { backup, ...(await addLog(parts, logName)) };
-    const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
-    try {
-      await build(parts, ids, isDefault ? await BackupReader.open(parts.backup) : undefined);
-      if (!isDefault) await addLog(parts, logName);
-    } catch (error) {
-      await removeAll(disk);
-      throw error;
-    }
-    return { backup, ...ids };
+    const isEmpty = await checkEmpty(disk, log);
+    const restored = isEmpty || log === undefined ? found(parts, log) : addLog(parts, log);
+    return { ...(await restored), logName: log?.name };
   } finally {
     await lock.release();
   }
 }
 
+const keepAll = { retentionBytes: 0, retentionMs: 0 };
+
+/** The log to restore, or undefined for a whole cluster. @throws UsageError */
+function wantedLog({ backup, logName, keepsRetention }: RestoreParts): SavedLog | undefined {
+  if (backup.contents.kind === "cluster") {
+    if (logName === undefined) return undefined;
+    throw new UsageError("This is a backup of a whole cluster; restore it without --log.");
+  }
+  const saved = backup.contents.log ?? { name: defaultLogName, ...keepAll };
+  const name = logName ?? saved.name;
+  checkName(name);
+  return { ...saved, name, ...(keepsRetention === false && keepAll) };
+}
+
 /** @returns True if the directory is empty. @throws UsageError if it isn't, but must be. */
-async function checkEmpty(disk: Disk, mustBeEmpty: boolean): Promise<boolean> {
+async function checkEmpty(disk: Disk, log: SavedLog | undefined): Promise<boolean> {
   const names = (await disk.list("")).filter((name) => !emptyNames.has(name));
-  if (names.length === 0 || !mustBeEmpty) return names.length === 0;
-  throw new UsageError("The directory to restore into is not empty; choose another --data-dir.");
+  if (names.length === 0) return true;
+  const isNamed = log !== undefined && log.name !== defaultLogName;
+  if (isNamed && names.some((name) => name.startsWith("identity"))) return false;
+  const order = log?.name === defaultLogName ? " Restore the default log before other logs." : "";
+  const detail = "The directory to restore into is not empty; choose another --data-dir.";
+  throw new UsageError(`${detail}${order}`);
 }
 
-/** Checks the free space. Otherwise a full disk would hang the restore: a log waits for space. */
-async function checkRoom(parts: RestoreParts, backup: BackupSummary): Promise<void> {
-  // The Raft log keeps one file ready beside the one in use.
-  const needed = backup.bytes + 2 * parts.raftLogFileBytes + spareBytes;
-  const free = await parts.disk.freeBytes();
-  if (free >= needed) return;
-  const detail = `Restoring needs ${String(needed)} free bytes, and the disk has ${String(free)}`;
-  throw new ProglogError("disk-full", `${detail}; free some space or choose another --data-dir.`);
-}
+type Written = Omit<Restored, "logName">;
 
-/** Reads the whole backup and verifies its checksums. */
-async function verify(parts: RestoreParts): Promise<BackupSummary> {
-  const reader = await BackupReader.open(parts.backup);
-  const { summary } = reader;
-  // Without records, the restored log would consist of one empty segment. A snapshot can't transfer
-  // such a log, so no other node could join the new cluster.
-  if (summary.count === 0 && summary.startOffset > 0) {
-    throw new UsageError("The backup has no records and doesn't start at offset 0.");
+/** Makes a new cluster in an empty directory. */
+async function found(parts: RestoreParts, log: SavedLog | undefined): Promise<Written> {
+  const { disk, backup, random } = parts;
+  const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
+  try {
+    const start = founded(parts, ids, log === undefined ? checkpointIn(backup) : emptyCheckpoint);
+    const writing = await writingOf(parts, start, log);
+    const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
+    await writeIdentity(disk, { ...ids, ...whole, formation: noFormation });
+    await createRaftLog(parts, restoredTerm);
+    const state = await (log === undefined
+      ? writeCluster(writing, start)
+      : writeLog(writing, start, log));
+    const checkpoint = parts.keepsRetention === false ? withoutRetention(state) : state;
+    const summary = await backup.finish();
+    const checkpoints = await parts.openCheckpoints();
+    try {
+      // Make the name of the checkpoints' directory durable before the checkpoint itself.
+      await disk.syncDirectory("");
+      await checkpoints.save(checkpoint);
+    } finally {
+      await checkpoints.close();
+    }
+    return { ...ids, backup: summary, checkpoint };
+  } catch (error) {
+    await removeAll(disk);
+    throw error;
   }
-  let bytes = 0;
-  for await (const { frame } of reader.frames()) {
-    bytes += frame.length;
-    parts.signal?.throwIfAborted();
-    parts.onProgress?.("verify", bytes, summary.bytes);
-  }
-  return summary;
 }
 
-/** @param backup The records of the default log. If undefined, the default log is empty. */
-async function build(
+/** Makes a saved state that of a new cluster, in which this node is the only member. */
+function founded(parts: RestoreParts, ids: RestoredIds, saved: Checkpoint): Checkpoint {
+  // Don't guess a missing address. The guess may be the address of a node of the old cluster, and
+  // clients that ask for the leader would write there.
+  const { nodeName: name, rpcAddr = "", httpAddr = "", segmentBytes, clock, random } = parts;
+  const voters = [{ id: ids.nodeId, name, rpcAddr, httpAddr }];
+  const members: Configuration = { voters, learners: [] };
+  const { formerClusterId: _former, raftFile: _file, ...state } = saved;
+  return {
+    ...withNewNumbers(state, random, clock.wallNow()),
+    appliedIndex: Math.max(saved.appliedIndex, foundingCount),
+    // The frames of saved segments keep their old terms. Nothing reads the terms in segments.
+    appliedTerm: restoredTerm,
+    configurationIndex: 1,
+    configuration: JSON.stringify(members),
+    clusterId: ids.clusterId,
+    segmentBytes,
+  };
+}
+
+function withoutRetention(checkpoint: Checkpoint): Checkpoint {
+  const { named } = checkpoint;
+  if (named === undefined) return checkpoint;
+  const defaultRetention = { ...named.defaultRetention, ...keepAll };
+  const logs = named.logs.map(({ row, state }) => ({ row: { ...row, ...keepAll }, state }));
+  return { ...checkpoint, named: { ...named, defaultRetention, logs } };
+}
+
+/** @throws ProglogError `disk-full` if it's already known that the backup doesn't fit. */
+async function writingOf(
   parts: RestoreParts,
-  ids: RestoredIds,
-  backup: BackupReader | undefined,
-): Promise<void> {
-  const { disk } = parts;
-  const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
-  await writeIdentity(disk, { ...ids, ...whole, formation: noFormation });
-  await createRaftLog(parts, restoredTerm);
-  const checkpoint = await writeRecords(parts, ids, backup);
+  start: Checkpoint,
+  log: SavedLog | undefined,
+): Promise<RestoreWriting> {
+  const { disk, clock, backup, backupBytes = 0, signal, onProgress } = parts;
+  const room = new RestoreRoom(await disk.freeBytes(), parts.raftLogFileBytes);
+  const segments = log === undefined ? allSegments(start) : [];
+  room.check(
+    Math.max(
+      backupBytes,
+      segments.reduce((sum, { bytes }) => sum + bytes, 0),
+    ),
+  );
+  const beforeWrite = (): void => {
+    room.check(backup.bytes);
+    onProgress?.(backup.bytes);
+    signal?.throwIfAborted();
+  };
+  return { disk, clock, backup, beforeWrite };
+}
+
+/** Adds a named log to a cluster that has never run. */
+async function addLog(parts: RestoreParts, log: SavedLog): Promise<Written> {
+  const { disk, random, clock } = parts;
   const checkpoints = await parts.openCheckpoints();
   try {
-    // Make the name of the checkpoints' directory durable before the checkpoint itself.
-    await disk.syncDirectory("");
-    await checkpoints.save(checkpoint);
+    const saved = await checkpoints.load();
+    const ids = await idsOf(disk, saved);
+    if (saved === undefined || ids === undefined) {
+      const detail = "A log can only be added to a directory that was restored and never started";
+      throw new UsageError(`${detail}; choose another --data-dir.`);
+    }
+    if (saved.named?.logs.some(({ row }) => row.name === log.name) === true) {
+      throw new UsageError(`The directory already has a log ${JSON.stringify(log.name)}.`);
+    }
+    // An older release may have restored the directory.
+    const start = saved.floors ? saved : withNewNumbers(saved, random, clock.wallNow());
+    const written = await writeAdded(parts, start, log);
+    await checkpoints.save(written.checkpoint);
+    return { ...ids, ...written };
   } finally {
     await checkpoints.close();
   }
 }
 
-const noRecords = { startOffset: 0, endOffset: 0, bytes: 0 };
-
-/** Applies the records as entries 3 and up. The records are durable when this resolves. */
-async function writeRecords(
+async function writeAdded(
   parts: RestoreParts,
-  ids: RestoredIds,
-  backup: BackupReader | undefined,
-): Promise<Checkpoint> {
-  const { signal, onProgress } = parts;
-  const { startOffset, endOffset, bytes: bytesAll } = backup?.summary ?? noRecords;
-  const failing = new Failing();
-  const log = await openAt(parts, startOffset, failing);
+  start: Checkpoint,
+  log: SavedLog,
+): Promise<Pick<Restored, "backup" | "checkpoint">> {
   try {
-    const start = { ...emptyCheckpoint, ...log.default.state() };
-    const machine = new StateMachine(log, start, parts.clock);
-    found(machine, parts, ids);
-    let bytes = 0;
-    let unsynced = 0;
-    for await (const { header, frame } of backup?.frames() ?? []) {
-      signal?.throwIfAborted();
-      const index = machine.appliedIndex + 1;
-      const applied = machine.apply({ index, term: restoredTerm, kind: "command", frame });
-      assert(applied.offset === header.key, "a restored record keeps its offset");
-      assert(applied.timestampMs === header.timestampMs, "a restored record keeps its timestamp");
-      bytes += frame.length;
-      unsynced += frame.length;
-      onProgress?.("restore", bytes, bytesAll);
-      if (unsynced < syncBytes) continue;
-      await failing.unless(log.sync());
-      unsynced = 0;
-    }
-    await failing.unless(log.sync());
-    const checkpoint = machine.capture();
-    assert(checkpoint.endOffset === endOffset, "the whole backup is restored");
-    return checkpoint;
-  } finally {
-    await log.close();
+    const checkpoint = await writeLog(await writingOf(parts, start, log), start, log);
+    return { checkpoint, backup: await parts.backup.finish() };
+  } catch (error) {
+    // If the removal fails, a node deletes the files when it starts.
+    await parts.disk.removeTree(logDirectory(start.named?.nextLog ?? 1)).catch(() => undefined);
+    throw error;
   }
 }
 
-/**
- * Opens an empty commit log that starts at an offset. If the offset is above 0, an empty segment
- * marks the start.
- */
-async function openAt(
-  { disk, clock }: RestoreParts,
-  startOffset: number,
-  failing: Failing,
-): Promise<CommitLogs> {
-  const options = { ...commitLogDefaults, tailCacheBytes: 0 };
-  let state: CommitLogState = emptyCommitLog;
-  if (startOffset > 0) {
-    const place = { baseOffset: startOffset, endOffset: startOffset };
-    const segments = [{ ...place, bytes: 0, checksum: 0 }];
-    state = { segments, startOffset, endOffset: startOffset };
-    await disk.makeDirectory(options.directory);
-    const store = await disk.create(`${options.directory}/${storeName(startOffset)}`);
-    await syncFile(store);
-    await store.close();
-  }
-  return CommitLogs.open(disk, clock, { ...emptyCheckpoint, ...state }, options, failing.onFailed);
-}
-
-/** Applies the first two entries of a founder: the configuration and the cluster's settings. */
-function found(
-  machine: StateMachine,
-  parts: RestoreParts,
-  { nodeId, clusterId }: RestoredIds,
-): void {
-  // Don't guess a missing address. The guess may be the address of a node of the old cluster, and
-  // clients that ask for the leader would write there.
-  const { nodeName: name, rpcAddr = "", httpAddr = "", segmentBytes, clock } = parts;
-  const member = { id: nodeId, name, rpcAddr, httpAddr };
-  const members: Configuration = { voters: [member], learners: [] };
-  const configuration = JSON.stringify(members);
-  machine.apply({ index: 1, term: restoredTerm, kind: "configuration", configuration });
-  const frame = encodeSettings({ clusterId, segmentBytes }, clock.wallNow());
-  machine.apply({ index: 2, term: restoredTerm, kind: "command", frame });
+/** Returns undefined if a node may have run with the directory. */
+async function idsOf(
+  disk: Disk,
+  checkpoint: Checkpoint | undefined,
+): Promise<RestoredIds | undefined> {
+  const identity = await readIdentity(disk);
+  const { voters = [], learners = [] } = parseConfiguration(checkpoint?.configuration ?? "") ?? {};
+  const { places, hardState } = await findRaftLog(disk, raftLogDefaults.directory);
+  // The first election raises the term, and its leader adds an entry.
+  const isUnused = places.isEmpty && hardState.term === restoredTerm;
+  const isAlone = voters.length === 1 && learners.length === 0;
+  if (!isUnused || !isAlone || voters[0]?.id !== identity?.nodeId) return undefined;
+  const { nodeId, clusterId } = identity ?? { clusterId: null };
+  return nodeId === undefined || clusterId === null ? undefined : { nodeId, clusterId };
 }
 
 /** Removes an incomplete restore. If the removal fails, a node refuses the directory. */
@@ -237,7 +275,7 @@ async function removeAll(disk: Disk): Promise<void> {
     const identity = names.filter((name) => name.startsWith("identity"));
     for (const name of names) if (!identity.includes(name)) await disk.removeTree(name);
     await disk.syncDirectory("");
-    for (const name of identity) await disk.removeTree(name);
+    for (const name of [...identity, "lock"]) await disk.removeTree(name);
     await disk.syncDirectory("");
   } catch {
     // The caller reports why the restore failed. That matters more than this error.

@@ -145,6 +145,8 @@ export class IncomingSegments {
    */
   async finish(isHeld: (ref: SegmentRef) => boolean): Promise<void> {
     for (const [name, ref] of this.#refs) {
+      // A restored log without records has an empty segment, of which no chunk arrives.
+      if (ref.bytes === 0 && !this.has(ref)) await this.begin(ref, async () => undefined);
       const segment = this.#segments.get(name);
       if (segment?.isDurable === true) continue;
       if (segment !== undefined) await this.#settle(ref, segment);

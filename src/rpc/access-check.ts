@@ -40,6 +40,7 @@ const methodRights: Readonly<Record<string, Right>> = {
   "/cluster.v1.ClusterService/PromoteMember": "admin",
   "/cluster.v1.ClusterService/DemoteMember": "admin",
   "/cluster.v1.ClusterService/TransferLeader": "admin",
+  "/cluster.v1.ClusterService/Backup": "admin",
 };
 
 /** Health checks and reflection are open to everybody. */

@@ -1,16 +1,19 @@
 /**
- * Serves `cluster.v1.ClusterService` over gRPC: membership and status, for nodes and tools.
+ * Serves `cluster.v1.ClusterService` over gRPC: membership, status and backups.
  *
  * Addresses are checked here, before anything connects to them. As proto3 has no null, an empty
  * string in a message stands for a missing value.
  */
-import type { Server, UntypedServiceImplementation } from "@grpc/grpc-js";
+import type { Server, ServerWritableStream, UntypedServiceImplementation } from "@grpc/grpc-js";
 
+import { unlessAborted } from "../client/operations.js";
 import type { ClusterChange } from "../common/cluster-change.js";
 import { ProglogError } from "../common/errors.js";
 import { parseTags } from "../common/tags.js";
 import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
 import type {
+  BackupRequest,
+  BackupResponse,
   ClusterProposal as WireProposal,
   ExplainRequest,
   ExplainResponse,
@@ -27,6 +30,7 @@ import type {
 import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
 import type { ClusterProposal, ClusterService } from "../service/api.js";
+import type { ClusterBackups } from "../service/cluster-backups.js";
 import type { ChangeRequest, ChangeResponse } from "../wire/cluster-change.js";
 import { changeMethodNames } from "../wire/cluster-change.js";
 import { requireAddress } from "../wire/addresses.js";
@@ -94,9 +98,19 @@ export function proposalFromWire(wire: WireProposal | undefined): ClusterProposa
   return { founderId, clusterId, nth };
 }
 
-/** Adds `cluster.v1.ClusterService` to a server. */
-export function addClusterService(server: Server, cluster: ClusterService, gate: CallGate): void {
+/**
+ * Adds `cluster.v1.ClusterService` to a server.
+ *
+ * @param backups Without it, Backup is answered with UNIMPLEMENTED.
+ */
+export function addClusterService(
+  server: Server,
+  cluster: ClusterService,
+  gate: CallGate,
+  backups?: ClusterBackups,
+): void {
   server.addService(tolerant(ClusterServiceService), {
+    ...(backups !== undefined && backupHandler(backups, gate)),
     identify: gate.unary("Identify", async (_: IdentifyRequest): Promise<IdentifyResponse> => {
       const { clusterId, member } = cluster.identify();
       return { clusterId: clusterId ?? "", member: memberToWire(member) };
@@ -140,6 +154,17 @@ export function addClusterService(server: Server, cluster: ClusterService, gate:
       },
     ),
   });
+}
+
+function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceImplementation {
+  type Call = ServerWritableStream<BackupRequest, BackupResponse>;
+  const backup = gate.stream("Backup", async (call: Call, { signal }) =>
+    backups.send(async (data) => {
+      const written = new Promise<unknown>((resolve) => call.write({ data }, resolve));
+      await unlessAborted(written, signal);
+    }),
+  );
+  return { backup };
 }
 
 /** The handlers of all kinds of changes. */

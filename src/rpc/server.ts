@@ -15,6 +15,7 @@ import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
 import type { ClusterService } from "../service/api.js";
+import type { ClusterBackups } from "../service/cluster-backups.js";
 import { Port } from "../wire/port.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import { accessInterceptor, CallScopes } from "./access-check.js";
@@ -38,6 +39,8 @@ import { addReflection } from "./reflection.js";
 
 export interface RpcServerSettings extends LogSources {
   readonly cluster: ClusterService;
+  /** Without it, the server doesn't send backups. */
+  readonly backups?: ClusterBackups;
   readonly clock: Clock;
   readonly logger: Pick<Logger, "info" | "warn" | "error">;
   readonly options: GivenRpcOptions;
@@ -88,7 +91,7 @@ export class RpcServer {
     });
     allowResets(this.#server);
     addLogService(this.#server, { ...settings, options, gate: this.#gate });
-    addClusterService(this.#server, cluster, this.#gate);
+    addClusterService(this.#server, cluster, this.#gate, settings.backups);
     this.#health = new Health(this.#server, this.#gate, {
       clock,
       isReady: () => cluster.readiness().ready,

@@ -1,15 +1,26 @@
 /**
- * The backup file: a part of the commit log in one file, with everything needed to verify it.
+ * The backup: one log, or a whole cluster, with everything needed to verify it. It is written and
+ * read from start to end, so it can go through a pipe.
  *
  *     Header, 112 bytes, big-endian
- *      0  8 bytes  magic: PLBACK01; the last two digits are the version
+ *      0  8 bytes  magic: PLBACK02; the last two digits are the version
  *      8  u64      salt: random, below 2^48, never 0; the file id of all frames in the file
  *     16  u64      start offset: of the first record
  *     24  u64      start time: milliseconds since 1970
  *     32  u32      bytes of the cluster's id
  *     36  72 bytes id of the cluster that was backed up, in ASCII, followed by zeros
  *    108  u32      CRC-32 of bytes 0..108
- *    112  frames of kind records (frame.ts); the key is the first offset, term and barrier are 0
+ *
+ *     Description, which version 1 doesn't have
+ *      0  u16      kind: 1 for one log, 2 for a cluster
+ *      2  u16      disk format that a reader must know
+ *      4  u32      text bytes
+ *      8  u32      CRC-32 of the text
+ *     12  u32      CRC-32 of bytes 0..12
+ *     16  JSON text: the log's name and settings, or the cluster's checkpoint
+ *
+ *     One log: frames of kind records (frame.ts); the key is the first offset, term and barrier 0
+ *     A cluster: the bytes of each segment that the checkpoint names. Offsets and count are 0
  *
  *     Trailer, 48 bytes, at the very end
  *      0  8 bytes  magic: PLBACKED
@@ -36,9 +47,12 @@ import type { RecordBatch } from "../common/record.js";
 import { countRecords } from "../common/record.js";
 import type { Random } from "../common/random.js";
 import { randomInteger } from "../common/random.js";
+import { ByteQueue } from "./byte-queue.js";
+import type { LogRow } from "./checkpoint.js";
+import { formatVersionMax } from "./checkpoint.js";
 import { DamageError } from "./damage.js";
 import type { DiskFile } from "./disk.js";
-import { gathered, syncFile, writeAll } from "./disk.js";
+import { writeAll } from "./disk.js";
 import type { FrameHeader } from "./frame.js";
 import {
   frameBody,
@@ -51,13 +65,17 @@ import {
   readHeader,
   sealHeader,
 } from "./frame.js";
+import type { SegmentRef } from "./segment.js";
 
 export const backupHeaderBytes = 112;
 export const backupTrailerBytes = 48;
+export const backupDescriptionBytes = 16;
 
-const magic = Buffer.from("PLBACK01", "latin1");
-/** The part of the magic that all versions share. */
-const magicNameBytes = 6;
+const versionMax = 2;
+const magicBytes = 8;
+const kinds = { log: 1, cluster: 2 } as const;
+/** Enough for the checkpoint of two million segments. */
+const textBytesMax = 256 * 1024 * 1024;
 const trailerMagic = Buffer.from("PLBACKED", "latin1");
 const clusterIdPosition = 36;
 const clusterIdBytesMax = 72;
@@ -86,6 +104,19 @@ export interface BackupSummary extends BackupOrigin {
   readonly bytes: number;
 }
 
+/** The name and the settings of a log. */
+export type SavedLog = Omit<LogRow, "log">;
+
+/** What a backup holds. */
+export type BackupContents =
+  /** A backup of version 1 doesn't describe its log. */
+  | { readonly kind: "log"; readonly log: SavedLog | undefined }
+  /** The checkpoint is encoded as in a snapshot. */
+  | { readonly kind: "cluster"; readonly checkpoint: Buffer };
+
+/** Takes the next bytes of a backup, and resolves when more may follow. */
+export type BackupSink = (bytes: Buffer) => Promise<void>;
+
 /** A frame of a backup that has passed its checks. */
 export interface BackupFrame {
   readonly header: FrameHeader;
@@ -104,11 +135,15 @@ function readU64(source: Buffer, position: number): number {
 }
 
 /** Encodes the header. */
-export function encodeBackupHeader(origin: BackupOrigin, salt: number): Buffer {
+export function encodeBackupHeader(
+  origin: BackupOrigin,
+  salt: number,
+  version = versionMax,
+): Buffer {
   const { clusterId, startOffset, takenMs } = origin;
   assert(/^[\x21-\x7e]{1,72}$/.test(clusterId), "a cluster's id is short and plain");
   const header = Buffer.alloc(backupHeaderBytes);
-  magic.copy(header);
+  header.write(`PLBACK${String(version).padStart(2, "0")}`, "latin1");
   writeU64(header, salt, 8);
   writeU64(header, startOffset, 16);
   writeU64(header, takenMs, 24);
@@ -116,6 +151,20 @@ export function encodeBackupHeader(origin: BackupOrigin, salt: number): Buffer {
   header.write(clusterId, clusterIdPosition, "latin1");
   header.writeUInt32BE(crc32(header.subarray(0, headerCrcPosition)), headerCrcPosition);
   return header;
+}
+
+/** Encodes the description, with its text. */
+export function encodeBackupDescription(contents: BackupContents): Buffer {
+  const isLog = contents.kind === "log";
+  const text = isLog ? Buffer.from(JSON.stringify(contents.log ?? null)) : contents.checkpoint;
+  const head = Buffer.alloc(backupDescriptionBytes);
+  head.writeUInt16BE(kinds[contents.kind], 0);
+  // The records of one log are the same in all disk formats.
+  head.writeUInt16BE(isLog ? 1 : formatVersionMax, 2);
+  head.writeUInt32BE(text.length, 4);
+  head.writeUInt32BE(crc32(text), 8);
+  head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);
+  return Buffer.concat([head, text]);
 }
 
 interface Trailer {
@@ -140,9 +189,28 @@ export function encodeBackupTrailer(trailer: Trailer): Buffer {
   return bytes;
 }
 
-/** Writes a backup from start to end, in one pass. */
+/** Writes to an empty file, without a sync. */
+export function fileSink(file: DiskFile): BackupSink {
+  let position = 0;
+  return async (bytes) => {
+    await writeAll(file, position, bytes);
+    position += bytes.length;
+  };
+}
+
+/** Reads a file from start to end. @throws DiskError */
+export async function* chunksOf(file: DiskFile): AsyncGenerator<Buffer, void, undefined> {
+  for (let position = 0; ;) {
+    const chunk = await file.read(position, chunkBytes);
+    if (chunk.length === 0) return;
+    position += chunk.length;
+    yield chunk;
+  }
+}
+
+/** Writes a backup. Its methods throw what the sink throws. */
 export class BackupWriter {
-  readonly #file: DiskFile;
+  readonly #sink: BackupSink;
   readonly #origin: BackupOrigin;
   readonly #salt: number;
   #endOffset: number;
@@ -153,13 +221,13 @@ export class BackupWriter {
   #checksum = 0;
   #waiting: Buffer[] = [];
 
-  /** @param file An empty file. */
-  constructor(file: DiskFile, random: Random, origin: BackupOrigin) {
-    this.#file = file;
+  constructor(sink: BackupSink, random: Random, origin: BackupOrigin, contents: BackupContents) {
+    this.#sink = sink;
     this.#origin = origin;
     this.#endOffset = origin.startOffset;
     this.#salt = 1 + randomInteger(random, saltMax - 1);
     this.#put(encodeBackupHeader(origin, this.#salt));
+    this.#put(encodeBackupDescription(contents));
   }
 
   /** Offset after the last record that was added. */
@@ -172,7 +240,7 @@ export class BackupWriter {
     return this.#position;
   }
 
-  /** Adds the next records. They are written once a chunk is full. @throws DiskError */
+  /** Adds the next records of one log. They are written once a chunk is full. */
   async add(batch: RecordBatch): Promise<void> {
     const { offset, count, timestampMs, records } = batch;
     assert(offset === this.#endOffset, "the records of a backup have no gaps");
@@ -198,14 +266,19 @@ export class BackupWriter {
     if (this.#position - this.#writtenPosition >= chunkBytes) await this.#write();
   }
 
-  /** Ends the file. It is durable when this resolves. @throws DiskError */
+  /** Adds the next bytes of a cluster's segments. */
+  async addSegmentBytes(bytes: Buffer): Promise<void> {
+    this.#put(bytes);
+    if (this.#position - this.#writtenPosition >= chunkBytes) await this.#write();
+  }
+
+  /** Ends the backup. */
   async finish(): Promise<BackupSummary> {
     const count = this.#endOffset - this.#origin.startOffset;
     const end = { endOffset: this.#endOffset, count };
     const place = { salt: this.#salt, position: this.#position, checksum: this.#checksum };
     this.#put(encodeBackupTrailer({ ...end, ...place }));
     await this.#write();
-    await syncFile(this.#file);
     return { ...this.#origin, ...end, bytes: this.#position };
   }
 
@@ -216,122 +289,166 @@ export class BackupWriter {
   }
 
   async #write(): Promise<void> {
-    const buffers = gathered(this.#waiting, this.#position - this.#writtenPosition);
-    await writeAll(this.#file, this.#writtenPosition, ...buffers);
+    await this.#sink(Buffer.concat(this.#waiting));
     this.#waiting = [];
     this.#writtenPosition = this.#position;
   }
 }
 
-/** Reads a backup and checks everything in it. */
-export class BackupReader {
-  readonly origin: BackupOrigin;
-  readonly #file: DiskFile;
-  readonly #salt: number;
-  readonly #trailer: Trailer;
+/** The bytes of a backup, with the position and the checksum of those that were taken. */
+class Input {
+  readonly path: string;
+  readonly queue: ByteQueue;
+  position = 0;
+  checksum = 0;
 
-  /**
-   * Reads the header and the trailer.
-   *
-   * @throws DamageError if the file isn't a backup, was cut short, or has a damaged header or
-   *   trailer.
-   */
-  static async open(file: DiskFile): Promise<BackupReader> {
-    const bytes = await file.size();
-    const header = await file.read(0, backupHeaderBytes);
-    checkMagic(file.path, header);
-    if (bytes < backupHeaderBytes + backupTrailerBytes) throw cutShort(file.path, bytes);
-    const salt = readU64(header, 8);
-    const origin = decodeOrigin(header);
-    if (origin === undefined) throw new DamageError(file.path, 0, "the header is damaged");
-    const position = bytes - backupTrailerBytes;
-    const trailer = decodeTrailer(await file.read(position, backupTrailerBytes));
-    const isOurs = trailer?.salt === salt && trailer.position === position;
-    if (trailer === undefined || !isOurs) throw cutShort(file.path, bytes);
-    return new BackupReader(file, origin, salt, trailer);
+  constructor(path: string, source: AsyncIterable<Buffer>) {
+    this.path = path;
+    this.queue = new ByteQueue(source);
   }
 
-  private constructor(file: DiskFile, origin: BackupOrigin, salt: number, trailer: Trailer) {
-    this.#file = file;
-    this.origin = origin;
-    this.#salt = salt;
-    this.#trailer = trailer;
-  }
-
-  /** What the header and the trailer say. Trust it only if `frames` ends without an error. */
-  get summary(): BackupSummary {
-    const { endOffset, count, position } = this.#trailer;
-    return { ...this.origin, endOffset, count, bytes: position + backupTrailerBytes };
-  }
-
-  /**
-   * Reads all frames in order, and checks each frame before returning it. The file is known to be
-   * complete only at the end: frames that were already returned can be valid while the rest isn't.
-   *
-   * @throws DamageError at the first byte that is wrong.
-   */
-  async *frames(): AsyncGenerator<BackupFrame, void, undefined> {
-    const { path } = this.#file;
-    const end = this.#trailer.position;
-    let position = backupHeaderBytes;
-    let offset = this.origin.startOffset;
-    let timestampMs = 0;
-    let checksum = crc32(await this.#file.read(0, backupHeaderBytes));
-    let chunk: Buffer = Buffer.alloc(0);
-    let at = 0;
-    while (position < end) {
-      const header = readHeader(chunk, at);
-      const wanted = header === undefined ? frameHeaderBytes : frameBytesOf(header);
-      if (chunk.length - at < Math.min(wanted, end - position)) {
-        chunk = await this.#read(position, Math.min(end - position, Math.max(chunkBytes, wanted)));
-        at = 0;
-        continue;
-      }
-      if (header === undefined || !this.#isOurs(header, chunk, at)) {
-        const what = isOfNewerVersion(chunk, at) ? "was written by a newer version" : "is damaged";
-        throw new DamageError(path, position, `a frame ${what}`);
-      }
-      const frame = chunk.subarray(at, at + wanted);
-      if (header.key !== offset || header.timestampMs < timestampMs) {
-        throw new DamageError(path, position, `offset ${String(offset)} is missing`);
-      }
-      checkRecords(path, position, { header, frame });
-      checksum = crc32(frame, checksum);
-      offset += header.count;
-      timestampMs = header.timestampMs;
-      position += wanted;
-      at += wanted;
-      yield { header, frame };
-    }
-    this.#checkEnd(offset, checksum);
-  }
-
-  async #read(position: number, bytes: number): Promise<Buffer> {
-    const found = await this.#file.read(position, bytes);
-    if (found.length < bytes) throw cutShort(this.#file.path, position + found.length);
+  async take(bytes: number): Promise<Buffer> {
+    const found = await this.queue.peek(bytes);
+    if (found.length < bytes) throw cutShort(this.path, this.position + found.length);
+    this.queue.skip(bytes);
+    this.position += bytes;
+    this.checksum = crc32(found, this.checksum);
     return found;
   }
+}
 
-  #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {
+/**
+ * Reads a backup and checks everything in it. What was read can be valid while the rest isn't, so
+ * nothing may be kept before `finish` has resolved.
+ *
+ * The methods throw a DamageError at the first part that is wrong, and what the source throws.
+ */
+export class BackupReader {
+  readonly origin: BackupOrigin;
+  readonly contents: BackupContents;
+  readonly #input: Input;
+  readonly #salt: number;
+  #endOffset: number;
+
+  /** Reads the header and the description. @param path Names the backup in errors. */
+  static async open(path: string, source: AsyncIterable<Buffer>): Promise<BackupReader> {
+    const input = new Input(path, source);
+    const version = versionOf(path, await input.queue.peek(magicBytes));
+    const header = await input.take(backupHeaderBytes);
+    const origin = decodeOrigin(header);
+    if (origin === undefined) throw new DamageError(path, 0, "the header is damaged");
+    const contents: BackupContents =
+      version === 1 ? { kind: "log", log: undefined } : await readDescription(input);
+    return new BackupReader(input, readU64(header, 8), origin, contents);
+  }
+
+  private constructor(input: Input, salt: number, origin: BackupOrigin, contents: BackupContents) {
+    this.#input = input;
+    this.#salt = salt;
+    this.origin = origin;
+    this.contents = contents;
+    this.#endOffset = origin.startOffset;
+  }
+
+  get path(): string {
+    return this.#input.path;
+  }
+
+  /** Bytes read so far. */
+  get bytes(): number {
+    return this.#input.position;
+  }
+
+  /** Reads all frames of one log in order, and checks each frame before returning it. */
+  async *frames(): AsyncGenerator<BackupFrame, void, undefined> {
+    const input = this.#input;
+    const { path } = input;
+    for (let timestampMs = 0; ;) {
+      const { position } = input;
+      const start = await input.queue.peek(frameHeaderBytes);
+      // No frame starts like the trailer, because the fifth byte of a frame is its version.
+      if (start.subarray(0, trailerMagic.length).equals(trailerMagic)) return;
+      if (start.length < frameHeaderBytes) throw cutShort(path, position + start.length);
+      const header = readHeader(start, 0);
+      const frame = header === undefined ? start : await input.take(frameBytesOf(header));
+      if (header === undefined || !this.#isOurs(header, frame)) {
+        const what = isOfNewerVersion(start, 0) ? "was written by a newer version" : "is damaged";
+        throw new DamageError(path, position, `a frame ${what}`);
+      }
+      if (header.key !== this.#endOffset || header.timestampMs < timestampMs) {
+        throw new DamageError(path, position, `offset ${String(this.#endOffset)} is missing`);
+      }
+      checkRecords(path, position, { header, frame });
+      this.#endOffset += header.count;
+      timestampMs = header.timestampMs;
+      yield { header, frame };
+    }
+  }
+
+  #isOurs(header: FrameHeader, frame: Buffer): boolean {
     return (
       header.kind === frameKinds.records &&
       header.fileId === this.#salt &&
       header.preambleBytes === 0 &&
       header.count > 0 &&
-      isBodyValid(chunk, at, header)
+      isBodyValid(frame, 0, header)
     );
   }
 
-  #checkEnd(offset: number, checksum: number): void {
-    const { endOffset, count, position } = this.#trailer;
-    const isWhole = offset === endOffset && count === endOffset - this.origin.startOffset;
-    if (isWhole && checksum === this.#trailer.checksum) return;
-    throw new DamageError(
-      this.#file.path,
-      position,
-      "the records are not the ones that were saved",
-    );
+  /** Reads the next segment of a cluster in chunks, and checks it after the last one. */
+  async *segment(ref: SegmentRef): AsyncGenerator<Buffer, void, undefined> {
+    const { path, position } = this.#input;
+    let checksum = 0;
+    for (let left = ref.bytes; left > 0; left -= chunkBytes) {
+      const chunk = await this.#input.take(Math.min(left, chunkBytes));
+      checksum = crc32(chunk, checksum);
+      yield chunk;
+    }
+    if (checksum !== ref.checksum) throw new DamageError(path, position, "a segment is damaged");
   }
+
+  /** Reads the trailer, after all frames or segments. Nothing may follow it. */
+  async finish(): Promise<BackupSummary> {
+    const { path, position, checksum, queue } = this.#input;
+    const trailer = decodeTrailer(await this.#input.take(backupTrailerBytes));
+    if (trailer?.salt !== this.#salt || trailer.position !== position) {
+      throw cutShort(path, position);
+    }
+    const { endOffset, count } = trailer;
+    const isWhole = endOffset === this.#endOffset && count === endOffset - this.origin.startOffset;
+    if (!isWhole || checksum !== trailer.checksum) {
+      throw new DamageError(path, position, "the records are not the ones that were saved");
+    }
+    if ((await queue.peek(1)).length > 0) {
+      throw new DamageError(path, this.bytes, "other data follows the end of the backup");
+    }
+    return { ...this.origin, endOffset, count, bytes: this.bytes };
+  }
+}
+
+async function readDescription(input: Input): Promise<BackupContents> {
+  const { path, position } = input;
+  const damaged = new DamageError(path, position, "the description is damaged");
+  const head = await input.take(backupDescriptionBytes);
+  const textBytes = head.readUInt32BE(4);
+  const isIntact = crc32(head.subarray(0, 12)) === head.readUInt32BE(12);
+  if (!isIntact || textBytes > textBytesMax) throw damaged;
+  const kind = head.readUInt16BE(0);
+  const isKnown = kind === kinds.log || kind === kinds.cluster;
+  if (!isKnown || head.readUInt16BE(2) > formatVersionMax) throw tooNew(path);
+  const text = await input.take(textBytes);
+  if (crc32(text) !== head.readUInt32BE(8)) throw damaged;
+  if (kind === kinds.cluster) return { kind: "cluster", checkpoint: text };
+  return { kind: "log", log: (JSON.parse(text.toString()) as SavedLog | null) ?? undefined };
+}
+
+/** True if a file starts and ends like a backup of any version. The rest isn't read. */
+export async function looksLikeBackup(file: DiskFile): Promise<boolean> {
+  const position = (await file.size()) - backupTrailerBytes;
+  if (position < backupHeaderBytes) return false;
+  const header = await file.read(0, backupHeaderBytes);
+  const trailer = decodeTrailer(await file.read(position, backupTrailerBytes));
+  return trailer?.position === position && trailer.salt === readU64(header, 8);
 }
 
 /**
@@ -348,16 +465,20 @@ function checkRecords(path: string, position: number, { header, frame }: BackupF
   throw new DamageError(path, position, "the contents of a frame are not encoded as records");
 }
 
-function checkMagic(path: string, header: Buffer): void {
-  const found = header.subarray(0, magic.length);
-  if (found.equals(magic)) return;
-  const name = magic.subarray(0, magicNameBytes);
-  const isBackup = found.subarray(0, magicNameBytes).equals(name);
-  const isOtherVersion = isBackup && /^\d\d$/.test(found.toString("latin1", magicNameBytes));
-  const what = isOtherVersion
-    ? "it was written by a newer version of proglog"
-    : "not a proglog backup";
-  throw new DamageError(path, 0, what);
+function versionOf(path: string, magic: Buffer): number {
+  const [, digits] = /^PLBACK(\d\d)$/.exec(magic.toString("latin1")) ?? [];
+  const version = Number(digits ?? 0);
+  if (version > versionMax) throw tooNew(path);
+  if (version > 0) return version;
+  throw new DamageError(
+    path,
+    0,
+    `not a proglog backup${magic.length === 0 ? ": it is empty" : ""}`,
+  );
+}
+
+function tooNew(path: string): DamageError {
+  return new DamageError(path, 0, "it was written by a newer version of proglog");
 }
 
 function decodeOrigin(header: Buffer): BackupOrigin | undefined {

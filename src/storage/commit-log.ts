@@ -555,10 +555,9 @@ export class CommitLog {
 
   /** Reads bytes of a segment as they are in its file, for a peer that needs them. */
   async readRaw(baseOffset: number, position: number, bytes: number): Promise<Buffer> {
-    // A snapshot of many logs may still need a segment that has been trimmed (`CommitLogs.hold`).
-    const trimmed = this.#options.log === undefined ? [] : this.#trimmed;
+    // A snapshot or a backup may still need a segment that has been trimmed (`CommitLogs.hold`).
     const segment =
-      this.#segmentAt(baseOffset) ?? trimmed.find((other) => other.baseOffset === baseOffset);
+      this.#segmentAt(baseOffset) ?? this.#trimmed.find((other) => other.baseOffset === baseOffset);
     if (segment === undefined || position + bytes > segment.writtenBytes) {
       if (this.isTrimmed(baseOffset)) throw segmentTrimmed();
       throw new ProglogError("unavailable", "This node doesn't have that part of the segment.");

@@ -62,6 +62,8 @@ export class CommitLogs {
   #holdCount = 0;
   /** When `#holdCount` last rose from 0. */
   #heldSinceMs = 0;
+  /** Number of backups that are being sent. */
+  #backupCount = 0;
   #onDamage: DamageListener = () => undefined;
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
   #damaged: [SegmentId, DamageError][] = [];
@@ -426,6 +428,17 @@ export class CommitLogs {
     };
   }
 
+  /**
+   * Like `hold`, for a backup, which can't continue from a newer checkpoint. It also keeps the files
+   * of the default log, and has no time limit.
+   */
+  holdAll(): () => void {
+    this.#backupCount += 1;
+    return () => {
+      this.#backupCount -= 1;
+    };
+  }
+
   /** Reads bytes of a segment as they are in its file, even if its log was deleted just now. */
   async readRaw({ log, baseOffset }: SegmentId, position: number, bytes: number): Promise<Buffer> {
     const deleted = log === undefined ? undefined : this.#deleted.get(log);
@@ -439,6 +452,7 @@ export class CommitLogs {
    * @throws DiskError; the call can be repeated for the remaining files.
    */
   async removeTrimmed({ startOffset, named }: Checkpoint): Promise<void> {
+    if (this.#backupCount > 0) return;
     await this.default.removeTrimmed(startOffset);
     if (this.#hasLeftovers) {
       await this.#removeUnknown();

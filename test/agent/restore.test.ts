@@ -3,15 +3,22 @@
  * accepts more. A power cut during the restore leaves nothing, a directory that a node refuses, or
  * the whole log.
  */
+import { Readable } from "node:stream";
+
 import { describe, expect, test } from "vitest";
 
 import { nodeOptions } from "../../src/agent/options.js";
 import { restore } from "../../src/agent/restore.js";
 import type { RestoreParts, Restored } from "../../src/agent/restore.js";
+import { UsageError } from "../../src/agent/usage-error.js";
+import { sleep } from "../../src/common/clock.js";
 import { decodeBatch, encodeRecords } from "../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../src/common/record.js";
-import { BackupWriter } from "../../src/storage/backup-file.js";
-import type { Disk, DiskFile } from "../../src/storage/disk.js";
+import { ClusterBackups } from "../../src/service/cluster-backups.js";
+import type { SavedLog } from "../../src/storage/backup-file.js";
+import { BackupReader, BackupWriter } from "../../src/storage/backup-file.js";
+import { DamageError } from "../../src/storage/damage.js";
+import type { Disk } from "../../src/storage/disk.js";
 import { DiskError, readWholeFile, writeAll } from "../../src/storage/disk.js";
 import { readIdentity } from "../../src/storage/identity.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
@@ -45,20 +52,24 @@ const oldClusterId = "00000000-0000-4000-8000-0000000000aa";
 async function backupOf(
   given: readonly RecordBatch[] = batches,
   startOffset = given[0]?.offset ?? 0,
-): Promise<DiskFile> {
-  const file = await quickDisk().create("backup");
+  log?: SavedLog,
+): Promise<Buffer> {
+  const pieces: Buffer[] = [];
+  const sink = async (bytes: Buffer): Promise<void> => void pieces.push(bytes);
   const origin = { clusterId: oldClusterId, startOffset, takenMs: 1 };
-  const writer = new BackupWriter(file, new SeededRandom(1), origin);
+  const writer = new BackupWriter(sink, new SeededRandom(1), origin, { kind: "log", log });
   for (const batch of given) await writer.add(batch);
   await writer.finish();
-  return file;
+  return Buffer.concat(pieces);
 }
 
-async function partsFor(disk: Disk, given: Partial<RestoreParts> = {}): Promise<RestoreParts> {
+type Given = Partial<Omit<RestoreParts, "backup">> & { readonly backup?: Buffer };
+
+async function partsFor(disk: Disk, { backup, ...given }: Given = {}): Promise<RestoreParts> {
   return {
     disk,
     openCheckpoints: async () => new SimulatedCheckpoints(disk),
-    backup: given.backup ?? (await backupOf()),
+    backup: await BackupReader.open("backup", Readable.from([backup ?? (await backupOf())])),
     clock: manualClock(),
     random: new SeededRandom(2),
     nodeName: "restored",
@@ -68,7 +79,7 @@ async function partsFor(disk: Disk, given: Partial<RestoreParts> = {}): Promise<
   };
 }
 
-async function restored(disk: SimulatedDisk, given: Partial<RestoreParts> = {}): Promise<Restored> {
+async function restored(disk: SimulatedDisk, given: Given = {}): Promise<Restored> {
   return restore(await partsFor(disk, given));
 }
 
@@ -255,8 +266,8 @@ describe("an interrupted restore", () => {
     const controller = new AbortController();
     const stopped = restored(disk, {
       signal: controller.signal,
-      onProgress: (step) => {
-        if (step === "restore") controller.abort(new Error("asked to stop"));
+      onProgress: () => {
+        controller.abort(new Error("asked to stop"));
       },
     });
     await expect(stopped).rejects.toThrow("asked to stop");
@@ -281,24 +292,195 @@ describe("a restore refuses", () => {
     expect(await readWholeFile(disk, checkpointFile)).not.toHaveLength(0);
   });
 
-  test("a backup with damage at its very end, before it writes anything", async () => {
+  test("a backup with damage at its very end, and leaves nothing", async () => {
     const disk = quickDisk();
     const backup = await backupOf();
-    const bytes = await backup.size();
-    await writeAll(backup, bytes - 60, Buffer.from([0xff]));
+    backup.writeUInt8(0xff, backup.length - 60);
     await expect(restored(disk, { backup })).rejects.toThrow("is damaged");
     expect(await disk.list("")).toEqual([]);
-  });
-
-  test("a backup without records that doesn't start at offset 0", async () => {
-    const backup = await backupOf([], 5);
-    await expect(restored(quickDisk(), { backup })).rejects.toThrow("has no records");
   });
 
   test("a disk without enough space", async () => {
     const disk = quickDisk(1, { capacityBytes: mebibyte });
     await expect(restored(disk)).rejects.toMatchObject({ code: "disk-full" });
     expect(await disk.list("")).toEqual([]);
+  });
+
+  test("a stream of unknown size as soon as it doesn't fit", async () => {
+    const disk = quickDisk(1, { capacityBytes: 6 * mebibyte });
+    const backup = await backupOf(
+      Array.from({ length: 8 }, (_, at) => batchAt(at, 1, 1, mebibyte)),
+    );
+    await expect(restored(disk, { backup })).rejects.toMatchObject({ code: "disk-full" });
+    expect(await disk.list("")).toEqual([]);
+  });
+});
+
+/** Runs the simulation until the promise is settled. */
+async function settled<T>({ simulation }: Started, promise: Promise<T>): Promise<T> {
+  let isOver = false;
+  const end = (): boolean => (isOver = true);
+  promise.then(end, end);
+  await simulation.run(() => isOver);
+  return promise;
+}
+
+async function logsOf(started: Started): Promise<unknown> {
+  return (await settled(started, started.life.core.logs.list({ limit: 9 }))).logs;
+}
+
+describe("a backup of one log", () => {
+  const settings = { retentionBytes: 7 * mebibyte, retentionMs: 0, keys: true };
+
+  test("comes back with its name and its settings, or with the name that is given", async () => {
+    const disk = quickDisk();
+    await restored(disk, { backup: await backupOf(batches, 0, { name: "default", ...settings }) });
+    const backup = await backupOf(batches, 0, { name: "shop", ...settings });
+    expect(await restored(disk, { backup })).toMatchObject({ logName: "shop" });
+    await restored(disk, { backup, logName: "copy" });
+    await restored(disk, { backup, logName: "whole", keepsRetention: false });
+    expect(await logsOf(await startOn(disk))).toMatchObject([
+      { name: "copy", ...settings, endOffset: 11 },
+      { name: "default", ...settings, endOffset: 11 },
+      { name: "shop", ...settings, endOffset: 11 },
+      { name: "whole", retentionBytes: 0, keys: true, endOffset: 11 },
+    ]);
+  });
+
+  test("keeps the end of a named log whose records have all expired", async () => {
+    const disk = quickDisk();
+    await restored(disk, { backup: await backupOf([], 5), logName: "old" });
+    const old = { name: "old", startOffset: 5, endOffset: 5 };
+    expect(await logsOf(await startOn(disk))).toMatchObject([{ name: "default" }, old]);
+  });
+});
+
+describe("a backup of a cluster", () => {
+  const big = Array.from({ length: 12 }, (_, at) => batchAt(at, 1, 1000, 300_000));
+
+  /** A node with two logs of several segments, which are larger than one piece of a backup. */
+  async function source(): Promise<Started & { readonly disk: SimulatedDisk }> {
+    const disk = quickDisk();
+    await restored(disk, { backup: await backupOf(big) });
+    for (const logName of ["doomed", "orders"]) {
+      await restored(disk, { backup: await backupOf(big), logName });
+    }
+    const started = await startOn(disk);
+    await started.simulation.run(() => started.life.core.replica.status().isReady);
+    return { ...started, disk };
+  }
+
+  function backupsOf({ life }: Started, isDiskLow = false): ClusterBackups {
+    const { replica, snapshots } = life.core;
+    return new ClusterBackups({
+      replica: {
+        confirm: async () => replica.confirm(),
+        get appliedIndex() {
+          return replica.appliedIndex;
+        },
+        logs: replica.logs,
+        isDiskLow,
+      },
+      sending: snapshots,
+      clock: life.process,
+      random: new SeededRandom(5),
+    });
+  }
+
+  /** Trims the logs `default` and `orders`, and deletes the log `doomed`. */
+  async function dropRecords({ life }: Started): Promise<void> {
+    const { replica } = life.core;
+    const [doomed = 0, orders = 0] = ["doomed", "orders"].map((name) =>
+      replica.logTable.find(name),
+    );
+    await replica.trim(11);
+    await replica.changeLogs({ delete: [doomed], trim: [[orders, 12]] });
+  }
+
+  async function saved(started: Started, meanwhile?: () => Promise<void>): Promise<Buffer> {
+    const pieces: Buffer[] = [];
+    const sent = backupsOf(started).send(async (bytes) => {
+      if (pieces.push(bytes) === 1) await meanwhile?.();
+    });
+    await settled(started, sent);
+    return Buffer.concat(pieces);
+  }
+
+  test("has the logs of its moment, though they are trimmed and deleted for a long time", async () => {
+    const started = await source();
+    const before = await logsOf(started);
+    const clock = started.life.process;
+    let pieceCount = 0;
+    const pieces: Buffer[] = [];
+    const sent = backupsOf(started).send(async (bytes) => {
+      pieces.push(bytes);
+      pieceCount += 1;
+      if (pieceCount === 1) await dropRecords(started);
+      // Together, this is longer than the time for which a snapshot keeps files.
+      if (pieceCount <= 3) await sleep(clock, 4 * 60_000);
+    });
+    await settled(started, sent);
+    const disk = quickDisk();
+    await restored(disk, { backup: Buffer.concat(pieces) });
+    const again = await startOn(disk);
+    expect(await logsOf(again)).toEqual(before);
+    expect(await recordsOf(again)).toHaveLength(12);
+
+    await started.simulation.run(() => !started.life.core.replica.logs.hasTrimmed);
+    expect(await started.disk.list("logs")).toHaveLength(1);
+  });
+
+  test("ends if its reader stalls, and the node then frees the space", async () => {
+    const started = await source();
+    const never = new Promise<void>(() => undefined);
+    const stalled = saved(started, async () => dropRecords(started).then(async () => never));
+    await expect(stalled).rejects.toMatchObject({ code: "unavailable" });
+    await started.simulation.run(() => !started.life.core.replica.logs.hasTrimmed);
+    expect(await started.disk.list("logs")).toHaveLength(1);
+  });
+
+  test("ends on a full disk only if it keeps deleted records", async () => {
+    const started = await source();
+    await started.simulation.run(() => !started.life.core.replica.logs.hasTrimmed);
+    const backups = backupsOf(started, true);
+    await settled(
+      started,
+      backups.send(async () => undefined),
+    );
+    const keeping = backups.send(async () => dropRecords(started));
+    await expect(settled(started, keeping)).rejects.toMatchObject({ code: "disk-full" });
+  });
+
+  test("is refused while the node sends two others", async () => {
+    const started = await source();
+    const backups = backupsOf(started);
+    const three = [1, 2, 3].map(async () => backups.send(async () => undefined));
+    expect(await settled(started, Promise.allSettled(three))).toMatchObject([
+      { status: "fulfilled" },
+      { status: "fulfilled" },
+      { reason: { code: "overloaded" } },
+    ]);
+  });
+
+  test("leaves nothing if it is cut short or damaged, and can't go into one log", async () => {
+    const backup = await saved(await source());
+    const damaged = Buffer.from(backup).fill(7, 5 * mebibyte, 5 * mebibyte + 8);
+    const disk = quickDisk();
+    for (const bad of [backup.subarray(0, 5 * mebibyte), backup.subarray(0, -1), damaged]) {
+      await expect(restored(disk, { backup: bad })).rejects.toThrow(DamageError);
+      expect(await disk.list("")).toEqual([]);
+    }
+    await expect(restored(disk, { backup, logName: "orders" })).rejects.toThrow(UsageError);
+  });
+
+  test("is whole after a power cut that follows the restore", async () => {
+    const started = await source();
+    const disk = quickDisk();
+    await restored(disk, { backup: await saved(started) });
+    const again = await startOn(disk.fork("lose-unsynced"));
+    expect(await logsOf(again)).toEqual(await logsOf(started));
+    // A backup reads and checks every segment.
+    expect((await saved(again)).length).toBeGreaterThan(10 * mebibyte);
   });
 });
 
@@ -331,19 +513,21 @@ describe("a log that is added to a restored directory", () => {
       orders.flatMap((batch) => [...decodeBatch(batch)]),
     );
     expect(await recordsIn(started, "payments")).toEqual(saved);
-    const { logs } = started.life.core;
+    const { logs, replica } = started.life.core;
+    const id = replica.logTable.find("orders") ?? 0;
+    expect(id).toBeGreaterThan(2 ** 16);
     expect(await logs.list({ limit: 9 })).toMatchObject({
       logs: [
         { name: "default", endOffset: 11 },
-        { name: "empty", id: 3, endOffset: 0 },
-        { name: "orders", id: 1, startOffset: 7, endOffset: 12, retentionBytes: 0 },
-        { name: "payments", id: 2, endOffset: 11 },
+        { name: "empty", id: id + 2, endOffset: 0 },
+        { name: "orders", id, startOffset: 7, endOffset: 12, retentionBytes: 0 },
+        { name: "payments", id: id + 1, endOffset: 11 },
       ],
     });
     let receipt: unknown;
     const { records } = batchAt(12, 1, 0);
     void logs
-      .records(1)
+      .records(id)
       .produce({ records })
       .then((answer) => (receipt = answer));
     await started.simulation.run(() => receipt !== undefined);
@@ -364,6 +548,15 @@ describe("a log that is added to a restored directory", () => {
     await expect(restored(disk, { logName: "orders" })).rejects.toThrow("already has a log");
     await expect(restored(disk, { logName: "a/b" })).rejects.toThrow("name");
     await expect(restored(disk)).rejects.toThrow("is not empty");
+  });
+
+  test("leaves nothing of itself if its backup is cut short", async () => {
+    const disk = quickDisk();
+    await restored(disk);
+    const backup = (await backupOf(orders)).subarray(0, -1);
+    await expect(restored(disk, { logName: "orders", backup })).rejects.toThrow(DamageError);
+    expect(await disk.list("logs")).toEqual([]);
+    expect(await logsOf(await startOn(disk))).toMatchObject([{ name: "default", endOffset: 11 }]);
   });
 
   test("is refused once a node has run with the directory", async () => {

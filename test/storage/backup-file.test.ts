@@ -1,6 +1,7 @@
 /**
  * The backup file: a reader returns exactly what was written, and refuses any other bytes.
  */
+import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
@@ -12,12 +13,15 @@ import {
   BackupWriter,
   backupHeaderBytes,
   backupTrailerBytes,
+  chunksOf,
+  encodeBackupDescription,
   encodeBackupHeader,
   encodeBackupTrailer,
+  fileSink,
+  looksLikeBackup,
 } from "../../src/storage/backup-file.js";
-import type { BackupOrigin } from "../../src/storage/backup-file.js";
+import type { BackupContents, BackupOrigin } from "../../src/storage/backup-file.js";
 import { DamageError } from "../../src/storage/damage.js";
-import type { DiskFile } from "../../src/storage/disk.js";
 import { readWholeFile, writeAll } from "../../src/storage/disk.js";
 import type { BackupSummary } from "../../src/storage/backup-file.js";
 import {
@@ -35,6 +39,13 @@ const origin: BackupOrigin = {
   startOffset: 7,
   takenMs: 1_700_000_000_123,
 };
+
+const contents: BackupContents = {
+  kind: "log",
+  log: { name: "orders", retentionBytes: 5, retentionMs: 6, keys: true },
+};
+/** Where the first frame starts. */
+const framesPosition = backupHeaderBytes + encodeBackupDescription(contents).length;
 
 function batch(
   offset: number,
@@ -59,30 +70,24 @@ async function write(
 ): Promise<{ readonly bytes: Buffer; readonly summary: BackupSummary }> {
   const disk = quickDisk();
   const file = await disk.create("b");
-  const writer = new BackupWriter(file, randomFrom(1), from);
+  const writer = new BackupWriter(fileSink(file), randomFrom(1), from, contents);
   for (const each of given) await writer.add(each);
   const summary = await writer.finish();
   await file.close();
   return { bytes: await readWholeFile(disk, "b"), summary };
 }
 
-async function fileOf(bytes: Buffer): Promise<DiskFile> {
-  const file = await quickDisk().create("b");
-  await writeAll(file, 0, bytes);
-  return file;
-}
-
 /** Reads the bytes as a backup. */
 async function read(
-  bytes: Buffer,
+  ...pieces: Buffer[]
 ): Promise<{ readonly summary: BackupSummary; readonly batches: RecordBatch[] }> {
-  const reader = await BackupReader.open(await fileOf(bytes));
+  const reader = await BackupReader.open("b", Readable.from(pieces));
   const found: RecordBatch[] = [];
   for await (const { header, frame } of reader.frames()) {
     const { key: offset, count, timestampMs } = header;
     found.push({ offset, count, timestampMs, records: Buffer.from(frameBody(frame, 0, header)) });
   }
-  return { summary: reader.summary, batches: found };
+  return { summary: await reader.finish(), batches: found };
 }
 
 describe("a backup file", () => {
@@ -92,26 +97,31 @@ describe("a backup file", () => {
     expect(await read(bytes)).toEqual({ summary, batches });
   });
 
-  test("is durable when it's finished, and written as it grows", async () => {
-    const disk = quickDisk();
-    const file = await disk.create("b");
-    await disk.syncDirectory("");
-    const writer = new BackupWriter(file, randomFrom(1), { ...origin, startOffset: 0 });
-    for (let offset = 0; offset < 40; offset += 1) {
+  test("keeps the name and the settings of its log", async () => {
+    const reader = await BackupReader.open("b", Readable.from([(await write()).bytes]));
+    expect(reader.contents).toEqual(contents);
+  });
+
+  test("can be read from a pipe that delivers single bytes", async () => {
+    const { bytes, summary } = await write();
+    expect(await read(...[...bytes].map((byte) => Buffer.of(byte)))).toEqual({ summary, batches });
+  });
+
+  test("is written as it grows", async () => {
+    const file = await quickDisk().create("b");
+    const writer = new BackupWriter(fileSink(file), randomFrom(1), origin, contents);
+    for (let offset = 7; offset < 47; offset += 1) {
       await writer.add(batch(offset, 5, [{ value: Buffer.alloc(100_000) }]));
       expect(writer.bytes - (await file.size())).toBeLessThan(2 ** 21);
     }
-    const { bytes } = await writer.finish();
-    const after = disk.crash("lose-unsynced");
-    expect((await read(await readWholeFile(after, "b"))).summary).toMatchObject({
-      bytes,
-      count: 40,
-    });
+    expect(await looksLikeBackup(file)).toBe(false);
+    expect(await writer.finish()).toMatchObject({ count: 40 });
+    expect(await looksLikeBackup(file)).toBe(true);
   });
 
   test("can hold no records", async () => {
     const { bytes, summary } = await write([], { ...origin, startOffset: 0 });
-    expect(bytes).toHaveLength(backupHeaderBytes + backupTrailerBytes);
+    expect(bytes).toHaveLength(framesPosition + backupTrailerBytes);
     expect(await read(bytes)).toEqual({ summary, batches: [] });
     expect(summary.count).toBe(0);
   });
@@ -150,25 +160,27 @@ describe("a backup file", () => {
 
   test("is refused if anything follows it, even a copy of itself", async () => {
     const { bytes } = await write();
-    await expect(read(Buffer.concat([bytes, Buffer.alloc(8)]))).rejects.toThrow("cut short");
-    await expect(read(Buffer.concat([bytes, bytes]))).rejects.toThrow("cut short");
+    await expect(read(Buffer.concat([bytes, Buffer.alloc(8)]))).rejects.toThrow(
+      "other data follows",
+    );
+    await expect(read(Buffer.concat([bytes, bytes]))).rejects.toThrow("other data follows");
   });
 
   test("is refused if a frame is missing or comes from another backup", async () => {
     const { bytes } = await write();
     const other = (await write([batch(7, 1000, [{ value: Buffer.from("other") }])])).bytes;
-    const first = backupHeaderBytes + frameHeaderBytes + 16;
-    const without = Buffer.concat([bytes.subarray(0, backupHeaderBytes), bytes.subarray(first)]);
+    const first = framesPosition + frameHeaderBytes + 16;
+    const without = Buffer.concat([bytes.subarray(0, framesPosition), bytes.subarray(first)]);
     await expect(read(without)).rejects.toThrow(DamageError);
     const mixed = Buffer.from(bytes);
-    other.copy(mixed, backupHeaderBytes, backupHeaderBytes, first);
+    other.copy(mixed, framesPosition, framesPosition, first);
     await expect(read(mixed)).rejects.toThrow("are not the ones that were saved");
   });
 
   test("is told apart from a newer version and from other files", async () => {
     const { bytes } = await write();
     const newer = Buffer.from(bytes);
-    newer.write("02", 6);
+    newer.write("03", 6);
     await expect(read(newer)).rejects.toThrow("newer version");
     await expect(read(Buffer.alloc(4096, "x"))).rejects.toThrow("not a proglog backup");
     await expect(read(Buffer.alloc(0))).rejects.toThrow("not a proglog backup");
@@ -181,7 +193,7 @@ describe("a backup file", () => {
   });
 });
 
-describe("a backup whose checksums all match", () => {
+describe("a backup of version 1 whose checksums all match", () => {
   const salt = 5;
 
   /** A backup of the offsets 7 and 8, with other fields in its second frame or in its trailer. */
@@ -196,7 +208,7 @@ describe("a backup whose checksums all match", () => {
       sealFrame(frame, header);
       return frame;
     });
-    const bytes = Buffer.concat([encodeBackupHeader(origin, salt), ...frames]);
+    const bytes = Buffer.concat([encodeBackupHeader(origin, salt, 1), ...frames]);
     const end = { salt, endOffset: 9, count: 2, position: bytes.length, checksum: crc32(bytes) };
     return Buffer.concat([bytes, encodeBackupTrailer({ ...end, ...trailer })]);
   }
@@ -219,6 +231,56 @@ describe("a backup whose checksums all match", () => {
   });
 });
 
+describe("a backup of a cluster", () => {
+  const checkpoint = Buffer.from('{"state":1}');
+  const segments = [Buffer.from("first segment"), Buffer.alloc(0), Buffer.from("third")];
+
+  async function written(): Promise<Buffer> {
+    const pieces: Buffer[] = [];
+    const sink = async (bytes: Buffer): Promise<void> => void pieces.push(bytes);
+    const writer = new BackupWriter(sink, randomFrom(1), origin, { kind: "cluster", checkpoint });
+    for (const segment of segments) await writer.addSegmentBytes(segment);
+    await writer.finish();
+    return Buffer.concat(pieces);
+  }
+
+  async function readCluster(bytes: Buffer): Promise<unknown[]> {
+    const reader = await BackupReader.open("b", Readable.from([bytes]));
+    const found: unknown[] = [reader.contents];
+    for (const data of segments) {
+      const ref = { baseOffset: 0, endOffset: 1, bytes: data.length, checksum: crc32(data) };
+      for await (const chunk of reader.segment(ref)) found.push(chunk.toString());
+    }
+    await reader.finish();
+    return found;
+  }
+
+  test("returns its checkpoint and its segments", async () => {
+    const found = await readCluster(await written());
+    expect(found).toEqual([{ kind: "cluster", checkpoint }, "first segment", "third"]);
+  });
+
+  test("is refused if it is cut at any byte, or if any bit is flipped", async () => {
+    const bytes = await written();
+    for (let at = 0; at < bytes.length; at += 1) {
+      await expect(readCluster(bytes.subarray(0, at))).rejects.toThrow(DamageError);
+      for (let bit = 0; bit < 8; bit += 1) {
+        const flipped = Buffer.from(bytes);
+        flipped.writeUInt8(bytes.readUInt8(at) ^ (1 << bit), at);
+        await expect(readCluster(flipped)).rejects.toThrow(DamageError);
+      }
+    }
+  });
+
+  test("is refused if it has a newer disk format", async () => {
+    const bytes = await written();
+    const description = bytes.subarray(backupHeaderBytes);
+    description.writeUInt16BE(description.readUInt16BE(2) + 1, 2);
+    description.writeUInt32BE(crc32(description.subarray(0, 12)), 12);
+    await expect(readCluster(bytes)).rejects.toThrow("newer version");
+  });
+});
+
 describe("a backup reader", () => {
   test("reads in small parts, and notices a file that is cut in the meantime", async () => {
     const large = [7, 8, 9, 10].map((at) => batch(at, 5, [{ value: Buffer.alloc(600_000) }]));
@@ -226,7 +288,7 @@ describe("a backup reader", () => {
     const disk = quickDisk();
     const file = await disk.create("b");
     await writeAll(file, 0, bytes);
-    const frames = (await BackupReader.open(file)).frames();
+    const frames = (await BackupReader.open("b", chunksOf(file))).frames();
     await frames.next();
     disk.truncateFile("b", 700_000);
     // A reader that tries again and again ends with a fault.
@@ -238,7 +300,7 @@ describe("a backup reader", () => {
 
 describe("a backup writer", () => {
   test("refuses gaps, repeated offsets and timestamps that run backwards", async () => {
-    const writer = new BackupWriter(await fileOf(Buffer.alloc(0)), randomFrom(1), origin);
+    const writer = new BackupWriter(async () => undefined, randomFrom(1), origin, contents);
     const value = Buffer.from("v");
     await expect(writer.add(batch(8, 1, [{ value }]))).rejects.toThrow("have no gaps");
     await writer.add(batch(7, 1000, [{ value }]));

@@ -176,7 +176,7 @@ describe("docs/formats.md", () => {
     const clusterId = "c".repeat(72);
     const head = encodeBackupHeader({ clusterId, startOffset: 3, takenMs: 4 }, 5);
     expect(decodedBy("## Backup file", head)).toEqual({
-      magic: "PLBACK01",
+      magic: "PLBACK02",
       salt: 5,
       "start offset": 3,
       "start time": 4,

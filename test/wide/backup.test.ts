@@ -10,12 +10,16 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 
 import { backup } from "../../src/cli/proglog/backup.js";
 import type { BackupOptions } from "../../src/cli/proglog/backup.js";
+import { keepBackup, placeOf } from "../../src/cli/proglog/backup-place.js";
 import { restore } from "../../src/cli/proglog/restore.js";
 import { Client } from "../../src/client/client.js";
 import { json } from "../../src/client/record.js";
 import type { ConsumedRecord } from "../../src/client/record.js";
 import { systemClock, systemRandom } from "../../src/common/system.js";
+import { startNode } from "../../src/index.js";
+import type { EmbeddedNode } from "../../src/index.js";
 import type { BackupSummary } from "../../src/storage/backup-file.js";
+import { BackupWriter } from "../../src/storage/backup-file.js";
 import { inspectDirectory } from "../../src/storage/inspect.js";
 import { TestCluster } from "../cluster/harness.js";
 import type { NodeProcess } from "../cluster/harness.js";
@@ -53,6 +57,9 @@ function surroundings(stop = new AbortController()) {
     random: systemRandom,
     hostname: "here",
     print: (line: string) => void printed.push(line),
+    note: () => undefined,
+    openOutput: () => expect.unreachable(),
+    openInput: () => expect.unreachable(),
     showProgress: (line: string) => void shown.push(line),
     signal: stop.signal,
   };
@@ -270,6 +277,55 @@ test("logs are restored one by one into the same new cluster", async () => {
   });
   expect(found).toEqual(expected);
   expect(await other.log("orders").produce("three")).toMatchObject({ offset: 2 });
+});
+
+test("logs whose records have all expired keep their ends, also on a node that joins", async () => {
+  const options = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  const started = async (name: string, join?: readonly string[]): Promise<EmbeddedNode> => {
+    const node = await startNode({
+      ...options,
+      dataDir: `${directory}/${name}`,
+      ...(join && { join }),
+    });
+    onTestFinished(async () => node.close());
+    return node;
+  };
+  const old = await started("expired");
+  for (const name of ["default", "short"]) {
+    await old.client.createLog(name, { retentionMs: 1000 });
+    await old.client.log(name).produceBatch(["one", "two", "three"]);
+  }
+  await until("the records to expire", async () =>
+    (await old.client.logs()).some((log) => log.startOffset === 3) ? true : undefined,
+  );
+  const servers = [old.rpcAddr];
+  await backUp("expired-all", { servers, all: true });
+  expect(await backUp("expired-short", { servers, logName: "short" })).toMatchObject({ count: 0 });
+  // The default log keeps its newest segment for long, so its empty backup is made here.
+  await keepBackup(placeOf(join(directory, "expired-default")), async (sink) => {
+    const origin = { clusterId: "old", startOffset: 3, takenMs: 1 };
+    return new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined }).finish();
+  });
+
+  for (const [name, files] of Object.entries({ whole: ["all"], single: ["default", "short"] })) {
+    const dataDir = join(directory, name);
+    for (const file of files) {
+      await restore({ file: join(directory, `expired-${file}`), dataDir }, surroundings());
+    }
+    const first = await started(name);
+    const second = await started(`${name}-second`, [first.rpcAddr]);
+    await until("the second node to have the logs", async () =>
+      (await second.status()).endOffset === 3 ? true : undefined,
+    );
+    for (const log of ["default", "short"]) {
+      expect(await second.client.log(log).produce("four")).toMatchObject({ offset: 3 });
+    }
+    const local = new Client({ servers: [second.rpcAddr], discovery: false });
+    onTestFinished(async () => local.close());
+    expect((await local.read(3)).text()).toBe("four");
+    await second.close();
+    expect((await inspectDirectory(`${dataDir}-second`)).faults).toEqual([]);
+  }
 });
 
 describe("backup", () => {

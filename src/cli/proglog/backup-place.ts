@@ -10,10 +10,10 @@ import { basename, dirname, resolve } from "node:path";
 
 import { UsageError } from "../../agent/usage-error.js";
 import { ProglogError } from "../../common/errors.js";
-import { BackupReader } from "../../storage/backup-file.js";
-import { DamageError } from "../../storage/damage.js";
+import type { BackupSink } from "../../storage/backup-file.js";
+import { fileSink, looksLikeBackup } from "../../storage/backup-file.js";
 import type { Disk, DiskFault, DiskFile } from "../../storage/disk.js";
-import { DiskError } from "../../storage/disk.js";
+import { DiskError, syncFile } from "../../storage/disk.js";
 import { NodeDisk } from "../../storage/node-disk.js";
 
 export interface BackupPlace {
@@ -22,13 +22,16 @@ export interface BackupPlace {
   readonly name: string;
 }
 
+/** The name that stands for standard output or standard input. */
+export const pipeName = "-";
+
 /** Reads the file's path from what yargs parsed. @throws UsageError */
 export function fileOf(split: Readonly<Record<string, unknown>>): string {
   const given = split["file"];
-  // For a single dash, which usually means standard output, yargs gives `true`. A backup can't be
-  // written to a pipe.
+  // For a single dash, yargs gives `true`.
+  if (given === true) return pipeName;
   if (typeof given === "string" && given !== "") return given;
-  throw new UsageError("Give the name of the backup file; it can't be a pipe.");
+  throw new UsageError("Give the name of the backup file, or - for a pipe.");
 }
 
 /** 250 characters, because file systems allow 255 and the draft has the suffix `.part`. */
@@ -76,7 +79,7 @@ export async function openBackup(path: string): Promise<DiskFile> {
  */
 export async function keepBackup<T>(
   { disk, name }: BackupPlace,
-  write: (file: DiskFile) => Promise<T>,
+  write: (sink: BackupSink) => Promise<T>,
 ): Promise<T> {
   await checkReplaceable(disk, name);
   const draft = `${name}.part`;
@@ -84,7 +87,8 @@ export async function keepBackup<T>(
   if ((await disk.list("")).includes(draft)) await disk.remove(draft);
   const file = await disk.create(draft);
   try {
-    const written = await write(file);
+    const written = await write(fileSink(file));
+    await syncFile(file);
     await file.close();
     await disk.rename(draft, name);
     await disk.syncDirectory("");
@@ -105,9 +109,7 @@ async function checkReplaceable(disk: Disk, name: string): Promise<void> {
   if (!(await disk.list("")).includes(name)) return;
   const file = await disk.open(name);
   try {
-    await BackupReader.open(file);
-  } catch (error) {
-    if (!(error instanceof DamageError)) throw error;
+    if (await looksLikeBackup(file)) return;
     throw new UsageError(`${name} exists and isn't a complete backup; choose another name.`);
   } finally {
     await file.close();

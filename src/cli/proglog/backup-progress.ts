@@ -19,10 +19,14 @@ export class BackupProgress {
     this.#show = show;
   }
 
-  /** Shows how much is done, at most every 200 ms. */
-  at(what: string, done: number, all: number): void {
+  /** Shows how much is done, at most every 200 ms. Without `all`, `done` counts bytes. */
+  at(what: string, done: number, all: number | undefined): void {
     if (this.#show === undefined || this.#clock.now() - this.#shownMs < everyMs) return;
     this.#shownMs = this.#clock.now();
+    if (all === undefined) {
+      this.#show(`${what}: ${roundBytes(done)}`);
+      return;
+    }
     const percent = all === 0 ? 100 : Math.floor((100 * done) / all);
     this.#show(`${what}: ${String(percent)} %`);
   }

@@ -6,16 +6,18 @@
 import { realParts } from "../../client/client.js";
 import type { ClientParts } from "../../client/client.js";
 import { LogNumber } from "../../client/log-number.js";
-import { LogReads } from "../../client/log-reads.js";
+import { LogReads, endOf } from "../../client/log-reads.js";
+import type { CallLimits, NodeCalls } from "../../client/node-calls.js";
 import { resolveClientOptions } from "../../client/options.js";
 import { RangeReader } from "../../client/range-reader.js";
 import type { SecretOptions } from "../../client/secrets.js";
-import type { Deadline } from "../../client/servers.js";
+import type { Deadline, Servers } from "../../client/servers.js";
 import { WaitLimit } from "../../client/wait-limit.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import type { RecordBatch } from "../../common/record.js";
+import type { SavedLog } from "../../storage/backup-file.js";
 import { unconfirmed } from "./consume.js";
 
 export interface LogSourceParts {
@@ -42,6 +44,7 @@ const patienceMs = 60_000;
 export class LogSource {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
+  readonly #logName: string;
   readonly #signal: AbortSignal;
   readonly #client: ClientParts;
   readonly #reads: LogReads;
@@ -55,6 +58,7 @@ export class LogSource {
     const options = resolveClientOptions({ ...given, ...secrets, ...limits, discovery });
     this.#clock = options.clock;
     this.#timeoutMs = options.readTimeoutMs;
+    this.#logName = logName;
     this.#signal = signal;
     this.#client = realParts(options);
     const { channels } = this.#client;
@@ -63,6 +67,16 @@ export class LogSource {
     this.#reads = this.#number?.reads() ?? reads;
     // Keeps the process alive while no node is connected.
     this.#client.hold.take();
+  }
+
+  /** The members. They are known after `clusterId`. */
+  get servers(): Servers {
+    return this.#reads.parts.servers;
+  }
+
+  /** The time at which a wait for the cluster ends, if it starts now. */
+  deadline(): Deadline {
+    return this.#limits();
   }
 
   #limits(timeoutMs = this.#timeoutMs): Deadline {
@@ -120,6 +134,38 @@ export class LogSource {
       if (typeof startOffset !== "number") throw error;
       return { startOffset, endOffset };
     }
+  }
+
+  /** Returns the log's name and settings. Call this after `bounds`. @throws ProglogError */
+  async describe(): Promise<SavedLog> {
+    const name = this.#logName;
+    const found = await this.#askCurrent(async (node, limits) => node.findLog(name, limits));
+    const { retentionBytes = 0, retentionMs = 0, keys } = found ?? {};
+    return { name, retentionBytes, retentionMs, ...(keys === true && { keys }) };
+  }
+
+  /** Returns one page of the other logs' names. @throws ProglogError */
+  async others(): Promise<{ readonly names: readonly string[]; readonly hasMore: boolean }> {
+    const first = { prefix: "", after: "" };
+    const page = await this.#askCurrent(async (node, limits) => node.listLogs(first, limits));
+    const names = (page?.logs ?? []).map(({ name }) => name);
+    return {
+      names: names.filter((name) => name !== this.#logName),
+      hasMore: page?.hasMore ?? false,
+    };
+  }
+
+  /** Asks a node that is up to date. Undefined if it runs 0.1.0, which has no named logs. */
+  async #askCurrent<T>(
+    ask: (node: NodeCalls, limits: CallLimits) => Promise<T>,
+  ): Promise<T | undefined> {
+    return this.#reads.ask(this.#limits(), async (records, limits) => {
+      await endOf(records, { consistency: "linearizable" }, limits);
+      return ask(this.#client.channels.to(records.address), limits).catch((error: unknown) => {
+        if (error instanceof ProglogError && error.code === "not-found") return undefined;
+        throw error;
+      });
+    });
   }
 
   /**

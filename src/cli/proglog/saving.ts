@@ -3,8 +3,12 @@
  * loaded only when one of them runs. That code needs the module `storage`, which no other command
  * uses.
  */
+import { addAbortSignal } from "node:stream";
+
 import type { Options } from "yargs";
 
+import { UsageError } from "../../agent/usage-error.js";
+import type { BackupSink } from "../../storage/backup-file.js";
 import type { BackupSurroundings } from "./backup.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
@@ -14,6 +18,7 @@ import { logFlag } from "./flags.js";
 const clearLine = "\r\u001b[K";
 
 const backupFlags = {
+  all: { boolean: true, describe: "Copy the whole cluster: logs, cursors, producers" },
   log: logFlag,
   from: {
     string: true,
@@ -28,9 +33,10 @@ const text = { string: true, nargs: 1 } as const;
 /** The values of these flags are checked like the options of a node. */
 const restoreFlags = {
   "data-dir": { ...text, demandOption: true, describe: "New or empty directory for the data" },
-  log: { ...text, describe: "Log that gets the records (default: default)" },
+  log: { ...text, describe: "Log that gets the records (default: the saved one)" },
+  retention: { boolean: true, describe: "Restore retention; --no-retention keeps all records" },
   "node-name": { ...text, describe: "Name of the node (default: the host name)" },
-  "segment-bytes": { ...text, describe: "Segment size of the log (default: 64 MiB)" },
+  "segment-bytes": { ...text, describe: "Segment size (default: as saved, or 64 MiB)" },
   "advertise-rpc-addr": { ...text, describe: "gRPC address of the node, if you know it" },
   "advertise-http-addr": { ...text, describe: "HTTP address of the node, if you know it" },
   json: { boolean: true, describe: "Print the result as JSON" },
@@ -38,17 +44,22 @@ const restoreFlags = {
 
 export const backupCommand: ProglogCommand = {
   usage: "backup <file>",
-  summary: "Copy a log into a file",
+  summary: "Copy a cluster or a log into a file",
   examples: [
-    ["proglog backup monday.backup", "all records committed so far"],
-    ["proglog backup monday.backup --from 5000", "those from offset 5000 on"],
+    ["proglog backup monday.backup --all", "the whole cluster"],
+    ["proglog backup - --all | gzip > monday.gz", "through a pipe"],
+    ["proglog backup orders.backup --log orders", "one log"],
+    ["proglog backup monday.backup --from 5000", "the default log, from an offset"],
   ],
   addFlags: (yargs) => yargs.options(backupFlags),
   plan: (split) => async (session) => {
     const { backup, backupOptions } = await import("./backup.js");
-    const { servers, secrets, discovery, timeoutMs, logName } = session;
-    const options = { ...backupOptions(split, servers), secrets, discovery, timeoutMs, logName };
-    await backup(options, surroundingsOf(session));
+    const { servers, secrets, discovery, timeoutMs } = session;
+    const given = backupOptions(split, servers);
+    const isChosen = split["log"] !== undefined || session.logName !== "default";
+    const logName = isChosen && given.all !== true ? session.logName : undefined;
+    const options = { ...given, secrets, discovery, timeoutMs, logName };
+    await backup(options, { ...surroundingsOf(session), openOutput: () => outputOf(session) });
     return exitCodes.done;
   },
 };
@@ -58,14 +69,16 @@ export const restoreCommand: ProglogCommand = {
   summary: "Make a new cluster from a backup",
   examples: [
     ["proglog restore monday.backup --data-dir ./new", "needs no running node"],
-    ["proglog restore orders.backup --data-dir ./new --log orders", "adds a log"],
+    ["proglog restore - --data-dir ./new", "reads standard input"],
+    ["proglog restore orders.backup --data-dir ./new", "adds a log"],
     ["proglog-node start --data-dir ./new", "starts the new cluster"],
   ],
   addFlags: (yargs) => yargs.options(restoreFlags),
   plan: (split) => async (session) => {
     const { restore, restoreOptions } = await import("./restore.js");
     const { hostname } = session.surroundings;
-    await restore(restoreOptions(split), { ...surroundingsOf(session), hostname });
+    const openInput = (): AsyncIterable<Buffer> => inputOf(session);
+    await restore(restoreOptions(split), { ...surroundingsOf(session), hostname, openInput });
     return exitCodes.done;
   },
 };
@@ -77,6 +90,35 @@ function surroundingsOf({ clock, output, stopping, surroundings }: Session): Bac
     random,
     signal: stopping,
     print: (line) => void output.line(line),
+    note: (line) => writeError(`${line}\n`),
     showProgress: terminals.stderr ? (line) => writeError(`${clearLine}${line}`) : undefined,
   };
+}
+
+/** Unlike other commands, a backup fails if its reader goes away. @throws UsageError */
+function outputOf({ output, stopping, surroundings }: Session): BackupSink {
+  if (Reflect.get(surroundings.stdout, "isTTY") === true) {
+    throw new UsageError("A backup can't go to a terminal; give a file name, or add a pipe.");
+  }
+  return async (bytes) => {
+    await output.put(bytes);
+    await output.flush();
+    stopping.throwIfAborted();
+    if (!output.gone.aborted) return;
+    const why = output.failure?.message ?? "its reader has gone away";
+    throw new Error(`The backup is incomplete. Can't write to standard output: ${why}`);
+  };
+}
+
+/** @throws UsageError; the reason of the stop. */
+async function* inputOf({ stopping, surroundings }: Session): AsyncGenerator<Buffer> {
+  if (surroundings.terminals.stdin) {
+    throw new UsageError("A backup can't come from a terminal; give a file name, or add a pipe.");
+  }
+  try {
+    yield* addAbortSignal(stopping, surroundings.stdin) as AsyncIterable<Buffer>;
+  } catch (error) {
+    stopping.throwIfAborted();
+    throw error;
+  }
 }

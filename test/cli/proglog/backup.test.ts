@@ -17,10 +17,11 @@ import type { RecordBatch } from "../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import type { BackupSummary } from "../../../src/storage/backup-file.js";
 import { BackupWriter } from "../../../src/storage/backup-file.js";
+import { readWholeFile } from "../../../src/storage/disk.js";
 import { inspectDirectory } from "../../../src/storage/inspect.js";
 import { FakeCluster, refusal } from "../../client/fake-cluster.js";
 import { freePorts } from "../../cluster/ports.js";
-import { manualClock } from "../../storage/simulated.js";
+import { manualClock, quickDisk } from "../../storage/simulated.js";
 
 let directory: string;
 
@@ -40,9 +41,9 @@ const batch: RecordBatch = {
 };
 
 async function writeBackup(path: string): Promise<BackupSummary> {
-  return keepBackup(placeOf(path), async (file) => {
+  return keepBackup(placeOf(path), async (sink) => {
     const origin = { clusterId: "old", startOffset: 10, takenMs: 5 };
-    const writer = new BackupWriter(file, systemRandom, origin);
+    const writer = new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined });
     await writer.add(batch);
     return writer.finish();
   });
@@ -71,7 +72,13 @@ describe("flags", () => {
   test("of backup are read into options", () => {
     const servers = ["a:1"];
     const split = { file: "f", from: "17", json: true };
-    expect(backupOptions(split, servers)).toEqual({ file: "f", servers, from: 17, json: true });
+    expect(backupOptions(split, servers)).toEqual({
+      file: "f",
+      servers,
+      all: false,
+      from: 17,
+      json: true,
+    });
     expect(backupOptions({ file: "f" }, servers).from).toBeUndefined();
   });
 
@@ -82,7 +89,11 @@ describe("flags", () => {
     },
   );
 
-  test.each([true, "", undefined])("don't allow %j as the file", (file) => {
+  test.each([{ log: "orders" }, { from: "1" }])("of backup don't allow --all with %j", (flag) => {
+    expect(() => backupOptions({ file: "f", all: true, ...flag }, [])).toThrow(UsageError);
+  });
+
+  test.each(["", undefined])("don't allow %j as the file", (file) => {
     expect(() => backupOptions({ file }, [])).toThrow(UsageError);
     expect(() => restoreOptions({ file, "data-dir": "d" })).toThrow(UsageError);
   });
@@ -94,6 +105,7 @@ describe("flags", () => {
       dataDir: "d",
       segmentBytes: 2 ** 21,
       nodeName: "n",
+      keepsRetention: true,
       json: false,
     });
     expect(() => restoreOptions({ file: "f" })).toThrow("--data-dir");
@@ -161,6 +173,12 @@ describe("a backup's path", () => {
   });
 });
 
+test("a backup is durable before it gets its name", async () => {
+  const disk = quickDisk();
+  await keepBackup({ disk, name: "b" }, async (sink) => sink(Buffer.from("bytes")));
+  expect(String(await readWholeFile(disk.crash("lose-unsynced"), "b"))).toBe("bytes");
+});
+
 test("progress is shown at intervals and cleared at the end", () => {
   const clock = manualClock();
   const shown: string[] = [];
@@ -191,6 +209,8 @@ test("restore makes a data directory that passes inspect", async () => {
       random: systemRandom,
       hostname: "h",
       print: (line) => printed.push(line),
+      note: (line) => printed.push(line),
+      openInput: () => expect.unreachable(),
       signal: new AbortController().signal,
     },
   );

@@ -1,0 +1,48 @@
+/**
+ * Explains why nobody answers over gRPC, if an address is that of a gateway or a node's HTTP port.
+ *
+ * It asks only the addresses that the user has given, with the same secrets as a gRPC call.
+ */
+import { get as getPlain } from "node:http";
+import { get as getSecure } from "node:https";
+import type { IncomingMessage } from "node:http";
+
+import { parseStatus } from "../../client/cluster-status.js";
+import type { Secrets } from "../../wire/credentials.js";
+
+const waitMs = 2000;
+const answerBytesMax = 1024 * 1024;
+
+/** Returns a sentence that names the members, or undefined if no address answers over HTTP. */
+export async function gatewayHint(
+  servers: readonly string[],
+  secrets: Secrets,
+): Promise<string | undefined> {
+  const hints = servers.map(async (address) => {
+    // Without an answer there is no hint, and the caller reports its own error.
+    const members = await membersAt(address, secrets).catch(() => []);
+    if (members.length === 0) return undefined;
+    const what = `${address} is an HTTP address, of a gateway or a node, and a backup needs gRPC`;
+    return `${what}. Use --server ${members.join(",")}`;
+  });
+  return (await Promise.all(hints)).find((hint) => hint !== undefined);
+}
+
+async function membersAt(address: string, { token, tls }: Secrets): Promise<string[]> {
+  const options = {
+    ...tls?.options,
+    agent: false,
+    headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
+    signal: AbortSignal.timeout(waitMs),
+  };
+  const [get, scheme] = tls === undefined ? [getPlain, "http"] : [getSecure, "https"];
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    get(`${scheme}://${address}/cluster`, options, resolve).on("error", reject);
+  });
+  let text = "";
+  for await (const piece of answer.setEncoding("utf8")) {
+    text += String(piece);
+    if (text.length > answerBytesMax) return [];
+  }
+  return parseStatus(text).members.map(({ rpcAddr }) => rpcAddr);
+}
