@@ -10,8 +10,10 @@ import { describe, expect, test } from "vitest";
 import { encodeRecords } from "../../src/common/record.js";
 import { encodeAppends, encodeParts, partBytes } from "../../src/machine/command.js";
 import {
+  backupDescriptionBytes,
   backupHeaderBytes,
   backupTrailerBytes,
+  encodeBackupDescription,
   encodeBackupHeader,
   encodeBackupTrailer,
 } from "../../src/storage/backup-file.js";
@@ -185,6 +187,16 @@ describe("docs/formats.md", () => {
       "header checksum": crc32(head.subarray(0, 108)),
     });
     expectWithoutGap("## Backup file", backupHeaderBytes);
+    const checkpoint = Buffer.from("{}");
+    const description = encodeBackupDescription({ kind: "cluster", checkpoint });
+    expect(decodedBy("### Description", description)).toEqual({
+      kind: 2,
+      "disk format": 3,
+      "text bytes": 2,
+      "text checksum": crc32(checkpoint),
+      "description checksum": crc32(description.subarray(0, 12)),
+    });
+    expectWithoutGap("### Description", backupDescriptionBytes);
     const fields = { salt: 5, endOffset: 6, count: 7, position: 8, checksum: 9 };
     const end = encodeBackupTrailer(fields);
     const under = "### Trailer";
