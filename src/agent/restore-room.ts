@@ -1,4 +1,8 @@
-/** Checks that a restore has room. Otherwise a full disk would hang it: a log waits for space. */
+/**
+ * Checks that the disk has room for a restore. Otherwise a full disk would hang the restore,
+ * because a log waits for space. The size of a backup in a pipe isn't known, so each part is
+ * checked.
+ */
 import { ProglogError } from "../common/errors.js";
 import { spareBytes } from "./offline-logs.js";
 

@@ -7,7 +7,7 @@
  * verified while its records are written.
  *
  * Invariants:
- * - The identity is written first and the checkpoint last, after the whole backup is verified. After
+ * - The identity is written first and the checkpoint last, once the whole backup is verified. After
  *   an interruption in between, a node refuses the directory, because the identity says that there
  *   is a checkpoint.
  * - No log is added to a directory once a node has run with it, because other nodes may have copied

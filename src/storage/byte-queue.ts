@@ -1,4 +1,8 @@
-/** Reads a stream of bytes in pieces of any size. It holds one piece and one chunk in memory. */
+/**
+ * Reads a stream of bytes in pieces of any size.
+ *
+ * Invariant: it holds at most one piece and one chunk of the stream in memory.
+ */
 export class ByteQueue {
   readonly #chunks: AsyncIterator<Buffer>;
   #held: Buffer = Buffer.alloc(0);

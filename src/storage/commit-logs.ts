@@ -429,8 +429,8 @@ export class CommitLogs {
   }
 
   /**
-   * Like `hold`, for a backup, which can't continue from a newer checkpoint. It also keeps the files
-   * of the default log, and has no time limit.
+   * Like `hold`, for a backup, which can't continue from a newer checkpoint. It also keeps the
+   * files of the default log, and has no time limit.
    */
   holdAll(): () => void {
     this.#backupCount += 1;

@@ -218,7 +218,7 @@ test("a backup without --all and --log says which logs it leaves out", async () 
 test("a backup through a gateway names the members", async () => {
   const members = cluster.nodes.map((node) => node.rpcAddr);
   const gateway = await GatewayProcess.start(directory, members);
-  onTestFinished(async () => void (await gateway.close()));
+  onTestFinished(async () => gateway.close());
   await gateway.untilReady();
   const address = new URL(gateway.httpUrl).host;
   const { code, stderr } = await proglog(["backup", "x", "--all", "--server", address]);

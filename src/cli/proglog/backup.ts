@@ -161,7 +161,7 @@ async function clusterIdOf(
     return await source.clusterId();
   } catch (error) {
     if (!(error instanceof ProglogError) || error.code !== "unavailable") throw error;
-    const hint = await gatewayHint(servers, secretsFrom(secrets, clock));
+    const hint = await gatewayHint(servers, secretsFrom(secrets, clock), clock);
     throw hint === undefined ? error : new UsageError(hint);
   }
 }

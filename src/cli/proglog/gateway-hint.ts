@@ -8,6 +8,7 @@ import { get as getSecure } from "node:https";
 import type { IncomingMessage } from "node:http";
 
 import { parseStatus } from "../../client/cluster-status.js";
+import type { Clock } from "../../common/clock.js";
 import type { Secrets } from "../../wire/credentials.js";
 
 const waitMs = 2000;
@@ -17,23 +18,32 @@ const answerBytesMax = 1024 * 1024;
 export async function gatewayHint(
   servers: readonly string[],
   secrets: Secrets,
+  clock: Clock,
 ): Promise<string | undefined> {
+  const late = new AbortController();
+  const timer = clock.setTimer(waitMs, () => late.abort());
   const hints = servers.map(async (address) => {
     // Without an answer there is no hint, and the caller reports its own error.
-    const members = await membersAt(address, secrets).catch(() => []);
+    const members = await membersAt(address, secrets, late.signal).catch(() => []);
     if (members.length === 0) return undefined;
     const what = `${address} is an HTTP address, of a gateway or a node, and a backup needs gRPC`;
     return `${what}. Use --server ${members.join(",")}`;
   });
-  return (await Promise.all(hints)).find((hint) => hint !== undefined);
+  const found = await Promise.all(hints);
+  timer.cancel();
+  return found.find((hint) => hint !== undefined);
 }
 
-async function membersAt(address: string, { token, tls }: Secrets): Promise<string[]> {
+async function membersAt(
+  address: string,
+  { token, tls }: Secrets,
+  signal: AbortSignal,
+): Promise<string[]> {
   const options = {
     ...tls?.options,
     agent: false,
     headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
-    signal: AbortSignal.timeout(waitMs),
+    signal,
   };
   const [get, scheme] = tls === undefined ? [getPlain, "http"] : [getSecure, "https"];
   const answer = await new Promise<IncomingMessage>((resolve, reject) => {

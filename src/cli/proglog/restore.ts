@@ -137,7 +137,9 @@ function* notesOf(
 ): Generator<string, void, undefined> {
   const saved = contents.kind === "log" ? contents.log : undefined;
   if (saved !== undefined && saved.name !== (options.logName ?? "default")) {
-    yield `This is a backup of the log ${saved.name}. It is restored as the log ${logName ?? ""}.`;
+    const where =
+      logName === saved.name ? "that log, not into default" : `the log ${logName ?? ""}`;
+    yield `This is a backup of the log ${saved.name}. Its records went into ${where}.`;
   }
   const { defaultRetention, logs = [] } = checkpoint.named ?? {};
   const settings =
