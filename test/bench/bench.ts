@@ -2,7 +2,7 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/performance.md explains the results.
  *
- * It only prints results and has no pass or fail, because a figure is valid only for its machine.
+ * Except with `--limits`, it has no pass or fail, because a figure is valid only for its machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -13,6 +13,7 @@ import { TestCluster } from "../cluster/harness.js";
 import { outcomesOf } from "./aims.js";
 import { etcdVersion } from "./etcd-cluster.js";
 import { growLoads, growLog, growthTable } from "./growth.js";
+import { tryLimits } from "./limits/try-limits.js";
 import { Meter } from "./load.js";
 import { describeMachine, machineLine } from "./machine.js";
 import { compareLogs } from "./many-logs.js";
@@ -99,6 +100,7 @@ async function measureAll(options: BenchOptions, say: Say): Promise<object> {
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isGrowth, within, measureMs } = options;
+  if (options.isLimits) return tryLimits(options, say);
   if (records !== undefined) {
     return withCluster(within, async (cluster) => watchMemory(cluster, records));
   }

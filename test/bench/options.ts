@@ -9,9 +9,10 @@ const help = `npm run bench -- [options]
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
   --logs N         instead, compare N named logs with one
   --growth         instead, compare the usual sizes with ten times as much
+  --limits         instead, try each documented limit, and fail if one stalls a node
   --seconds N      measure each point for N seconds (default 5)
   --window N       divide the records in flight into N batches (default 2)
-  --only TEXT      measure only points whose names contain TEXT ("128 B", "http", "start")
+  --only TEXT      measure only points or limits whose names contain TEXT ("128 B", "http")
   --within DIR     directory for the nodes' data (default: the temporary directory)
   --no-build       use the existing dist directory
 `;
@@ -24,6 +25,7 @@ export interface BenchOptions {
   readonly records: number | undefined;
   readonly logs: number | undefined;
   readonly isGrowth: boolean;
+  readonly isLimits: boolean;
   readonly window: number | undefined;
   readonly measureMs: number;
   /** In lower case. */
@@ -42,6 +44,7 @@ export function readOptions(): BenchOptions | string {
       records: { type: "string" },
       logs: { type: "string" },
       growth: { type: "boolean", default: false },
+      limits: { type: "boolean", default: false },
       seconds: { type: "string" },
       window: { type: "string" },
       only: { type: "string" },
@@ -61,6 +64,7 @@ export function readOptions(): BenchOptions | string {
     records: numberOf(values.records),
     logs: numberOf(values.logs),
     isGrowth: values.growth,
+    isLimits: values.limits,
     window: numberOf(values.window),
     measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 2 : 5)),
     only: values.only?.toLowerCase(),

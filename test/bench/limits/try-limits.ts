@@ -1,0 +1,62 @@
+/**
+ * `npm run bench -- --limits`: tries each documented limit on real nodes, and reports the longest
+ * turn of their event loops. To add a limit, add a row to one of the groups.
+ */
+import { markdownTable } from "../markdown-table.js";
+import type { BenchOptions } from "../options.js";
+import { appendLimits } from "./appends.js";
+import { largeRecordLimits } from "./large-records.js";
+import { readLimits } from "./reads.js";
+import type { LimitGroup, Measured } from "./stage.js";
+import { Stage } from "./stage.js";
+import { logLimits, producerLimits } from "./tables.js";
+
+const groups = [appendLimits, readLimits, largeRecordLimits, logLimits, producerLimits];
+
+/** A longer turn delays heartbeats noticeably. */
+const turnMsMax = 100;
+
+type Result = Measured & { readonly name: string };
+type Say = (line: string) => void;
+
+/** Sets the exit code to 1 if a turn is too long. @throws Error if a node refuses a limit. */
+export async function tryLimits({ only = "", within }: BenchOptions, say: Say): Promise<object> {
+  const results: Result[] = [];
+  for (const { flags, limits: all } of groups) {
+    const limits = all.filter(({ name }) => name.toLowerCase().includes(only));
+    if (limits.length > 0) results.push(...(await tryGroup({ flags, limits }, within, say)));
+  }
+  if (results.length === 0) throw new Error(`No limit has "${only}" in its name.`);
+  const columns = [
+    { title: "limit", of: ({ name }: Result) => name, isText: true },
+    { title: "longest turn, ms", of: ({ turnMs }: Result) => String(turnMs) },
+    { title: "open files", of: ({ openFiles }: Result) => String(openFiles) },
+  ];
+  say(["", ...markdownTable(columns, results)].join("\n"));
+  const slow = results.filter(({ turnMs }) => turnMs > turnMsMax);
+  if (slow.length > 0) {
+    say(`\n${slow.length} of ${results.length} limits have a turn above ${turnMsMax} ms.`);
+    process.exitCode = 1;
+  }
+  return { limits: results };
+}
+
+async function tryGroup({ flags, limits }: LimitGroup, within: string, say: Say): Promise<Result[]> {
+  const stage = new Stage(flags, within);
+  const results: Result[] = [];
+  try {
+    await stage.addNode();
+    await stage.addNode();
+    for (const limit of limits) {
+      const measured = await stage.measure(limit);
+      results.push({ name: limit.name, ...measured });
+      say(`${limit.name}: ${measured.turnMs} ms on ${measured.node}, ${measured.openFiles} files`);
+    }
+    return results;
+  } catch (error) {
+    process.stderr.write(`${stage.cluster.logs()}\n`);
+    throw error;
+  } finally {
+    await stage.close();
+  }
+}
