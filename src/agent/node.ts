@@ -356,7 +356,7 @@ class Node implements RunningNode {
       transport,
       peers,
       self: this.#self,
-      snapshots: snapshotSource(transport),
+      snapshots: snapshotSource(transport, this.#ports.clock),
       segments: segmentSource(transport),
       resolve: resolveAll,
       logger: this.#logger,
@@ -409,7 +409,10 @@ class Node implements RunningNode {
         streamsMax: options.streamsMax,
       },
       addServices: (server) => {
-        const handler = snapshotHandler((request) => core.snapshots.send(request));
+        const handler = snapshotHandler(
+          (request) => core.snapshots.send(request),
+          this.#ports.clock,
+        );
         const segments = segmentHandler(async (request) => core.replica.segment(request));
         addRaftService(server, transport, handler, segments);
       },

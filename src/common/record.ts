@@ -63,8 +63,9 @@ export function recordBytes(record: NewContent): number {
   if (record.key !== undefined) bytes += 2 + Buffer.byteLength(record.key);
   if (record.headers !== undefined) {
     bytes += 2;
-    for (const [name, value] of Object.entries(record.headers)) {
-      bytes += 4 + Buffer.byteLength(name) + Buffer.byteLength(value);
+    // `Object.entries` takes several times as long for many headers.
+    for (const name of Object.keys(record.headers)) {
+      bytes += 4 + Buffer.byteLength(name) + Buffer.byteLength(record.headers[name] ?? "");
     }
   }
   return bytes;
@@ -85,12 +86,12 @@ export function writeRecord(record: NewContent, target: Buffer, position: number
   }
   if (record.headers !== undefined) {
     attributes |= hasHeaders;
-    const headers = Object.entries(record.headers);
-    if (headers.length > u16Max) throw overLimit("number of headers", "");
-    at = target.writeUInt16BE(headers.length, at);
-    for (const [name, value] of headers) {
+    const names = Object.keys(record.headers);
+    if (names.length > u16Max) throw overLimit("number of headers", "");
+    at = target.writeUInt16BE(names.length, at);
+    for (const name of names) {
       at = writeText(name, "header's name", target, at);
-      at = writeText(value, "header's value", target, at);
+      at = writeText(record.headers[name] ?? "", "header's value", target, at);
     }
   }
   target.set(record.value, at);
@@ -145,7 +146,7 @@ export function countRecords(records: Buffer, bytesMax: number): number {
   let at = 0;
   while (at < records.length) {
     if (records.length - at < recordHeaderBytes) throw malformed(count);
-    const bytes = records.readUInt32BE(at);
+    const bytes = lengthAt(records, at);
     const end = at + 4 + bytes;
     if (bytes < 1 || end > records.length) throw malformed(count);
     const contentBytes = 4 + bytes - recordHeaderBytes;
@@ -193,7 +194,14 @@ function valuePosition(records: Buffer, position: number, end: number): number {
 
 /** The position of the record after the one at `position`. */
 export function nextRecordPosition(records: Buffer, position: number): number {
-  return position + 4 + records.readUInt32BE(position);
+  return position + 4 + lengthAt(records, position);
+}
+
+/** Like `readUInt32BE`, but quicker, because it doesn't check the position. */
+function lengthAt(records: Buffer, at: number): number {
+  const low =
+    ((records[at + 1] ?? 0) << 16) | ((records[at + 2] ?? 0) << 8) | (records[at + 3] ?? 0);
+  return (records[at] ?? 0) * 0x1000000 + low;
 }
 
 /** The position of a record in a well-formed batch. `ordinal` counts from 0. */
@@ -218,14 +226,22 @@ export function cutOut(batch: RecordBatch, from: number, to: number): RecordBatc
   return { ...batch, offset: from, count: end - from, records: records.subarray(start, stop) };
 }
 
-/** Cuts a well-formed batch into parts of at most `countMax` records, without copying it. */
+/** A part of a batch ends once it has this many bytes. */
+const sliceBytes = 256 * 1024;
+
+/**
+ * Cuts a well-formed batch into parts that are quick to work through, without copying it. Each has
+ * at most `countMax` records.
+ */
 export function* slicesOf(batch: RecordBatch, countMax: number): Generator<RecordBatch, void> {
   let rest = batch;
-  while (rest.count > countMax) {
-    const { offset, count, records } = rest;
-    const end = recordPosition(records, countMax);
-    yield { ...rest, count: countMax, records: records.subarray(0, end) };
-    const after = { offset: offset + countMax, count: count - countMax };
+  while (rest.count > countMax || rest.records.length > sliceBytes) {
+    const { offset, records } = rest;
+    let [count, end] = [0, 0];
+    for (; count < countMax && end < sliceBytes; count += 1) end = nextRecordPosition(records, end);
+    if (count === rest.count) break;
+    yield { ...rest, count, records: records.subarray(0, end) };
+    const after = { offset: offset + count, count: rest.count - count };
     rest = { ...rest, ...after, records: records.subarray(end) };
   }
   yield rest;
@@ -308,12 +324,21 @@ export function eachKey(
   records: Buffer,
   visit: (key: string, ordinal: number, position: number) => void,
 ): void {
+  eachKeyPlace(records, (start, end, ordinal) => {
+    visit(records.toString("latin1", start, end), ordinal, start - recordHeaderBytes - 2);
+  });
+}
+
+/** Like `eachKey`, but only says where the bytes of each key start and end. */
+export function eachKeyPlace(
+  records: Buffer,
+  visit: (start: number, end: number, ordinal: number) => void,
+): void {
   let ordinal = 0;
   for (let at = 0; at < records.length; at = nextRecordPosition(records, at)) {
     if (((records[at + 4] ?? 0) & hasKey) !== 0) {
       const start = at + recordHeaderBytes + 2;
-      const end = start + records.readUInt16BE(start - 2);
-      visit(records.toString("latin1", start, end), ordinal, at);
+      visit(start, start + records.readUInt16BE(start - 2), ordinal);
     }
     ordinal += 1;
   }

@@ -162,7 +162,7 @@ export class Producers {
 
   /** All lists, each in the order of the newest appends. */
   states(): readonly ProducerRow[] {
-    return [this.#named, this.#clients, this.#keys].flatMap((kind) => kind?.states() ?? []);
+    return this.#named.states().concat(this.#clients?.states() ?? [], this.#keys.states());
   }
 
   /** The length of the shortest list: this many appends can make a producer be forgotten. */
@@ -234,6 +234,9 @@ interface Known {
   readonly forgottenBeforeMs: number;
 }
 
+/** Number of the oldest ids that are looked up together. */
+const oldestCount = 128;
+
 /** Producers that share one limit. */
 class Kind {
   readonly #countMax: number;
@@ -241,6 +244,11 @@ class Kind {
   readonly #known = new Map<string, Known>();
   /** Ids whose newest append is at a lower position than `#lastPosition`, in order. */
   readonly #older = new Set<string>();
+  /**
+   * The first ids of `#older`. Finding the first member of a large set takes long once many have
+   * been deleted from its start.
+   */
+  readonly #oldest = new Set<string>();
   /** The other ids, in order. Many void appends can have the same position. */
   #last: string[] = [];
   #lastPosition = -1;
@@ -279,7 +287,7 @@ class Kind {
   /** Forgotten producers had their newest append below this position; 0 if the list has room. */
   get forgottenBelow(): number {
     if (this.#known.size < this.#countMax) return 0;
-    const [oldest] = this.#older;
+    const oldest = this.#firstOlder();
     const known = oldest === undefined ? undefined : this.#known.get(oldest);
     return (known === undefined ? this.#lastPosition : positionOf(known.row)) + 1;
   }
@@ -347,17 +355,28 @@ class Kind {
     }
     const at = placeOf(this.#last, newest);
     if (this.#last[at] !== newest) this.#last.splice(at, 0, newest);
-    this.#older.delete(newest);
+    this.#leaveOlder(newest);
     this.#known.set(newest, known);
+  }
+
+  #firstOlder(): string | undefined {
+    if (this.#oldest.size === 0) {
+      for (const id of this.#older) if (this.#oldest.add(id).size === oldestCount) break;
+    }
+    const [first] = this.#oldest;
+    return first;
+  }
+
+  #leaveOlder(id: string): void {
+    if (this.#older.delete(id)) this.#oldest.delete(id);
   }
 
   #forget(): void {
     while (this.#known.size > this.#countMax) {
-      const [oldest] = this.#older;
-      const id = oldest ?? present(this.#last.shift(), "there are too many producers");
+      const id = this.#firstOlder() ?? present(this.#last.shift(), "there are too many producers");
       const { learntMs } = present(this.#known.get(id), "every listed producer is remembered");
       this.#forgottenMs = Math.max(this.#forgottenMs, learntMs);
-      this.#older.delete(id);
+      this.#leaveOlder(id);
       this.#known.delete(id);
     }
   }

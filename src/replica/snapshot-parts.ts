@@ -3,6 +3,7 @@
  * receiver lacks, in chunks. Sealed segments have the same bytes on every node, so any member can
  * send them, and a broken transfer continues where it stopped.
  */
+import { parseInSteps, stringifyInSteps } from "../common/json-steps.js";
 import type { Member } from "../raft/index.js";
 import type {
   Checkpoint,
@@ -47,29 +48,51 @@ export type SnapshotSource = (
 ) => AsyncIterable<SnapshotPart>;
 
 /**
- * The checkpoint as bytes. There may be many producers, so their fields are listed without names.
+ * The checkpoint as text, in parts that are quick to make. There may be many producers, so their
+ * fields are listed without names.
  *
  * Older releases ignore fields that they don't know. So in format 3 the producers have another
  * name, and such a release refuses the checkpoint instead of going on with its old rules.
  */
-export function encodeCheckpoint(checkpoint: Checkpoint): Buffer {
-  const producers = checkpoint.producers.map(({ id, position, appends }) => [
+export function checkpointTexts(checkpoint: Checkpoint): Iterable<string> {
+  const { producers } = checkpoint;
+  const rows =
+    checkpoint.floors === undefined ? {} : { producers: undefined, producers3: producers };
+  return stringifyInSteps({ ...checkpoint, ...rows }, (list, from, to) =>
+    list === producers ? producers.slice(from, to).map(listOf) : list.slice(from, to),
+  );
+}
+
+function listOf({ id, position, appends }: ProducerRow): unknown[] {
+  return [
     id,
     ...(position === undefined ? [] : [position]),
     ...appends.map((append) => [append.sequence, append.offset, append.count, append.timestampMs]),
-  ]);
-  const rows =
-    checkpoint.floors === undefined
-      ? { producers }
-      : { producers: undefined, producers3: producers };
-  return Buffer.from(JSON.stringify({ ...checkpoint, ...rows }));
+  ];
+}
+
+/** The whole text of a checkpoint, as bytes. */
+export function encodeCheckpoint(checkpoint: Checkpoint): Buffer {
+  return Buffer.from([...checkpointTexts(checkpoint)].join(""));
 }
 
 /** @returns undefined if the bytes aren't a checkpoint. */
 export function decodeCheckpoint(bytes: Buffer): Checkpoint | undefined {
+  const steps = decodeInSteps(bytes);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** Number of producers that are checked in one step. */
+const stepProducers = 1024;
+
+/** Like `decodeCheckpoint`, in many short steps. */
+export function* decodeInSteps(bytes: Buffer): Generator<undefined, Checkpoint | undefined> {
   let value: unknown;
   try {
-    value = JSON.parse(bytes.toString());
+    value = yield* parseInSteps(bytes);
   } catch {
     return undefined;
   }
@@ -84,8 +107,12 @@ export function decodeCheckpoint(bytes: Buffer): Checkpoint | undefined {
   const producers = floors === undefined ? fields["producers"] : producers3;
   if (!areNumbers || !areTexts || !Array.isArray(segments)) return undefined;
   if (!segments.every(isRef) || !Array.isArray(producers)) return undefined;
-  const rows = producers.map(producerOf);
-  if (rows.includes(undefined)) return undefined;
+  const rows: ProducerRow[] = [];
+  for (const producer of producers) {
+    const row = producerOf(producer);
+    if (row === undefined) return undefined;
+    if (rows.push(row) % stepProducers === 0) yield;
+  }
   const stored = { ...fields, producers: rows } as unknown as StoredCheckpoint;
   if (stored.named !== undefined && !areNamedLogs(stored.named)) return undefined;
   return stored.startOffset === undefined || isCount(stored.startOffset)

@@ -8,6 +8,7 @@
  */
 import { crc32 } from "node:zlib";
 
+import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type {
   FetchSnapshotRequest,
@@ -15,7 +16,8 @@ import type {
   SegmentChunk,
 } from "../gen/raft/v1/raft.js";
 import type { SnapshotPart, SnapshotRequest, SnapshotSource } from "../replica/snapshot-parts.js";
-import { decodeCheckpoint, encodeCheckpoint } from "../replica/snapshot-parts.js";
+import { checkpointTexts, decodeInSteps } from "../replica/snapshot-parts.js";
+import type { Checkpoint } from "../storage/checkpoint.js";
 import type { PeerTransport } from "./peer-transport.js";
 import { segmentIdOf } from "./segment-wire.js";
 import type { SnapshotHandler } from "./snapshot-stream.js";
@@ -31,10 +33,11 @@ const pieceCountMax = 256;
 /** Returns a handler that sends snapshots of the replica. */
 export function snapshotHandler(
   read: (request: SnapshotRequest) => AsyncIterable<SnapshotPart>,
+  clock: Pick<Clock, "defer">,
 ): SnapshotHandler {
   return async (message, write, signal) => {
     for await (const part of read(requestOf(message))) {
-      for (const sent of partToWire(part)) {
+      for await (const sent of partToWire(part, clock)) {
         signal.throwIfAborted();
         await write(sent);
       }
@@ -43,7 +46,10 @@ export function snapshotHandler(
 }
 
 /** Returns a source that fetches snapshots from peers over the transport. */
-export function snapshotSource(transport: PeerTransport): SnapshotSource {
+export function snapshotSource(
+  transport: PeerTransport,
+  clock: Pick<Clock, "defer">,
+): SnapshotSource {
   return async function* fetch(peer, request, signal) {
     const held = request.held.map(({ log = 0, baseOffset, bytes, checksum }) => ({
       baseOffset: BigInt(baseOffset),
@@ -59,12 +65,12 @@ export function snapshotSource(transport: PeerTransport): SnapshotSource {
         if (pieces.length > pieceCountMax) throw damaged();
         continue;
       }
-      if (pieces.length > 0) yield checkpointOf(pieces);
+      if (pieces.length > 0) yield await checkpointOf(pieces, clock);
       pieces = [];
       if (part === undefined) throw damaged();
       yield chunkOf(part.value);
     }
-    if (pieces.length > 0) yield checkpointOf(pieces);
+    if (pieces.length > 0) yield await checkpointOf(pieces, clock);
   };
 }
 
@@ -77,11 +83,39 @@ function requestOf(message: FetchSnapshotRequest): SnapshotRequest {
   return { indexMin: Number(message.indexMin), held };
 }
 
-function* partToWire(part: SnapshotPart): Generator<FetchSnapshotResponse, void, undefined> {
+async function nextTurn(clock: Pick<Clock, "defer">): Promise<void> {
+  await new Promise<void>((resolve) => {
+    clock.defer(resolve);
+  });
+}
+
+/** Encodes a checkpoint, one piece in each turn of the event loop. */
+async function* piecesOf(
+  checkpoint: Checkpoint,
+  clock: Pick<Clock, "defer">,
+): AsyncGenerator<Buffer> {
+  let waiting: Buffer[] = [];
+  let bytes = 0;
+  for (const text of checkpointTexts(checkpoint)) {
+    const encoded = Buffer.from(text);
+    waiting.push(encoded);
+    for (bytes += encoded.length; bytes > pieceBytesMax; bytes -= pieceBytesMax) {
+      const all = Buffer.concat(waiting);
+      waiting = [all.subarray(pieceBytesMax)];
+      yield all.subarray(0, pieceBytesMax);
+      await nextTurn(clock);
+    }
+  }
+  yield Buffer.concat(waiting);
+}
+
+async function* partToWire(
+  part: SnapshotPart,
+  clock: Pick<Clock, "defer">,
+): AsyncGenerator<FetchSnapshotResponse> {
   if (part.kind === "checkpoint") {
-    const bytes = encodeCheckpoint(part.checkpoint);
-    for (let at = 0; at < bytes.length; at += pieceBytesMax) {
-      yield { part: { $case: "checkpoint", value: bytes.subarray(at, at + pieceBytesMax) } };
+    for await (const value of piecesOf(part.checkpoint, clock)) {
+      yield { part: { $case: "checkpoint", value } };
     }
     return;
   }
@@ -96,10 +130,15 @@ function* partToWire(part: SnapshotPart): Generator<FetchSnapshotResponse, void,
   yield { part: { $case: "chunk", value } };
 }
 
-function checkpointOf(pieces: readonly Buffer[]): SnapshotPart {
-  const checkpoint = decodeCheckpoint(Buffer.concat(pieces));
-  if (checkpoint === undefined) throw damaged();
-  return { kind: "checkpoint", checkpoint };
+async function checkpointOf(
+  pieces: readonly Buffer[],
+  clock: Pick<Clock, "defer">,
+): Promise<SnapshotPart> {
+  const steps = decodeInSteps(Buffer.concat(pieces));
+  let step = steps.next();
+  for (; step.done !== true; step = steps.next()) await nextTurn(clock);
+  if (step.value === undefined) throw damaged();
+  return { kind: "checkpoint", checkpoint: step.value };
 }
 
 function chunkOf({ log, baseOffset, position, data, checksum }: SegmentChunk): SnapshotPart {

@@ -19,7 +19,7 @@ export interface MatchReaderParts {
   /** Reads the batches from an offset on; undefined if the offset has been trimmed. */
   readonly read: (offset: number, bytesMax: number) => Promise<RecordBatch[] | undefined>;
   /** Shared by all readers of a node. */
-  readonly turns?: Pick<Turns, "take">;
+  readonly turns: Pick<Turns, "take">;
 }
 
 /** If more than 1 / `denseShare` of the records match, the whole range is read. */
@@ -67,7 +67,7 @@ export class MatchReader {
     for (; taken < batches.length && count < scanCount; taken += 1) {
       count += batches[taken]?.count ?? 0;
     }
-    await this.#parts.turns?.take(1 + count * recordWork);
+    await this.#parts.turns.take(1 + count * recordWork);
     const rest = batches.slice(taken);
     this.#rest = { batches: rest, to };
     const matches = batches.slice(0, taken).flatMap((batch) => matchesIn(batch, this.#isWanted));
@@ -89,7 +89,7 @@ export class MatchReader {
     if (known !== undefined && known.from <= offset && offset < known.to) {
       return { ...known, offsets: known.offsets?.filter((found) => found >= offset) };
     }
-    await turns?.take("key" in match ? 1 : findWork);
+    await turns.take("key" in match ? 1 : findWork);
     const index = await indexOf();
     if (offset >= index.to) return { offsets: undefined, to: offset };
     this.#found = { ...(await index.find(match, offset)), from: offset };

@@ -64,8 +64,16 @@ type StoredLog = LogRow & { readonly startOffset: number; readonly endOffset: nu
 
 type Batch = Pick<ReturnType<Level["batch"]>, "put" | "del">;
 
-/** After encoding this many changed logs, a checkpoint lets the node do other work. */
-const logsPerTurn = 500;
+interface Table<Id, Row> {
+  readonly stored: ReadonlyMap<Id, Row>;
+  readonly idOf: (row: Row) => Id;
+  readonly keyOf: (id: Id) => string;
+}
+
+/** After this many changed rows, a checkpoint lets the node do other work. */
+const changesPerTurn = 500;
+/** Comparing a row with the stored one costs this share of a change. */
+const comparisonShare = 1 / 20;
 
 export class LevelCheckpointStore implements CheckpointStore {
   readonly #path: string;
@@ -91,6 +99,8 @@ export class LevelCheckpointStore implements CheckpointStore {
    */
   #hasFailed = false;
   #isClosed = false;
+  /** Changes since a save last let other work run. */
+  #changeCount = 0;
 
   /**
    * @param clock Without a clock, a save doesn't let other work run in between.
@@ -136,7 +146,9 @@ export class LevelCheckpointStore implements CheckpointStore {
       for (const [key, text] of texts) {
         if (key.startsWith(logPrefix)) continue;
         const ref = this.#decode(key, text) as SegmentRef & { readonly log: number };
-        segments.set(ref.log, [...(segments.get(ref.log) ?? []), ref]);
+        const refs = segments.get(ref.log) ?? [];
+        refs.push(ref);
+        segments.set(ref.log, refs);
       }
       for (const [key, text] of texts) {
         if (!key.startsWith(logPrefix)) continue;
@@ -239,20 +251,16 @@ export class LevelCheckpointStore implements CheckpointStore {
     }
     for (const key of this.#saved.keys()) if (!values.has(key)) batch.del(key);
     const changed = await this.#changeLogs(batch, logs);
-    const cursors = new Map((named?.cursors ?? []).map((row) => [row.cursor, row]));
-    for (const [cursor, row] of cursors) {
-      if (this.#cursors.get(cursor) !== row) batch.put(cursorKey(cursor), encode(row));
-    }
-    for (const cursor of this.#cursors.keys()) {
-      if (!cursors.has(cursor)) batch.del(cursorKey(cursor));
-    }
-    const rows = new Map(producers.map((row) => [row.id, row]));
-    for (const [id, row] of rows) {
-      if (this.#producers.get(id) !== row) batch.put(`${producerPrefix}${id}`, encode(row));
-    }
-    for (const id of this.#producers.keys()) {
-      if (!rows.has(id)) batch.del(`${producerPrefix}${id}`);
-    }
+    const cursors = await this.#changeRows(batch, named?.cursors ?? [], {
+      stored: this.#cursors,
+      idOf: ({ cursor }) => cursor,
+      keyOf: cursorKey,
+    });
+    const rows = await this.#changeRows(batch, producers, {
+      stored: this.#producers,
+      idOf: ({ id }) => id,
+      keyOf: (id) => `${producerPrefix}${id}`,
+    });
     try {
       await batch.write({ sync: true });
     } catch (error) {
@@ -268,21 +276,51 @@ export class LevelCheckpointStore implements CheckpointStore {
   /** Adds the changes of named logs to the batch. An unchanged log has the same row and state. */
   async #changeLogs(batch: Batch, logs: readonly NamedLog[]): Promise<Map<number, NamedLog>> {
     const next = new Map(logs.map((log) => [log.row.log, log]));
-    let changedCount = 0;
     for (const log of logs) {
       const before = this.#logs.get(log.row.log);
       if (before?.row === log.row && before.state === log.state) continue;
-      changedCount += 1;
-      if (changedCount % logsPerTurn === 0) await this.#otherWork();
+      if (this.#isTurnOver(true)) await this.#otherWork();
       const known = before === undefined ? new Map<string, string>() : valuesOf(before);
       const values = valuesOf(log);
       for (const [key, text] of values) if (known.get(key) !== text) batch.put(key, text);
       for (const key of known.keys()) if (!values.has(key)) batch.del(key);
     }
     for (const [number, log] of this.#logs) {
-      if (!next.has(number)) for (const key of valuesOf(log).keys()) batch.del(key);
+      if (next.has(number)) continue;
+      for (const key of valuesOf(log).keys()) batch.del(key);
+      if (this.#isTurnOver(true)) await this.#otherWork();
     }
     return next;
+  }
+
+  /** Adds the changes of a table to the batch. @returns The rows by id. */
+  async #changeRows<Id, Row extends object>(
+    batch: Batch,
+    rows: readonly Row[],
+    { stored, idOf, keyOf }: Table<Id, Row>,
+  ): Promise<Map<Id, Row>> {
+    const next = new Map<Id, Row>();
+    for (const row of rows) {
+      const id = idOf(row);
+      next.set(id, row);
+      const isChanged = stored.get(id) !== row;
+      if (isChanged) batch.put(keyOf(id), encode(row));
+      if (this.#isTurnOver(isChanged)) await this.#otherWork();
+    }
+    for (const id of stored.keys()) {
+      const isGone = !next.has(id);
+      if (isGone) batch.del(keyOf(id));
+      if (this.#isTurnOver(isGone)) await this.#otherWork();
+    }
+    return next;
+  }
+
+  /** Counts the work on a row. @returns True if it's time to let other work run. */
+  #isTurnOver(isChanged: boolean): boolean {
+    this.#changeCount += isChanged ? 1 : comparisonShare;
+    if (this.#changeCount < changesPerTurn) return false;
+    this.#changeCount = 0;
+    return true;
   }
 
   async #otherWork(): Promise<void> {

@@ -5,6 +5,7 @@ import { PassThrough, Readable } from "node:stream";
 import { Metadata } from "@grpc/grpc-js";
 import { afterEach, describe, expect, test } from "vitest";
 
+import { systemClock } from "../../src/common/system.js";
 import { ProglogError } from "../../src/common/errors.js";
 import type { FetchSnapshotResponse } from "../../src/gen/raft/v1/raft.js";
 import type { SnapshotPart } from "../../src/replica/snapshot-parts.js";
@@ -117,7 +118,11 @@ describe("fetching a snapshot", () => {
     });
     const held = [{ baseOffset: 1, endOffset: 9, bytes: 2, checksum: 3 }];
     const fetch = async (): Promise<void> => {
-      const parts = snapshotSource(a.transport)(b.member, { indexMin: 5, held }, never);
+      const parts = snapshotSource(a.transport, systemClock)(
+        b.member,
+        { indexMin: 5, held },
+        never,
+      );
       for await (const _part of parts) throw new Error("It was accepted.");
     };
     expect((await failure(fetch())).message).toMatch(/damaged on the way/);
@@ -169,10 +174,10 @@ describe("fetching a snapshot", () => {
     const a = await node();
     for (const count of [1, 2]) {
       const b = await node({
-        snapshots: snapshotHandler(() => Readable.from(parts.slice(0, count))),
+        snapshots: snapshotHandler(() => Readable.from(parts.slice(0, count)), systemClock),
       });
       const found: SnapshotPart[] = [];
-      const source = snapshotSource(a.transport);
+      const source = snapshotSource(a.transport, systemClock);
       for await (const part of source(b.member, { indexMin: 5, held: [] }, never)) found.push(part);
       expect(found).toEqual(parts.slice(0, count));
     }

@@ -3,6 +3,7 @@ import { Readable } from "node:stream";
 
 import { expect, test } from "vitest";
 
+import { systemClock } from "../../src/common/system.js";
 import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../src/gen/raft/v1/raft.js";
 import type { SnapshotPart, SnapshotRequest } from "../../src/replica/snapshot-parts.js";
 import { encodeCheckpoint } from "../../src/replica/snapshot-parts.js";
@@ -23,7 +24,7 @@ async function fetched(
       yield* await answer(message);
     },
   };
-  const source = snapshotSource(transport as unknown as PeerTransport);
+  const source = snapshotSource(transport as unknown as PeerTransport, systemClock);
   const parts: SnapshotPart[] = [];
   for await (const part of source(peer, request, never)) parts.push(part);
   return parts;
@@ -42,7 +43,7 @@ test("the request and the parts arrive once and unchanged, with the logs of thei
   const handler = snapshotHandler((received) => {
     asked.push(received);
     return Readable.from(parts);
-  });
+  }, systemClock);
   const answer = async (message: FetchSnapshotRequest): Promise<FetchSnapshotResponse[]> => {
     const sent: FetchSnapshotResponse[] = [];
     await handler(message, async (part) => Promise.resolve(void sent.push(part)), never);

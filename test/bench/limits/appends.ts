@@ -6,7 +6,15 @@ import { togetherMax } from "../../../src/common/append-terms.js";
 import { keyConditionsMax } from "../../../src/common/keys.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { ProduceRequest } from "../../../src/gen/log/v1/log.js";
-import { batchBytes, empty, fullBatch, mostHeaders, nameOf, oneRecord, slowJson } from "./batches.js";
+import {
+  batchBytes,
+  empty,
+  fullBatch,
+  mostHeaders,
+  nameOf,
+  oneRecord,
+  slowJson,
+} from "./batches.js";
 import type { Limit, LimitGroup, Stage } from "./stage.js";
 import { expectCount, inParallel, mebibyte, times } from "./stage.js";
 
@@ -57,9 +65,13 @@ const limits: readonly Limit[] = [
   batch("838 860 empty records", () => fullBatch(() => ({ value: empty }))),
   batch("599 186 records with one key", () => fullBatch(() => ({ value: empty, key: "" }))),
   batch("381 300 different keys", () => fullBatch((at) => ({ value: empty, key: nameOf(at) }))),
-  batch("58 254 keys of 65 bytes", () => fullBatch((at) => ({ value: empty, key: nameOf(at, 65) }))),
+  batch("58 254 keys of 65 bytes", () =>
+    fullBatch((at) => ({ value: empty, key: nameOf(at, 65) })),
+  ),
   batch("64 keys of 64 KiB", () => fullBatch((at) => ({ value: empty, key: nameOf(at, 65_529) }))),
-  batch("records with 65 535 headers", () => fullBatch(() => ({ value: empty, headers: mostHeaders() }))),
+  batch("records with 65 535 headers", () =>
+    fullBatch(() => ({ value: empty, headers: mostHeaders() })),
+  ),
   {
     name: "batch: 838 860 records, repeated by their producer",
     run: async (stage) => {
@@ -83,20 +95,29 @@ const limits: readonly Limit[] = [
       await stage.produce(times(togetherMax.count, (at) => ({ log, records: recordsOf(23 * at) })));
     },
   },
-  { name: "Produce: 65 535 headers", run: async (stage) => produceUnary(stage, 1, { headers: mostHeaders() }) },
+  {
+    name: "Produce: 65 535 headers",
+    run: async (stage) => produceUnary(stage, 1, { headers: mostHeaders() }),
+  },
   { name: "Produce: 4096 calls", run: async (stage) => produceUnary(stage, 4096, {}) },
   { name: "ProduceStream: 16 384 records", run: async (stage) => produceStreams(stage, 1, 16_384) },
   { name: "ProduceStream: 1024 streams", run: async (stage) => produceStreams(stage, 1024, 4) },
   {
     name: "POST: 4000 connections",
     run: async (stage) =>
-      inParallel({ count: 8000, atOnce: 4000 }, async () => stage.http("POST", "/data", { body: { message: "x" } })),
+      inParallel({ count: 8000, atOnce: 4000 }, async () =>
+        stage.http("POST", "/data", { body: { message: "x" } }),
+      ),
   },
   jsonBody("4 strings of 1 MiB", () => fourTimes(`"${"\\n".repeat(largeValueBytes / 2)}"`)),
   ...Object.entries(slowJson).map(([name, value]) =>
     jsonBody(`4 MiB of ${name}`, () => fourTimes(value(largeValueBytes))),
   ),
-  jsonBody("4 MiB with a fault at the end", () => `${fourTimes(`[${"0,".repeat(500_000)}0]`)}!`, 400),
+  jsonBody(
+    "4 MiB with a fault at the end",
+    () => `${fourTimes(`[${"0,".repeat(500_000)}0]`)}!`,
+    400,
+  ),
   jsonBody("10 000 records with 40 headers", () => ({
     messages: times(10_000, () => 0),
     headers: Object.fromEntries(times(40, (at) => [nameOf(at), ""])),

@@ -11,7 +11,9 @@ const objects = (): string => jsonArray(recordBytes, () => "{}");
 
 const binary = source("binary", () => encodeRecords([{ value: Buffer.alloc(recordBytes, 255) }]));
 const json = source("json", () => encodeRecords([{ value: Buffer.from(objects()), json: true }]));
-const keys = source("keys", () => fullBatch((at) => ({ value: empty, key: nameOf(at) }), batchBytes));
+const keys = source("keys", () =>
+  fullBatch((at) => ({ value: empty, key: nameOf(at) }), batchBytes),
+);
 
 export const largeRecordLimits: LimitGroup = {
   flags: ["--max-record-bytes", "16MiB", "--raft-log-file-bytes", "64MiB"],

@@ -29,7 +29,9 @@ const keys = source("keys", () =>
 );
 const small = source("small", () => fullBatch(() => ({ value: Buffer.alloc(400, "x") })));
 const escapes = source("escapes", () => fullBatch(() => ({ value: Buffer.alloc(valueBytes, 1) })));
-const headers = source("headers", () => fullBatch(() => ({ value: empty, headers: mostHeaders() })));
+const headers = source("headers", () =>
+  fullBatch(() => ({ value: empty, headers: mostHeaders() })),
+);
 const json = source("json", () =>
   encodeRecords(
     Object.values(slowJson).map((value) => ({ value: Buffer.from(value(valueBytes)), json: true })),
@@ -52,7 +54,10 @@ export function get(name: string, { log, fill }: Source, query: string, accept =
 }
 
 function manyTimes(count: number, limit: Limit): Limit {
-  return { ...limit, run: async (stage) => Promise.all(times(count, async () => limit.run(stage))) };
+  return {
+    ...limit,
+    run: async (stage) => Promise.all(times(count, async () => limit.run(stage))),
+  };
 }
 
 /** Reads this many messages, and cancels the call. */
@@ -132,8 +137,16 @@ const limits: readonly Limit[] = [
   consumeStream("records with 65 535 headers", headers, 7),
   consumeBatches("the largest batch", tiny, {}, 1),
   consumeBatches("by key, in the largest batch", keys, { key: "bb" }, streamCount),
-  { name: "streams: 1024 over HTTP and 1024 over gRPC", needs: [busy.fill], run: async (stage) => followers(stage, {}) },
-  { name: "streams: 1024 and 1024, by prefix", needs: [busy.fill], run: async (stage) => followers(stage, { keyPrefix: "wak" }) },
+  {
+    name: "streams: 1024 over HTTP and 1024 over gRPC",
+    needs: [busy.fill],
+    run: async (stage) => followers(stage, {}),
+  },
+  {
+    name: "streams: 1024 and 1024, by prefix",
+    needs: [busy.fill],
+    run: async (stage) => followers(stage, { keyPrefix: "wak" }),
+  },
   {
     name: "waiting reads: 4000",
     needs: [busy.fill],

@@ -201,7 +201,10 @@ export class Stage {
   async close(): Promise<void> {
     // A node writes a profile that was requested with NODE_OPTIONS only if it stops by itself.
     const running = this.cluster.nodes.filter(({ isRunning }) => isRunning);
-    await Promise.race([Promise.all(running.map(async (node) => node.terminate())), pause(20_000, 0, { ref: false })]);
+    await Promise.race([
+      Promise.all(running.map(async (node) => node.terminate())),
+      pause(20_000, 0, { ref: false }),
+    ]);
     await this.cluster.close();
   }
 }
@@ -224,5 +227,6 @@ export async function inParallel(
 }
 
 export function expectCount(what: string, counts: { found: number; wanted: number }): void {
-  if (counts.found !== counts.wanted) throw new Error(`${counts.found} of ${counts.wanted} ${what}`);
+  if (counts.found !== counts.wanted)
+    throw new Error(`${counts.found} of ${counts.wanted} ${what}`);
 }

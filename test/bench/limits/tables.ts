@@ -26,11 +26,15 @@ async function jsonAt<T>(stage: Stage, path: string): Promise<T> {
   return JSON.parse((await stage.http("GET", path)).toString()) as T;
 }
 
-const createLogs: Step = async (stage) => inParallel(everyLog, async (at) => stage.log(logName(at)));
+const createLogs: Step = async (stage) =>
+  inParallel(everyLog, async (at) => stage.log(logName(at)));
 
 const appendToAll: Step = async (stage) => {
   const logs = await Promise.all(times(logCount, async (at) => stage.log(logName(at))));
-  await produceAll(stage, logs.map((log) => ({ log, records: oneRecord })));
+  await produceAll(
+    stage,
+    logs.map((log) => ({ log, records: oneRecord })),
+  );
 };
 
 const createCursors: Step = async (stage) =>
@@ -53,7 +57,10 @@ const fillClients: Step = async (stage) => {
 
 const fillKeys: Step = async (stage) =>
   inParallel({ count: keyCountMax + 100, atOnce: 256 }, async (at) =>
-    stage.http("POST", "/data", { body: { message: "x" }, headers: { "idempotency-key": idOf(at) } }),
+    stage.http("POST", "/data", {
+      body: { message: "x" },
+      headers: { "idempotency-key": idOf(at) },
+    }),
   );
 
 async function checkpointCount(stage: Stage): Promise<number> {
@@ -102,7 +109,8 @@ const trimAll: Step = async (stage) => {
   const body = { retentionMs: 1000 };
   await inParallel(everyLog, async (at) => stage.http("PUT", `/logs/${logName(at)}`, { body }));
   const isTrimmed = async () =>
-    (await jsonAt<{ startOffset: number }>(stage, `/logs/${logName(logCount - 1)}`)).startOffset || undefined;
+    (await jsonAt<{ startOffset: number }>(stage, `/logs/${logName(logCount - 1)}`)).startOffset ||
+    undefined;
   await until("the trims", isTrimmed, { timeoutMs: patienceMs, everyMs: 1000 });
 };
 
@@ -117,12 +125,17 @@ export const logLimits: LimitGroup = {
     { name: "10 000 logs: append to all", needs: [createLogs], run: appendToAll },
     { name: "10 000 logs: list", needs: [createLogs], run: listLogs },
     { name: "10 000 logs: create 10 000 cursors", needs: [createLogs], run: createCursors },
-    { name: "10 000 logs: list the cursors", needs: filled, run: async (stage) => stage.http("GET", `/logs/${logName(0)}/cursors`) },
+    {
+      name: "10 000 logs: list the cursors",
+      needs: filled,
+      run: async (stage) => stage.http("GET", `/logs/${logName(0)}/cursors`),
+    },
     {
       name: "10 000 logs: metrics and status",
       needs: filled,
       run: async (stage) => {
-        for (const path of ["/metrics", "/cluster", "/cluster/explain"]) await stage.http("GET", path);
+        for (const path of ["/metrics", "/cluster", "/cluster/explain"])
+          await stage.http("GET", path);
       },
     },
     { name: "10 000 logs: checkpoint", needs: filled, run: compact },
@@ -131,7 +144,8 @@ export const logLimits: LimitGroup = {
     {
       name: "10 000 logs: delete",
       needs: filled,
-      run: async (stage) => inParallel(everyLog, async (at) => stage.http("DELETE", `/logs/${logName(at)}`)),
+      run: async (stage) =>
+        inParallel(everyLog, async (at) => stage.http("DELETE", `/logs/${logName(at)}`)),
     },
   ],
 };

@@ -41,7 +41,11 @@ export async function tryLimits({ only = "", within }: BenchOptions, say: Say): 
   return { limits: results };
 }
 
-async function tryGroup({ flags, limits }: LimitGroup, within: string, say: Say): Promise<Result[]> {
+async function tryGroup(
+  { flags, limits }: LimitGroup,
+  within: string,
+  say: Say,
+): Promise<Result[]> {
   const stage = new Stage(flags, within);
   const results: Result[] = [];
   try {
