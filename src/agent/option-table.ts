@@ -267,7 +267,7 @@ const limits = {
   },
   streamsMax: {
     kind: "integer",
-    help: "Maximum number of readers that follow the log. HTTP and gRPC count separately.",
+    help: "Maximum open streams of each kind: HTTP readers, gRPC readers, gRPC clients that append.",
     default: 1024,
     range: [1, 65_536],
     isForGateways: true,
