@@ -202,6 +202,7 @@ class Node implements RunningNode {
   }
 
   async start(): Promise<void> {
+    await this.#security.verify();
     await refuseLostIdentity(this.#disk).catch(ignoreDiskError);
     this.#tracer = await openTracer(this.#options, this.#ports.clock, this.#logger);
     await this.#openWhole();

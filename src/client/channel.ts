@@ -19,7 +19,7 @@ import { cursorChangeToWire, cursorFromWire } from "../wire/cursors.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../wire/log-codec.js";
 import { logFromWire, settingsToWire } from "../wire/logs.js";
 import type { CallMarks, ConnectionParts } from "../wire/node-connection.js";
-import { NodeConnection, traceparentKey } from "../wire/node-connection.js";
+import { NodeConnection, setTrace } from "../wire/node-connection.js";
 import { recordFromWire, wireConsistency } from "../wire/records.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
 import { parseExplanation, parseStatus } from "./cluster-status.js";
@@ -89,7 +89,7 @@ class NodeChannel implements NodeCalls {
       ...match,
     };
     const call = this.#readers.start((client, metadata) => {
-      if (traceparent !== undefined) metadata.set(traceparentKey, traceparent);
+      setTrace(metadata, traceparent);
       return client.makeServerStreamRequest(
         ...([path, requestSerialize, decodeConsumedBatch, request, metadata] as const),
       );

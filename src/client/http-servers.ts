@@ -8,6 +8,7 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { TraceSource } from "./active-trace.js";
 import { problemFrom, silent } from "./http-errors.js";
+import { traceHeaders } from "../common/traceparent.js";
 import { linkedAbort } from "./linked-abort.js";
 
 export interface HttpServersParts {
@@ -116,7 +117,9 @@ export class HttpServers {
     try {
       const response = await this.fetch(server + path, {
         ...init,
-        ...(traceparent === null ? {} : { headers: { ...init?.headers, traceparent } }),
+        ...(traceparent === null
+          ? {}
+          : { headers: { ...init?.headers, ...traceHeaders(traceparent) } }),
         signal: call.signal,
       });
       if (response.ok) return await take(response);

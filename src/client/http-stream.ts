@@ -10,6 +10,7 @@
  */
 import type { Clock } from "../common/clock.js";
 import { notOfNode, problemFrom, silent } from "./http-errors.js";
+import { traceHeaders } from "../common/traceparent.js";
 import type { HttpServers } from "./http-servers.js";
 import { linkedAbort } from "./linked-abort.js";
 import type { LinkedAbort } from "./linked-abort.js";
@@ -54,8 +55,7 @@ export class HttpStream {
     const timer = clock.setTimer(openMs, () => this.#finish({ error: silent(server) }));
     try {
       const accept = "application/x-ndjson";
-      const traceparent = servers.traceparent();
-      const headers = traceparent === undefined ? { accept } : { accept, traceparent };
+      const headers = { accept, ...traceHeaders(servers.traceparent()) };
       const response = await servers.fetch(server + path, { headers, signal });
       if (!response.ok) throw await problemFrom(response);
       // An empty page from a proxy would otherwise look like the end of the log.

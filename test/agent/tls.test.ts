@@ -166,7 +166,6 @@ test("a node that can't prove that it belongs to the cluster can't join, and log
       /the certificate of .+ isn't signed by an authority/,
     ],
     "that trusts us too": [stolen, /^The caller's certificate isn't signed by an authority/],
-    expired: [await authority.node({ isExpired: true }), /^The caller's certificate has expired/],
   };
   const attempts = Object.entries(strangers).map(async ([name, [parts, reason]]) => {
     const refusals: string[] = [];
@@ -208,6 +207,23 @@ test("a node doesn't start with certificates that the others would refuse", asyn
   await expect(start("wrong", await authority.client())).rejects.toThrow(/DNS name node\.proglog/);
   const foreign = { ...(await other.node()), ca: authority.ca };
   await expect(start("wrong", foreign)).rejects.toThrow(/isn't signed by the authority/);
+  const expired = await authority.node({ isExpired: true });
+  await expect(start("wrong", expired)).rejects.toThrow(/has expired/);
+  const argv = { join: servers().join(), "http-addr": "127.0.0.1:0" };
+  const env = { PROGLOG_TLS_CA: expired.ca, PROGLOG_TLS_CERT: expired.cert };
+  const inputs = { argv, env: { ...env, PROGLOG_TLS_KEY: expired.key } };
+  const resolved = resolveOptions({ ...inputs, hostname: "gateway", readFile: () => "" });
+  await expect(startGateway(gatewayOptions(resolved), silentLogger)).rejects.toThrow(/has expired/);
   const { tlsCert } = tlsOptions(await authority.node());
   await expect(start("wrong", undefined, { tlsCert })).rejects.toThrow(/also needs --tls-key/);
+});
+
+test("a running client is accepted once its expired certificate has been renewed", async () => {
+  const files = savedIn(directory, await authority.client("late.example", { isExpired: true }));
+  await using({ ...tlsOptions(files), deliveryTimeoutMs: 10_000 }, async (client) => {
+    await expect(client.produce("refused")).rejects.toMatchObject({ code: "unauthenticated" });
+    savedIn(directory, await authority.client("late.example"));
+    const { offset } = await until("an append", async () => client.produce("accepted"));
+    expect(offset).toBeGreaterThanOrEqual(0);
+  });
 });

@@ -12,7 +12,7 @@ import { join } from "node:path";
 
 import { credentials, Metadata } from "@grpc/grpc-js";
 import type { Context, ContextManager } from "@opentelemetry/api";
-import { context, ROOT_CONTEXT, trace } from "@opentelemetry/api";
+import { context, createTraceState, ROOT_CONTEXT, trace } from "@opentelemetry/api";
 import {
   afterAll,
   beforeAll,
@@ -321,6 +321,38 @@ describe("a cluster", () => {
         .find((span) => span !== undefined),
     );
     expect(places([caller])).toEqual([["gateway", "GET /Data"]]);
+  });
+
+  test("passes the program's tracestate on, with both clients and through a follower", async () => {
+    const tracestate = "ot=th:c,shop=1";
+    const caller = { traceId, spanId: callerSpan, traceFlags: 1 };
+    const traceState = createTraceState(tracestate);
+    const active = trace.setSpanContext(ROOT_CONTEXT, { ...caller, traceState });
+    context.setGlobalContextManager(new ContextStore());
+    onTestFinished(() => context.disable());
+    const sent = vi.fn(fetch);
+    const clients = [
+      new Client({ servers: [follower.rpcAddr], discovery: false }),
+      new HttpClient({ servers: [`http://${follower.httpAddr}`], fetch: sent }),
+    ];
+    for (const client of clients) {
+      onTestFinished(async () => client.close());
+      await context.with(active, async () => {
+        const { offset } = await client.produce("a");
+        await client.read(offset);
+        for await (const record of client.consume({ from: offset }))
+          expect(record.offset).toBe(offset);
+      });
+    }
+    for (const name of ["log.v1.Log/ConsumeBatches", "log.v1.Log/Consume", "GET /Data"]) {
+      await traceWith(name);
+    }
+    const spans = await traceWith("POST /Data");
+    expect(places(spans)).toContainEqual([leader.name, "committed"]);
+    expect(new Set(spans.map((span) => span.traceState))).toEqual(new Set([tracestate]));
+    for (const [, init] of sent.mock.calls) {
+      expect(init?.headers).toMatchObject({ traceparent: traceparent(), tracestate });
+    }
   });
 
   test("starts a trace if the caller's traceparent is malformed, but not if its trace isn't sampled", async () => {
