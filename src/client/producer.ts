@@ -206,7 +206,7 @@ export class Producer implements AsyncDisposable {
     return promised(() => {
       refuseUnknownOptions(options, produceNames);
       const { key, headers } = options;
-      return this.#append([contentOf({ value, key, headers })], options, receiptOf);
+      return this.#append(() => [contentOf({ value, key, headers })], options, receiptOf);
     });
   }
 
@@ -223,9 +223,10 @@ export class Producer implements AsyncDisposable {
       refuseUnknownOptions(options, appendNames);
       const isList: boolean = Array.isArray(records);
       if (!isList) throw invalid("A batch must be a list of records.");
-      const contents = records.map((record) =>
-        isInput(record) ? contentOfInput(record) : contentOf({ value: record }),
-      );
+      const contents = (): NewContent[] =>
+        records.map((record) =>
+          isInput(record) ? contentOfInput(record) : contentOf({ value: record }),
+        );
       return this.#append(contents, options, (receipt) => receipt);
     });
   }
@@ -298,17 +299,16 @@ export class Producer implements AsyncDisposable {
     await this.close();
   }
 
+  /** @param contents If it throws, the call counts as a failed append for the cursor of `after`. */
   #append<Result>(
-    contents: readonly NewContent[],
+    contents: () => readonly NewContent[],
     options: AppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
   ): Promise<Result> {
     const { after } = options;
-    if (after === undefined) return this.#send(contents, options, toResult);
-    const isRecord: boolean = after instanceof CursorRecord;
-    if (!isRecord) throw invalid("Option after must be a record from a loop with a cursor.");
+    if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<CursorMove>): Promise<BatchReceipt> =>
-      this.#send(contents, options, (receipt) => receipt, move);
+      this.#send(contents(), options, (receipt) => receipt, move);
     return CursorRecord.loopOf(after)
       .append(after.offset + 1, this.#servers, send)
       .then(toResult);

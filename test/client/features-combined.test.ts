@@ -199,6 +199,14 @@ describe.each(clientKinds)("over %s", (kind) => {
     },
   );
 
+  test("no later append skips a record whose result was invalid", async () => {
+    const { log, out } = await start("a", "b");
+    const [first, second] = await all(log.consume({ cursor: "c" }));
+    const invalid = out.produce("x", { after: first, key: "\ud800" });
+    const codes = await Promise.all([invalid, out.produce("y", { after: second })].map(codeOf));
+    expect([...codes, await offsetIn(log)]).toEqual(["invalid-request", "cursor-moved", 0]);
+  });
+
   test("the last holder can commit and append after its loop, until another has held the cursor", async () => {
     const { log, out } = await start("a", "b", "c", "d");
     const options = { cursor: "c", exclusive: true };
