@@ -12,7 +12,7 @@ import { expect, test } from "vitest";
 import { keptSeeds } from "./kept-seeds.js";
 import { runMany } from "./many.js";
 import type { SeedRun } from "./many.js";
-import { firstDamageSeed, firstLogSeed } from "./plan.js";
+import { firstDamageSeed, firstLogSeed, firstModelSeed, modelSteps } from "./plan.js";
 
 const seedCount = Number(process.env["PROGLOG_SIM_SEEDS"] ?? 200);
 const steps = 14_000;
@@ -25,6 +25,12 @@ async function expectClean(runs: readonly SeedRun[]): Promise<string> {
   expect(failures.join("\n\n")).toBe("");
   return summary.text();
 }
+
+test("all features keep their promises together, at tiny limits", async () => {
+  const seeds = Array.from({ length: 60 }, (_, at) => firstModelSeed + at);
+  const summary = await expectClean(seeds.map((seed) => ({ seed, steps: modelSteps })));
+  process.stdout.write(`${summary}\n`);
+});
 
 test("named logs and cursors keep their promises", async () => {
   const runs = Array.from({ length: 30 }, (_, at) => ({ seed: firstLogSeed + at, steps }));
