@@ -267,7 +267,7 @@ const limits = {
   },
   streamsMax: {
     kind: "integer",
-    help: "Maximum open streams of each kind: HTTP readers, gRPC readers, gRPC clients that append.",
+    help: "Maximum open streams of each kind: HTTP readers, gRPC readers and gRPC writers.",
     default: 1024,
     range: [1, 65_536],
     isForGateways: true,

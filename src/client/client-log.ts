@@ -24,7 +24,6 @@ import { noOptions } from "./known-options.js";
 import type { AdminOptions, LeaderCalls } from "./leader-calls.js";
 import { leavable } from "./leavable.js";
 import type { Ready } from "./leavable.js";
-import type { RecordChannels } from "./log-channels.js";
 import { CursorAdmin } from "./cursor-admin.js";
 import type { LogNumber } from "./log-number.js";
 import type { LogReads } from "./log-reads.js";
@@ -39,7 +38,6 @@ import { checkConsume, checkCursor, checkOffset, checkRead, startOf } from "./re
 import type { Consistency, From } from "./read-options.js";
 import { ConsumedRecord } from "./record.js";
 import type { RecordInput, RecordValue } from "./record.js";
-import { sharedStreams } from "./shared-streams.js";
 import type { Deadline } from "./servers.js";
 import { WaitLimit } from "./wait-limit.js";
 
@@ -198,9 +196,7 @@ export class ClientLog {
 
   #makeApart(): Apart {
     const appendsInFlightMax = conditionalMax / apartMax;
-    const { options, reads } = this.#parts;
-    const shared = sharedStreams(reads.parts.channels, options.clock);
-    const conditional = (): Producer => this.#makeProducer({ appendsInFlightMax }, shared);
+    const conditional = (): Producer => this.producer({ appendsInFlightMax });
     return {
       copies: new IdleProducers(() => this.producer(), apartMax),
       conditional: new IdleProducers(conditional, apartMax),
@@ -290,10 +286,6 @@ export class ClientLog {
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
    */
   producer(options: ProducerOptions = {}): Producer {
-    return this.#makeProducer(options, this.#parts.reads.parts.channels);
-  }
-
-  #makeProducer(options: ProducerOptions, channels: RecordChannels): Producer {
     const { options: own, reads, number, keys, hold, attend, operations, producers } = this.#parts;
     if (operations.isClosed) throw closedError("not_applied");
     const { requestTimeoutMs, clock, random, traceparent } = own;
@@ -303,7 +295,7 @@ export class ClientLog {
       random,
       traceparent,
       servers: reads.parts.servers,
-      channels,
+      channels: reads.parts.channels,
       log: number,
       keys,
       hold,

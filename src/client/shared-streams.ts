@@ -162,8 +162,8 @@ class SharedStream {
   }
 
   /**
-   * A proxy may have a lower limit for messages than the node. Only the share with the largest batch
-   * gets that error. For the others, the stream has just broken.
+   * A proxy may have a lower limit for messages than the node. Only the share with the largest
+   * batch gets that error. For the others, the stream has just broken.
    */
   #fail(error: unknown): void {
     if (fromServiceError(error).code !== "record-too-large") {

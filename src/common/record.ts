@@ -318,7 +318,8 @@ export function rawKeyOf(key: string): string {
 /**
  * Calls `visit` for each record with a key in a well-formed batch. Decodes nothing but the keys.
  *
- * @param visit Gets the key's UTF-8 bytes as a latin1 string, and the record's ordinal and position.
+ * @param visit Gets the key's UTF-8 bytes as a latin1 string, and the record's ordinal and
+ *   position.
  */
 export function eachKey(
   records: Buffer,

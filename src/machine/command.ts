@@ -20,7 +20,7 @@
  *
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
- *      2  u16  flags: bit 0 expected offset, bit 1 producer, bit 2 cursor, bit 3 since; others are 0
+ *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since; others are 0
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body

@@ -25,7 +25,7 @@ const stall = {
   doublingsMax: 4,
   /** A stall is recent for this long. */
   recent: 600,
-  /** Afterwards the node doesn't campaign for this long. With the longest log, it would win again. */
+  /** Then the node doesn't campaign for this long. With the longest log, it would win again. */
   yields: 5,
 } as const;
 

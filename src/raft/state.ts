@@ -151,8 +151,8 @@ export class RaftState {
   uncommittedBytes = 0;
   transfer: Transfer | null = null;
   /**
-   * When this node last stepped down because its entries didn't arrive, and how often it has done so
-   * recently.
+   * When this node last stepped down because its entries didn't arrive, and how often it has done
+   * so recently.
    */
   stalls = { tick: -Infinity, count: 0 };
 

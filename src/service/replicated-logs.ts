@@ -163,7 +163,8 @@ export class ReplicatedLogs implements LogsService {
   /** Creations that are under way may or may not fill the cluster, so wait for them. */
   async #createLast(name: string, settings: LogSettings): Promise<boolean> {
     if (this.#creating.size === 0) {
-      const full = `The cluster has reached its limit of ${String(this.#parts.logsMax)} named logs.`;
+      const { logsMax } = this.#parts;
+      const full = `The cluster has reached its limit of ${String(logsMax)} named logs.`;
       throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
     }
     await Promise.allSettled(this.#creating.values());

@@ -169,10 +169,10 @@ describe("the changelog", () => {
     expect(releases.slice(1).filter((line) => !form.test(line))).toEqual([]);
   });
 
-  test("has the version of package.json as its newest release", () => {
+  test("has the version of package.json as its next or newest release", () => {
     const { version } = JSON.parse(read("package.json")) as { readonly version: string };
-    const newest = lines.filter((line) => /^## \d/.test(line))[0];
-    expect(newest).toMatch(new RegExp(`^## ${version.replaceAll(".", "\\.")} `));
+    const named = /^(?:## |This will be release )(\d+\.\d+\.\d+)/m.exec(lines.join("\n"));
+    expect(named?.[1]).toBe(version);
   });
 
   test("sorts each release under Safety, Added, Changed and Fixed, in this order", () => {
