@@ -1,4 +1,7 @@
-/** What `proglog-node recover` prints for people. */
+/**
+ * What `proglog-node recover` prints for people. Scripts use `--json` instead, so these lines may
+ * change between releases.
+ */
 import type { NamedReach, Reach } from "../agent/held-logs.js";
 import type { Recovered } from "../agent/recover.js";
 import type { Comparison, Survey } from "../agent/survey.js";

@@ -1,4 +1,8 @@
-/** Estimates the space that files take on a disk. With many small logs, it exceeds their sizes. */
+/**
+ * Estimates the space that files take on a disk. With many small logs, it exceeds their sizes.
+ *
+ * Nothing here changes the disk.
+ */
 import type { Disk } from "./disk.js";
 
 /** Most file systems give each file and each directory whole blocks of this size. */

@@ -14,6 +14,14 @@ export const modelMutants: readonly Mutant[] = [
     replace: "const next = epoch + 1;",
   },
   {
+    name: "old-handle-moves-new-cursors",
+    rule: "R-L1",
+    why: "a program that has the handle of a deleted log changes the cursors of a new log",
+    file: "src/service/replicated-logs.ts",
+    find: "if (known !== undefined && known.id === (id ?? known.id)) return known;",
+    replace: "if (known !== undefined) return known;",
+  },
+  {
     name: "commit-undoes-a-reset",
     rule: "R-L3",
     why: "a running loop moves its cursor past records that an operator wanted read again",

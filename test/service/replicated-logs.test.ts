@@ -443,15 +443,17 @@ test("the first change after every member runs the newest release raises the for
   expect(replica.appliedFormat).toBe(2);
   replica.hearAddress(third);
   net.cut("n3");
-  await until(() => !replica.isHeard("n3"));
+  await until(() => !replica.isHeard("n3") || undefined);
   await leader.put("b", {});
   expect(replica.appliedFormat).toBe(2);
   net.heal();
-  await until(() => replica.isHeard("n3"));
+  await until(() => replica.isHeard("n3") || undefined);
   await leader.put("b", {});
   expect(replica.appliedFormat).toBe(2);
   await leader.put("c", {});
-  await until(() => net.members.every(({ id }) => net.replica(id).appliedFormat === 3));
+  for (const { id } of net.members) {
+    await until(() => net.replica(id).appliedFormat === 3 || undefined);
+  }
 });
 
 test("a leader counts a format as needed as soon as it proposes an entry of it", async () => {

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { togetherMax } from "../../../src/common/append-terms.js";
 import { keyConditionsMax } from "../../../src/common/keys.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { ProduceRequest } from "../../../src/gen/log/v1/log.js";
+import type { ProduceRequest } from "../../../src/gen/log/v1/log.js";
 import {
   batchBytes,
   empty,
@@ -41,9 +41,14 @@ const largeValueBytes = mebibyte - 16;
 const longKeys = (length: number): string[] =>
   times(keyConditionsMax, (at) => `${length}-${nameOf(at)}`.padEnd(length, "k"));
 
+function requestOf(record: object): ProduceRequest {
+  const blank = { value: Buffer.alloc(0), offset: 0n, headers: {}, timestampMs: 0n, json: false };
+  return { record: { ...blank, ...record }, timeoutMs: 0 };
+}
+
 async function produceUnary(stage: Stage, count: number, record: object): Promise<void> {
   const clients = times(Math.ceil(count / 1024), () => stage.connect());
-  const request = ProduceRequest.fromPartial({ record });
+  const request = requestOf(record);
   const calls = clients.flatMap((client) =>
     times(count / clients.length, async () => promisify(client.produce.bind(client))(request)),
   );
@@ -52,7 +57,7 @@ async function produceUnary(stage: Stage, count: number, record: object): Promis
 
 async function produceStreams(stage: Stage, streams: number, each: number): Promise<void> {
   const client = stage.connect();
-  const request = ProduceRequest.fromPartial({ record: { value: Buffer.from("x") } });
+  const request = requestOf({ value: Buffer.from("x") });
   let found = 0;
   const calls = times(streams, () => client.produceStream().on("data", () => (found += 1)));
   for (const call of calls) for (let at = 0; at < each; at += 1) call.write(request);

@@ -4,7 +4,6 @@ import type { Readable } from "node:stream";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { encodeRecords } from "../../../src/common/record.js";
-import { ConsumeBatchesRequest, ConsumeRequest } from "../../../src/gen/log/v1/log.js";
 import { empty, fullBatch, mostHeaders, nameOf, slowJson } from "./batches.js";
 import type { Limit, LimitGroup, Stage, Step } from "./stage.js";
 import { expectCount, inParallel, mebibyte, times } from "./stage.js";
@@ -74,9 +73,11 @@ async function take(call: Readable & { cancel(): void }, wanted: number): Promis
   call.cancel();
 }
 
+const fromStart = { offset: 0n, consistency: 0, follow: false } as const;
+
 function consumeStream(name: string, { log, fill }: Source, count: number): Limit {
   const run: Step = async (stage) => {
-    const request = ConsumeRequest.fromPartial({ log: await stage.log(log) });
+    const request = { ...fromStart, log: await stage.log(log) };
     await take(stage.connect().consumeStream(request), count);
   };
   return { name: `ConsumeStream: ${name}`, needs: [fill], run };
@@ -84,7 +85,7 @@ function consumeStream(name: string, { log, fill }: Source, count: number): Limi
 
 function consumeBatches(name: string, { log, fill }: Source, match: object, count: number): Limit {
   const run: Step = async (stage) => {
-    const request = ConsumeBatchesRequest.fromPartial({ log: await stage.log(log), ...match });
+    const request = { ...fromStart, log: await stage.log(log), ...match };
     await take(stage.connect().consumeBatches(request), count);
   };
   return { name: `ConsumeBatches: ${name}`, needs: [fill], run };
@@ -112,7 +113,7 @@ async function followers(stage: Stage, match: Readonly<Record<string, string>>):
   const request = { log, offset: BigInt(offset), follow: true, ...match };
   const client = stage.connect();
   const calls = times(1024, async () =>
-    take(client.consumeBatches(ConsumeBatchesRequest.fromPartial(request)), 1),
+    take(client.consumeBatches({ ...fromStart, ...request }), 1),
   );
   await Promise.all([wake(stage), ...answers, ...calls]);
 }
