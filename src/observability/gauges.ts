@@ -54,7 +54,7 @@ export class MetricsPage<Reading> {
 /** The gauge for a node's or gateway's certificate. */
 export const certificateGauge = {
   proglog_certificate_expiry_timestamp_seconds: {
-    help: "When the certificate expires, as a Unix time; 0 without TLS.",
+    help: "When the certificate or its chain expires, as a Unix time; 0 without TLS.",
     read: ({ certificateExpiresMs = 0 }: { readonly certificateExpiresMs?: number | undefined }) =>
       certificateExpiresMs / 1000,
   },

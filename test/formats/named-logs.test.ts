@@ -67,7 +67,7 @@ async function expectKeysKept(httpAddr: string): Promise<void> {
   expect(await ask(httpAddr, "GET /Data?key=k1")).toMatchObject({ messages: [{ offset: 0 }] });
 }
 
-describe.each([2])("format %i", (format) => {
+describe.each([2, 3])("format %i", (format) => {
   beforeEach(async () => unpack(format));
 
   test("opens with the same logs, settings, records, cursors, keys and producers", async () => {
@@ -117,5 +117,22 @@ test("entries of format 2 give a cursor that is created again its old epochs, as
     const billing = await ask(httpAddr, "GET /logs/orders/cursors/billing");
     expect(billing).toMatchObject({ id: 4, epoch: 1, holder: "third worker", offset: 3 });
     expect(await ask(httpAddr, "GET /logs/invoices")).toMatchObject({ endOffset: 3 });
+  });
+});
+
+test("restores a backup of a whole cluster of format 3, without its claims", async () => {
+  await unpack(3);
+  await restore("all.backup");
+  await withNode("restored", async (httpAddr) => {
+    const found = await everything(httpAddr);
+    expect(Object.keys(found)).toEqual(Object.keys(answers));
+    for (const [name, { log, records, cursors }] of Object.entries(answers)) {
+      const places = cursors.map(({ id, offset }) => ({ id, offset, holder: null }));
+      // A restore may store the same records in fewer bytes.
+      const described = { ...log, bytes: expect.any(Number) };
+      expect(found[name]).toMatchObject({ log: described, records, cursors: places });
+    }
+    await expectRepeatsKnown(httpAddr);
+    await expectKeysKept(httpAddr);
   });
 });
