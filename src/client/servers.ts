@@ -24,7 +24,8 @@ import { unlessAborted } from "./operations.js";
 export type ServerList = Pick<
   ClusterStatus,
   "clusterId" | "term" | "commitIndex" | "leader" | "members"
->;
+> &
+  Partial<Pick<ClusterStatus, "node">>;
 
 /** A member of the cluster, in the list that a node returned. */
 export interface ServerInfo {
@@ -98,6 +99,8 @@ export class Servers {
   /** The newest list, from which `#members` come. */
   #newest: ServerList | undefined;
   #leader: string | undefined;
+  /** Without discovery: the seed that last said that it leads. Others may be unable to relay. */
+  #leadingSeed: string | undefined;
   readonly #failing = new Map<string, Failing>();
   #refreshing: Promise<boolean> | undefined;
   #refreshedMs: number | undefined;
@@ -158,14 +161,19 @@ export class Servers {
     const count = (this.#failing.get(address)?.count ?? 0) + 1;
     const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
     this.#failing.set(address, { count, untilMs: clock.now() + delayMs });
-    if (this.#leader === address) this.#leader = undefined;
+    this.#doubt(address);
   }
 
   /** Avoids a node for a moment, because it answers but can't serve the call now. */
   passOver(address: string, forMs = coolDown.baseMs): void {
     const count = this.#failing.get(address)?.count ?? 0;
     this.#failing.set(address, { count, untilMs: this.#parts.clock.now() + forMs });
+    this.#doubt(address);
+  }
+
+  #doubt(address: string): void {
     if (this.#leader === address) this.#leader = undefined;
+    if (this.#leadingSeed === address) this.#leadingSeed = undefined;
   }
 
   succeeded(address: string): void {
@@ -178,7 +186,7 @@ export class Servers {
 
   /** Returns the node to send writes to: the leader, or any node, which will relay them. */
   writeTarget(): string {
-    const leader = this.#leader;
+    const leader = this.#leader ?? this.#leadingSeed;
     if (leader !== undefined && !this.#isCooling(leader)) return leader;
     return this.#oneOf(this.addresses());
   }
@@ -295,6 +303,7 @@ export class Servers {
             this.#refusal = undefined;
             this.#silence = undefined;
             answers += 1;
+            this.#noteSeed(address, list);
             if (this.take(list, suspect)) hasLeader = true;
             finish();
           },
@@ -319,6 +328,12 @@ export class Servers {
     if (answers > 0) this.#silentRounds = 0;
     else if (suspect === undefined) this.#silentRounds = Math.min(this.#silentRounds + 1, 4);
     return answers > 0;
+  }
+
+  #noteSeed(address: string, { node, leader }: ServerList): void {
+    if (this.#parts.discovery) return;
+    if (node !== undefined && node.id === leader?.id) this.#leadingSeed = address;
+    else if (this.#leadingSeed === address) this.#leadingSeed = undefined;
   }
 
   #someToAsk(suspect: string | undefined): string[] {

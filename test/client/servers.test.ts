@@ -196,3 +196,18 @@ test("if all nodes have failed, the one that has waited longest is tried", () =>
   }
   expect(servers.writeTarget()).toBe("b:1");
 });
+
+test("without discovery, writes go to the seed that says that it leads, until it fails", async () => {
+  const follower = { ...status, node: { id: "2", name: "n2" } };
+  const leader = { ...status, node: { id: "1", name: "n1" } };
+  const answers = { "x:1": Promise.resolve(follower), "y:1": Promise.resolve(leader) };
+  const servers = serversOf(answers, { discovery: false, clock: manualClock() });
+  const targets = (): string[] => [
+    ...new Set(Array.from({ length: 40 }, () => servers.writeTarget())),
+  ];
+  await servers.refresh();
+  await new Promise(setImmediate);
+  expect(targets()).toEqual(["y:1"]);
+  servers.passOver("y:1", 0);
+  expect(targets().sort()).toEqual(["x:1", "y:1"]);
+});
