@@ -23,6 +23,7 @@ import type { AppendDone } from "../replica/proposals.js";
 import { repeatAnswer } from "../replica/proposals.js";
 import { refusalError, unknownLog } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
+import type { KeyIndex } from "../storage/key-index.js";
 import { proposeVoid } from "./outcome.js";
 import { waitFor, waitForCall } from "./waiting.js";
 
@@ -135,11 +136,14 @@ export class KeyGuard {
     const index = replica.keys.find(log ?? 0);
     if (index === undefined) return replica.keys.open(log ?? 0);
     if (index.to < replica.logs.at(log).endOffset) return index.follow();
+    const unknown: string[] = [];
     for (const { rawKey, key, lastOffset } of conditions) {
       const last = index.lastOffset(rawKey);
-      if (last === undefined) return index.learnLast(rawKey);
-      if (last !== lastOffset) return keyChanged(key, last);
+      if (last === undefined) unknown.push(rawKey);
+      else if (last !== lastOffset) return keyChanged(key, last);
     }
+    // All at once, because each decision looks at every condition again.
+    if (unknown.length > 0) return learnAll(index, unknown);
     for (const { rawKey } of conditions) {
       const underway = table.get(nameOf(log, rawKey));
       if (underway === undefined) continue;
@@ -255,6 +259,12 @@ class Confirmation {
     // The append may have run out of time, so that nobody waits.
     this.#asked.catch(() => undefined);
     return this.#asked;
+  }
+}
+
+async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<void> {
+  for (const rawKey of rawKeys) {
+    if (index.lastOffset(rawKey) === undefined) await index.learnLast(rawKey);
   }
 }
 

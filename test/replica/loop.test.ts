@@ -35,6 +35,7 @@ const configuration: Configuration = {
 class Machine {
   readonly clusterId = "cluster";
   readonly timestampMs = 0;
+  readonly producerCountMin = producerCountMax;
   readonly table = { withKeys: () => [] };
   /** What entries do to named logs, by index. */
   readonly results = new Map<number, object>();
@@ -321,8 +322,9 @@ test("a leader that loses its followers ends every request soon, whatever its ti
 test("requests end at their time limits, even if the node still leads", async () => {
   const bench = new Bench();
   await bench.lead();
-  // The others answer, but their disks hang.
+  // The others answer, but their disks are very slow, and have many entries to write first.
   for (const id of ["b", "c"]) bench.alive.set(id, 1);
+  for (let nth = 0; nth < 30; nth += 1) bench.replica.trim(0).catch(() => undefined);
   bench.follow("copies", bench.copies(2, 300));
   bench.follow("append", bench.append(300));
   bench.follow("change", bench.replica.trim(1));
@@ -331,7 +333,10 @@ test("requests end at their time limits, even if the node still leads", async ()
   await bench.pass(20);
   const unknown = "outcome-unknown unknown";
   expect(bench.ends).toEqual({ copies: unknown, append: unknown, change: "waits" });
-  await bench.pass(10_000);
+  for (let index = 2; index < 22; index += 1) {
+    for (const id of ["b", "c"]) bench.alive.set(id, index);
+    await bench.pass(500);
+  }
   expect(bench.ends).toMatchObject({ change: unknown });
   expect(bench.replica.isLeader).toBe(true);
   await bench.replica.close();

@@ -2,7 +2,7 @@
  * Appends with conditions about keys, over real replicas: an accepted append has seen every earlier
  * record with these keys.
  */
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, test, vi, vi } from "vitest";
 
 import type { KeyCondition } from "../../src/common/keys.js";
 import { encodeRecords } from "../../src/common/record.js";
@@ -350,3 +350,16 @@ test.each([[{ key: "a", lastOffset: -1 }], [{ key: "a".repeat(70_000), lastOffse
     });
   },
 );
+
+test("an append with many keys to check looks at each of them only a few times", async () => {
+  const logs = await start();
+  await logs.put("orders", { keys: true });
+  const log = logs.records(1);
+  await log.produce(appendOf(["a"], only("a", null)));
+  const index = net.replica("n1").keys.find(1);
+  if (index === undefined) throw new Error("the log has an index");
+  const looks = vi.spyOn(index, "lastOffset");
+  const conditions = Array.from({ length: 1000 }, (_, nth) => only(`k${String(nth)}`, null)).flat();
+  await log.produce(appendOf(["b"], conditions));
+  expect(looks.mock.calls.length).toBeLessThan(10 * conditions.length);
+});
