@@ -311,6 +311,7 @@ test("a named log never serves a frame from another log's file", async () => {
     node.apply(encodeParts([{ log, appends: [appendOf(log, text)] }], 1));
   }
   await node.save();
+  await node.crash();
   const [own, other] = [1, 2].map((log) => segmentPath({ log, baseOffset: 0 }));
   const bytes = node.disk.snapshotBytes(other ?? "");
   await node.disk.remove(own ?? "");
@@ -318,9 +319,9 @@ test("a named log never serves a frame from another log's file", async () => {
   await new Promise((resolve) => file.write(0, [bytes ?? Buffer.alloc(0)], resolve));
   await new Promise((resolve) => file.sync(resolve));
   await node.disk.syncDirectory(logDirectory(1));
-  await node.crash();
   await expect(node.texts(1)).rejects.toThrow("damaged");
   expect(await node.texts(2)).toEqual(["your"]);
+  await expect(node.crash()).rejects.toMatchObject({ file: own });
 });
 
 test("producers are remembered in the order of their records in all logs, even if appends are dropped", async () => {

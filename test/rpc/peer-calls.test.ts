@@ -113,7 +113,7 @@ test.each<AppendOutcome>([
   const asked = vi.spyOn(named, "outcome").mockResolvedValue(outcome);
   const producer = { id: "p/a", sequence: 5 };
   expect(await peerCalls().calls.outcome(at, producer, 7)).toEqual(outcome);
-  expect(logs.records.mock.calls).toEqual([[7]]);
+  expect(logs.records.mock.calls).toEqual([[7, undefined]]);
   expect(asked.mock.calls).toEqual([[producer, { forwarded: true }]]);
 });
 
@@ -126,7 +126,7 @@ test("a relayed append keeps its log, its conditions and its write concern", asy
     ...{ expectedOffset: 0, timeoutMs: 5000, writeConcern: 3 },
   };
   await peerCalls().calls.produce(at, { ...request, log: 7 });
-  expect(logs.records.mock.calls).toEqual([[7]]);
+  expect(logs.records.mock.calls).toEqual([[7, undefined]]);
   expect(named.requests).toEqual([{ ...request, forwarded: true, relay: false }]);
 });
 

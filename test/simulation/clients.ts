@@ -362,7 +362,9 @@ export class SimulatedClient {
         target,
       );
       const { offset, count } = receipt;
-      if (started.invokedAt > this.#log.deletedAtMs) this.#blame(write, "went into a deleted log");
+      // A repeat gets the offset of its first try, even if the log has been deleted since.
+      const isLate = started.invokedAt > this.#log.deletedAtMs && receipt.isDuplicate !== true;
+      if (isLate) this.#blame(write, "went into a deleted log");
       this.#log.history.endAppend(attempt, {
         returnedAt: this.#now,
         outcome: { type: "ok", offset },

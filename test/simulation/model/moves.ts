@@ -48,6 +48,7 @@ export class Moves {
         const before = states[nth - 1];
         if (before === undefined ? isCreated(state, moves) : isMoved(cursor, before, state, moves))
           continue;
+        if (followsStart(states.slice(0, nth), state, moves)) continue;
         this.#violate(
           cursor,
           `went from ${before?.offset ?? "nowhere"} to ${state.offset}`,
@@ -72,6 +73,19 @@ function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Mov
     if (move.type === "loop") return move.call.beganAt <= at && offset <= startOffset;
     return move.type === "set" && move.to === offset && mayActAt(move.call, at);
   });
+}
+
+/** A loop that has just created its cursor moves it along if the log is trimmed meanwhile. */
+function followsStart(
+  earlier: readonly CursorState[],
+  { offset, startOffset }: CursorState,
+  moves: readonly Move[],
+): boolean {
+  const [first] = earlier;
+  if (first === undefined || earlier.some((state) => state.offset !== first.offset)) return false;
+  const isCreator = ({ type, call }: Move): boolean =>
+    type === "loop" && call.beganAt <= first.at && first.at <= call.endedAt;
+  return first.offset < offset && offset <= startOffset && moves.some(isCreator);
 }
 
 /** One entry can hold the changes of several calls, so this follows all chains of them. */
