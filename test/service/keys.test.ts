@@ -2,7 +2,7 @@
  * Appends with conditions about keys, over real replicas: an accepted append has seen every earlier
  * record with these keys.
  */
-import { afterEach, expect, test, vi, vi } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 
 import type { KeyCondition } from "../../src/common/keys.js";
 import { encodeRecords } from "../../src/common/record.js";
