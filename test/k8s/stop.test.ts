@@ -30,6 +30,8 @@ type View = readonly (keyof typeof kinds)[];
 interface Situation {
   /** What the node answers at each look. The last answer is repeated. */
   readonly views: readonly View[];
+  /** The node refuses this many looks at first. */
+  readonly refusalCount?: number;
   readonly quorum?: boolean;
   readonly waitSeconds?: number;
   readonly env?: Readonly<Record<string, string>>;
@@ -37,13 +39,14 @@ interface Situation {
 
 /** Runs the hook to its end. */
 async function stop(situation: Situation): Promise<{ code: number | null; lookCount: number }> {
-  const { views, quorum = true, waitSeconds = 60, env } = situation;
+  const { views, quorum = true, refusalCount = 0, waitSeconds = 60, env } = situation;
   let lookCount = 0;
   const server = createServer(({ url, headers }, response) => {
     const view = views[lookCount] ?? views.at(-1) ?? [];
     lookCount += 1;
     const members = view.map((kind, id) => ({ id, ...kinds[kind] }));
-    response.statusCode = url === "/cluster" && headers.authorization === "Bearer read" ? 200 : 401;
+    const isAllowed = headers.authorization === "Bearer read" && lookCount > refusalCount;
+    response.statusCode = url === "/cluster" && isAllowed ? 200 : 401;
     response.end(JSON.stringify({ node: { id: 0 }, quorum, commitIndex: 100, members }));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
@@ -92,10 +95,13 @@ test.concurrent("a node stops if the release is uninstalled", async () => {
   expect(await stop({ views: needed, env: { HOSTS: "{}" } })).toEqual({ code: 0, lookCount: 1 });
 });
 
-test.concurrent("the hook fails when its time is up, or if the node refuses it", async () => {
+test.concurrent("the hook fails when its time is up", async () => {
   expect(await stop({ views: needed, waitSeconds: 1 })).toMatchObject({ code: 1 });
-  expect(await stop({ views: needed, env: { STATUS_TOKEN: "" } })).toEqual({
-    code: 1,
-    lookCount: 3,
-  });
+  const env = { STATUS_TOKEN: "" };
+  expect(await stop({ views: needed, waitSeconds: 1, env })).toMatchObject({ code: 1 });
+});
+
+test.concurrent("a node waits while it refuses the hook", async () => {
+  const views: View[] = [["up", "up", "up"]];
+  expect(await stop({ views, refusalCount: 4 })).toEqual({ code: 0, lookCount: 5 });
 });

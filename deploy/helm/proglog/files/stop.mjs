@@ -56,11 +56,17 @@ async function clusterStatus() {
   return body;
 }
 
-/** A busy node may miss a request, and the quorum may need it all the same. */
+/**
+ * A busy node may miss a request, and the quorum may need it all the same.
+ *
+ * Throws if the node is gone or hangs. Returns any other error, such as a refusal: a node keeps its
+ * old certificate if the file is replaced by a bad one, but this program has only the file.
+ */
 async function askPatiently(askCount = 1) {
   try {
     return await clusterStatus();
   } catch (error) {
+    if (error.code !== "ECONNREFUSED" && error.name !== "AbortError") return error;
     if (askCount === askCountMax) throw error;
     await pause(lookEveryMs);
     return askPatiently(askCount + 1);
@@ -86,15 +92,21 @@ async function isUninstalled() {
 
 async function untilSpare() {
   let recent = [];
+  let obstacle = "";
   while (performance.now() < waitSeconds * 1000) {
     const status = await askPatiently();
-    recent = [...recent, status].slice(-patienceLookCount);
-    if (isSpare(status, recent[0].commitIndex)) return;
-    const isLost = recent.filter(({ quorum }) => !quorum).length === patienceLookCount;
-    if (isLost || (await isUninstalled())) return;
+    if (status instanceof Error) {
+      obstacle = `the node can't be asked (${status.message})`;
+    } else {
+      obstacle = "other voters are still missing";
+      recent = [...recent, status].slice(-patienceLookCount);
+      const isLost = recent.filter(({ quorum }) => !quorum).length === patienceLookCount;
+      if (isLost || isSpare(status, recent[0].commitIndex)) return;
+    }
+    if (await isUninstalled()) return;
     await pause(lookEveryMs);
   }
-  if (waitSeconds > 0) throw new Error(`other voters are still missing after ${waitSeconds} s`);
+  if (waitSeconds > 0) throw new Error(`${obstacle} after ${waitSeconds} s`);
 }
 
 try {
