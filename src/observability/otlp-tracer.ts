@@ -298,13 +298,15 @@ function exporterOf(settings: ExportSettings): SpanExporter {
     protocol === "http/json"
       ? ["application/json", JsonTraceSerializer]
       : ["application/x-protobuf", ProtobufTraceSerializer];
+  // The variable may name only an intermediate authority.
+  const trust = { ...tls, allowPartialTrustChain: tls.ca !== undefined };
   const options = {
     url,
     headers: async () => ({ ...headers, "content-type": type }),
     compression,
     timeoutMillis: timeoutMs,
     concurrencyLimit: exportsMax,
-    agentFactory: httpAgentFactoryFromOptions({ keepAlive: true, ...tls }),
+    agentFactory: httpAgentFactoryFromOptions({ keepAlive: true, ...trust }),
   };
   const metrics = ["otlp_http_span_exporter", TraceExporterMetricsHelper, undefined] as const;
   return new OTLPExporterBase(createOtlpHttpExportDelegate(options, serializer, ...metrics));

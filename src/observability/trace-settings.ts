@@ -62,8 +62,8 @@ export function readTraceSettings(inputs: TraceInputs): TraceSettings | undefine
   }
   const sampler = read.word(["OTEL_TRACES_SAMPLER"], samplers) ?? "parentbased_always_on";
   const propagators = read.words("OTEL_PROPAGATORS", ["tracecontext", "baggage", "none"]);
-  const limit = (name: string): number | undefined =>
-    read.integer([`OTEL_SPAN_ATTRIBUTE_${name}_LIMIT`, `OTEL_ATTRIBUTE_${name}_LIMIT`], 0);
+  const limit = (name: string, min: number): number | undefined =>
+    read.integer([`OTEL_SPAN_ATTRIBUTE_${name}_LIMIT`, `OTEL_ATTRIBUTE_${name}_LIMIT`], min);
   return {
     export: exportSettings(read, inputs),
     share: sampler.endsWith("traceidratio") ? shareOf(read) : Number(sampler.endsWith("_on")),
@@ -71,7 +71,11 @@ export function readTraceSettings(inputs: TraceInputs): TraceSettings | undefine
     continuesTraces: propagators?.includes("tracecontext") ?? true,
     resource: resourceOf(read),
     queue: queueOf(read),
-    attributes: { countMax: limit("COUNT") ?? 128, lengthMax: limit("VALUE_LENGTH") ?? Infinity },
+    attributes: {
+      countMax: limit("COUNT", 0) ?? 128,
+      // OpenTelemetry's packages would take a length of 0 for no limit.
+      lengthMax: limit("VALUE_LENGTH", 1) ?? Infinity,
+    },
   };
 }
 

@@ -1,9 +1,17 @@
 /** The choice of traced requests, the times of their steps, and log events about lost traces. */
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { openTracer } from "../../src/agent/tracer.js";
 import type { TracedRequest, Tracer } from "../../src/observability/tracing.js";
 import { HandClock } from "../client/hand-clock.js";
+import { chained } from "../security/certificates.js";
 import { TraceCollector } from "./trace-collector.js";
 
 /** A clock whose wall time can be changed without the other. */
@@ -50,6 +58,30 @@ test("each time that the collector begins to fail, it's logged once", async () =
   }
   await tracer.close(1000);
   expect(warnings).toEqual(["traces-not-sent", "traces-not-sent"]);
+});
+
+test("the collector's authority may be an intermediate one", async () => {
+  const { intermediate, signed } = await chained(["localhost"]);
+  const directory = mkdtempSync(join(tmpdir(), "proglog-traces-"));
+  writeFileSync(join(directory, "ca.pem"), intermediate);
+  const paths: unknown[] = [];
+  const server = createServer(signed, ({ url }, response) => {
+    paths.push(url);
+    response.end("{}");
+  });
+  await once(server.listen(0, "localhost"), "listening");
+  onTestFinished(() => {
+    server.close();
+    rmSync(directory, { recursive: true });
+  });
+  vi.stubEnv("OTEL_EXPORTER_OTLP_CERTIFICATE", join(directory, "ca.pem"));
+  const otlpEndpoint = `https://localhost:${(server.address() as AddressInfo).port}`;
+  const logger = { warn: vi.fn() };
+  const tracer = await openTracer({ otlpEndpoint, nodeName: "n1" }, new HandClock(), logger);
+  vi.unstubAllEnvs();
+  tracer?.begin(request)?.end();
+  await tracer?.close(1000);
+  expect(paths).toEqual(["/v1/traces"]);
 });
 
 test("steps have the right times and order, even if the wall clock is changed", async () => {

@@ -86,7 +86,7 @@ interface Holder {
 }
 
 /** Makes a client's certificate that an intermediate authority has signed. */
-export async function chained(): Promise<{
+export async function chained(names: readonly string[] = []): Promise<{
   readonly root: string;
   readonly intermediate: string;
   readonly signed: Pick<TlsParts, "cert" | "key">;
@@ -97,7 +97,7 @@ export async function chained(): Promise<{
   return {
     root: await signedBy(root, root, true),
     intermediate: await signedBy(root, intermediate, true),
-    signed: { cert: await signedBy(intermediate, client, false), key: pemOf(client.key) },
+    signed: { cert: await signedBy(intermediate, client, false, names), key: pemOf(client.key) },
   };
 }
 
