@@ -4,7 +4,7 @@
  * A value that doesn't fit its row is refused, never adjusted. Zero is a value like any other and
  * never means "use the default".
  */
-import { isPemBody, isPemText, mayHoldSecret, withoutUrlSecrets } from "../common/secret-text.js";
+import { isPemText, isPlainPath, mayHoldSecret, withoutUrlSecrets } from "../common/secret-text.js";
 import { shownValue } from "../common/shown-value.js";
 import type { Tags } from "../common/tags.js";
 import { parseTags, tagCountMax, tagsText } from "../common/tags.js";
@@ -119,9 +119,9 @@ export function readValue<Option extends OptionRow>(
 function refusedText({ kind }: OptionRow, given: unknown): string {
   if (given === undefined) return "nothing";
   if (kind === "pem" && given !== "") return "this value";
-  const shown = shownValue(given);
-  if (mayHoldSecret(shown)) return "the content of a file";
-  return kind === "url" ? withoutUrlSecrets(shown) : shown;
+  const isText = typeof given === "string";
+  const shown = shownValue(isText && kind === "url" ? withoutUrlSecrets(given) : given);
+  return mayHoldSecret(isText ? given : shown) ? "the content of a file" : shown;
 }
 
 /** Adds the defaults of a table to the values that were given. */
@@ -298,7 +298,8 @@ export function valueText({ kind }: OptionRow, value: AnyValue): string {
 export function printableValue<Value>({ kind }: OptionRow, value: Value): Value | string {
   if (typeof value !== "string") return value;
   if (kind === "url") return withoutUrlSecrets(value);
-  return kind === "pem" && (isPemText(value) || isPemBody(value)) ? "(PEM text)" : value;
+  if (kind !== "pem" || isPlainPath(value)) return value;
+  return isPemText(value) ? "(PEM text)" : "(not shown: it may be a key)";
 }
 
 /** A size in the largest unit that leaves no fraction, such as `64 MiB`. */

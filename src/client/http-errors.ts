@@ -4,6 +4,7 @@
  */
 import { isErrorCode, ProglogError } from "../common/errors.js";
 import type { ErrorFields, Outcome } from "../common/errors.js";
+import { withoutUrlSecrets } from "../common/secret-text.js";
 import { notApplied } from "./not-applied.js";
 
 /** The statuses with which a proxy refuses a request for its size, without passing it on. */
@@ -45,8 +46,14 @@ export function asError(thrown: unknown, outcome: Outcome | null): ProglogError 
     const isSilence = thrown.code === "unavailable" && thrown.outcome === null;
     return isSilence ? new ProglogError("unavailable", thrown.message, { outcome }) : thrown;
   }
-  const detail = `The server can't be reached: ${thrown instanceof Error ? thrown.message : ""}.`;
-  return new ProglogError("unavailable", detail, { outcome, cause: thrown });
+  const message = thrown instanceof Error ? thrown.message : "";
+  const why = message.replace(/https?:\/\/.*@\S*/, withoutUrlSecrets);
+  // Programs print errors with their causes.
+  const cause = why === message ? thrown : undefined;
+  return new ProglogError("unavailable", `The server can't be reached: ${why}.`, {
+    outcome,
+    cause,
+  });
 }
 
 /** The error for an append that failed before its records were sent. */
@@ -56,7 +63,7 @@ export function beforeSending(thrown: unknown): ProglogError {
 
 /** The error for a server that didn't answer in time. */
 export function silent(server: string): ProglogError {
-  const detail = `${server} didn't answer in time.`;
+  const detail = `${withoutUrlSecrets(server)} didn't answer in time.`;
   return new ProglogError("unavailable", detail, { outcome: null });
 }
 

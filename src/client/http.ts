@@ -116,7 +116,7 @@ export class HttpClient extends HttpLog {
   /** @throws ProglogError `invalid-request` for a wrong or unknown option. */
   constructor(options: HttpClientOptions) {
     refuseUnknownOptions(options, clientNames);
-    const urls = urlsOf(options.servers);
+    const urls = urlsOf(options.servers, options.fetch !== undefined);
     checkToken(options.token);
     checkPorts(options);
     if (typeof (options.fetch ?? fetch) !== "function") {
@@ -292,7 +292,7 @@ function checkCall(options: object, names: readonly string[] = []): void {
 }
 
 /** Checks the option `servers`, and removes slashes from the end of each URL. */
-function urlsOf(servers: unknown): readonly string[] {
+function urlsOf(servers: unknown, hasOwnFetch: boolean): readonly string[] {
   const list: readonly unknown[] = Array.isArray(servers) ? servers : [];
   const urls = list.filter(
     (server): server is string => typeof server === "string" && /^https?:\/\//.test(server),
@@ -300,6 +300,10 @@ function urlsOf(servers: unknown): readonly string[] {
   if (urls.length === 0 || urls.length < list.length) {
     const example = "a list of base URLs, such as http://127.0.0.1:5000";
     throw invalid(`Option servers must be ${example}, not ${shownValue(servers)}.`);
+  }
+  // The platform's `fetch` refuses such a URL, and quotes it. A password may have a slash.
+  if (!hasOwnFetch && urls.some((url) => /^https?:\/\/[^/]*(?:@|:\d*[^\d/].*@)/.test(url))) {
+    throw invalid("Option servers can't have a user or a password in a URL. Use the option token.");
   }
   return urls.map((url) => url.replace(/\/+$/, ""));
 }

@@ -2,11 +2,14 @@
  * Formats a wrong value for an error message, whatever its type. `JSON.stringify` alone returns
  * `undefined` for some values, and throws for others.
  */
-import { isPemBody, isPemText } from "./secret-text.js";
+import { isPemBody, isPemText, withoutUrlSecrets } from "./secret-text.js";
 
 const lengthMax = 200;
 
-/** Returns the value as text, cut after 200 characters. Never shows a key, and never throws. */
+/**
+ * Returns the value as text, cut after 200 characters. Never shows a key or the password of a URL,
+ * and never throws.
+ */
 export function shownValue(value: unknown): string {
   switch (typeof value) {
     case "function":
@@ -18,10 +21,16 @@ export function shownValue(value: unknown): string {
       return String(value);
     default:
       try {
-        const text = JSON.stringify(value).slice(0, lengthMax);
-        return isPemText(text) || isPemBody(text) ? "the text of a key or a certificate" : text;
+        const text = JSON.stringify(value, hideUrlSecrets).slice(0, lengthMax);
+        const isKey = text.includes("-----BEGIN") || isPemText(text) || isPemBody(text);
+        return isKey ? "the text of a key or a certificate" : text;
       } catch {
         return "an object that isn't JSON";
       }
   }
+}
+
+function hideUrlSecrets(_key: string, value: unknown): unknown {
+  const mayBeUrl = typeof value === "string" && /^[^:]*:.*[@?]/s.test(value);
+  return mayBeUrl ? withoutUrlSecrets(value) : value;
 }

@@ -4,7 +4,7 @@
  *
  * Nothing here checks the content of a block.
  */
-import { encodedPemStart } from "../common/secret-text.js";
+import { fillerPattern, pemTextIn } from "../common/secret-text.js";
 
 /** What stands between a BEGIN line and its END line. */
 export interface PemBlock {
@@ -15,13 +15,10 @@ export interface PemBlock {
 }
 
 const blockPattern = /^([A-Z0-9 ]+)-----(.*?)-----END \1-----/s;
-/** White space, its escapes, and the backslashes with which JSON may escape a slash. */
-const fillerPattern = /\\+[nrt]?|\s/g;
 
 /** Finds the blocks, and ignores the text around them. Undefined if a block has no END line. */
 export function pemBlocks(given: string): PemBlock[] | undefined {
-  const isEncoded = given.includes(encodedPemStart) && !given.includes("-----BEGIN ");
-  const text = isEncoded ? decoded(given.slice(given.indexOf(encodedPemStart))) : given;
+  const text = pemTextIn(given) ?? "";
   const blocks: PemBlock[] = [];
   for (const part of text.split("-----BEGIN ").slice(1)) {
     const [, label, body = ""] = blockPattern.exec(part) ?? [];
@@ -35,8 +32,4 @@ export function pemBlocks(given: string): PemBlock[] | undefined {
 /** True if the block is a key with a passphrase, in the form of PKCS #8 or in the older one. */
 export function isEncrypted({ label, text }: PemBlock): boolean {
   return label.includes("ENCRYPTED") || text.includes("Proc-Type:");
-}
-
-function decoded(base64: string): string {
-  return Buffer.from(base64.replace(fillerPattern, ""), "base64").toString();
 }

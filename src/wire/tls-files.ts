@@ -15,7 +15,7 @@ import type { SecureContextOptions } from "node:tls";
 import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { isPemBody, isPemText } from "../common/secret-text.js";
+import { isPemBody, isPemText, isPlainPath } from "../common/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
 import { refusalOf } from "./handshake.js";
 import type { TlsSide } from "./handshake.js";
@@ -243,11 +243,12 @@ function readFile(what: string, source: string): string {
     bytes = readFileSync(source);
   } catch (error) {
     if (error instanceof ProglogError) throw error;
-    if (isPemBody(source)) {
+    if (isPemBody(source) || source.includes("-----")) {
       throw invalid(`${nameOf(what, source)} has no BEGIN line. Give the whole text, or a path.`);
     }
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
-    const why = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
+    const fault = code === "ENOENT" ? "doesn't exist" : `can't be read: ${code}`;
+    const why = isPlainPath(source) ? fault : `isn't PEM text, and a file with that path ${fault}`;
     // The error isn't kept as the cause, because it quotes the source.
     throw invalid(`${nameOf(what, source)} ${why}.`);
   }
@@ -259,11 +260,9 @@ function encodingOf([first, second]: Uint8Array): string {
   return (first === 0xfe && second === 0xff) || first === 0 ? "utf-16be" : "utf-8";
 }
 
-/** Names a source for an error. Never quotes PEM text or bare Base64, which may be a key. */
+/** Names a source for an error. Quotes only a path, because anything else may be a key. */
 function nameOf(what: string, source: string): string {
-  return isPemText(source) || isPemBody(source) || /^[\w+/=\s]{128,}$/.test(source)
-    ? `The ${what} for TLS`
-    : `The ${what} file ${source}`;
+  return isPlainPath(source) ? `The ${what} file ${source}` : `The ${what} for TLS`;
 }
 
 function invalid(detail: string, cause?: unknown): ProglogError {

@@ -168,6 +168,18 @@ test("PEM text can follow its flag, and isn't printed if the shell has split it"
   expect(complaints.join()).not.toContain("c2VjcmV0");
 });
 
+test.each([
+  "status --token Bearer hunter2",
+  "produce --token=bearer hunter2",
+  "status --token = hunter2",
+  "status --server https://u:hunter2@a:1",
+  "status --server https://u:hunter2,x@a:1",
+])("%s is refused, and the secret isn't printed", async (line) => {
+  const { code, complaints } = await hear(line.split(" "));
+  expect(code).toBe(exitCodes.usage);
+  expect(complaints.join()).not.toContain("hunter2");
+});
+
 test("a command belongs to the trace in its environment", async () => {
   const traceparent = `00-${"a".repeat(32)}-${"b".repeat(16)}-01`;
   const client = { ready: async () => Promise.resolve(), produce: async () => ({ offset: 7 }) };

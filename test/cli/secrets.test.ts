@@ -9,6 +9,11 @@ import { afterAll, expect, test } from "vitest";
 import { nodeOptions } from "../../src/agent/options.js";
 import { ChildNode } from "../../src/cli/child-node.js";
 import { runCommandLine } from "../../src/cli/command-line.js";
+import { HttpClient } from "../../src/client/http.js";
+import { asError, silent } from "../../src/client/http-errors.js";
+import { shownValue } from "../../src/common/shown-value.js";
+import { TlsFiles } from "../../src/wire/tls-files.js";
+import { HandClock } from "../client/hand-clock.js";
 import type { Surroundings } from "../../src/cli/surroundings.js";
 import { TestAuthority } from "../security/certificates.js";
 
@@ -26,14 +31,14 @@ const others = { PROGLOG_TLS_CA: ca, PROGLOG_TLS_CERT: cert };
 type Case = [what: string, args: readonly string[], env: Readonly<Record<string, string>>];
 
 /** Runs a command that starts nothing, and checks that it doesn't print a secret. */
-async function exitCodeOf(...[, args, env]: Case): Promise<number> {
+async function exitCodeOf(...[, args, env, ...more]: [...Case, ...string[]]): Promise<number> {
   let output = "";
   const print = (line: string): void => void (output += line);
   const readFile = (): string => JSON.stringify({ tlsKey: key });
   const surroundings = { env, hostname: "h", version: "0", print, complain: print, readFile };
   const code = await runCommandLine(args, surroundings as unknown as Surroundings);
   expect(output).not.toBe("");
-  expect(secrets.filter((secret) => output.includes(secret))).toEqual([]);
+  expect([...secrets, ...more].filter((secret) => output.includes(secret))).toEqual([]);
   return code;
 }
 
@@ -62,6 +67,41 @@ test.each<Case>([
   ["a wrong URL with a password", ["config"], { PROGLOG_OTLP_ENDPOINT: `grpc://u:${token}@c` }],
 ])("the error about %s doesn't print it", async (...given) => {
   expect(await exitCodeOf(...given)).toBe(2);
+});
+
+test.each([
+  ["Base64 after other text", Buffer.from(` ${key}`).toString("base64")],
+  ["the escapes of URLs", encodeURIComponent(key)],
+  ["one word", key.replace(/\s/g, "")],
+  ["hexadecimal", Buffer.from(key).toString("hex")],
+])("a key as %s isn't printed by config or by an error", async (what, text) => {
+  const env = { ...others, PROGLOG_TLS_KEY: text };
+  expect(await exitCodeOf(what, ["config"], env, text.slice(70, 110))).toBe(0);
+  const open = (): unknown => new TlsFiles({ ca, cert: text, key }, new HandClock());
+  expect(open).toThrow(/^The certificate for TLS [^+]{1,100}$/);
+});
+
+test("tokens in Base64 are refused as a path", async () => {
+  const text = Buffer.from(accessFile).toString("base64");
+  expect(await exitCodeOf("", ["config"], { PROGLOG_ACCESS_FILE: text }, text)).toBe(2);
+});
+
+test.each([
+  `u:${token}@c:1`,
+  ...["", "/", "#", "?", "@", ",", " "].map((sign) => `http://u:${token}${sign}${token}@c:1`),
+])("the password of %s isn't printed", async (url) => {
+  await exitCodeOf("", ["config"], { PROGLOG_OTLP_ENDPOINT: url });
+  await exitCodeOf("", ["config"], { OTEL_EXPORTER_OTLP_ENDPOINT: url });
+  expect(await exitCodeOf("", ["config", "--join", url], {})).toBe(2);
+  const errors = [silent(url), asError(new TypeError(`Can't fetch http://${url}/Data`), null)];
+  expect(inspect(errors)).not.toContain(token);
+  expect(shownValue([url])).not.toContain(token);
+  expect(() => new HttpClient({ servers: [url] })).toThrow(
+    expect.objectContaining({
+      code: "invalid-request",
+      message: expect.not.stringContaining(token) as string,
+    }),
+  );
 });
 
 test("the error about a key that a program gives as bytes doesn't show the bytes", () => {

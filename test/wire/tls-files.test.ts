@@ -72,6 +72,9 @@ test.each([
   ["as JSON with escaped slashes", (text: string) => JSON.stringify(text).replaceAll("/", "\\/")],
   ["as JSON twice", (text: string) => JSON.stringify(JSON.stringify(text))],
   ["in Base64", base64],
+  ["in Base64 with indents", (text: string) => base64(text.replace(/^/gm, "  "))],
+  ["in Base64 below attributes", (text: string) => base64(`Bag Attributes:\n${text}`)],
+  ["with the escapes of URLs", encodeURIComponent],
   ["in Base64 with lines", (text: string) => base64(text).replace(/.{76}/g, "$&\n")],
 ])("PEM text %s works, and so does a file with that text", async (_, write) => {
   // The authority that counts is the second one, and no line end comes before it.

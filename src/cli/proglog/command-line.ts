@@ -72,6 +72,7 @@ async function decide(
   { env, version }: ProglogSurroundings,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
+  refuseStrayToken(args);
   const parser = addConnectionFlags(yargs(withPemJoined(args)));
   for (const command of proglogCommands) {
     addCommand(parser, command, (split) => {
@@ -109,6 +110,21 @@ async function decide(
     })
     .parseAsync();
   return chosen;
+}
+
+/**
+ * Refuses `--token Bearer TOKEN` and `--token = TOKEN`. The token would be an argument of its own,
+ * which an error quotes or `produce` appends.
+ *
+ * @throws UsageError
+ */
+function refuseStrayToken(args: readonly string[]): void {
+  const words = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  const isStray = words.some((word, at) => {
+    const flag = word === "--token" ? `${word}=${words[at + 1] ?? ""}` : word;
+    return /^--token=(?:bearer|=)?$/i.test(flag) && at + 1 < words.length;
+  });
+  if (isStray) throw new UsageError("Put the token right after --token, without Bearer.");
 }
 
 /** Says what is wrong with the arguments. For an unknown command, lists the commands. */

@@ -10,6 +10,7 @@ import { UsageError } from "../../agent/usage-error.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { SecretOptions } from "../../client/secrets.js";
 import { isToken } from "../../client/token.js";
+import { shownValue } from "../../common/shown-value.js";
 import type { SplitArguments } from "../node-flags.js";
 
 /** A flag with one value. */
@@ -99,7 +100,9 @@ export function connectionOf(
   const servers = given.flatMap((list) => list.split(",").map((address) => address.trim()));
   const wrong = servers.find((address) => !isAddress(address));
   if (wrong !== undefined) {
-    throw new UsageError(`${name} can't be ${JSON.stringify(wrong)}; it takes host:port.`);
+    // A comma may have split a password.
+    const shown = shownValue(given.find((list) => list.includes("@")) ?? wrong);
+    throw new UsageError(`${name} can't be ${shown}; it takes host:port.`);
   }
   const secretOf = (flag: string, name: string): string | undefined =>
     textOf(split, flag) ?? (env[name] === "" ? undefined : env[name]);
