@@ -151,9 +151,10 @@ test("a number of another cluster's log doesn't reach a log with another name", 
   await cluster.client().createLog("audit");
   for (const node of cluster.nodes) {
     const payments = coreOf(node).logs.records(1, "payments");
-    for (const call of [payments.read(0), payments.produce({ records }, { relay: true })]) {
-      expect(await answerOf(cluster, call)).toMatchObject({ code: "unknown-log" });
-    }
+    const unknown = { code: "unknown-log" };
+    expect(await answerOf(cluster, payments.read(0))).toMatchObject(unknown);
+    const relayed = payments.produce({ records }, { relay: true });
+    expect(await answerOf(cluster, relayed)).toMatchObject(unknown);
   }
   expect(await cluster.client().log("audit").endOffset()).toBe(0);
 });
