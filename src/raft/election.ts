@@ -90,16 +90,26 @@ function isDiskStalled(state: RaftState): boolean {
 function checkEntries(state: RaftState): void {
   const { tickCount, stalls, options } = state;
   for (const progress of state.progress.values()) {
-    // A snapshot may take long, and a member that needs one couldn't lead anyway.
     const isExcused = progress.matchIndex >= state.log.lastIndex || progress.state === "snapshot";
     if (isExcused) progress.advancedTick = tickCount;
   }
   const isRecent = tickCount - stalls.tick < stall.recent * options.electionTicks;
   const count = isRecent ? Math.min(stalls.count, stall.doublingsMax) : 0;
   const patienceTicks = stall.patience * 2 ** count * options.electionTicks;
-  const advances = (id: NodeId): boolean =>
-    id === state.id || tickCount - (state.progress.get(id)?.advancedTick ?? 0) <= patienceTicks;
-  if (hasQuorum(state.configuration.voters, advances)) return;
+  const isStalled = (id: NodeId): boolean => {
+    const progress = state.progress.get(id);
+    const isHeard =
+      progress !== undefined && tickCount - progress.heardTick <= options.electionTicks;
+    return isHeard && tickCount - progress.advancedTick > patienceTicks;
+  };
+  const advances = (id: NodeId): boolean => {
+    const progress = state.progress.get(id);
+    if (progress === undefined) return id === state.id;
+    return progress.state !== "snapshot" && tickCount - progress.advancedTick <= patienceTicks;
+  };
+  // A snapshot may take long. Waiting for one is no reason to step down, and no reason to stay.
+  const { voters } = state.configuration;
+  if (hasQuorum(voters, advances) || !voters.some(({ id }) => isStalled(id))) return;
   state.stalls = { tick: tickCount, count: count + 1 };
   becomeFollower(state, state.term, null, "entries-stalled");
 }

@@ -92,4 +92,9 @@ export const keptSeeds: readonly KeptSeed[] = [
     steps: 14_000,
     bug: "a read by key failed with an unknown error if the log was damaged where its index ends",
   },
+  {
+    seed: 3_000_726,
+    steps: 5000,
+    bug: "a leader whose entries didn't arrive kept the lead, because a member needed a snapshot",
+  },
 ];
