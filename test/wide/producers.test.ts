@@ -140,7 +140,7 @@ async function expectForgotten(nodes: readonly NodeProcess[]): Promise<void> {
   for (const node of nodes) {
     for (const sequence of [0, 1]) {
       const answer = await post(node.httpUrl, { message: sequence, producerId: old, sequence });
-      expectProblem(answer, "sequence-too-old");
+      expectProblem(answer, "sequence-too-old", { outcome: "unknown" });
     }
     const kept = await post(node.httpUrl, { message: 2, producerId: old, sequence: 2 });
     expect(kept.status, kept.text).toBe(200);
