@@ -60,7 +60,7 @@ export function* parseInSteps(bytes: Buffer): Generator<undefined, unknown> {
   outline += bytes.toString("utf8", start);
   return JSON.parse(outline, (_name, value: unknown) =>
     Array.isArray(value) ? lists[Number(value[0])] : value,
-  );
+  ) as unknown;
 }
 
 /** Adds the items of the list that opens at `start`. @returns The position where it closes. */

@@ -88,7 +88,10 @@ export class SimulatedStream {
   /** Runs a function at the node after all earlier requests have started, unless that fails. */
   tell(work: () => void): void {
     // If the message is lost, the node's work goes on until its own time limit.
-    this.ask(async () => Promise.resolve(work())).catch(() => undefined);
+    this.ask(async () => {
+      work();
+      return Promise.resolve();
+    }).catch(() => undefined);
   }
 
   #broken(cause: unknown): ProglogError {

@@ -27,7 +27,10 @@ function failingWith(...errors: readonly ProglogError[]) {
       // A client that never pauses would otherwise keep the test from ending.
       return Promise.reject(tries.length > 500 ? new Error("too many tries") : error);
     };
-    const reads = { listLogs: fail, findCursor: fail, listCursors: fail, explain: fail };
+    // A deletion first looks up its cursor's id.
+    const findCursor = async (...given: unknown[]): Promise<never> =>
+      given[1] === "known" ? ({ id: 1 } as never) : fail(...given);
+    const reads = { listLogs: fail, findCursor, listCursors: fail, explain: fail };
     return {
       ...reads,
       ...findsLog,
@@ -45,7 +48,7 @@ const changes: readonly (readonly [string, (client: Client) => Promise<unknown>]
   ["createLog", async (client) => client.createLog("a")],
   ["deleteLog", async (client) => client.deleteLog("a")],
   ["setCursor", async (client) => client.setCursor("c", 1)],
-  ["deleteCursor", async (client) => client.deleteCursor("c")],
+  ["deleteCursor", async (client) => client.deleteCursor("known")],
 ];
 
 test.each(changes)(

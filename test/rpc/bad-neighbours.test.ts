@@ -23,7 +23,9 @@ async function start(options: LoopbackSettings["options"] = {}) {
   const node = await startLoopback({ logs: logs as LogsService, options });
   const client = new Client({ servers: [node.address], discovery: false });
   const peers = new GrpcPeerCalls({ clock: systemClock });
-  onTestFinished(async () => void (await Promise.all([client.close(), peers.close()])));
+  onTestFinished(async () => {
+    await Promise.all([client.close(), peers.close()]);
+  });
   const leader = { id: "leader", name: "leader", rpcAddr: node.address, httpAddr: "" };
   return { node, named, client, peers, leader };
 }
