@@ -4,7 +4,7 @@
 #   curl -H 'content-type: application/json' -d '{"message": "hello"}' http://localhost:5000/Data
 #
 # All nodes get the same --join: the name of their service, which resolves to all of them. New nodes
-# join the cluster that they find there, or form one together. docs/start.md says how to add and
+# join the cluster that they find there, or form one together. docs/operate/start.md says how to add and
 # remove nodes, how to stop and start the cluster, and how to use TLS.
 x-proglog: &proglog
   image: proglog

@@ -1,7 +1,7 @@
 /**
  * Lint rules for the parts of our style that TypeScript's compiler can't check (docs/adr/0005).
  *
- * Prettier does the formatting, and test/tidy/layers.test.ts checks the layers. If a line must
+ * Prettier does the formatting, and test/repo/tidy/layers.test.ts checks the layers. If a line must
  * break a rule, disable the rule for that line, and give the reason after `--`.
  */
 import { builtinModules } from "node:module";
@@ -132,7 +132,7 @@ export default tseslint.config(
   },
   { files: ["src/**/*.ts"], rules: sourceRules },
   {
-    // Uses the real clock and the real random source. Only src/client/web-system.ts does so, too.
+    // Uses the real clock and the real random source. Only src/client/core/web-system.ts does so, too.
     files: ["src/common/system.ts"],
     rules: {
       "no-restricted-globals": "off",

@@ -36,7 +36,9 @@ try {
   buf("generate", "--output", fresh);
   buf("build", "--as-file-descriptor-set", "--exclude-source-info", "--output", freshDescriptors);
   const freshGen = join(fresh, "src/gen");
-  const names = new Set([...filesUnder(freshGen), ...filesUnder("src/gen")]);
+  // buf writes the directories of src/gen. The files beside them come from our own scripts.
+  const ofBuf = filesUnder("src/gen").filter((name) => name.includes("/"));
+  const names = new Set([...filesUnder(freshGen), ...ofBuf]);
   const stale = [...names]
     .filter((name) => !sameBytes(join(freshGen, name), join("src/gen", name)))
     .map((name) => join("src/gen", name));

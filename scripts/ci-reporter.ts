@@ -3,14 +3,14 @@
  * prints `failed: TEST: WHY` for each failure, which .ci/run repeats at its end.
  *
  * In CI (`CI=true`), a skipped test fails the run unless the machine lacks something that the test
- * needs (test/needs.ts). Otherwise a test could stop running without anybody noticing. PROGLOG_HAS
+ * needs (test/support/needs.ts). Otherwise a test could stop running without anybody noticing. PROGLOG_HAS
  * lists what the machine has.
  */
 import { writeSync } from "node:fs";
 
 import type { Reporter, TestCase, TestModule } from "vitest/node";
 
-import { isExpectedSkip } from "../test/needs.js";
+import { isExpectedSkip } from "../test/support/needs.js";
 
 interface Counts {
   passed: number;

@@ -1,5 +1,5 @@
 /**
- * Writes src/http/dashboard-assets.ts, which has the dashboard's files as text.
+ * Writes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
  *
  * The build only compiles TypeScript, so the files that browsers get must be in a module. They are
  * bundled and minified, which leaves a third of the bytes. After a change in src/http/dashboard, run
@@ -12,7 +12,7 @@ import { buildSync } from "esbuild";
 
 const root = resolve(import.meta.dirname, "..");
 const sources = join(root, "src/http/dashboard");
-const target = join(root, "src/http/dashboard-assets.ts");
+const target = join(root, "src/gen/dashboard-assets.ts");
 
 /** The first line also has the file's name, and must still fit into 100 columns. */
 const lineLengthMax = 76;

@@ -1,5 +1,5 @@
 /**
- * Writes src/rpc/descriptors.ts, which has proto/descriptors.binpb as text. Nodes describe their gRPC
+ * Writes src/gen/descriptors.ts, which has proto/descriptors.binpb as text. Nodes describe their gRPC
  * services with it, even if they are part of a program that has no files beside it.
  *
  * `npm run gen` runs it, and scripts/check-gen.ts checks that the module is up to date.
@@ -9,7 +9,7 @@ import { resolve } from "node:path";
 
 const root = resolve(import.meta.dirname, "..");
 /** The module, relative to the root of the project. */
-export const descriptorsPath = "src/rpc/descriptors.ts";
+export const descriptorsPath = "src/gen/descriptors.ts";
 
 const head = `/**
  * The descriptors of all proto files, a \`FileDescriptorSet\` in base64. scripts/descriptors.ts

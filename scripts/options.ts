@@ -1,6 +1,6 @@
 /**
- * Writes what follows from the option table in src/agent/option-table.ts: the tables in
- * docs/options.md, and the options in the schema of the Helm chart's values.
+ * Writes what follows from the option table in src/agent/options/option-table.ts: the tables in
+ * docs/reference/options.md, and the options in the schema of the Helm chart's values.
  *
  * `npm run gen` runs it, and scripts/check-gen.ts checks that the files are up to date.
  */
@@ -9,10 +9,10 @@ import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
 
-import { allowedText, defaultText, plainText } from "../src/agent/option-kinds.js";
-import type { OptionRow, OptionRows } from "../src/agent/option-kinds.js";
-import { optionGroups, optionTable } from "../src/agent/option-table.js";
-import { environmentNameOf, flagOf } from "../src/agent/options.js";
+import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.js";
+import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.js";
+import { optionGroups, optionTable } from "../src/agent/options/option-table.js";
+import { environmentNameOf, flagOf } from "../src/agent/options/options.js";
 
 const root = resolve(import.meta.dirname, "..");
 
@@ -28,7 +28,8 @@ function pageWithTables(page: string): string {
     ([title, rows]) => `### ${title}\n\n${tableOf(rows)}`,
   );
   const generated = /(?<=<!-- Generated[^>]*-->\n)[^]*(?=<!-- End of the generated part -->)/;
-  if (!generated.test(page)) throw new Error("docs/options.md lacks the marks of its tables.");
+  if (!generated.test(page))
+    throw new Error("docs/reference/options.md lacks the marks of its tables.");
   return page.replace(generated, () => `\n${tables.join("\n\n")}\n\n`);
 }
 
@@ -88,7 +89,7 @@ function typeOf(row: OptionRow): object {
 /** The up-to-date text of each generated file, by its path. */
 export async function optionFiles(): Promise<ReadonlyMap<string, string>> {
   const makers = {
-    "docs/options.md": pageWithTables,
+    "docs/reference/options.md": pageWithTables,
     "deploy/helm/proglog/values.schema.json": schemaWithOptions,
   };
   const files = Object.entries(makers).map(async ([path, make]) => {

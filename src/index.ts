@@ -9,20 +9,20 @@
  */
 import { hostname } from "node:os";
 
-import { readAccess } from "./agent/access-file.js";
-import type { NodeOptions } from "./agent/options.js";
-import { nodeOptions } from "./agent/options.js";
+import { readAccess } from "./agent/options/access-file.js";
+import type { NodeOptions } from "./agent/options/options.js";
+import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
-import { UsageError } from "./agent/usage-error.js";
+import { UsageError } from "./agent/options/usage-error.js";
 import { Client } from "./client/client.js";
-import type { ClusterStatus } from "./client/cluster-admin.js";
-import type { SecretOptions } from "./client/secrets.js";
+import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
+import type { SecretOptions } from "./client/grpc/secrets.js";
 import { ProglogError, errorTable } from "./common/errors.js";
 import type { Logger } from "./observability/logger.js";
 import { silentLogger } from "./observability/logger.js";
 import type { MembershipEvent } from "./service/api.js";
 
-export type { NodeOptions } from "./agent/options.js";
+export type { NodeOptions } from "./agent/options/options.js";
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type {
@@ -38,7 +38,7 @@ export type {
   RecordStream,
   SetCursorOptions,
   StreamValue,
-} from "./client/client-log.js";
+} from "./client/grpc/client-log.js";
 export type {
   AddedMember,
   AdminOptions,
@@ -47,9 +47,9 @@ export type {
   Explanation,
   Finding,
   MemberStatus,
-} from "./client/cluster-admin.js";
-export type { CursorRecord } from "./client/cursor-record.js";
-export type { IfUnchanged, KeyOptions } from "./client/key-options.js";
+} from "./client/grpc/cluster-admin.js";
+export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
+export type { IfUnchanged, KeyOptions } from "./client/core/key-options.js";
 export type {
   Decision,
   KeyReadOptions,
@@ -58,21 +58,30 @@ export type {
   KeyStream,
   KeyUpdateOptions,
   LastOffset,
-} from "./client/key-stream.js";
-export type { Consistency, From } from "./client/read-options.js";
-export type { BatchReceipt } from "./client/produce-call.js";
-export type { ClientOptions, ProducerLimits } from "./client/options.js";
-export { Producer } from "./client/producer.js";
-export type { AppendOptions, ProduceOptions, ProducerOptions, Receipt } from "./client/producer.js";
-export { ConsumedRecord, JsonValue, json } from "./client/record.js";
-export type { RecordInput, RecordValue } from "./client/record.js";
-export type { ServerInfo } from "./client/servers.js";
+} from "./client/core/key-stream.js";
+export type { Consistency, From } from "./client/core/read-options.js";
+export type { BatchReceipt } from "./client/grpc/produce/produce-call.js";
+export type { ClientOptions, ProducerLimits } from "./client/grpc/options.js";
+export { Producer } from "./client/grpc/produce/producer.js";
+export type {
+  AppendOptions,
+  ProduceOptions,
+  ProducerOptions,
+  Receipt,
+} from "./client/grpc/produce/producer.js";
+export { ConsumedRecord, JsonValue, json } from "./client/grpc/record.js";
+export type { RecordInput, RecordValue } from "./client/grpc/record.js";
+export type { ServerInfo } from "./client/grpc/servers.js";
 export type { MembershipEvent, MembershipEventType } from "./service/api.js";
 export { StartError } from "./agent/start-error.js";
 export { UsageError };
 export { ProglogError, errorTable };
 export type { ErrorCode, ErrorFields, LeaderHint, Outcome } from "./common/errors.js";
-export type { CursorDescription, LogDescription, LogSettings } from "./common/log-description.js";
+export type {
+  CursorDescription,
+  LogDescription,
+  LogSettings,
+} from "./common/api/log-description.js";
 export type { Logger } from "./observability/logger.js";
 
 /** A node that runs inside a program. */
@@ -146,7 +155,7 @@ class NodeWithClient implements EmbeddedNode {
 /**
  * Starts a node. Resolves when the node answers requests, which may be before it has a leader.
  *
- * @param given The options to set; docs/options.md lists them with their defaults.
+ * @param given The options to set; docs/reference/options.md lists them with their defaults.
  * @param logger Receives the node's log events. By default, nothing is logged.
  * @throws UsageError if an option is wrong, StartError if the node can't start. The message says
  *   what to do.

@@ -5,27 +5,27 @@
  * A gateway has no data directory, no identity and no vote. It starts even if no member answers.
  * `/readyz` says whether it has found the members and the leader.
  */
-import { Channels } from "../client/channel.js";
+import { Channels } from "../client/grpc/channel.js";
 import { systemClock, systemRandom } from "../common/system.js";
 import { formatTraceparent } from "../common/traceparent.js";
-import { HttpGateway } from "../http/gateway.js";
+import { HttpGateway } from "../http/server.js";
 import { GatewayMetrics } from "../observability/gateway-metrics.js";
 import type { Logger } from "../observability/logger.js";
 import { formatAddress } from "../wire/addresses.js";
-import { GrpcPeerCalls } from "../rpc/peer-calls.js";
-import type { MembershipView } from "../service/membership-history.js";
-import { MembershipHistory } from "../service/membership-history.js";
-import { MembershipWatch, remoteView } from "../service/membership-watch.js";
-import { GatewayCluster } from "../service/gateway-cluster.js";
-import { GatewayCursors } from "../service/gateway-cursors.js";
-import { GatewayLogs } from "../service/gateway-logs.js";
-import { GatewayMembers } from "../service/gateway-members.js";
-import { bindable, listenAt } from "./addressing.js";
-import type { GatewayOptions } from "./gateway-options.js";
-import { httpOptions } from "./gateway-options.js";
+import { GrpcPeerCalls } from "../rpc/peer/peer-calls.js";
+import type { MembershipView } from "../service/cluster/membership-history.js";
+import { MembershipHistory } from "../service/cluster/membership-history.js";
+import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
+import { GatewayCluster } from "../gateway/cluster.js";
+import { GatewayCursors } from "../gateway/cursors.js";
+import { GatewayLogs } from "../gateway/logs.js";
+import { GatewayMembers } from "../gateway/members.js";
+import { bindable, listenAt } from "./options/addressing.js";
+import type { GatewayOptions } from "./options/gateway-options.js";
+import { httpOptions } from "./options/gateway-options.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
-import { mebibyte } from "./option-kinds.js";
+import { mebibyte } from "./options/option-kinds.js";
 import type { RunningGateway } from "./running-gateway.js";
 import { openSecurity, watchCertificate } from "./security.js";
 import { lastSpansMs, openTracer } from "./tracer.js";

@@ -3,7 +3,7 @@
  * Other events have the level info.
  */
 import type { Logger } from "../observability/logger.js";
-import type { MembershipListener } from "../service/membership-history.js";
+import type { MembershipListener } from "../service/cluster/membership-history.js";
 
 /** Returns a listener that logs each event. */
 export function logEvents(logger: Pick<Logger, "info" | "warn">): MembershipListener {

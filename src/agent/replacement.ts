@@ -20,15 +20,15 @@ import type { Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
 import { keysDirectory } from "../replica/key-indexes.js";
 import type { PeerCalls } from "../service/peer-calls.js";
-import { commitLogDefaults } from "../storage/commit-log.js";
+import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import { DamageError, isRepairable } from "../storage/damage.js";
-import type { Disk } from "../storage/disk.js";
-import { spaceOf } from "../storage/disk-space.js";
+import type { Disk } from "../storage/disk/disk.js";
+import { spaceOf } from "../storage/disk/disk-space.js";
 import type { Identity } from "../storage/identity.js";
 import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
-import { salvageRaftLog } from "../storage/raft-log-recovery.js";
-import { raftLogDefaults } from "../storage/raft-log.js";
-import { namedDirectory } from "../storage/segment.js";
+import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
+import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
+import { namedDirectory } from "../storage/commit-log/segment.js";
 
 /** Where damaged data is kept. proglog never deletes it. */
 const asideDirectory = "damaged";

@@ -21,12 +21,13 @@ export interface RunningNode {
   readonly dataDirectory: string;
   /**
    * The state of the cluster as the leader sees it, or as this node sees it if the leader can't be
-   * reached. `source` says whose view it is. `GET /cluster` returns the same result (docs/http.md).
+   * reached. `source` says whose view it is. `GET /cluster` returns the same result
+   * (docs/reference/http.md).
    */
   status(): Promise<ClusterStatus>;
   /**
-   * Calls the listener for each new membership event (docs/http.md) that this node sees. Errors
-   * that the listener throws are logged.
+   * Calls the listener for each new membership event (docs/reference/http.md) that this node sees.
+   * Errors that the listener throws are logged.
    *
    * @returns A function that removes the listener.
    */

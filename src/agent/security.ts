@@ -6,13 +6,13 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Logger } from "../observability/logger.js";
 import type { Access } from "../security/access.js";
-import type { ExpiringCertificate } from "../service/explain.js";
+import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls-files.js";
-import { readAccess } from "./access-file.js";
-import type { NodeOptions } from "./options.js";
+import { readAccess } from "./options/access-file.js";
+import type { NodeOptions } from "./options/options.js";
 import { StartError } from "./start-error.js";
-import { UsageError } from "./usage-error.js";
+import { UsageError } from "./options/usage-error.js";
 
 export type SecurityOptions = Pick<
   NodeOptions,

@@ -9,7 +9,7 @@ import type { Clock } from "../common/clock.js";
 import type { Logger } from "../observability/logger.js";
 import { readTraceSettings } from "../observability/trace-settings.js";
 import type { Tracer } from "../observability/tracing.js";
-import type { GatewayOptions } from "./gateway-options.js";
+import type { GatewayOptions } from "./options/gateway-options.js";
 
 /** How long a stopping node or gateway may take to send its last spans. */
 export const lastSpansMs = 1000;

@@ -7,14 +7,14 @@
 import yargs from "yargs";
 import type { Argv } from "yargs";
 
-import { gatewayOptionKeys, gatewayOptions } from "../agent/gateway-options.js";
-import { flagOf, optionKeys } from "../agent/options.js";
-import { UsageError } from "../agent/usage-error.js";
-import { certsOptions, certsTable, runCerts } from "./certs.js";
-import { clusterOptions, clusterTable, runCluster } from "./cluster.js";
-import { printOptions } from "./config.js";
-import { addFlags, addNodeFlags, optionsFrom } from "./node-flags.js";
-import { addRecoverFlags, recoverOptions, runRecover } from "./recover.js";
+import { gatewayOptionKeys, gatewayOptions } from "../agent/options/gateway-options.js";
+import { flagOf, optionKeys } from "../agent/options/options.js";
+import { UsageError } from "../agent/options/usage-error.js";
+import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
+import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
+import { printOptions } from "./proglog-node/config.js";
+import { addFlags, addNodeFlags, optionsFrom } from "./proglog-node/node-flags.js";
+import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
 import { exitCodes } from "./surroundings.js";
 import type { Run, Surroundings } from "./surroundings.js";
 import { messageOf, refuseHelpValues, usageMessage, withPemJoined } from "./usage.js";
@@ -149,7 +149,7 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
       (split) => {
         const resolved = optionsFrom(split, surroundings);
         choose(async () => {
-          const { start } = await import("./start.js");
+          const { start } = await import("./proglog-node/start.js");
           return start(resolved, surroundings);
         });
       },
@@ -175,7 +175,7 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
         const resolved = optionsFrom(split, surroundings);
         const options = gatewayOptions(resolved);
         choose(async () => {
-          const { runGateway } = await import("./gateway.js");
+          const { runGateway } = await import("./proglog-node/gateway.js");
           return runGateway(options, resolved.warnings, surroundings);
         });
       },
@@ -220,7 +220,7 @@ function addTools(parser: Argv, { surroundings, choose }: Decision): Argv {
         }),
       (split) => {
         choose(async () => {
-          const { inspect } = await import("./inspect.js");
+          const { inspect } = await import("./proglog-node/inspect.js");
           return inspect(split.directory, surroundings);
         });
       },

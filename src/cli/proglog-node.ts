@@ -13,9 +13,9 @@ import { fileURLToPath } from "node:url";
 
 import { systemClock } from "../common/system.js";
 import { runCommandLine } from "./command-line.js";
-import { standardOutput, stopBlocking } from "./log-output.js";
+import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { closeLostTerminals } from "./lost-terminal.js";
-import { hasTerminal, listenForStop } from "./stop-request.js";
+import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import type { Surroundings } from "./surroundings.js";
 
 const root = new URL("../../", import.meta.url);

@@ -11,9 +11,9 @@ import { isatty } from "node:tty";
 
 import { systemClock, systemRandom } from "../common/system.js";
 import { closeLostTerminals } from "./lost-terminal.js";
-import { hasTerminal, listenForStop } from "./stop-request.js";
+import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import { runProglog } from "./proglog/command-line.js";
-import { complaintOf } from "./proglog/complaint.js";
+import { complaintOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
 import type { ProglogSurroundings } from "./proglog/surroundings.js";
 

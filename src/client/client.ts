@@ -8,29 +8,29 @@
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
 import { ProglogError } from "../common/errors.js";
-import type { LogDescription, LogSettings } from "../common/log-description.js";
+import type { LogDescription, LogSettings } from "../common/api/log-description.js";
 import { backoffMs } from "../common/random.js";
 import { credentialsWith } from "../wire/credentials.js";
-import { withOutcome } from "./call-errors.js";
-import { Channels } from "./channel.js";
-import { ClientLog } from "./client-log.js";
-import type { ClientLogParts, ReadOptions } from "./client-log.js";
-import { ClusterAdmin } from "./cluster-admin.js";
-import { KeysCheck } from "./keys-check.js";
-import { refuseUnknownOptions } from "./known-options.js";
-import { LeaderCalls } from "./leader-calls.js";
-import type { AdminOptions } from "./leader-calls.js";
-import { LogNumber, numberOf } from "./log-number.js";
-import { LogReads } from "./log-reads.js";
-import type { ClientChannels } from "./node-calls.js";
-import { Hold, Operations } from "./operations.js";
-import type { ClientOptions, ResolvedOptions } from "./options.js";
-import { resolveClientOptions } from "./options.js";
-import type { Producer } from "./producer.js";
-import { checkRead } from "./read-options.js";
-import { secretsFrom } from "./secrets.js";
-import type { ServerInfo, Deadline } from "./servers.js";
-import { pauseBeforeTry } from "./try-pause.js";
+import { withOutcome } from "./grpc/call-errors.js";
+import { Channels } from "./grpc/channel.js";
+import { ClientLog } from "./grpc/client-log.js";
+import type { ClientLogParts, ReadOptions } from "./grpc/client-log.js";
+import { ClusterAdmin } from "./grpc/cluster-admin.js";
+import { KeysCheck } from "./core/keys-check.js";
+import { refuseUnknownOptions } from "./core/known-options.js";
+import { LeaderCalls } from "./grpc/leader-calls.js";
+import type { AdminOptions } from "./grpc/leader-calls.js";
+import { LogNumber, numberOf } from "./grpc/log-lookup.js";
+import { LogReads } from "./grpc/consume/log-reads.js";
+import type { ClientChannels } from "./grpc/node-calls.js";
+import { Hold, Operations } from "./core/open-calls.js";
+import type { ClientOptions, ResolvedOptions } from "./grpc/options.js";
+import { resolveClientOptions } from "./grpc/options.js";
+import type { Producer } from "./grpc/produce/producer.js";
+import { checkRead } from "./core/read-options.js";
+import { secretsFrom } from "./grpc/secrets.js";
+import type { ServerInfo, Deadline } from "./grpc/servers.js";
+import { pauseBeforeTry } from "./core/try-pause.js";
 
 /** The members of the cluster, as one node lists them. */
 export interface ClientStatus {

@@ -10,38 +10,38 @@
  * Invariant: closing the client ends every call under way.
  */
 import type { Clock } from "../common/clock.js";
-import type { LogDescription, LogSettings } from "../common/log-description.js";
+import type { LogDescription, LogSettings } from "../common/api/log-description.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
-import type { TraceOption } from "./active-trace.js";
-import { traceSourceOf } from "./active-trace.js";
-import { HttpCalls } from "./http-calls.js";
-import type { HttpCallOptions, Pace } from "./http-calls.js";
-import { closed, invalid, notOfNode } from "./http-errors.js";
-import { HttpLog } from "./http-log.js";
-import type { HttpLogParts } from "./http-log.js";
-import { NamedPlace } from "./http-place.js";
-import { HttpServers, toJson } from "./http-servers.js";
-import type { Asked } from "./http-servers.js";
-import { checkPorts, refuseUnknownOptions } from "./known-options.js";
-import { beforeChange } from "./not-applied.js";
-import { checkRead, checkTimeout } from "./read-options.js";
-import { checkToken } from "./token.js";
-import { webClock, webRandom } from "./web-system.js";
+import type { TraceOption } from "./core/active-trace.js";
+import { traceSourceOf } from "./core/active-trace.js";
+import { HttpCalls } from "./fetch/calls.js";
+import type { HttpCallOptions, Pace } from "./fetch/calls.js";
+import { closed, invalid, notOfNode } from "./fetch/errors.js";
+import { HttpLog } from "./fetch/log.js";
+import type { HttpLogParts } from "./fetch/log.js";
+import { NamedPlace } from "./fetch/log-lookup.js";
+import { HttpServers, toJson } from "./fetch/servers.js";
+import type { Asked } from "./fetch/servers.js";
+import { checkPorts, refuseUnknownOptions } from "./core/known-options.js";
+import { beforeChange } from "./core/not-applied.js";
+import { checkRead, checkTimeout } from "./core/read-options.js";
+import { checkToken } from "./core/token.js";
+import { webClock, webRandom } from "./core/web-system.js";
 
 export { ProglogError } from "../common/errors.js";
-export type { CursorDescription, LogDescription } from "../common/log-description.js";
-export type { HttpProduceOptions, HttpReceipt, HttpValue } from "./http-appends.js";
-export type { HttpCallOptions } from "./http-calls.js";
-export type { HttpCursorRecord } from "./http-cursors.js";
+export type { CursorDescription, LogDescription } from "../common/api/log-description.js";
+export type { HttpProduceOptions, HttpReceipt, HttpValue } from "./fetch/appends.js";
+export type { HttpCallOptions } from "./fetch/calls.js";
+export type { HttpCursorRecord } from "./fetch/cursors.js";
 export type {
   HttpConsumeOptions,
   HttpLog,
   HttpRecordStream,
   HttpSetCursorOptions,
-} from "./http-log.js";
-export type { HttpRecord } from "./http-record.js";
-export type { IfUnchanged, KeyOptions } from "./key-options.js";
+} from "./fetch/log.js";
+export type { HttpRecord } from "./fetch/record.js";
+export type { IfUnchanged, KeyOptions } from "./core/key-options.js";
 export type {
   Decision,
   KeyReadOptions,
@@ -50,14 +50,14 @@ export type {
   KeyStream,
   KeyUpdateOptions,
   LastOffset,
-} from "./key-stream.js";
-export { json } from "./record-input.js";
+} from "./core/key-stream.js";
+export { json } from "./core/record-input.js";
 
 /** Options of an `HttpClient`. Only `servers` is required. */
 export interface HttpClientOptions {
   /** Base URLs of nodes or gateways, such as `http://127.0.0.1:5000`, tried in this order. */
   readonly servers: readonly string[];
-  /** Token that this program shows, if the nodes have an access file (docs/security.md). */
+  /** Token that this program shows, if the nodes have an access file (docs/operate/security.md). */
   readonly token?: string | undefined;
   /** How long an append may take, retries included, in milliseconds; default 30 000. */
   readonly deliveryTimeoutMs?: number;

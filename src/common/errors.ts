@@ -4,7 +4,7 @@
  *
  * Invariant: every error that leaves a node is a ProglogError with a code of this table. The error
  * says whether to retry and, for a write, what happened to the write. A test compares
- * docs/errors.md with the table.
+ * docs/reference/errors.md with the table.
  */
 
 /** What happened to a failed write. The outcome of a request that writes nothing is `null`. */

@@ -3,15 +3,15 @@
  * limits for all clients together.
  */
 import type { Clock } from "../common/clock.js";
-import { Turns } from "../common/turns.js";
+import { Turns } from "../common/read-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
 import type { ClusterService, CursorsService, LogService, LogsService } from "../service/api.js";
-import { AppendSlots } from "./append-slots.js";
-import { Budget } from "./budget.js";
+import { AppendSlots } from "./request/append-slots.js";
+import { Budget } from "./request/budget.js";
 import type { HttpOptions } from "./options.js";
-import { WorkQueue } from "./work-queue.js";
+import { WorkQueue } from "./concurrency-limit.js";
 
 /** The node's metrics, as text. */
 export type MetricsSource = () => Promise<{

@@ -19,7 +19,7 @@ import type { LogScope } from "../security/log-scope.js";
 import type { Span } from "../observability/tracing.js";
 import type { LogService, LogsService } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
-import { allowReading } from "./cors.js";
+import { allowReading } from "./request/cors.js";
 
 /** The client has closed its connection, so an answer would reach nobody. */
 export class ClientGoneError extends Error {

@@ -12,7 +12,7 @@
  * Changing a row must create a new object, because a checkpoint compares the objects to find out
  * what has changed.
  */
-import type { CursorRow } from "../storage/checkpoint.js";
+import type { CursorRow } from "../storage/checkpoint/checkpoint.js";
 
 /** A change of a cursor. Changes from the same turn of the event loop share an entry. */
 export type CursorChange =

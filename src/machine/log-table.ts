@@ -6,7 +6,7 @@
  * a checkpoint compares the objects to find out what has changed.
  */
 import { assert } from "../common/assert.js";
-import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint.js";
+import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 
 /** Name of log 0, which always exists. */
 export const defaultLogName = "default";

@@ -12,9 +12,9 @@ import { crc32 } from "node:zlib";
 
 import { InvariantError, assert } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import type { Checkpoint, NamedLogs } from "../storage/checkpoint.js";
-import { formatVersionMax, formatWithLogs } from "../storage/checkpoint.js";
-import type { CommitLogs } from "../storage/commit-logs.js";
+import type { Checkpoint, NamedLogs } from "../storage/checkpoint/checkpoint.js";
+import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { FrameHeader } from "../storage/frame.js";
 import { frameBody, frameKinds, framePreamble, readHeader } from "../storage/frame.js";
 import type { Condition } from "./command.js";

@@ -13,7 +13,7 @@ import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
-import type { Cluster } from "../service/cluster.js";
+import type { Cluster } from "../service/cluster/cluster.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { FormationState, Identity } from "../storage/identity.js";
 import type { FormAnswer, FormRequest } from "./formation.js";

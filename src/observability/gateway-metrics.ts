@@ -2,7 +2,7 @@
  * The metrics of a gateway, for Prometheus. They describe the cluster as the gateway sees it.
  *
  * A gateway doesn't count appends and records, because the nodes do that already. A test compares
- * docs/metrics.md with this file.
+ * docs/reference/metrics.md with this file.
  */
 import type { GaugeTable } from "./gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";

@@ -11,8 +11,8 @@ export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal", "s
 export type LogLevel = (typeof logLevels)[number];
 
 /**
- * Logs events. `event` is a fixed name in kebab-case that docs/log-events.md lists. Values go into
- * the fields.
+ * Logs events. `event` is a fixed name in kebab-case that docs/reference/log-events.md lists.
+ * Values go into the fields.
  */
 export interface Logger {
   debug(fields: object, event: string): void;

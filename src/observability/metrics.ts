@@ -2,8 +2,8 @@
  * The metrics of a node, for Prometheus.
  *
  * Gauges are read from the node at each scrape, so they don't slow down appends. Only the metrics
- * of appends are updated with each append. Names end in their unit. A test compares docs/metrics.md
- * with this file.
+ * of appends are updated with each append. Names end in their unit. A test compares
+ * docs/reference/metrics.md with this file.
  */
 import { Counter, Histogram } from "prom-client";
 

@@ -4,7 +4,7 @@
  *
  * The log must never contain record data, so a buffer among the fields is replaced by its length.
  * Logging must never stop the node either. So the destination writes lines in the background, and
- * drops lines if too many are waiting to be written (cli/log-output.ts).
+ * drops lines if too many are waiting to be written (cli/proglog-node/log-output.ts).
  */
 import { pino } from "pino";
 import type { DestinationStream, Logger as PinoLogger } from "pino";

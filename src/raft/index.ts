@@ -1,6 +1,6 @@
 /**
  * Exports of the Raft core. raft.ts says what the core is, effects.ts defines the contract with the
- * host, and docs/raft.md lists the rules and the file that implements each.
+ * host, and docs/internals/raft.md lists the rules and the file that implements each.
  */
 export * from "./effects.js";
 export { emptyLogImage } from "./log.js";

@@ -3,8 +3,8 @@
  * O(members).
  *
  * If an invariant is broken, the node stops, because its state can't be trusted (LogCabin does the
- * same). The checks include the invariants I5, I8 and I9 of docs/simulator.md. The simulator also
- * checks I8 across restarts.
+ * same). The checks include the invariants I5, I8 and I9 of docs/internals/simulator.md. The
+ * simulator also checks I8 across restarts.
  */
 import { assert } from "../common/assert.js";
 import type { NodeId } from "./message.js";

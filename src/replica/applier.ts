@@ -13,7 +13,7 @@
 import type { Clock, Timer } from "../common/clock.js";
 import type { Applied, Input, StateMachine } from "../machine/state-machine.js";
 import type { Entry, Raft } from "../raft/index.js";
-import type { CommitLogs } from "../storage/commit-logs.js";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 
 export interface ApplierParts {
   readonly raft: Pick<Raft, "entry" | "termAt">;

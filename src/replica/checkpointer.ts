@@ -11,10 +11,10 @@
  */
 import type { Clock } from "../common/clock.js";
 import type { Logger } from "../observability/logger.js";
-import type { Checkpoint, CheckpointStore } from "../storage/checkpoint.js";
-import type { CommitLogs } from "../storage/commit-logs.js";
-import type { RaftLogStore } from "../storage/raft-log.js";
-import type { ReplicaObserver } from "./observer.js";
+import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import type { RaftLogStore } from "../storage/raft-log/raft-log.js";
+import type { ReplicaObserver } from "./watch/observer.js";
 
 interface CheckpointerParts {
   readonly logs: Pick<

@@ -1,6 +1,6 @@
 /**
- * The key indexes of a node's logs (storage/key-index.ts): which logs have an index, and when each
- * index is opened, extended and closed.
+ * The key indexes of a node's logs (storage/keys/key-index.ts): which logs have an index, and when
+ * each index is opened, extended and closed.
  *
  * An index is built in the background, and never delays an append. An index that nobody uses takes
  * no memory.
@@ -8,11 +8,11 @@
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { RecordBatch } from "../common/record.js";
-import { Turns } from "../common/turns.js";
+import { Turns } from "../common/read-budget.js";
 import type { Logger } from "../observability/logger.js";
-import type { CommitLogs } from "../storage/commit-logs.js";
-import type { Disk } from "../storage/disk.js";
-import { KeyIndex } from "../storage/key-index.js";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import type { Disk } from "../storage/disk/disk.js";
+import { KeyIndex } from "../storage/keys/key-index.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;

@@ -20,16 +20,21 @@ import type {
   RaftOptions,
 } from "../raft/index.js";
 import { Raft } from "../raft/index.js";
-import type { Checkpoint } from "../storage/checkpoint.js";
-import { emptyCheckpoint } from "../storage/checkpoint.js";
-import type { CommitLogOptions } from "../storage/commit-log.js";
-import { CommitLogs } from "../storage/commit-logs.js";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
+import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
+import { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { DamageError } from "../storage/damage.js";
-import type { EntryPlaces } from "../storage/entry-places.js";
+import type { EntryPlaces } from "../storage/raft-log/entry-places.js";
 import { stampSlot } from "../storage/frame.js";
-import { checkCovered, checkFollows, checkTerm, isOvertaken } from "../storage/log-fit.js";
-import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log.js";
-import { RaftLogStore } from "../storage/raft-log.js";
+import {
+  checkCovered,
+  checkFollows,
+  checkTerm,
+  isOvertaken,
+} from "../storage/checkpoint/checkpoint-check.js";
+import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
+import { RaftLogStore } from "../storage/raft-log/raft-log.js";
 import { frameOf, parseConfiguration } from "./entry-frame.js";
 import type { ReplicaParts } from "./loop.js";
 import { Replica } from "./replica.js";

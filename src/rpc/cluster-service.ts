@@ -6,8 +6,8 @@
  */
 import type { Server, ServerWritableStream, UntypedServiceImplementation } from "@grpc/grpc-js";
 
-import { unlessAborted } from "../client/operations.js";
-import type { ClusterChange } from "../common/cluster-change.js";
+import { unlessAborted } from "../client/core/open-calls.js";
+import type { ClusterChange } from "../common/api/cluster-change.js";
 import { ProglogError } from "../common/errors.js";
 import { parseTags } from "../common/tags.js";
 import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
@@ -30,12 +30,12 @@ import type {
 import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
 import type { ClusterProposal, ClusterService } from "../service/api.js";
-import type { ClusterBackups } from "../service/cluster-backups.js";
+import type { ClusterBackups } from "../service/logs/cluster-backups.js";
 import type { ChangeRequest, ChangeResponse } from "../wire/cluster-change.js";
 import { changeMethodNames } from "../wire/cluster-change.js";
 import { requireAddress } from "../wire/addresses.js";
-import type { CallGate } from "./call-gate.js";
-import { tolerant } from "./call-gate.js";
+import type { CallGate } from "./server/call-gate.js";
+import { tolerant } from "./server/call-gate.js";
 
 /** Maximum number of characters in a field of a member. */
 const textLengthMax = 512;

@@ -4,16 +4,16 @@
  *
  * Every failure is a ProglogError. Every wait ends, by its own deadline or by its signal.
  */
-import type { ClusterStatus, MemberStatus } from "../client/cluster-status.js";
-import type { ChangeAnswer, ClusterChange } from "../common/cluster-change.js";
+import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
+import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import type {
   CursorDescription,
   CursorMove,
   CursorRequest,
   LogDescription,
   LogSettings,
-} from "../common/log-description.js";
-import type { KeyCondition, KeyMatch } from "../common/keys.js";
+} from "../common/api/log-description.js";
+import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Tags } from "../common/tags.js";
 import type { ProducerSequence } from "../machine/producers.js";
@@ -21,7 +21,7 @@ import type { Span } from "../observability/tracing.js";
 import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
 import type { Pledge } from "../storage/identity.js";
-import type { Explanation } from "./explanation.js";
+import type { Explanation } from "./explain/types.js";
 
 /**
  * How many members must have an append on disk before the append is answered: a majority of the
@@ -219,7 +219,7 @@ export type {
   CursorRequest,
   LogDescription,
   LogSettings,
-} from "../common/log-description.js";
+} from "../common/api/log-description.js";
 
 export interface LogsRequest {
   /** Only logs whose names start with this. */
@@ -292,11 +292,11 @@ export interface PutLog {
   readonly isNew: boolean;
 }
 
-export type { ClusterStatus, MemberStatus } from "../client/cluster-status.js";
+export type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
 
 export type MemberRole = MemberStatus["role"];
 
-/** What happens to members. docs/http.md has the same table. */
+/** What happens to members. docs/reference/http.md has the same table. */
 export const membershipEventTable = {
   "member-joined": "a node was added to the cluster",
   "member-left": "a member left the cluster or was removed",

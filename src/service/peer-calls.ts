@@ -6,7 +6,7 @@
  * another cluster. Such a node answers only `identify`, `explain`, `form`, and a `join` that the
  * joining node itself sends.
  */
-import type { ChangeAnswer, ClusterChange } from "../common/cluster-change.js";
+import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import type { LeaderHint } from "../common/errors.js";
 import type { ProducerSequence } from "../machine/producers.js";
 import type {
@@ -26,7 +26,7 @@ import type {
   NodeIdentity,
   PutLog,
 } from "./api.js";
-import type { Explanation } from "./explanation.js";
+import type { Explanation } from "./explain/types.js";
 
 export interface PeerCalls {
   identify(rpcAddr: string): Promise<NodeIdentity>;

@@ -48,11 +48,11 @@ import { countRecords } from "../common/record.js";
 import type { Random } from "../common/random.js";
 import { randomInteger } from "../common/random.js";
 import { ByteQueue } from "./byte-queue.js";
-import type { LogRow } from "./checkpoint.js";
-import { formatVersionMax } from "./checkpoint.js";
+import type { LogRow } from "./checkpoint/checkpoint.js";
+import { formatVersionMax } from "./checkpoint/checkpoint.js";
 import { DamageError } from "./damage.js";
-import type { DiskFile } from "./disk.js";
-import { writeAll } from "./disk.js";
+import type { DiskFile } from "./disk/disk.js";
+import { writeAll } from "./disk/disk.js";
 import type { FrameHeader } from "./frame.js";
 import {
   frameBody,
@@ -65,7 +65,7 @@ import {
   readHeader,
   sealHeader,
 } from "./frame.js";
-import type { SegmentRef } from "./segment.js";
+import type { SegmentRef } from "./commit-log/segment.js";
 
 export const backupHeaderBytes = 112;
 export const backupTrailerBytes = 48;

@@ -5,7 +5,7 @@
  * Damage is never cut off and never served. The caller must refuse to start, or to read the damaged
  * part, until the data has been restored from a peer.
  */
-import { DiskError } from "./disk.js";
+import { DiskError } from "./disk/disk.js";
 
 export class DamageError extends Error {
   override readonly name = "DamageError";

@@ -7,12 +7,12 @@
  */
 import { crc32 } from "node:zlib";
 
-import { commitLogDefaults } from "./commit-log.js";
+import { commitLogDefaults } from "./commit-log/commit-log.js";
 import { DamageError, IntactDataError } from "./damage.js";
-import type { Disk } from "./disk.js";
-import { DiskError, readWholeFile, replaceFile } from "./disk.js";
-import { raftLogDefaults } from "./raft-log.js";
-import { namedDirectory } from "./segment.js";
+import type { Disk } from "./disk/disk.js";
+import { DiskError, readWholeFile, replaceFile } from "./disk/disk.js";
+import { raftLogDefaults } from "./raft-log/raft-log.js";
+import { namedDirectory } from "./commit-log/segment.js";
 
 const fileName = "identity.json";
 const copyName = "identity-copy.json";

@@ -1,7 +1,7 @@
 /**
  * `proglog/testing`: runs a whole cluster in one process, on a simulated network, simulated disks
  * and a simulated clock. It is for the tests of programs that use proglog, and works with any test
- * runner. See docs/testing-your-program.md.
+ * runner. See docs/guide/testing-your-program.md.
  *
  * Only what this file exports is part of the package's contract.
  */

@@ -6,13 +6,13 @@
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
 import { PartedClient } from "../client/client.js";
-import type { RecordLoop } from "../client/client-log.js";
-import { Hold } from "../client/operations.js";
-import type { ClientOptions } from "../client/options.js";
+import type { RecordLoop } from "../client/grpc/client-log.js";
+import { Hold } from "../client/core/open-calls.js";
+import type { ClientOptions } from "../client/grpc/options.js";
 import type { SeededRandom } from "./seeded-random.js";
-import { SimulatedChannels } from "./simulated-channel.js";
-import type { SimulatedNetwork } from "./simulated-network.js";
-import { SimulatedProcess } from "./simulated-process.js";
+import { SimulatedChannels } from "./simulated/channel.js";
+import type { SimulatedNetwork } from "./simulated/network.js";
+import { SimulatedProcess } from "./simulated/process.js";
 import type { VirtualTime } from "./virtual-time.js";
 
 /**

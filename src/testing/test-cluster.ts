@@ -11,14 +11,14 @@
  */
 import { crc32 } from "node:zlib";
 
-import { nodeOptions } from "../agent/options.js";
-import type { NodeOptions } from "../agent/options.js";
-import { refuseUnknownOptions } from "../client/known-options.js";
+import { nodeOptions } from "../agent/options/options.js";
+import type { NodeOptions } from "../agent/options/options.js";
+import { refuseUnknownOptions } from "../client/core/known-options.js";
 import { sleep } from "../common/clock.js";
 import { shownValue } from "../common/shown-value.js";
 import { systemClock } from "../common/system.js";
 import { SeededRandom } from "./seeded-random.js";
-import { SimulatedNetwork, goodLink } from "./simulated-network.js";
+import { SimulatedNetwork, goodLink } from "./simulated/network.js";
 import { TestClient } from "./test-client.js";
 import type { TestClientOptions } from "./test-client.js";
 import { TestNode } from "./test-node.js";
@@ -50,7 +50,7 @@ export interface TestClusterOptions {
    * 1.
    */
   readonly diskLatencyMs?: number;
-  /** Options of the nodes (see docs/options.md). */
+  /** Options of the nodes (see docs/reference/options.md). */
   readonly options?: Partial<
     Pick<
       NodeOptions,

@@ -5,18 +5,18 @@
  * If a test asks for an impossible fault, such as a crash of a node that is down, the method throws
  * at once. Otherwise the test could pass although its fault never happened.
  */
-import type { NodeOptions } from "../agent/options.js";
-import { refuseUnknownOptions } from "../client/known-options.js";
+import type { NodeOptions } from "../agent/options/options.js";
+import { refuseUnknownOptions } from "../client/core/known-options.js";
 import { sleep } from "../common/clock.js";
 import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
 import type { MemberRole } from "../service/api.js";
 import type { SeededRandom } from "./seeded-random.js";
-import { SimulatedDisk } from "./simulated-disk.js";
-import type { DiskCall, DiskVerdict } from "./simulated-disk.js";
-import type { SimulatedNetwork } from "./simulated-network.js";
-import { SimulatedNode } from "./simulated-node.js";
-import type { NodeLife } from "./simulated-node.js";
+import { SimulatedDisk } from "./simulated/disk.js";
+import type { DiskCall, DiskVerdict } from "./simulated/disk.js";
+import type { SimulatedNetwork } from "./simulated/network.js";
+import { SimulatedNode } from "./simulated/node.js";
+import type { NodeLife } from "./simulated/node.js";
 import type { EventOwner, SimulatedEvent } from "./simulation.js";
 import type { VirtualTime } from "./virtual-time.js";
 

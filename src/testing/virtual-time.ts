@@ -10,7 +10,7 @@
  * `followMsMax` passes while the program awaits only loops that follow the log.
  */
 import { sleep } from "../common/clock.js";
-import { SimulatedProcess } from "./simulated-process.js";
+import { SimulatedProcess } from "./simulated/process.js";
 import { Simulation } from "./simulation.js";
 import type { AfterMicrotasks } from "./simulation.js";
 

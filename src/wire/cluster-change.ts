@@ -2,7 +2,7 @@
  * How a change of the cluster travels over gRPC. Each kind of change has its own gRPC method. Don't
  * merge these methods into one, because nodes and clients of other releases call them.
  */
-import type { ChangeAnswer, ClusterChange } from "../common/cluster-change.js";
+import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import { ClusterServiceService as methods } from "../gen/cluster/v1/cluster.js";
 
 type ChangeType = ClusterChange["type"];

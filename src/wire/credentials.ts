@@ -51,8 +51,8 @@ abstract class WrappedCredentials extends ChannelCredentials {
 
 /**
  * Adds a token to other credentials. grpc-js itself sends tokens only over TLS, because anyone on
- * the network could read a token that is sent in plain text. docs/security.md explains when a token
- * without TLS is acceptable.
+ * the network could read a token that is sent in plain text. docs/operate/security.md explains when
+ * a token without TLS is acceptable.
  */
 class TokenCredentials extends WrappedCredentials {
   readonly #token: CallCredentials;

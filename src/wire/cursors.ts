@@ -3,7 +3,7 @@
  * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
 import { ProglogError } from "../common/errors.js";
-import type { CursorDescription, CursorRequest } from "../common/log-description.js";
+import type { CursorDescription, CursorRequest } from "../common/api/log-description.js";
 import type { ChangeCursorRequest, Cursor } from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 

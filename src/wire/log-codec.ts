@@ -11,11 +11,11 @@
  * refused in every message. Otherwise, the id would be decoded with replacement characters, and
  * could match another producer's id.
  */
-import { togetherMax } from "../common/append-terms.js";
+import { togetherMax } from "../common/api/append-terms.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
-import type { KeyCondition } from "../common/keys.js";
-import type { CursorMove } from "../common/log-description.js";
+import type { KeyCondition } from "../common/api/keys.js";
+import type { CursorMove } from "../common/api/log-description.js";
 import type { RecordBatch } from "../common/record.js";
 import { tracesMax } from "../common/traceparent.js";
 import { LogService, ProduceError, ProduceRequest } from "../gen/log/v1/log.js";

@@ -3,7 +3,7 @@
  * the messages, offsets, sizes and durations are bigints.
  */
 import { ProglogError } from "../common/errors.js";
-import type { LogDescription, LogSettings } from "../common/log-description.js";
+import type { LogDescription, LogSettings } from "../common/api/log-description.js";
 import type { LogDescription as WireLog, PutLogRequest } from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 

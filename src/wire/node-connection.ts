@@ -16,8 +16,8 @@ import { requireAddress } from "./addresses.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { holdChannel } from "./held-channel.js";
-import type { SpreadCall } from "./spread-calls.js";
-import { SpreadCalls } from "./spread-calls.js";
+import type { SpreadCall } from "./connection-pool.js";
+import { SpreadCalls } from "./connection-pool.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
 export const clusterIdKey = "proglog-cluster-id";

@@ -1,6 +1,6 @@
 /**
  * Reads and writes the fields of a protobuf message by hand, for the codecs of the messages that
- * carry most of the data: log-codec.ts and rpc/raft-codec.ts.
+ * carry most of the data: log-codec.ts and rpc/peer/raft-codec.ts.
  *
  * Bytes are read as views of the message, and copied once when they are written. Malformed input is
  * refused with a reason. Invariant: a reader never reads past the end of its message.

@@ -13,7 +13,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 
 import { startNode } from "../../src/index.js";
 import type { EmbeddedNode } from "../../src/index.js";
-import { inspectDirectory } from "../../src/storage/inspect.js";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
 import { unpackFormat } from "./packed.js";
 
 const formats = [1, 2, 3];

@@ -4,11 +4,11 @@
  *
  * The next damage waits until the cluster is healthy again. Only the last group of frames that a
  * node wrote to its Raft log is spared: damage there can't be told from a torn write
- * (docs/formats.md).
+ * (docs/reference/formats.md).
  */
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { SimulatedDirectory } from "../../src/testing/simulated-file-system.js";
-import type { SimulatedNode } from "../../src/testing/simulated-node.js";
+import { SimulatedDirectory } from "../../src/testing/simulated/file-system.js";
+import type { SimulatedNode } from "../../src/testing/simulated/node.js";
 import { provenBytes, namedSegments } from "./durable-image.js";
 import type { Faults } from "./faults.js";
 import type { World } from "./world.js";

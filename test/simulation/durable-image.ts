@@ -12,14 +12,14 @@ import {
   isBodyValid,
   readHeader,
 } from "../../src/storage/frame.js";
-import { raftFileHeaderBytes, sequenceOf } from "../../src/storage/raft-file.js";
-import type { LogState, NamedLogs } from "../../src/storage/checkpoint.js";
-import type { SegmentRef } from "../../src/storage/segment.js";
-import { segmentPath } from "../../src/storage/segment.js";
-import { checkpointFile } from "../../src/testing/simulated-checkpoints.js";
-import type { SimulatedDisk } from "../../src/testing/simulated-disk.js";
-import type { SparseImage } from "../../src/testing/simulated-file-system.js";
-import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated-file-system.js";
+import { raftFileHeaderBytes, sequenceOf } from "../../src/storage/raft-log/raft-file.js";
+import type { LogState, NamedLogs } from "../../src/storage/checkpoint/checkpoint.js";
+import type { SegmentRef } from "../../src/storage/commit-log/segment.js";
+import { segmentPath } from "../../src/storage/commit-log/segment.js";
+import { checkpointFile } from "../../src/testing/simulated/checkpoints.js";
+import type { SimulatedDisk } from "../../src/testing/simulated/disk.js";
+import type { SparseImage } from "../../src/testing/simulated/file-system.js";
+import { SimulatedDirectory, SimulatedInode } from "../../src/testing/simulated/file-system.js";
 
 export interface DurableImage {
   readonly term: number;
@@ -138,7 +138,7 @@ function readFrames(bytes: Buffer): readonly HeldFrame[] {
 
 /**
  * Returns how much of a Raft log file had been durable before its last frame was written. Damage
- * before this position can't be mistaken for a torn tail (see docs/formats.md).
+ * before this position can't be mistaken for a torn tail (see docs/reference/formats.md).
  */
 export function provenBytes(bytes: Buffer): number {
   if (bytes.length < raftFileHeaderBytes) return 0;

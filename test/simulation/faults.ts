@@ -8,13 +8,13 @@
 import { ProglogError } from "../../src/common/errors.js";
 import { StartError } from "../../src/agent/start-error.js";
 import type { Configuration, Member } from "../../src/raft/index.js";
-import { DiskError } from "../../src/storage/disk.js";
-import { raftFileHeaderBytes } from "../../src/storage/raft-file.js";
+import { DiskError } from "../../src/storage/disk/disk.js";
+import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { CrashMode, DiskCall, DiskVerdict } from "../../src/testing/simulated-disk.js";
-import { SimulatedDirectory } from "../../src/testing/simulated-file-system.js";
-import type { SimulatedProcess } from "../../src/testing/simulated-process.js";
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated-node.js";
+import type { CrashMode, DiskCall, DiskVerdict } from "../../src/testing/simulated/disk.js";
+import { SimulatedDirectory } from "../../src/testing/simulated/file-system.js";
+import type { SimulatedProcess } from "../../src/testing/simulated/process.js";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { FaultClass } from "./plan.js";
 import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
 import { Silences } from "./silences.js";
@@ -613,7 +613,7 @@ export class Faults {
     const isRaft = path.startsWith("raft");
     const held = node.disk.durableBytes(path) ?? Buffer.alloc(0);
     // The newest Raft file is only prepared, and the one before it is being written. Damage to the
-    // last synced write of that file can't be told from a torn tail (see docs/formats.md).
+    // last synced write of that file can't be told from a torn tail (see docs/reference/formats.md).
     const isSealed = !isRaft || rafts.indexOf(path) < rafts.length - 2;
     const bytes = isSealed ? held.length : provenBytes(held);
     const from = isRaft ? raftFileHeaderBytes : 0;

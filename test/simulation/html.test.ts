@@ -13,9 +13,9 @@ import { promisify } from "node:util";
 
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { skipWithout } from "../needs.js";
-import { pageDataOf } from "./html-model.js";
-import { htmlOf, scriptJson } from "./html.js";
+import { skipWithout } from "../support/needs.js";
+import { pageDataOf } from "../../scripts/viewer/html-model.js";
+import { htmlOf, scriptJson } from "../../scripts/viewer/html.js";
 import type { RunReport } from "./run.js";
 import { runSeed } from "./run.js";
 import { Violation } from "./world.js";

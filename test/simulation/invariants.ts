@@ -1,5 +1,5 @@
 /**
- * The invariants that must hold after every step of a run, whatever the faults. docs/simulator.md
+ * The invariants that must hold after every step of a run, whatever the faults. docs/internals/simulator.md
  * lists them.
  *
  * The checker sees what nodes report about themselves, the messages they send, and the durable
@@ -10,9 +10,9 @@ import { crc32 } from "node:zlib";
 
 import type { Message, NodeId } from "../../src/raft/index.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated-node.js";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import { durableImage, faultOfCheckpoint } from "./durable-image.js";
-import { usurperOf } from "./usurper.js";
+import { usurperOf } from "./programs/usurper.js";
 import type { World } from "./world.js";
 
 /** The last observed state of a node, within one life of its process. */

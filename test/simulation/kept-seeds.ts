@@ -2,7 +2,7 @@
  * Seeds that once failed, each with the bug that it found. `npm test` runs them all.
  *
  * A change of the simulator can change what a seed does. So each bug also has a mutant that brings
- * it back (test/mutants).
+ * it back (test/simulation/mutants).
  */
 export interface KeptSeed {
   readonly seed: number;

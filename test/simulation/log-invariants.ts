@@ -2,7 +2,7 @@
  * The invariants of named logs and cursors. Nodes that have applied the same entries have the same
  * logs, with the same settings and bounds, and the same cursors.
  */
-import type { NodeLife, SimulatedNode } from "../../src/testing/simulated-node.js";
+import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 
 export class LogInvariants {

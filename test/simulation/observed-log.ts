@@ -1,5 +1,5 @@
 /** What clients were told about one log. The checks of a run compare it with what nodes hold. */
-import { HistoryRecorder } from "../history/history.js";
+import { HistoryRecorder } from "./history/history.js";
 import { Times } from "./times.js";
 
 export class ObservedLog {

@@ -5,10 +5,10 @@
  * Each seed turns whole classes of faults on or off (swarm testing). A bug that needs one fault
  * often stays hidden if another fault keeps the cluster from getting that far.
  */
-import { nodeOptions } from "../../src/agent/options.js";
+import { nodeOptions } from "../../src/agent/options/options.js";
 import type { NodeLimits } from "../../src/agent/node-core.js";
-import type { NodeOptions } from "../../src/agent/options.js";
-import type { LinkFaults } from "../../src/testing/simulated-network.js";
+import type { NodeOptions } from "../../src/agent/options/options.js";
+import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";

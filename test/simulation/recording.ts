@@ -6,7 +6,7 @@
  * recording doesn't change a run.
  */
 import type { Message, NodeId } from "../../src/raft/index.js";
-import type { SimulatedNode } from "../../src/testing/simulated-node.js";
+import type { SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { TraceEvent } from "./trace.js";
 import type { World } from "./world.js";
 

@@ -10,8 +10,8 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
 import { keptSeeds } from "./kept-seeds.js";
-import { runMany } from "./many.js";
-import type { SeedRun } from "./many.js";
+import { runMany } from "./programs/many.js";
+import type { SeedRun } from "./programs/many.js";
 import { firstDamageSeed, firstLogSeed, firstModelSeed, modelSteps } from "./plan.js";
 
 const seedCount = Number(process.env["PROGLOG_SIM_SEEDS"] ?? 200);

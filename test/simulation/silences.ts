@@ -3,7 +3,7 @@
  * a deposed leader that programs still talk to.
  */
 import type { SeededRandom } from "../../src/testing/seeded-random.js";
-import type { SimulatedNode } from "../../src/testing/simulated-node.js";
+import type { SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 
 export class Silences {

@@ -11,9 +11,9 @@ import { parseArgs } from "node:util";
 
 import type { RunReport } from "./run.js";
 import { runSeed } from "./run.js";
-import { htmlOf } from "./html.js";
-import type { SeedRun } from "./many.js";
-import { replayCommand, runMany } from "./many.js";
+import { htmlOf } from "../../scripts/viewer/html.js";
+import type { SeedRun } from "./programs/many.js";
+import { replayCommand, runMany } from "./programs/many.js";
 import type { SeedResult } from "./summary.js";
 import { Summary, resultOf } from "./summary.js";
 import { formatEvent } from "./trace.js";

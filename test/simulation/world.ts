@@ -4,13 +4,13 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { NodeOptions } from "../../src/agent/options.js";
+import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { Logger } from "../../src/observability/logger.js";
-import { encodeCheckpoint } from "../../src/replica/snapshot-parts.js";
+import { encodeCheckpoint } from "../../src/replica/snapshot/snapshot-parts.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { SimulatedDisk } from "../../src/testing/simulated-disk.js";
-import { SimulatedNetwork } from "../../src/testing/simulated-network.js";
-import { SimulatedNode } from "../../src/testing/simulated-node.js";
+import { SimulatedDisk } from "../../src/testing/simulated/disk.js";
+import { SimulatedNetwork } from "../../src/testing/simulated/network.js";
+import { SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { EventOwner, SimulatedEvent } from "../../src/testing/simulation.js";
 import { Simulation } from "../../src/testing/simulation.js";
 import { ObservedLog } from "./observed-log.js";

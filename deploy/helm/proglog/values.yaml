@@ -1,8 +1,8 @@
-# Values of the chart. docs/kubernetes.md explains how to use them. Unknown values are refused
+# Values of the chart. docs/operate/kubernetes.md explains how to use them. Unknown values are refused
 # (values.schema.json).
 
 # Number of nodes. 3 nodes survive the loss of one, 5 the loss of two. An even number is no safer
-# than the odd number below it. Remove members before you lower it (docs/kubernetes.md).
+# than the odd number below it. Remove members before you lower it (docs/operate/kubernetes.md).
 replicas: 3
 
 # There is no published image. Build one from deploy/Dockerfile and push it to your own registry.
@@ -17,7 +17,7 @@ nameOverride: ""
 fullnameOverride: ""
 clusterDomain: cluster.local
 
-# Options of the nodes, by their keys in the options file (docs/options.md). The chart itself sets
+# Options of the nodes, by their keys in the options file (docs/reference/options.md). The chart itself sets
 # names, addresses, the data directory and --join.
 options:
   # Every node accepts writes and relays them to the leader. A redirect to a pod's name would lead
@@ -29,7 +29,7 @@ options:
 extraEnv: []
 
 # Name of a Secret with the access file of the nodes under the key access.yaml, and a token that may
-# read under the key token (docs/security.md). Without it, everyone who can reach the ports may do
+# read under the key token (docs/operate/security.md). Without it, everyone who can reach the ports may do
 # anything.
 accessSecret: ""
 
@@ -88,7 +88,7 @@ antiAffinity:
   topologyKey: kubernetes.io/hostname
 
 # The zone of each pod, starting with pod 0. Only needed before Kubernetes 1.35, and only if there
-# are more nodes than voters (docs/kubernetes.md).
+# are more nodes than voters (docs/operate/kubernetes.md).
 zones: []
 
 # Seconds between the removal of a pod from its Services and the signal to stop.
@@ -128,7 +128,7 @@ serviceAccount:
   name: ""
   annotations: {}
 
-# Gateways: processes without data that serve REST for the whole cluster (docs/start.md).
+# Gateways: processes without data that serve REST for the whole cluster (docs/operate/start.md).
 gateway:
   enabled: false
   replicas: 2
@@ -150,7 +150,7 @@ networkPolicy:
   # Clients that can reach only the gateways.
   gatewayClients: []
 
-# Objects for Prometheus and Grafana (docs/kubernetes.md). serviceMonitor and alerts need the
+# Objects for Prometheus and Grafana (docs/operate/kubernetes.md). serviceMonitor and alerts need the
 # Prometheus Operator. `labels` are added to each object, because many installations only look for
 # objects with certain labels.
 monitoring:

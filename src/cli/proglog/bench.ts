@@ -5,7 +5,7 @@
  */
 import type { Argv } from "yargs";
 
-import type { SplitArguments } from "../node-flags.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { integerOf, isOn, textFlag } from "./flags.js";

@@ -8,14 +8,14 @@
 import yargs from "yargs";
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/usage-error.js";
+import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
 import { withState } from "../../common/traceparent.js";
-import type { SplitArguments } from "../node-flags.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import { refuseHelpValues, usageMessage, withPemJoined } from "../usage.js";
 import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
-import { complaintOf } from "./complaint.js";
+import { complaintOf } from "./error-line.js";
 import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
 import { addConnectionFlags, connectionOf, globalGroup } from "./flags.js";
 import type { Connection } from "./flags.js";

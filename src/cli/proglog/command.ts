@@ -6,9 +6,9 @@
 import type { Argv } from "yargs";
 
 import type { Client } from "../../client/client.js";
-import type { SecretOptions } from "../../client/secrets.js";
+import type { SecretOptions } from "../../client/grpc/secrets.js";
 import type { Clock } from "../../common/clock.js";
-import type { SplitArguments } from "../node-flags.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Output } from "./output.js";
 import type { ProglogSurroundings } from "./surroundings.js";
 

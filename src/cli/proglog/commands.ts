@@ -8,11 +8,11 @@ import type { ProglogCommand } from "./command.js";
 import { consumeCommand } from "./consume.js";
 import { cursorsCommand } from "./cursors.js";
 import { logsCommand } from "./logs.js";
-import { membersCommand } from "./members.js";
+import { membersCommand } from "./members/members.js";
 import { produceCommand } from "./produce.js";
-import { backupCommand, restoreCommand } from "./saving.js";
+import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
 import { statusCommand } from "./status.js";
-import { transferLeaderCommand } from "./transfer-leader.js";
+import { transferLeaderCommand } from "./members/transfer-leader.js";
 
 export const proglogCommands: readonly ProglogCommand[] = [
   produceCommand,

@@ -15,17 +15,17 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/usage-error.js";
-import { CursorRecord } from "../../client/cursor-record.js";
-import type { KeyOptions } from "../../client/key-options.js";
-import type { Consistency, From } from "../../client/read-options.js";
-import type { ConsumedRecord } from "../../client/record.js";
+import { UsageError } from "../../agent/options/usage-error.js";
+import { CursorRecord } from "../../client/core/cursors/cursor-record.js";
+import type { KeyOptions } from "../../client/core/key-options.js";
+import type { Consistency, From } from "../../client/core/read-options.js";
+import type { ConsumedRecord } from "../../client/grpc/record.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
-import { parseTimestamp } from "../../http/query.js";
-import { recordJson } from "../../http/representation.js";
-import type { SplitArguments } from "../node-flags.js";
+import { parseTimestamp } from "../../http/request/query.js";
+import { recordJson } from "../../http/response/representation.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { integerOf, isOn, logFlag, textFlag, textOf } from "./flags.js";

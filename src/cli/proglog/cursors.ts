@@ -6,9 +6,9 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/usage-error.js";
-import type { CursorDescription } from "../../common/log-description.js";
-import type { SplitArguments } from "../node-flags.js";
+import { UsageError } from "../../agent/options/usage-error.js";
+import type { CursorDescription } from "../../common/api/log-description.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logFlag } from "./flags.js";

@@ -1,9 +1,9 @@
 /**
  * The exit codes of `proglog`, for scripts.
  *
- * A test checks that docs/cli.md has the same table.
+ * A test checks that docs/reference/cli.md has the same table.
  */
-import { UsageError } from "../../agent/usage-error.js";
+import { UsageError } from "../../agent/options/usage-error.js";
 import { ProglogError } from "../../common/errors.js";
 
 export const exitCodes = {

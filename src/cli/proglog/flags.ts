@@ -6,12 +6,12 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/usage-error.js";
+import { UsageError } from "../../agent/options/usage-error.js";
 import { isAddress } from "../../wire/addresses.js";
-import type { SecretOptions } from "../../client/secrets.js";
-import { isToken } from "../../client/token.js";
+import type { SecretOptions } from "../../client/grpc/secrets.js";
+import { isToken } from "../../client/core/token.js";
 import { shownValue } from "../../common/shown-value.js";
-import type { SplitArguments } from "../node-flags.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 
 /** A flag with one value. */
 export const textFlag = { string: true, nargs: 1 } as const;

@@ -7,7 +7,7 @@ import { get as getPlain } from "node:http";
 import { get as getSecure } from "node:https";
 import type { IncomingMessage } from "node:http";
 
-import { parseStatus } from "../../client/cluster-status.js";
+import { parseStatus } from "../../common/api/cluster-status.js";
 import type { Clock } from "../../common/clock.js";
 import type { Secrets } from "../../wire/credentials.js";
 

@@ -6,15 +6,15 @@
  */
 import type { Argv } from "yargs";
 
-import { formatBytes, readValue } from "../../agent/option-kinds.js";
-import { optionTable } from "../../agent/option-table.js";
-import { UsageError } from "../../agent/usage-error.js";
+import { formatBytes, readValue } from "../../agent/options/option-kinds.js";
+import { optionTable } from "../../agent/options/option-table.js";
+import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
-import type { AdminOptions } from "../../client/leader-calls.js";
+import type { AdminOptions } from "../../client/grpc/leader-calls.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
-import type { LogDescription, LogSettings } from "../../common/log-description.js";
-import type { SplitArguments } from "../node-flags.js";
+import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, textFlag, textOf } from "./flags.js";

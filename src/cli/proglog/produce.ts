@@ -7,16 +7,16 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/usage-error.js";
-import type { ClientLog } from "../../client/client-log.js";
-import type { ProduceOptions, Receipt } from "../../client/producer.js";
-import { JsonValue } from "../../client/record.js";
-import type { RecordValue } from "../../client/record.js";
+import { UsageError } from "../../agent/options/usage-error.js";
+import type { ClientLog } from "../../client/grpc/client-log.js";
+import type { ProduceOptions, Receipt } from "../../client/grpc/produce/producer.js";
+import { JsonValue } from "../../client/grpc/record.js";
+import type { RecordValue } from "../../client/grpc/record.js";
 import { ProglogError } from "../../common/errors.js";
-import { timestampText } from "../../http/representation.js";
-import type { SplitArguments } from "../node-flags.js";
+import { timestampText } from "../../http/response/representation.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "./command.js";
-import { complaintOf } from "./complaint.js";
+import { complaintOf } from "./error-line.js";
 import { exitCodeOf, exitCodes } from "./exit-codes.js";
 import { integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
 import { linesOf } from "./lines.js";

@@ -5,13 +5,13 @@
  */
 import type { Argv } from "yargs";
 
-import type { ClusterStatus, Explanation } from "../../client/cluster-admin.js";
-import type { LogDescription } from "../../common/log-description.js";
-import { counted } from "../../service/explanation.js";
+import type { ClusterStatus, Explanation } from "../../client/grpc/cluster-admin.js";
+import type { LogDescription } from "../../common/api/log-description.js";
+import { counted } from "../../service/explain/types.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
-import { memberLines } from "./member-lines.js";
+import { memberLines } from "./members/member-lines.js";
 
 /** How long the status waits for the list of logs. */
 const listMsMax = 2000;

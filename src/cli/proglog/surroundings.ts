@@ -5,10 +5,10 @@
 import type { Readable, Writable } from "node:stream";
 
 import type { Client } from "../../client/client.js";
-import type { ClientOptions } from "../../client/options.js";
+import type { ClientOptions } from "../../client/grpc/options.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
-import type { StopRequest } from "../stop-request.js";
+import type { StopRequest } from "../proglog-node/stop-request.js";
 
 export interface ProglogSurroundings {
   readonly env: Readonly<Record<string, string | undefined>>;

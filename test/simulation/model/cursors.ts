@@ -2,7 +2,7 @@
  * Loops that commit, and operators who set, reset, show and delete cursors. Each claim has a higher
  * epoch than all earlier claims under that name. moves.ts checks how cursors move.
  */
-import type { CursorDescription } from "../../../src/common/log-description.js";
+import type { CursorDescription } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";
 import type { Call } from "./call.js";
 import { CursorReader } from "./cursor-reader.js";

@@ -8,8 +8,8 @@
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
-import type { Checkpoint, CursorRow } from "../../../src/storage/checkpoint.js";
-import { CommitLogs } from "../../../src/storage/commit-logs.js";
+import type { Checkpoint, CursorRow } from "../../../src/storage/checkpoint/checkpoint.js";
+import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
 import type { Simulation } from "../../../src/testing/simulation.js";
 
 /** Which records a reader wants. Without either field, it wants all. */

@@ -2,7 +2,7 @@
  * Creating logs, changing what they keep, and deleting them while programs use them. A log is
  * deleted or trimmed only if somebody asked for that, and there are never too many logs.
  */
-import type { LogSettings } from "../../../src/common/log-description.js";
+import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";
 import type { Call } from "./call.js";
 import type { Feature, Scene } from "./feature.js";

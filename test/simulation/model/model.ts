@@ -3,7 +3,7 @@
  * random, and each feature checks its promises against what really happened (ledger.ts).
  */
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import type { FinalLog } from "../../history/history.js";
+import type { FinalLog } from "../history/history.js";
 import type { World } from "../world.js";
 import { appends } from "./appends.js";
 import { isRefused } from "./call.js";

@@ -4,15 +4,15 @@
  */
 import { setMaxListeners } from "node:events";
 
-import type { ClientLog } from "../../../src/client/client-log.js";
+import type { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { PartedClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
-import { Hold } from "../../../src/client/operations.js";
+import { Hold } from "../../../src/client/core/open-calls.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
-import { SimulatedChannels } from "../../../src/testing/simulated-channel.js";
-import { SimulatedProcess } from "../../../src/testing/simulated-process.js";
+import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Call } from "./call.js";
 import type { Scene } from "./feature.js";
 import { Handle } from "./handle.js";

@@ -2,7 +2,7 @@
  * Checks one loop over records. It gets each wanted record once and in order, and never skips one
  * silently. Without `follow`, it ends only after all records that were there when it began.
  */
-import type { ConsumedRecord } from "../../../src/client/record.js";
+import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import type { Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
 import type { Filter, TrueLog } from "./ledger.js";

@@ -3,7 +3,7 @@
  * together with the move of the cursor past its record. So a record has only one result, unless its
  * cursor was reset or deleted. moves.ts checks that a failed append doesn't skip its record.
  */
-import type { CursorRecord } from "../../../src/client/cursor-record.js";
+import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
 import type { Call } from "./call.js";
 import { CursorReader } from "./cursor-reader.js";
 import type { Feature, Scene } from "./feature.js";

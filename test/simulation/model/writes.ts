@@ -2,7 +2,7 @@
  * All appends of a run, and the promises that hold for each of them: it is in the log that was
  * meant, whole, at most once and only if its conditions were met, and its `outcome` is true.
  */
-import type { AppendOptions } from "../../../src/client/producer.js";
+import type { AppendOptions } from "../../../src/client/grpc/produce/producer.js";
 import { isRefused } from "./call.js";
 import type { Call } from "./call.js";
 import type { Handle } from "./handle.js";

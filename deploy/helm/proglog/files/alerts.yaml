@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/monitoring.md explains how to load them. One job in one namespace
+# Alert rules for Prometheus. docs/operate/monitoring.md explains how to load them. One job in one namespace
 # stands for one cluster. Each runbook_url is a path in proglog's repository.
 groups:
   - name: proglog

@@ -64,7 +64,7 @@ but doesn't look at lower ones. So only pods that are down below a ready pod are
 {{- $tolerated := include "proglog.tolerated" (list $root (min $wanted .spec.replicas)) | int -}}
 {{- $isReplacing := and $rollout (ne $rollout (dig "metadata" "annotations" "proglog/rollout" "" .)) -}}
 {{- if and $isReplacing (gt $tolerated 0) (ge (len $downBelow) $tolerated) -}}
-{{- fail (printf "replacing a pod would leave no quorum, because these pods aren't ready: %s. Try again when they are. If they need the new values for that, add --set updateStrategy=OnDelete and delete them (docs/kubernetes.md#if-a-pod-is-down)" (join ", " $downBelow)) -}}
+{{- fail (printf "replacing a pod would leave no quorum, because these pods aren't ready: %s. Try again when they are. If they need the new values for that, add --set updateStrategy=OnDelete and delete them (docs/operate/kubernetes.md#if-a-pod-is-down)" (join ", " $downBelow)) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

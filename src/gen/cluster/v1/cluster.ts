@@ -175,7 +175,7 @@ export interface ExplainResponse {
 export interface BackupRequest {
 }
 
-/** The next bytes of the file that `proglog restore` reads (docs/formats.md). */
+/** The next bytes of the file that `proglog restore` reads (docs/reference/formats.md). */
 export interface BackupResponse {
   data: Buffer;
 }
@@ -1548,7 +1548,7 @@ export const ClusterServiceService = {
     responseDeserialize: (value: Buffer): IdentifyResponse => IdentifyResponse.decode(value),
   },
   /**
-   * Used by new nodes to find a cluster, or to form one with each other. docs/start.md describes
+   * Used by new nodes to find a cluster, or to form one with each other. docs/operate/start.md describes
    * how.
    */
   form: {
@@ -1675,7 +1675,7 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   /** Says which node answers at this address. The leader checks this before it adds a node. */
   identify: handleUnaryCall<IdentifyRequest, IdentifyResponse>;
   /**
-   * Used by new nodes to find a cluster, or to form one with each other. docs/start.md describes
+   * Used by new nodes to find a cluster, or to form one with each other. docs/operate/start.md describes
    * how.
    */
   form: handleUnaryCall<FormRequest, FormResponse>;
@@ -1723,7 +1723,7 @@ export interface ClusterServiceClient extends Client {
     callback: (error: ServiceError | null, response: IdentifyResponse) => void,
   ): ClientUnaryCall;
   /**
-   * Used by new nodes to find a cluster, or to form one with each other. docs/start.md describes
+   * Used by new nodes to find a cluster, or to form one with each other. docs/operate/start.md describes
    * how.
    */
   form(request: FormRequest, callback: (error: ServiceError | null, response: FormResponse) => void): ClientUnaryCall;

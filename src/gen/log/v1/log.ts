@@ -389,7 +389,7 @@ export interface Server {
 export interface ProduceBatchRequest {
   /** Chosen by the client. The answer has the same id. */
   id: bigint;
-  /** Encoded records, one after the other. docs/formats.md describes the encoding ("Record"). */
+  /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
   records: Buffer;
   /** Number of records in `records`. */
   count: number;
@@ -402,7 +402,7 @@ export interface ProduceBatchRequest {
   /**
    * Who appends, 1 to 126 bytes. A batch that is repeated with the same producer_id and sequence is
    * applied only once. In a call that another node relays, this is the producer's id in the log,
-   * with its prefix (docs/formats.md, "Condition block").
+   * with its prefix (docs/reference/formats.md, "Condition block").
    */
   producerId?:
     | string
@@ -516,7 +516,7 @@ export interface ProduceBatchResponses {
 
 /** Why a batch failed. */
 export interface ProduceError {
-  /** A code of docs/errors.md, such as "not-leader". */
+  /** A code of docs/reference/errors.md, such as "not-leader". */
   code: string;
   detail: string;
   retryable: boolean;
@@ -582,7 +582,7 @@ export interface ConsumeBatchesResponse {
   offset: bigint;
   count: number;
   timestampMs: bigint;
-  /** Encoded records, one after the other. docs/formats.md describes the encoding ("Record"). */
+  /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
   records: Buffer;
 }
 

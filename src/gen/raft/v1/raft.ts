@@ -72,7 +72,7 @@ export interface AppendRequest {
   commitIndex: bigint;
   /** The leader's latest read round. The response repeats it. */
   round: bigint;
-  /** Entries as frames, one after the other. docs/formats.md describes them. */
+  /** Entries as frames, one after the other. docs/reference/formats.md describes them. */
   frames: Buffer;
 }
 
@@ -137,7 +137,7 @@ export interface FetchSnapshotRequest {
 export interface FetchSnapshotResponse {
   part:
     | //
-    /** The checkpoint comes first, in as many pieces as necessary. docs/formats.md describes it. */
+    /** The checkpoint comes first, in as many pieces as necessary. docs/reference/formats.md describes it. */
     { $case: "checkpoint"; value: Buffer }
     | { $case: "chunk"; value: SegmentChunk }
     | undefined;

@@ -1,0 +1,232 @@
+/** A leader and a follower on which limits are tried, and the calls that try them. */
+import { readdirSync, readFileSync } from "node:fs";
+import { Agent, request } from "node:http";
+import type { IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as pause } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+
+import { credentials } from "@grpc/grpc-js";
+
+import { countRecords } from "../../../src/common/record.js";
+import { LogClient } from "../../../src/gen/log/v1/log.js";
+import { channelOptions } from "../../../src/wire/held-channel.js";
+import type { BatchRequest } from "../../../src/wire/log-codec.js";
+import { produceBatchMethod, separate } from "../../../src/wire/log-codec.js";
+import type { NodeProcess } from "../../../test/support/cluster/harness.js";
+import { TestCluster } from "../../../test/support/cluster/harness.js";
+import { until } from "../../../test/support/cluster/poll.js";
+
+export const mebibyte = 1024 * 1024;
+
+/** One row of the table. */
+export interface Limit {
+  readonly name: string;
+  /** What must have happened before. It happens once on a stage, and isn't measured for this row. */
+  readonly needs?: readonly Step[];
+  /** Throws unless the nodes do what was asked. */
+  readonly run: Step;
+}
+
+export type Step = (stage: Stage) => Promise<unknown>;
+
+/** Limits that are tried on the same nodes, in order. */
+export interface LimitGroup {
+  readonly flags: readonly string[];
+  readonly limits: readonly Limit[];
+}
+
+export interface Measured {
+  /** The longest turn of any node, in processor time. */
+  readonly turnMs: number;
+  readonly node: string;
+  /** The most files and sockets that a node had open. */
+  readonly openFiles: number;
+}
+
+export interface HttpCall {
+  readonly body?: string | Buffer | object;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** The expected status. By default, any status below 300. */
+  readonly status?: number;
+}
+
+export type Batch = Omit<BatchRequest, "id" | "count" | "timeoutMs">;
+
+/** Long enough for a machine that is busy with other work. */
+export const patienceMs = 300_000;
+/** Work in the background, such as indexing, has this long to show after the last answer. */
+const afterMs = 1500;
+const probe = pathToFileURL(join(import.meta.dirname, "turn-probe.mjs")).href;
+
+export class Stage {
+  readonly cluster: TestCluster;
+  readonly #flags: readonly string[];
+  readonly #done = new Set<Step>();
+  readonly #ids = new Map<string, number>();
+  #agent = new Agent({ keepAlive: true });
+  #clients: LogClient[] = [];
+
+  constructor(flags: readonly string[], within: string) {
+    const patience = ["--request-timeout-ms", String(patienceMs)];
+    // With one voter, a busy machine can't cause an election.
+    this.#flags = ["--log-level", "warn", "--voters", "1", ...patience, ...flags];
+    this.cluster = new TestCluster({ within });
+  }
+
+  get leader(): NodeProcess {
+    return this.cluster.node(0);
+  }
+
+  /** Starts another node, and waits until it's ready. */
+  async addNode(): Promise<void> {
+    const env = {
+      NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} --import ${probe}`,
+      TURNS_DIRECTORY: this.cluster.directory,
+    };
+    const node = await this.cluster.prepare(this.#flags, { launch: { env } });
+    node.start();
+    const isReady = async () => (await fetch(`${node.httpUrl}/readyz`)).ok || undefined;
+    await until(`${node.name} to be ready`, isReady, { timeoutMs: patienceMs });
+  }
+
+  async measure({ needs = [], run }: Limit): Promise<Measured> {
+    for (const step of needs) if (!this.#done.has(step)) await this.#take(step);
+    const before = new Map<NodeProcess, number>();
+    let openFiles = 0;
+    const look = (): void => {
+      for (const node of this.cluster.nodes.filter(({ isRunning }) => isRunning)) {
+        openFiles = Math.max(openFiles, readdirSync(`/proc/${node.pid}/fd`).length);
+      }
+    };
+    for (const node of this.cluster.nodes) before.set(node, this.#turnsOf(node).length);
+    const timer = setInterval(look, 100);
+    await this.#take(run).finally(() => clearInterval(timer));
+    const turns = this.cluster.nodes.map((node) => {
+      const own = this.#turnsOf(node).slice(before.get(node));
+      return { node: node.name, turnMs: own.reduce((most, ms) => Math.max(most, ms), 0) };
+    });
+    return { ...turns.reduce((a, b) => (b.turnMs > a.turnMs ? b : a)), openFiles };
+  }
+
+  async #take(step: Step): Promise<void> {
+    try {
+      await step(this);
+    } finally {
+      this.#disconnect();
+    }
+    this.#done.add(step);
+    // A linearizable read waits until the node has applied everything.
+    for (const { name, httpUrl } of this.cluster.nodes) {
+      const isLevel = async () => (await fetch(`${httpUrl}/data?from=latest`)).ok || undefined;
+      await until(`${name} to catch up`, isLevel, { timeoutMs: patienceMs });
+    }
+    await pause(afterMs);
+  }
+
+  #turnsOf({ pid }: NodeProcess): number[] {
+    const text = readFileSync(join(this.cluster.directory, String(pid)), "latin1");
+    return text.split("\n").slice(0, -1).map(Number);
+  }
+
+  /** Sends a request to the leader, and returns once the answer has begun. */
+  async open(method: string, path: string, call: HttpCall = {}): Promise<IncomingMessage> {
+    const { body, status } = call;
+    const isRaw = body === undefined || Buffer.isBuffer(body);
+    const headers = { ...(isRaw ? {} : { "content-type": "application/json" }), ...call.headers };
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      request(`${this.leader.httpUrl}${path}`, { method, headers, agent: this.#agent }, resolve)
+        .on("error", reject)
+        .end(isRaw || typeof body === "string" ? body : JSON.stringify(body));
+    });
+    const { statusCode = 0 } = answer;
+    if (status === undefined ? statusCode < 300 : statusCode === status) return answer;
+    const text = (await buffer(answer)).toString("utf8", 0, 300);
+    throw new Error(`${method} ${path.slice(0, 80)} answered ${statusCode}: ${text}`);
+  }
+
+  async http(method: string, path: string, call?: HttpCall): Promise<Buffer> {
+    return buffer(await this.open(method, path, call));
+  }
+
+  /** Creates a log, unless it exists. @returns Its number. */
+  async log(name: string, settings: object = {}): Promise<number> {
+    const known = this.#ids.get(name);
+    if (known !== undefined) return known;
+    const answer = await this.http("PUT", `/logs/${name}`, { body: settings });
+    const { id } = JSON.parse(answer.toString()) as { id: number };
+    this.#ids.set(name, id);
+    return id;
+  }
+
+  /** A new gRPC connection to the leader. It's closed at the end of the step. */
+  connect(): LogClient {
+    const options = channelOptions({ messageBytesMax: 32 * mebibyte, keepAliveMs: patienceMs });
+    const client = new LogClient(this.leader.rpcAddr, credentials.createInsecure(), options);
+    this.#clients.push(client);
+    return client;
+  }
+
+  /** Appends over one ProduceBatch stream. Each inner list is one message. */
+  async produce(...messages: readonly (readonly Batch[])[]): Promise<void> {
+    const { path, requestSerialize, responseDeserialize } = produceBatchMethod;
+    const call = this.connect().makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
+    let id = 0;
+    for (const message of messages) {
+      const together = message.map((batch) => {
+        id += 1;
+        return { ...batch, id, count: countRecords(batch.records, Infinity), timeoutMs: 0 };
+      });
+      const [first] = together;
+      call.write(first !== undefined && together.length === 1 ? first : { together });
+    }
+    call.end();
+    for await (const message of call as AsyncIterable<ReturnType<typeof responseDeserialize>>) {
+      for (const answer of separate(message)) {
+        if ("error" in answer) throw new Error(`${answer.error.code}: ${answer.error.detail}`);
+        id -= 1;
+      }
+    }
+    if (id > 0) throw new Error(`${id} batches have no answer`);
+  }
+
+  #disconnect(): void {
+    for (const client of this.#clients) client.close();
+    this.#clients = [];
+    this.#agent.destroy();
+    this.#agent = new Agent({ keepAlive: true });
+  }
+
+  async close(): Promise<void> {
+    // A node writes a profile that was requested with NODE_OPTIONS only if it stops by itself.
+    const running = this.cluster.nodes.filter(({ isRunning }) => isRunning);
+    await Promise.race([
+      Promise.all(running.map(async (node) => node.terminate())),
+      pause(20_000, 0, { ref: false }),
+    ]);
+    await this.cluster.close();
+  }
+}
+
+/** Makes a list of `count` items. */
+export function times<T>(count: number, item: (at: number) => T): T[] {
+  return Array.from({ length: count }, (_, at) => item(at));
+}
+
+/** Runs `work` for each number below `count`, with at most `atOnce` calls under way. */
+export async function inParallel(
+  { count, atOnce }: { readonly count: number; readonly atOnce: number },
+  work: (at: number) => Promise<unknown>,
+): Promise<void> {
+  let next = 0;
+  const worker = async (): Promise<void> => {
+    while (next < count) await work(next++);
+  };
+  await Promise.all(times(atOnce, worker));
+}
+
+export function expectCount(what: string, counts: { found: number; wanted: number }): void {
+  if (counts.found !== counts.wanted)
+    throw new Error(`${counts.found} of ${counts.wanted} ${what}`);
+}

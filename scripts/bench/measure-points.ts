@@ -1,0 +1,96 @@
+/** Measures the points of a run, each together with the disk, and with etcd if that is wanted. */
+import type { TestCluster } from "../../test/support/cluster/harness.js";
+import { EtcdCluster } from "./etcd-cluster.js";
+import { findConnections, measureEtcd } from "./etcd-point.js";
+import type { EtcdMeasured } from "./etcd-point.js";
+import type { BenchOptions } from "./options.js";
+import { pointGroups } from "./points.js";
+import type { Point } from "./points.js";
+import { pointLine } from "./results.js";
+import type { PointResult } from "./results.js";
+import { Rounds, takeTurns } from "./rounds.js";
+import { timeFdatasync, timeRoundTrip } from "./yardsticks.js";
+
+/** Number of syncs that are timed before each measured point, and again after it. */
+const syncCount = 300;
+
+interface Surroundings {
+  readonly cluster: TestCluster;
+  readonly etcd: EtcdCluster | undefined;
+  readonly roundTripMs: number;
+  readonly measureMs: number;
+}
+
+export async function measurePoints(
+  cluster: TestCluster,
+  options: BenchOptions,
+  say: (line: string) => void,
+): Promise<{ readonly roundTrip: object; readonly points: readonly PointResult[] }> {
+  const trip = await timeRoundTrip(2_000);
+  const roundTrip = { p50Ms: trip.percentile(0.5), p99Ms: trip.percentile(0.99) };
+  const times = `p50 ${roundTrip.p50Ms.toFixed(3)} ms, p99 ${roundTrip.p99Ms.toFixed(3)} ms`;
+  say(`round trip of 128 B, no disk: ${times}`);
+  const { measureMs, hasPeer, within } = options;
+  const etcd = hasPeer ? await EtcdCluster.start(within) : undefined;
+  const surroundings = { cluster, etcd, roundTripMs: roundTrip.p50Ms, measureMs };
+  try {
+    const points: PointResult[] = [];
+    for (const group of pointGroups(options)) {
+      const results = await measureGroup(group, surroundings);
+      points.push(...results);
+      say(results.map(pointLine).join("\n"));
+    }
+    return { roundTrip, points };
+  } catch (error) {
+    if (etcd !== undefined) process.stderr.write(`${etcd.logs()}\n`);
+    throw error;
+  } finally {
+    await etcd?.close();
+  }
+}
+
+/** Measures points in several rounds, in turn with each other and with etcd. */
+async function measureGroup(
+  group: readonly Point[],
+  { measureMs, ...surroundings }: Surroundings,
+): Promise<PointResult[]> {
+  const { etcd } = surroundings;
+  const roundMs = measureMs / 2;
+  const all: { readonly own: Rounds<PointResult>; readonly puts?: Rounds<EtcdMeasured> }[] = [];
+  for (const point of group) {
+    const own = new Rounds(async () =>
+      measurePoint(point, { ...surroundings, measureMs: roundMs }),
+    );
+    const inFlight = point.putsInFlight;
+    if (etcd === undefined || inFlight === undefined) {
+      all.push({ own });
+      continue;
+    }
+    const connections = await findConnections(etcd, inFlight, roundMs);
+    const shape = { inFlight, connections };
+    all.push({ own, puts: new Rounds(async () => measureEtcd(etcd, shape, roundMs)) });
+  }
+  await takeTurns(all.flatMap(({ own, puts }) => (puts === undefined ? [own] : [own, puts])));
+  return all.map(({ own, puts }) =>
+    puts === undefined ? own.median : { ...own.median, etcd: puts.median },
+  );
+}
+
+/** Measures a point once, and the disk just before and after it. */
+async function measurePoint(
+  { name, measure }: Point,
+  { cluster, roundTripMs, measureMs }: Omit<Surroundings, "etcd">,
+): Promise<PointResult> {
+  const syncs = await timeFdatasync(cluster.directory, syncCount);
+  const measured = await measure(cluster, measureMs);
+  await timeFdatasync(cluster.directory, syncCount, syncs);
+  const fdatasyncMs = syncs.percentile(0.5);
+  const { p50Ms } = measured;
+  return {
+    name,
+    ...measured,
+    fdatasyncMs,
+    p50OverFdatasync: p50Ms === undefined ? undefined : p50Ms / fdatasyncMs,
+    p50OverFloor: p50Ms === undefined ? undefined : p50Ms / (fdatasyncMs + roundTripMs),
+  };
+}

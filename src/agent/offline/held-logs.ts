@@ -1,0 +1,97 @@
+/**
+ * Says how far each log of a stopped node reaches, from its checkpoint and the entries after it.
+ *
+ * It applies nothing, so it can't know which appends are repeats or will be refused. It counts them
+ * all, and its results are upper limits.
+ */
+import { decodeLogChanges, decodeParts } from "../../machine/command.js";
+import { LogTable } from "../../machine/log-table.js";
+import type { Entry } from "../../raft/index.js";
+import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
+import { blockBytes } from "../../storage/disk/disk-space.js";
+import {
+  frameBody,
+  frameBytes,
+  frameKinds,
+  framePreamble,
+  readHeader,
+} from "../../storage/frame.js";
+
+/** How far a log reaches on one node. */
+export interface Reach {
+  readonly startOffset: number;
+  /** The offset after the last record that was certainly committed. */
+  readonly endOffset: number;
+  /**
+   * The offset after the last record if every entry in the Raft log is applied. It's an upper
+   * limit, because repeated and refused appends take no offsets.
+   */
+  readonly endOffsetMax: number;
+}
+
+export interface NamedReach extends Reach {
+  readonly name: string;
+  readonly id: number;
+}
+
+const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
+
+export class HeldLogs {
+  readonly #table: LogTable;
+  /** By number. The default log is 0. */
+  readonly #states: Map<number, LogState>;
+  /** Records after the checkpoint, by the number of their log. */
+  readonly #added = new Map<number, number>();
+  #frameBytes = 0;
+
+  constructor(checkpoint: Checkpoint) {
+    this.#table = new LogTable(checkpoint.named);
+    this.#states = new Map(checkpoint.named?.logs.map(({ row, state }) => [row.log, state]));
+    this.#states.set(0, checkpoint);
+  }
+
+  /** Counts the next entry after the checkpoint. */
+  note({ data: frame }: Entry): void {
+    const header = readHeader(frame, 0);
+    if (header === undefined) return;
+    const body = frameBody(frame, 0, header);
+    if (header.kind === frameKinds.records) this.#add(0, header.count, body);
+    else if (header.kind === frameKinds.logRecords) {
+      for (const { log, count, records } of decodeParts(framePreamble(frame, 0, header), body)) {
+        this.#add(log, count, records);
+      }
+    } else if (header.kind === frameKinds.logs) {
+      const changes = decodeLogChanges(body);
+      for (const wanted of changes.create ?? []) this.#table.create(wanted);
+      for (const log of changes.delete ?? []) this.#table.delete(log);
+    }
+  }
+
+  #add(log: number, count: number, records: Buffer): void {
+    this.#added.set(log, (this.#added.get(log) ?? 0) + count);
+    this.#frameBytes += frameBytes(0, records.length);
+  }
+
+  get default(): Reach {
+    return this.#reachOf(0);
+  }
+
+  /** The named logs that exist after the last entry, by rising number. */
+  get named(): NamedReach[] {
+    return Array.from(this.#table.rows(), ({ name, log }) => ({
+      name,
+      id: log,
+      ...this.#reachOf(log),
+    }));
+  }
+
+  #reachOf(log: number): Reach {
+    const { startOffset, endOffset } = this.#states.get(log) ?? newLog;
+    return { startOffset, endOffset, endOffsetMax: endOffset + (this.#added.get(log) ?? 0) };
+  }
+
+  /** The disk space that applying the entries takes. Each log may need a directory and a file. */
+  get neededBytes(): number {
+    return this.#frameBytes + this.#added.size * 2 * blockBytes;
+  }
+}

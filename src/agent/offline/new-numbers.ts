@@ -1,0 +1,57 @@
+/**
+ * Prepares the state of a lost cluster for a new one, which a restore or a recovery founds.
+ *
+ * Programs may keep running meanwhile. They hold numbers of logs and cursors, and epochs, that the
+ * lost cluster gave out after this state was saved. The new cluster must not give them out again.
+ */
+import { assert } from "../../common/assert.js";
+import type { Random } from "../../common/random.js";
+import { randomInteger } from "../../common/random.js";
+import type { Checkpoint, CursorRow, NamedLogs } from "../../storage/checkpoint/checkpoint.js";
+
+/** More logs and cursors than the lost cluster is expected to have created since. */
+const skipMin = 2 ** 16;
+/** The random part keeps apart several clusters that start from the same state. */
+const skipRandomMax = 2 ** 22;
+/** Entries store the numbers of logs and cursors in 32 bits. */
+const numberMax = 2 ** 32 - skipMin;
+const epochSkip = 2 ** 20;
+/** Epochs are at least the seconds since then, so they also rise if a state is restored twice. */
+const epochZeroMs = Date.UTC(2020, 0, 1);
+
+const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1, cursors: [] };
+
+/**
+ * The state in format 3, with no claims, and with numbers and epochs that skip ahead. Existing logs
+ * and cursors keep their numbers.
+ */
+export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {
+  const named: NamedLogs = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
+  const skipped = (next: number): number => {
+    const number = next + skipMin + randomInteger(random, skipRandomMax);
+    assert(number < numberMax, "a new cluster has numbers left for logs and cursors");
+    return number;
+  };
+  const highest = named.cursors.reduce(
+    (epoch, row) => Math.max(epoch, row.epoch),
+    checkpoint.floors?.epoch ?? 0,
+  );
+  return {
+    ...checkpoint,
+    named: {
+      ...named,
+      nextLog: skipped(named.nextLog),
+      nextCursor: skipped(named.nextCursor),
+      cursors: named.cursors.map(released),
+    },
+    floors: {
+      epoch: Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
+      // Older formats don't say which producers they have forgotten.
+      position: checkpoint.floors?.position ?? named.position,
+    },
+  };
+}
+
+function released(row: CursorRow): CursorRow {
+  return row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
+}

@@ -1,0 +1,228 @@
+/**
+ * Turns the data directory of one survivor into a new cluster of one node, in place.
+ *
+ * This is for a cluster whose majority is permanently lost. No quorum can say which of the last
+ * entries were committed, so the recovery keeps everything that this node has. Records that only
+ * the others had are lost. The new cluster has its own id and never merges with the old one. It
+ * never gives out a number or an epoch that the lost entries may have used (new-numbers.ts). That
+ * needs the newest disk format, which is safe because this node is the only member.
+ *
+ * A crash at any point leaves the old state or the new one:
+ * 1. The entries after the checkpoint are applied to the commit logs, past the ends that the
+ *    checkpoint names. After a crash here, a starting node truncates the commit logs to those ends
+ *    and applies the entries again, as after any crash.
+ * 2. A new checkpoint is saved in one atomic step, and the directory belongs to the new cluster.
+ *    The checkpoint covers one entry more than the Raft log has, which makes the Raft log obsolete.
+ *    The checkpoint also names the former cluster, so that a starting node corrects its identity
+ *    after a crash here.
+ * 3. The identity is written.
+ * 4. If the Raft log is damaged and the damage is accepted, the log is replaced. After a crash
+ *    here, a node still refuses to start with the directory, as it did before the recovery. Running
+ *    the recovery again completes it.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { StateMachine } from "../../machine/state-machine.js";
+import type { Configuration, Member } from "../../raft/index.js";
+import { inputOf } from "../../replica/applier.js";
+import { parseConfiguration } from "../../replica/entry-frame.js";
+import { keysDirectory } from "../../replica/key-indexes.js";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
+import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
+import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { DamageError } from "../../storage/damage.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import type { Identity } from "../../storage/identity.js";
+import { readIdentity, writeIdentity } from "../../storage/identity.js";
+import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
+import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
+import type { FoundLog } from "../../storage/raft-log/raft-log-recovery.js";
+import {
+  checkReaches,
+  findRaftLog,
+  reachesFile,
+  salvageRaftLog,
+} from "../../storage/raft-log/raft-log-recovery.js";
+import { entriesAfter, logEnd } from "./held-entries.js";
+import { HeldLogs } from "./held-logs.js";
+import { withNewNumbers } from "./new-numbers.js";
+import { Failing, createRaftLog, spareBytes, syncBytes } from "./offline-logs.js";
+import { UsageError } from "../options/usage-error.js";
+
+export interface RecoverParts {
+  /** The data directory. The caller must have locked it. */
+  readonly disk: Disk;
+  readonly openCheckpoints: () => Promise<CheckpointStore>;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly raftLogFileBytes: number;
+  /** True to continue despite a damaged Raft log, and lose the entries after the damage. */
+  readonly acceptsDamage: boolean;
+}
+
+export interface RecoveredLog {
+  readonly name: string;
+  readonly id: number;
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
+export interface Recovered {
+  readonly nodeId: string;
+  readonly formerClusterId: string;
+  readonly clusterId: string;
+  /** The offsets of the default log. */
+  readonly startOffset: number;
+  readonly endOffset: number;
+  /** The named logs. */
+  readonly logs: readonly RecoveredLog[];
+  /** Number of cursors in all logs. */
+  readonly cursorCount: number;
+}
+
+/**
+ * Recovers the directory. The comment at the top of this file says what a crash leaves behind.
+ *
+ * @throws UsageError if the directory doesn't belong to a cluster; DamageError if a necessary file
+ *   is damaged; ProglogError `disk-full`; DiskError.
+ */
+export async function recover(parts: RecoverParts): Promise<Recovered> {
+  const { disk, random, clock } = parts;
+  const identity = await readIdentity(disk);
+  if (identity === undefined) throw new UsageError("The directory isn't a node's data directory.");
+  const checkpoints = await parts.openCheckpoints();
+  try {
+    const saved = await checkpoints.load();
+    if (saved === undefined && identity.hasCheckpoint) {
+      throw new DamageError("checkpoint", 0, "the checkpoint is missing");
+    }
+    const checkpoint = saved ?? emptyCheckpoint;
+    const { found, isDamaged } = await readRaftLog(parts, identity, checkpoint);
+    const end = logEnd(found, checkpoint);
+    await checkRoom(disk, found, checkpoint);
+    const clusterId = random.uuid();
+    const term = Math.max(found.hardState.term, end.term);
+    const applied = await writeRecords(parts, { found, checkpoint, identity, clusterId, term });
+    const next = withNewNumbers(applied, random, clock.wallNow());
+    if (isDamaged) {
+      // An index by key may have records that are lost now, and whose offsets other records get.
+      await disk.removeTree(keysDirectory);
+      await disk.syncDirectory("");
+    }
+    await checkpoints.save(next);
+    // Clear `hasLeft`: even if the node left the former cluster, it's a member of the new one.
+    const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
+    await writeIdentity(disk, { ...identity, clusterId, ...whole });
+    if (isDamaged) {
+      await disk.removeTree(raftLogDefaults.directory);
+      await disk.syncDirectory("");
+      await createRaftLog(parts, term);
+    }
+    return { nodeId: identity.nodeId, ...summaryOf(next) };
+  } finally {
+    await checkpoints.close();
+  }
+}
+
+function summaryOf(checkpoint: Checkpoint): Omit<Recovered, "nodeId"> {
+  const { formerClusterId = "", clusterId, startOffset, endOffset, named } = checkpoint;
+  const logs = (named?.logs ?? []).map(({ row, state }) => ({
+    name: row.name,
+    id: row.log,
+    startOffset: state.startOffset,
+    endOffset: state.endOffset,
+  }));
+  const cursorCount = named?.cursors.length ?? 0;
+  return { formerClusterId, clusterId, startOffset, endOffset, logs, cursorCount };
+}
+
+/** Reads the Raft log. @throws DamageError if it's damaged and the damage isn't accepted. */
+async function readRaftLog(
+  { disk, acceptsDamage }: RecoverParts,
+  identity: Identity,
+  checkpoint: Checkpoint,
+): Promise<{ readonly found: FoundLog; readonly isDamaged: boolean }> {
+  const { directory } = raftLogDefaults;
+  if (acceptsDamage) {
+    const { found, damage } = await salvageRaftLog(disk, directory);
+    const isMissing = found.files.length === 0 && identity.hasLog;
+    const isOld = found.hardState.term < checkpoint.appliedTerm;
+    const isShort = !reachesFile(found, checkpoint.raftFile ?? 0);
+    return { found, isDamaged: damage !== undefined || isMissing || isOld || isShort };
+  }
+  const found = await findRaftLog(disk, directory);
+  if (found.files.length === 0 && found.unused.length === 0 && identity.hasLog) {
+    throw new DamageError(directory, 0, "the files of the Raft log are missing");
+  }
+  checkReaches(found, checkpoint.raftFile ?? 0);
+  checkTerm(found.hardState.term, checkpoint);
+  return { found, isDamaged: false };
+}
+
+/** Checks the free space. On a full disk, a log waits for space, so the recovery would hang. */
+async function checkRoom(disk: Disk, found: FoundLog, checkpoint: Checkpoint): Promise<void> {
+  const logs = new HeldLogs(checkpoint);
+  for await (const entry of entriesAfter(disk, found, checkpoint)) logs.note(entry);
+  const needed = spareBytes + logs.neededBytes;
+  const free = await disk.freeBytes();
+  if (free >= needed) return;
+  const detail = `Recovery needs ${String(needed)} free bytes, and the disk has ${String(free)}`;
+  throw new ProglogError("disk-full", `${detail}; free some space first. Nothing was changed.`);
+}
+
+interface RecordInputs {
+  readonly found: FoundLog;
+  readonly checkpoint: Checkpoint;
+  readonly identity: Identity;
+  readonly clusterId: string;
+  readonly term: number;
+}
+
+/**
+ * Applies the entries after the checkpoint. The records are durable when this resolves, but a node
+ * sees them only once the returned checkpoint has been saved.
+ */
+async function writeRecords(parts: RecoverParts, inputs: RecordInputs): Promise<Checkpoint> {
+  const { disk, clock } = parts;
+  const { found, checkpoint, identity } = inputs;
+  const failing = new Failing();
+  const options = { ...commitLogDefaults, tailCacheBytes: 0 };
+  const log = await CommitLogs.open(disk, clock, checkpoint, options, failing.onFailed);
+  try {
+    const machine = new StateMachine(log, checkpoint, clock);
+    let unsynced = 0;
+    for await (const entry of entriesAfter(disk, found, checkpoint)) {
+      machine.apply(inputOf(entry));
+      unsynced += entry.data.length;
+      if (unsynced < syncBytes) continue;
+      await failing.unless(log.sync());
+      unsynced = 0;
+    }
+    const formerClusterId = clusterOf(machine, identity);
+    const configuration = JSON.stringify(aloneIn(machine.capture(), identity.nodeId));
+    const index = machine.appliedIndex + 1;
+    machine.apply({ index, term: inputs.term, kind: "configuration", configuration });
+    await failing.unless(log.sync());
+    return { ...machine.capture(), clusterId: inputs.clusterId, formerClusterId };
+  } finally {
+    await log.close();
+  }
+}
+
+/** The cluster that the node belonged to. @throws UsageError if it never got data from one. */
+function clusterOf({ clusterId }: StateMachine, identity: Identity): string {
+  if (clusterId !== "") return identity.clusterId ?? clusterId;
+  const remedy = "Empty the directory and start the node with --join or --bootstrap.";
+  throw new UsageError(`The node has no data of a cluster yet. ${remedy}`);
+}
+
+/** A configuration with this node as the only member, with its old name and addresses. */
+function aloneIn({ configuration }: Checkpoint, nodeId: string): Configuration {
+  const { voters, learners } = parseConfiguration(configuration) ?? { voters: [], learners: [] };
+  const known = [...voters, ...learners].find(({ id }) => id === nodeId);
+  // The node updates its name and addresses when it starts.
+  const member: Member = known ?? { id: nodeId, name: nodeId, rpcAddr: "", httpAddr: "" };
+  return { voters: [member], learners: [] };
+}

@@ -1,0 +1,141 @@
+/**
+ * Writes the records of a backup to the files of a data directory (restore.ts).
+ *
+ * The records don't go through the state machine. It never lets timestamps go back, not even from
+ * one log to the next, so it would change those of a log that is restored after a newer one.
+ */
+import { assert, present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import type { BackupReader, SavedLog } from "../../storage/backup-file.js";
+import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
+import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
+import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { syncFile, writeAll } from "../../storage/disk/disk.js";
+import { frameBody } from "../../storage/frame.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { logDirectory, namedDirectory, segmentPath } from "../../storage/commit-log/segment.js";
+import { Failing, restoredTerm, syncBytes } from "./offline-logs.js";
+
+export interface RestoreWriting {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly backup: BackupReader;
+  /** Called for each part of the backup. Throws to end the restore. */
+  readonly beforeWrite: () => void;
+}
+
+/** Writes the segments that a cluster's checkpoint names. They are durable when this resolves. */
+export async function writeCluster(
+  writing: RestoreWriting,
+  checkpoint: Checkpoint,
+): Promise<Checkpoint> {
+  const { disk } = writing;
+  await writeSegments(writing, undefined, checkpoint.segments);
+  await disk.makeDirectory(namedDirectory);
+  for (const { row, state } of checkpoint.named?.logs ?? []) {
+    if (state.segments.length > 0) await writeSegments(writing, row.log, state.segments);
+  }
+  await disk.syncDirectory(namedDirectory);
+  return checkpoint;
+}
+
+async function writeSegments(
+  { disk, backup, beforeWrite }: RestoreWriting,
+  log: number | undefined,
+  segments: readonly SegmentRef[],
+): Promise<void> {
+  await disk.makeDirectory(logDirectory(log));
+  for (const ref of segments) {
+    const file = await disk.create(segmentPath(ref));
+    try {
+      let position = 0;
+      for await (const chunk of backup.segment(ref)) {
+        beforeWrite();
+        await writeAll(file, position, chunk);
+        position += chunk.length;
+      }
+      await syncFile(file);
+    } finally {
+      await file.close();
+    }
+  }
+  await disk.syncDirectory(logDirectory(log));
+}
+
+/**
+ * Writes the records of one log. They are durable when this resolves.
+ *
+ * @param start A state with new numbers, and without records in this log.
+ * @returns That state with the log.
+ */
+export async function writeLog(
+  writing: RestoreWriting,
+  start: Checkpoint,
+  saved: SavedLog,
+): Promise<Checkpoint> {
+  const { disk, clock, backup, beforeWrite } = writing;
+  const named = present(start.named, "a restored cluster has its own numbers");
+  const log = saved.name === defaultLogName ? undefined : named.nextLog;
+  const empty = withLog(start, saved, await emptyLog(writing, log));
+  const failing = new Failing();
+  const options = { ...commitLogDefaults, tailCacheBytes: 0 };
+  const logs = await CommitLogs.open(disk, clock, empty, options, failing.onFailed);
+  try {
+    let { position } = named;
+    let { timestampMs: newestMs } = start;
+    let unsynced = 0;
+    for await (const { header, frame } of backup.frames()) {
+      beforeWrite();
+      const { count, timestampMs, bodyCrc: recordsCrc } = header;
+      const records = frameBody(frame, 0, header);
+      const append = { count, term: restoredTerm, timestampMs, records, recordsCrc };
+      const placed = log === undefined ? append : { ...append, position };
+      const offset = logs.at(log).append(placed, start.segmentBytes);
+      assert(offset === header.key, "a restored record keeps its offset");
+      if (log !== undefined) logs.appended(log);
+      position += count;
+      newestMs = Math.max(newestMs, timestampMs);
+      unsynced += frame.length;
+      if (unsynced < syncBytes) continue;
+      await failing.unless(logs.sync());
+      unsynced = 0;
+    }
+    await failing.unless(logs.sync());
+    const state = logs.stateOf(log);
+    return withLog(
+      { ...start, timestampMs: newestMs, named: { ...named, position } },
+      saved,
+      state,
+    );
+  } finally {
+    await logs.close();
+  }
+}
+
+/** A log without records. In the default log, an empty segment marks a start above 0. */
+async function emptyLog(writing: RestoreWriting, log: number | undefined): Promise<LogState> {
+  const { startOffset } = writing.backup.origin;
+  const ends = { startOffset, endOffset: startOffset };
+  if (log !== undefined || startOffset === 0) return { ...ends, segments: [] };
+  const segments = [{ baseOffset: startOffset, endOffset: startOffset, bytes: 0, checksum: 0 }];
+  await writeSegments(writing, log, segments);
+  return { ...ends, segments };
+}
+
+function withLog(checkpoint: Checkpoint, saved: SavedLog, state: LogState): Checkpoint {
+  const named = present(checkpoint.named, "a restored cluster has its own numbers");
+  if (saved.name !== defaultLogName) {
+    const logs = [...named.logs, { row: { ...saved, log: named.nextLog }, state }];
+    return { ...checkpoint, named: { ...named, nextLog: named.nextLog + 1, logs } };
+  }
+  // A stored 0 would override the options of the new nodes.
+  const { retentionBytes, retentionMs, keys } = saved;
+  const defaultRetention = {
+    ...(retentionBytes > 0 && { retentionBytes }),
+    ...(retentionMs > 0 && { retentionMs }),
+    ...(keys === true && { keys }),
+  };
+  return { ...checkpoint, ...state, named: { ...named, defaultRetention } };
+}

@@ -1,0 +1,29 @@
+/**
+ * Reads the access file of a node or a gateway. It's read once, at the start, so later changes need
+ * a restart.
+ */
+import { readFileSync } from "node:fs";
+
+import { ProglogError } from "../../common/errors.js";
+import { mayHoldSecret } from "../../common/secret-text.js";
+import { Access } from "../../security/access.js";
+import type { AccessTerms } from "../../security/access.js";
+import { UsageError } from "./usage-error.js";
+import { readSettings } from "./settings-file.js";
+
+/**
+ * @param terms What callers must prove. Undefined if the node doesn't use TLS.
+ * @returns undefined if there is neither an access file nor TLS. Anyone can then do anything.
+ * @throws UsageError that says what is wrong with the file. It never contains a token.
+ */
+export function readAccess(path: string | undefined, terms?: AccessTerms): Access | undefined {
+  if (path === undefined) return terms === undefined ? undefined : new Access(undefined, terms);
+  if (mayHoldSecret(path)) throw new UsageError("Give the access file's path, not its content.");
+  const content = readSettings("access file", path, (file) => readFileSync(file, "utf8"));
+  try {
+    return new Access(content, terms);
+  } catch (error) {
+    if (!(error instanceof ProglogError)) throw error;
+    throw new UsageError(`${path}: ${error.message}`);
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * The options of a gateway: the rows of the option table with `isForGateways`. The environment and
+ * the options file may also set options that only nodes have. A gateway ignores these, so that one
+ * image or file can serve nodes and gateways.
+ */
+import type { GivenHttpOptions } from "../../http/options.js";
+import { kibibyte, mebibyte } from "./option-kinds.js";
+import type { ResolvedOptions } from "./option-sources.js";
+import { optionTable } from "./option-table.js";
+import { optionKeys } from "./options.js";
+import type { NodeOptions } from "./options.js";
+import { UsageError } from "./usage-error.js";
+
+type Table = typeof optionTable;
+
+/** The options of a gateway. */
+export type GatewayOptions = {
+  readonly [
+    K in keyof NodeOptions as Table[K] extends { isForGateways: true } ? K : never
+  ]: NodeOptions[K];
+};
+
+export const gatewayOptionKeys = optionKeys.filter((key) => "isForGateways" in optionTable[key]);
+
+/** @throws UsageError if `--join` is missing. */
+export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
+  if (values.join.length === 0) {
+    throw new UsageError("A gateway needs --join with the gRPC address of any member.");
+  }
+  return values;
+}
+
+/** The options of the REST gateway, which a node has too. */
+export function httpOptions(options: GatewayOptions): GivenHttpOptions {
+  return {
+    recordBytesMax: options.maxRecordBytes,
+    bodyBytesMax: Math.max(4 * mebibyte, options.maxRecordBytes) + 64 * kibibyte,
+    connectionsMax: options.httpConnectionsMax,
+    streamsMax: options.streamsMax,
+    allowedOrigins: options.allowOrigin,
+  };
+}

@@ -1,0 +1,329 @@
+/**
+ * All options of a node and of a gateway, one row each.
+ *
+ * A row is the only place that knows an option's default, range and description. The row's key is
+ * also the key in the options file. The names of the flag and of the environment variable are
+ * derived from the key. The types of the options, `--help`, docs/reference/options.md and the
+ * schema of the Helm chart come from the rows, so run `npm run gen` after a change.
+ */
+import { logLevels } from "../../observability/logger.js";
+import { gibibyte, kibibyte, mebibyte } from "./option-kinds.js";
+import type { OptionRows } from "./option-kinds.js";
+
+const identity = {
+  nodeName: {
+    kind: "name",
+    help: "Name to show in logs and status. It doesn't have to be unique.",
+    default: ({ hostname }) => nameFromHost(hostname),
+    defaultText: "the host's name",
+    isForGateways: true,
+  },
+  tag: {
+    kind: "tags",
+    help: "Tags to show in the status, such as `zone=eu-1`. The leader spreads voters over zones.",
+    default: () => ({}),
+    defaultText: "none",
+  },
+  dataDir: {
+    kind: "path",
+    help: "Directory for the node's data. Only one process can use it at a time.",
+    default: "./proglog-data",
+  },
+  httpAddr: {
+    kind: "listenAddress",
+    help: "Address to listen on for HTTP. Port 0 takes any free port.",
+    default: "127.0.0.1:5000",
+    isForGateways: true,
+  },
+  rpcAddr: {
+    kind: "listenAddress",
+    help: "Address to listen on for gRPC (clients and other nodes). Port 0 takes any free port.",
+    default: "127.0.0.1:8400",
+  },
+  advertiseHttpAddr: {
+    kind: "address",
+    help: "HTTP address at which others reach this node.",
+    default: undefined,
+    defaultText: "the address it listens on, or the host's own if it listens on all",
+  },
+  advertiseRpcAddr: {
+    kind: "address",
+    help: "gRPC address at which others reach this node.",
+    default: undefined,
+    defaultText: "the address it listens on, or the host's own if it listens on all",
+  },
+} as const satisfies OptionRows;
+
+const cluster = {
+  join: {
+    kind: "addresses",
+    help: "gRPC addresses of any members, separated by commas. A DNS name can stand for many.",
+    default: [],
+    isForGateways: true,
+  },
+  bootstrap: {
+    kind: "boolean",
+    help: "Form a new cluster alone if the data directory is empty.",
+    default: ({ join = [] }) => join.length === 0,
+    defaultText: "true without `--join`",
+  },
+  formation: {
+    kind: "boolean",
+    help: "Form a new cluster with other new nodes if `--join` leads to no cluster.",
+    default: ({ join = [], bootstrap }) => join.length > 0 && bootstrap === undefined,
+    defaultText: "true with `--join`, if `--bootstrap` isn't set",
+  },
+  formationSettleMs: {
+    kind: "integer",
+    help: "How long all new nodes must know of each other before they form a cluster.",
+    default: 2000,
+    range: [100, 600_000],
+  },
+  voters: {
+    kind: "integer",
+    help: "Maximum number of voters (odd). Further members copy the log and serve reads.",
+    default: 5,
+    range: [1, 9],
+    isOdd: true,
+  },
+  leaveOnTerminate: {
+    kind: "boolean",
+    help: "Leave the cluster when the node stops, unless all members are stopping.",
+    default: false,
+  },
+  deadServerAfter: {
+    kind: "integer",
+    help: "Seconds of silence before a member is removed, if that's safe; 0 never removes one.",
+    default: 0,
+    range: [0, 31_536_000],
+  },
+  followerWrites: {
+    kind: "word",
+    help: "On a node that isn't the leader, redirect writes to the leader or forward them.",
+    default: ({ accessFile, tlsCert }) =>
+      accessFile === undefined && tlsCert === undefined ? "redirect" : "forward",
+    defaultText: "`redirect`, or `forward` with `--access-file` or `--tls-cert`",
+    words: ["redirect", "forward"],
+  },
+  accessFile: {
+    kind: "path",
+    help: "File that gives callers rights by token or certificate, the same on every node.",
+    default: undefined,
+    isForGateways: true,
+  },
+  tlsCert: {
+    kind: "pem",
+    help: "Certificate of this node, PEM. It must have the DNS name `node.proglog`.",
+    default: undefined,
+    isForGateways: true,
+  },
+  tlsKey: {
+    kind: "pem",
+    help: "Private key of the certificate, PEM.",
+    default: undefined,
+    isForGateways: true,
+  },
+  tlsCa: {
+    kind: "pem",
+    help: "Certificates of the authorities that sign nodes and clients, PEM.",
+    default: undefined,
+    isForGateways: true,
+  },
+  tls: {
+    kind: "word",
+    help: "Speak plain text only, accept plain text and TLS, or require TLS, on both ports.",
+    default: ({ tlsCert }) => (tlsCert === undefined ? "off" : "require"),
+    defaultText: "`require` with `--tls-cert`, or `off`",
+    words: ["off", "accept", "require"],
+    isForGateways: true,
+  },
+  allowOrigin: {
+    kind: "origins",
+    help: "Web origins whose pages can use this node. `*` lets the pages of all origins read.",
+    default: () => [],
+    defaultText: "none",
+    isForGateways: true,
+  },
+  electionTimeoutMs: {
+    kind: "integer",
+    help: "Time without a heartbeat before an election starts. Use 10 times `--heartbeat-ms`.",
+    default: 600,
+    range: [100, 60_000],
+  },
+  heartbeatMs: {
+    kind: "integer",
+    help: "Time between two heartbeats of the leader.",
+    default: 60,
+    range: [10, 12_000],
+  },
+} as const satisfies OptionRows;
+
+const limits = {
+  maxRecordBytes: {
+    kind: "bytes",
+    help: "Largest record, with its key and headers.",
+    default: mebibyte,
+    range: [kibibyte, 16 * mebibyte],
+    isForGateways: true,
+  },
+  segmentBytes: {
+    kind: "bytes",
+    help: "Size of a segment of the commit log. It's fixed when the cluster is formed.",
+    default: 64 * mebibyte,
+    range: [mebibyte, gibibyte],
+  },
+  raftLogFileBytes: {
+    kind: "bytes",
+    help: "Size of a file of the Raft log.",
+    default: 16 * mebibyte,
+    range: [mebibyte, 256 * mebibyte],
+  },
+  raftLogKeepBytes: {
+    kind: "bytes",
+    help: "Bytes of the Raft log to keep for followers that are behind.",
+    default: 64 * mebibyte,
+    range: [0, 64 * gibibyte],
+  },
+  checkpointBytes: {
+    kind: "bytes",
+    help: "Bytes of new log entries between two checkpoints.",
+    default: 32 * mebibyte,
+    range: [mebibyte, 16 * gibibyte],
+  },
+  tailCacheBytes: {
+    kind: "bytes",
+    help: "Bytes of the newest records to keep in memory.",
+    default: 64 * mebibyte,
+    range: [0, 4 * gibibyte],
+  },
+  pendingBytesMax: {
+    kind: "bytes",
+    help: "Maximum bytes of appends under way. Further ones fail with `overloaded`.",
+    default: 64 * mebibyte,
+    range: [mebibyte, 4 * gibibyte],
+  },
+  diskFreeBytesMin: {
+    kind: "bytes",
+    help: "Free disk space below which writes fail with `disk-full`.",
+    default: 64 * mebibyte,
+    range: [0, 1024 * gibibyte],
+  },
+  retentionBytes: {
+    kind: "bytes",
+    help: "Minimum bytes of records to keep; 0 keeps everything. Use the same value on every node.",
+    default: 0,
+    range: [mebibyte, 1024 * 1024 * gibibyte],
+    orZero: true,
+  },
+  retentionMs: {
+    kind: "integer",
+    help: "Age at which records are deleted; 0 keeps everything. Use the same value on every node.",
+    default: 0,
+    range: [1000, 315_360_000_000],
+    orZero: true,
+  },
+  logsMax: {
+    kind: "integer",
+    help: "Maximum number of named logs. The leader checks it when a log is created.",
+    default: 1000,
+    range: [0, 10_000],
+  },
+  scrubBytesPerSecond: {
+    kind: "bytes",
+    help: "Rate at which sealed segments are checked for damage; 0 turns the checks off.",
+    default: 4 * mebibyte,
+    range: [0, gibibyte],
+  },
+  scrubRestMs: {
+    kind: "integer",
+    help: "Pause after all sealed segments have been checked.",
+    default: 600_000,
+    range: [0, 604_800_000],
+  },
+  repair: {
+    kind: "word",
+    help: "On startup, repair damaged data from other members, or refuse to start (`manual`).",
+    default: "auto",
+    words: ["auto", "manual"],
+  },
+  repairBytesPerSecond: {
+    kind: "bytes",
+    help: "Rate at which a damaged segment is repaired.",
+    default: 32 * mebibyte,
+    range: [mebibyte, gibibyte],
+  },
+  snapshotBytesPerSecond: {
+    kind: "bytes",
+    help: "Total rate at which the node sends snapshots.",
+    default: 48 * mebibyte,
+    range: [mebibyte, gibibyte],
+  },
+  httpConnectionsMax: {
+    kind: "integer",
+    help: "Maximum number of HTTP connections.",
+    default: 4096,
+    range: [1, 65_536],
+    isForGateways: true,
+  },
+  streamsMax: {
+    kind: "integer",
+    help: "Maximum open streams of each kind: HTTP readers, gRPC readers and gRPC writers.",
+    default: 1024,
+    range: [1, 65_536],
+    isForGateways: true,
+  },
+  requestTimeoutMs: {
+    kind: "integer",
+    help: "Time that a request waits for the cluster if it doesn't set a timeout itself.",
+    default: 10_000,
+    range: [100, 600_000],
+    isForGateways: true,
+  },
+} as const satisfies OptionRows;
+
+const running = {
+  config: {
+    kind: "path",
+    help: "Options file, JSON or YAML.",
+    default: undefined,
+    isForGateways: true,
+    isNotInFile: true,
+  },
+  logLevel: {
+    kind: "word",
+    help: "Lowest level of events to log.",
+    default: "info",
+    words: logLevels,
+    isForGateways: true,
+  },
+  otlpEndpoint: {
+    kind: "url",
+    help: "OpenTelemetry collector to send traces to, such as `http://127.0.0.1:4318`.",
+    default: undefined,
+    isForGateways: true,
+    sharedNames: ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT"],
+  },
+  shutdownTimeoutMs: {
+    kind: "integer",
+    help: "Time to finish requests and hand over leadership before a stop is forced.",
+    default: 10_000,
+    range: [100, 600_000],
+    isForGateways: true,
+  },
+} as const satisfies OptionRows;
+
+/** The options under their headings, in the order of `--help` and docs/reference/options.md. */
+export const optionGroups = {
+  "Identity and addresses": identity,
+  Cluster: cluster,
+  "Log and limits": limits,
+  Running: running,
+} as const;
+
+export const optionTable = { ...identity, ...cluster, ...limits, ...running } as const;
+
+/** Turns a host name into a valid node name. */
+function nameFromHost(hostname: string): string {
+  const name = hostname.replace(/[^A-Za-z0-9._-]/g, "-").replace(/^[^A-Za-z0-9]+/, "");
+  return name === "" ? "node" : name.slice(0, 63);
+}

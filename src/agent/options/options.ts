@@ -1,0 +1,119 @@
+/**
+ * Reads and completes the options of a node. Everything that is known about a single option comes
+ * from its row in option-table.ts.
+ *
+ * Options that pass these checks are valid, each by itself and all together. The code that gets
+ * them doesn't check them again.
+ */
+import { readValue, valueText, withDefaults } from "./option-kinds.js";
+import type { ValueOf, ValuesOf } from "./option-kinds.js";
+import { optionTable } from "./option-table.js";
+import { UsageError } from "./usage-error.js";
+
+/** The options of a node, and the file that some of them came from. */
+export type OptionValues = ValuesOf<typeof optionTable>;
+
+/** The options of a node. `proglog-node --help` describes each of them. */
+export type NodeOptions = Omit<OptionValues, "config">;
+
+export type OptionKey = keyof OptionValues;
+
+/** The largest value that `--max-record-bytes` can have. */
+export const [, recordBytesLimit] = optionTable.maxRecordBytes.range;
+
+/** All keys, in the order of docs/reference/options.md. */
+export const optionKeys = Object.keys(optionTable) as readonly OptionKey[];
+
+/** `electionTimeoutMs` → `election-timeout-ms`. */
+export function flagOf(key: string): string {
+  return key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** `electionTimeoutMs` → `PROGLOG_ELECTION_TIMEOUT_MS`. */
+export function environmentNameOf(key: string): string {
+  return `PROGLOG_${flagOf(key).replaceAll("-", "_").toUpperCase()}`;
+}
+
+export function isOptionKey(key: string): key is OptionKey {
+  return Object.hasOwn(optionTable, key);
+}
+
+/**
+ * Reads the value of one option.
+ *
+ * @param name Where the value was given: a flag, an environment variable or a key of the file.
+ * @throws UsageError that says what is allowed.
+ */
+export function parseOption<K extends OptionKey>(
+  key: K,
+  given: unknown,
+  name: string,
+): NonNullable<ValueOf<(typeof optionTable)[K]>> {
+  return readValue(optionTable[key], given, name);
+}
+
+/**
+ * Adds the defaults to the options that were given, and checks the options that depend on others.
+ *
+ * @param hostname The default for the node's name.
+ * @throws UsageError that names the options.
+ */
+export function completeOptions(given: Partial<OptionValues>, hostname: string): OptionValues {
+  const values = withDefaults(optionTable, given, { ...given, hostname });
+  checkRelations(values);
+  return values;
+}
+
+/**
+ * Checks and completes the options that a program gives to a node.
+ *
+ * @throws UsageError that names the option and says what is allowed.
+ */
+export function nodeOptions(given: Partial<NodeOptions>, hostname: string): NodeOptions {
+  const checked: Record<string, unknown> = {};
+  for (const [key, value] of Object.entries(given)) {
+    if (!isOptionKey(key) || key === "config") throw new UsageError(`There is no option ${key}.`);
+    if (value !== undefined) checked[key] = parseOption(key, value, key);
+  }
+  return completeOptions(checked, hostname);
+}
+
+function checkRelations(values: OptionValues): void {
+  const { electionTimeoutMs, heartbeatMs, httpAddr, rpcAddr } = values;
+  if (electionTimeoutMs < 5 * heartbeatMs) {
+    throw new UsageError(
+      `--election-timeout-ms (${String(electionTimeoutMs)}) must be at least 5 times ` +
+        `--heartbeat-ms (${String(heartbeatMs)}). 10 times is recommended.`,
+    );
+  }
+  if (httpAddr === rpcAddr && !httpAddr.endsWith(":0")) {
+    throw new UsageError(`--http-addr and --rpc-addr can't both be ${httpAddr}.`);
+  }
+  checkTls(values);
+  checkHoldsRecord(values, "segmentBytes", 1);
+  checkHoldsRecord(values, "pendingBytesMax", 1);
+  // A file of the Raft log also needs space for its header and the frame around the record.
+  checkHoldsRecord(values, "raftLogFileBytes", 2);
+}
+
+function checkTls({ tls, tlsCert, tlsKey, tlsCa }: OptionValues): void {
+  const given = { tlsCert, tlsKey, tlsCa };
+  const missing = Object.entries(given).filter(([, value]) => value === undefined);
+  const [first] = missing;
+  if (first === undefined || (missing.length === 3 && tls === "off")) return;
+  throw new UsageError(`TLS also needs --${flagOf(first[0])}.`);
+}
+
+function checkHoldsRecord(
+  values: OptionValues,
+  key: "segmentBytes" | "pendingBytesMax" | "raftLogFileBytes",
+  times: number,
+): void {
+  const least = times * values.maxRecordBytes;
+  if (values[key] >= least) return;
+  const shown = (bytes: number): string => valueText(optionTable[key], bytes);
+  throw new UsageError(
+    `--${flagOf(key)} (${shown(values[key])}) must be at least ${shown(least)} ` +
+      `if --max-record-bytes is ${shown(values.maxRecordBytes)}.`,
+  );
+}

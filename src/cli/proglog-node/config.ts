@@ -1,0 +1,59 @@
+/**
+ * `proglog-node config`: prints the value of every option and where it was set. It starts nothing,
+ * so you can check the options of a node before you start it. It never prints a secret.
+ */
+import { describeSource } from "../../agent/options/option-sources.js";
+import type { ResolvedOptions } from "../../agent/options/option-sources.js";
+import {
+  defaultText,
+  plainText,
+  printableValue,
+  valueText,
+} from "../../agent/options/option-kinds.js";
+import { optionTable } from "../../agent/options/option-table.js";
+import { flagOf, optionKeys } from "../../agent/options/options.js";
+import type { OptionKey } from "../../agent/options/options.js";
+import { exitCodes } from "../surroundings.js";
+import type { Surroundings } from "../surroundings.js";
+
+/** Prints a table, or a JSON object with `{value, source, name?, path?}` for each key. */
+export function printOptions(
+  resolved: ResolvedOptions,
+  asJson: boolean,
+  { print, complain }: Surroundings,
+): number {
+  for (const warning of resolved.warnings) complain(warning);
+  const rows = optionKeys.map((key) => ({
+    name: flagOf(key),
+    value: shown(key, resolved),
+    source: describeSource(resolved.sources[key]),
+  }));
+  if (asJson) {
+    const entries = optionKeys.map((key) => {
+      const source = resolved.sources[key];
+      const value = printableValue(optionTable[key], resolved.values[key] ?? null);
+      return [key, { value, ...sourceFields(source) }];
+    });
+    print(JSON.stringify(Object.fromEntries(entries), null, 2));
+    return exitCodes.asAsked;
+  }
+  const nameWidth = Math.max(...rows.map(({ name }) => name.length));
+  const valueWidth = Math.min(60, Math.max(...rows.map(({ value }) => value.length)));
+  for (const { name, value, source } of rows) {
+    print(`${name.padEnd(nameWidth)}  ${value.padEnd(valueWidth)}  ${source}`);
+  }
+  return exitCodes.asAsked;
+}
+
+function sourceFields(source: ResolvedOptions["sources"][OptionKey]): object {
+  const { kind, ...where } = source;
+  return { source: kind, ...where };
+}
+
+function shown(key: OptionKey, { values }: ResolvedOptions): string {
+  const row = optionTable[key];
+  const value = valueText(row, printableValue(row, values[key]));
+  if (value !== "") return value;
+  const standard = plainText(defaultText(row));
+  return `(${standard === "" ? "none" : standard})`;
+}

@@ -1,0 +1,32 @@
+/**
+ * `proglog-node gateway`: runs a REST gateway, which has no data and no vote.
+ *
+ * Only log events may go to standard output.
+ */
+import type { GatewayOptions } from "../../agent/options/gateway-options.js";
+import { runService } from "./service-life.js";
+import type { Surroundings } from "../surroundings.js";
+
+/** Runs the gateway until it's stopped, and resolves with the exit code. */
+export async function runGateway(
+  options: GatewayOptions,
+  warnings: readonly string[],
+  surroundings: Surroundings,
+): Promise<number> {
+  const { nodeName, join, logLevel, shutdownTimeoutMs } = options;
+  return runService(
+    {
+      what: "gateway",
+      name: nodeName,
+      logLevel,
+      shutdownTimeoutMs,
+      warnings,
+      start: async (logger) => {
+        const gateway = await surroundings.startGateway(options, logger);
+        const { name, httpAddr } = gateway;
+        return { fields: { name, httpAddr, join }, close: async () => gateway.close() };
+      },
+    },
+    surroundings,
+  );
+}

@@ -1,0 +1,106 @@
+/**
+ * What `proglog-node recover` prints for people. Scripts use `--json` instead, so these lines may
+ * change between releases.
+ */
+import type { NamedReach, Reach } from "../../agent/offline/held-logs.js";
+import type { Recovered } from "../../agent/offline/recover.js";
+import type { Comparison, Survey } from "../../agent/offline/survivors.js";
+import { counted } from "../../service/explain/types.js";
+
+/** Maximum number of named logs that get a line of their own. */
+const shownLogsMax = 20;
+
+/** Describes one directory. */
+export function surveyLines(survey: Survey): string[] {
+  const { directory, nodeId, name, clusterId, role, term, voters, learners, damage } = survey;
+  const { lastIndex, lastTerm, commitIndex, logs = [] } = survey;
+  const names = (members: Survey["voters"]): string =>
+    members.length === 0 ? "none" : members.map((member) => member.name).join(", ");
+  const place = role === "none" ? "not a member of its cluster" : `a ${role}`;
+  return [
+    directory,
+    `  node      ${name ?? "?"} (${nodeId}), ${place}`,
+    `  cluster   ${clusterId ?? "none yet"}`,
+    `  log       up to index ${String(lastIndex)} of term ${String(lastTerm)}; ` +
+      `the node is in term ${String(term)}`,
+    `  committed at least up to index ${String(commitIndex)}`,
+    `  records   ${logs.length === 0 ? "" : "default: "}${reachText(survey)}`,
+    ...logLines(logs).map((line) => `            ${line}`),
+    `  members   voters ${names(voters)}; learners ${names(learners)}`,
+    ...damage.map(
+      ({ file, position, what }) => `  damage    ${file} at ${String(position)}: ${what}`,
+    ),
+    "",
+  ];
+}
+
+function reachText({ startOffset, endOffset, endOffsetMax }: Reach): string {
+  const next =
+    endOffset === endOffsetMax
+      ? String(endOffset)
+      : `at least ${String(endOffset)} and at most ${String(endOffsetMax)}`;
+  return `from offset ${String(startOffset)}; the next offset is ${next}`;
+}
+
+function logLines(logs: readonly NamedReach[]): string[] {
+  const lines = logs.slice(0, shownLogsMax).map((log) => `${log.name}: ${reachText(log)}`);
+  const left = logs.length - lines.length;
+  return left === 0 ? lines : [...lines, `and ${counted(left, "more log")}; --json lists all`];
+}
+
+/** Says which directory to recover, and what that loses. */
+export function verdictLines({ best, missing, isComplete }: Comparison): string[] {
+  if (best === undefined) return [];
+  const lines = [
+    `Recover ${best.name ?? best.nodeId}. It has the most complete log of these nodes.`,
+  ];
+  if (isComplete) {
+    // Fewer than half of the voters are missing, so the others are a quorum.
+    const count = `${String(best.voters.length - missing.length)} of ${String(best.voters.length)}`;
+    lines.unshift(
+      `Most voters are here (${count}). Start them, and the cluster continues as it was.`,
+      "Only if you can't start them:",
+    );
+    lines.push(
+      "It has every acknowledged record, because fewer than half of the voters are missing.",
+    );
+  } else {
+    const names = missing.map(({ name }) => name).join(", ");
+    const who = names === "" ? "damaged files" : names;
+    lines.push(`Acknowledged records that only ${who} had are lost.`, ...lossLines(best));
+  }
+  lines.push("It keeps all its records, even those that were never acknowledged.");
+  if (best.damage.length > 0) lines.push("Some of its files are damaged. Add --accept-damage.");
+  return lines;
+}
+
+function lossLines({ endOffset, logs }: Survey): string[] {
+  const from = String(endOffset);
+  if (logs?.length === 0) return [`From offset ${from} on, records may be missing.`];
+  return [
+    `In the log default, records may be missing from offset ${from} on.`,
+    "Every other log may lack its newest records too, and the newest logs may be missing.",
+    "Cursors may stand at earlier offsets.",
+  ];
+}
+
+/** Says what the recovery has made, and what to do next. */
+export function doneLines(dataDir: string, recovered: Recovered): string[] {
+  const { clusterId, formerClusterId, endOffset, logs, cursorCount } = recovered;
+  const all = [recovered, ...logs];
+  const count = all.reduce((sum, log) => sum + log.endOffset - log.startOffset, 0);
+  const held =
+    logs.length === 0
+      ? `, and the next offset is ${String(endOffset)}`
+      : ` in ${counted(all.length, "log")}`;
+  const cursors = `It has ${counted(cursorCount, "cursor")}, and their claims have ended.`;
+  return [
+    `${dataDir} is now a new cluster of one node: ${clusterId}.`,
+    `It replaces ${formerClusterId}.`,
+    `It has ${counted(count, "record")}${held}.`,
+    ...(cursorCount === 0 ? [] : [cursors]),
+    "All its nodes need release 0.3.0 or later.",
+    "Start the node as before. Then empty the directories of the other nodes, and start them",
+    "with --join. Restart all gateways, because they still look for the old cluster.",
+  ];
+}

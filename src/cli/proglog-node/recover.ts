@@ -1,0 +1,253 @@
+/**
+ * `proglog-node recover`: compares the nodes that survive the loss of a majority, and makes a new
+ * cluster from one of them.
+ *
+ * With `--dry-run`, the command only reads. Otherwise it changes a single directory, and only after
+ * someone has typed the id of the cluster. The command locks that directory, so its node must be
+ * stopped.
+ */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+
+import type { Argv } from "yargs";
+
+import { nodeOptions } from "../../agent/options/options.js";
+import { UsageError } from "../../agent/options/usage-error.js";
+import type { Recovered } from "../../agent/offline/recover.js";
+import { recover } from "../../agent/offline/recover.js";
+import { StartError } from "../../agent/start-error.js";
+import type { Survey } from "../../agent/offline/survivors.js";
+import { compare, isFurther, parseSurveys, surveyOf } from "../../agent/offline/survivors.js";
+import { systemRandom } from "../../common/system.js";
+import { DiskError } from "../../storage/disk/disk.js";
+import { inspectDirectory } from "../../storage/inspect/inspect.js";
+import { LevelCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";
+import { NodeDisk } from "../../storage/disk/node-disk.js";
+import { warnIfRunning } from "./lock-holder.js";
+import type { SplitArguments } from "./node-flags.js";
+import { doneLines, surveyLines, verdictLines } from "./recover-lines.js";
+import { exitCodes } from "../surroundings.js";
+import type { Surroundings } from "../surroundings.js";
+import { textsOf } from "../proglog/flags.js";
+
+export interface RecoverOptions {
+  readonly dataDirs: readonly string[];
+  readonly peerReports: readonly string[];
+  readonly isDryRun: boolean;
+  readonly isJsonPrinted: boolean;
+  readonly acceptsDamage: boolean;
+  /**
+   * The cluster's id from `--yes-i-lose-data`, which confirms the recovery. Without that flag, the
+   * command asks the user to type the id.
+   */
+  readonly confirmed: string | undefined;
+}
+
+export function addRecoverFlags(command: Argv): Argv {
+  return command
+    .option("data-dir", {
+      array: true,
+      string: true,
+      nargs: 1,
+      describe: "Data directory of a stopped node. Can be repeated with --dry-run.",
+    })
+    .option("dry-run", { boolean: true, describe: "Compare the nodes, and change nothing." })
+    .option("peer-report", {
+      array: true,
+      string: true,
+      nargs: 1,
+      describe: "Output of --dry-run --json on another machine. Can be repeated.",
+    })
+    .option("yes-i-lose-data", {
+      string: true,
+      nargs: 1,
+      describe: "Id of the cluster. Without it, the command asks for the id.",
+    })
+    .option("accept-damage", {
+      boolean: true,
+      describe: "Recover a damaged directory, and give up what can't be read.",
+    })
+    .option("json", { boolean: true, describe: "Print one JSON object." });
+}
+
+/** Reads the flags of the command. @throws UsageError */
+export function recoverOptions(split: SplitArguments): RecoverOptions {
+  const dataDirs = textsOf(split, "data-dir");
+  const peerReports = textsOf(split, "peer-report");
+  const isDryRun = split["dry-run"] === true;
+  if (dataDirs.length === 0 && !(isDryRun && peerReports.length > 0)) {
+    throw new UsageError("recover needs --data-dir.");
+  }
+  if (dataDirs.length > 1 && !isDryRun) {
+    throw new UsageError("recover changes only one directory. To compare several, add --dry-run.");
+  }
+  const [confirmed, ...more] = textsOf(split, "yes-i-lose-data");
+  if (more.length > 0) throw new UsageError("Use --yes-i-lose-data only once.");
+  const isJsonPrinted = split["json"] === true;
+  const acceptsDamage = split["accept-damage"] === true;
+  return { dataDirs, peerReports, isDryRun, isJsonPrinted, acceptsDamage, confirmed };
+}
+
+/** Runs the command. @throws UsageError, StartError, DamageError, ProglogError */
+export async function runRecover(
+  options: RecoverOptions,
+  surroundings: Surroundings,
+): Promise<number> {
+  const reported = options.peerReports.flatMap((path) => readReport(path, surroundings));
+  if (options.isDryRun) return dryRun(options, reported, surroundings);
+  const [dataDir = ""] = options.dataDirs;
+  const disk = await diskOf(dataDir);
+  const lock = await disk.lock().catch(cannotLock);
+  try {
+    const survey = await surveyAt(dataDir);
+    checkFit(survey, reported, options);
+    await confirm(survey, reported, options, surroundings);
+    const recovered = await recoverAt(disk, options, surroundings);
+    const { print } = surroundings;
+    if (options.isJsonPrinted) print(JSON.stringify({ dataDir: resolve(dataDir), ...recovered }));
+    else for (const line of doneLines(dataDir, recovered)) print(line);
+    return exitCodes.asAsked;
+  } finally {
+    await lock.release();
+  }
+}
+
+async function recoverAt(
+  disk: NodeDisk,
+  { acceptsDamage }: RecoverOptions,
+  { clock, hostname }: Surroundings,
+): Promise<Recovered> {
+  const { raftLogFileBytes } = nodeOptions({}, hostname);
+  const path = join(disk.rootDirectory, "checkpoint");
+  return recover({
+    disk,
+    clock,
+    random: systemRandom,
+    raftLogFileBytes,
+    acceptsDamage,
+    openCheckpoints: async () => LevelCheckpointStore.open(path),
+  });
+}
+
+async function dryRun(
+  { dataDirs, isJsonPrinted }: RecoverOptions,
+  reported: readonly Survey[],
+  surroundings: Surroundings,
+): Promise<number> {
+  const { print } = surroundings;
+  const here: Survey[] = [];
+  for (const dataDir of dataDirs) {
+    await diskOf(dataDir);
+    warnIfRunning(dataDir, surroundings);
+    here.push(await surveyAt(dataDir));
+  }
+  const all = distinct([...here, ...reported]);
+  const comparison = compare(all);
+  if (isJsonPrinted) {
+    const { best, missing, isComplete } = comparison;
+    const verdict = { recover: best?.nodeId ?? null, missing, isComplete };
+    print(JSON.stringify({ directories: comparison.order, ...verdict }));
+  } else {
+    for (const line of comparison.order.flatMap(surveyLines)) print(line);
+    for (const line of verdictLines(comparison)) print(line);
+  }
+  return exitCodes.asAsked;
+}
+
+/** Removes duplicates. @throws UsageError if the nodes are from different clusters. */
+function distinct(surveys: readonly Survey[]): Survey[] {
+  const clusters = new Set(surveys.map(({ clusterId }) => clusterId));
+  if (clusters.size > 1) {
+    const ids = [...clusters].map(String).join(", ");
+    throw new UsageError(`The directories belong to different clusters: ${ids}.`);
+  }
+  return [...new Map(surveys.map((survey) => [survey.nodeId, survey])).values()];
+}
+
+/** Opens a directory. @throws UsageError if it isn't the data directory of a node. */
+async function diskOf(dataDir: string): Promise<NodeDisk> {
+  const disk = new NodeDisk(dataDir);
+  const names = existsSync(dataDir) ? await disk.list("") : [];
+  if (names.includes("identity.json")) return disk;
+  throw new UsageError(`${dataDir} isn't the data directory of a node. Check --data-dir.`);
+}
+
+function cannotLock(error: unknown): never {
+  const isLocked = error instanceof DiskError && error.fault === "locked";
+  if (!isLocked) throw error;
+  const what = "The data directory is in use by another process, such as a running node";
+  throw new StartError(`${what}. Stop it first. Nothing was changed.`, { cause: error });
+}
+
+/** @throws StartError if the identity of the node can't be read. */
+async function surveyAt(dataDir: string): Promise<Survey> {
+  const inspection = await inspectDirectory(dataDir);
+  const survey = await surveyOf(resolve(dataDir), new NodeDisk(dataDir, "read"), inspection);
+  if (survey !== undefined) return survey;
+  const [first] = inspection.faults;
+  const why = first === undefined ? "It has no identity" : `${first.file}: ${first.what}`;
+  throw new StartError(`Can't recover ${dataDir}. ${why}.`);
+}
+
+function readReport(path: string, { readFile }: Surroundings): Survey[] {
+  let text: string;
+  try {
+    text = readFile(path);
+  } catch (error) {
+    throw new UsageError(`Can't read the report ${path}.`, { cause: error });
+  }
+  const surveys = parseSurveys(text);
+  if (surveys !== undefined) return surveys;
+  const wanted = "the output of proglog-node recover --dry-run --json";
+  throw new UsageError(`${path} isn't a report. Use ${wanted}.`);
+}
+
+/** @throws StartError if another node is a better choice, or if this one is damaged. */
+function checkFit(
+  survey: Survey,
+  reported: readonly Survey[],
+  { acceptsDamage }: RecoverOptions,
+): void {
+  distinct([survey, ...reported]);
+  const further = reported.find((other) => isFurther(other, survey));
+  if (further !== undefined) {
+    const name = further.name ?? further.nodeId;
+    const theirs = `${name} has a more complete log, up to index ${String(further.lastIndex)}`;
+    const remedy = "Recover that node. If it's lost too, leave out its report";
+    throw new StartError(`${theirs}. ${remedy}. Nothing was changed.`);
+  }
+  const [first] = survey.damage;
+  if (first === undefined || acceptsDamage) return;
+  const where = `${first.file} at ${String(first.position)}: ${first.what}`;
+  const remedy = "Recover another node, or accept the loss with --accept-damage";
+  throw new StartError(`The directory is damaged: ${where}. ${remedy}. Nothing was changed.`);
+}
+
+/** @throws UsageError unless someone types the id of the cluster. */
+async function confirm(
+  survey: Survey,
+  reported: readonly Survey[],
+  { confirmed, isJsonPrinted }: RecoverOptions,
+  { ask, print }: Surroundings,
+): Promise<void> {
+  const { clusterId } = survey;
+  if (clusterId === null) throw new UsageError("The node doesn't belong to a cluster yet.");
+  if (confirmed !== undefined) {
+    if (confirmed === clusterId) return;
+    const given = JSON.stringify(confirmed);
+    throw new UsageError(`--yes-i-lose-data can't be ${given}. The cluster's id is ${clusterId}.`);
+  }
+  if (ask === undefined) {
+    const remedy = `Run it in a terminal, or add --yes-i-lose-data ${clusterId}`;
+    throw new UsageError(`This needs a confirmation. ${remedy}.`);
+  }
+  if (!isJsonPrinted) {
+    for (const line of [...surveyLines(survey), ...verdictLines(compare([survey, ...reported]))])
+      print(line);
+  }
+  const answer = await ask(
+    "Records that only the lost nodes had will be gone. To go on, type the cluster's id: ",
+  );
+  if (answer.trim() === clusterId) return;
+  throw new UsageError("That isn't the cluster's id. Nothing was changed.");
+}

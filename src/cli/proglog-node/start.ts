@@ -1,0 +1,37 @@
+/**
+ * `proglog-node start`: runs one node until it's stopped or fails.
+ *
+ * Only log events may go to standard output.
+ */
+import type { ResolvedOptions } from "../../agent/options/option-sources.js";
+import { runService } from "./service-life.js";
+import type { Surroundings } from "../surroundings.js";
+
+/** Runs the node, and resolves with the exit code after everything has been closed. */
+export async function start(
+  resolved: ResolvedOptions,
+  surroundings: Surroundings,
+): Promise<number> {
+  const { values, warnings } = resolved;
+  const { nodeName, logLevel, shutdownTimeoutMs } = values;
+  return runService(
+    {
+      what: "node",
+      name: nodeName,
+      logLevel,
+      shutdownTimeoutMs,
+      warnings,
+      start: async (logger, signal) => {
+        const node = await surroundings.startNode(values, logger, signal);
+        surroundings.tellStarter?.();
+        const { id, clusterId, name, httpAddr, rpcAddr, dataDirectory } = node;
+        return {
+          fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, dataDirectory },
+          close: async () => node.close(),
+          failed: node.failed,
+        };
+      },
+    },
+    surroundings,
+  );
+}

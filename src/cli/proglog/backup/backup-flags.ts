@@ -1,0 +1,124 @@
+/**
+ * The flags and help of `proglog backup` and `proglog restore`. The code of these commands is
+ * loaded only when one of them runs. That code needs the module `storage`, which no other command
+ * uses.
+ */
+import { addAbortSignal } from "node:stream";
+
+import type { Options } from "yargs";
+
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { BackupSink } from "../../../storage/backup-file.js";
+import type { BackupSurroundings } from "./backup.js";
+import type { Session, ProglogCommand } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import { logFlag } from "../flags.js";
+
+/** Moves to the start of the line and clears it. */
+const clearLine = "\r\u001b[K";
+
+const backupFlags = {
+  all: { boolean: true, describe: "Copy the whole cluster: logs, cursors, producers" },
+  log: logFlag,
+  from: {
+    string: true,
+    nargs: 1,
+    describe: "First offset to copy (default: the start of the log)",
+  },
+  json: { boolean: true, describe: "Print the result as JSON" },
+} as const satisfies Readonly<Record<string, Options>>;
+
+const text = { string: true, nargs: 1 } as const;
+
+/** The values of these flags are checked like the options of a node. */
+const restoreFlags = {
+  "data-dir": { ...text, demandOption: true, describe: "New or empty directory for the data" },
+  log: { ...text, describe: "Log that gets the records (default: the saved one)" },
+  retention: { boolean: true, describe: "Restore retention; --no-retention keeps all records" },
+  "node-name": { ...text, describe: "Name of the node (default: the host name)" },
+  "segment-bytes": { ...text, describe: "Segment size (default: as saved, or 64 MiB)" },
+  "advertise-rpc-addr": { ...text, describe: "gRPC address of the node, if you know it" },
+  "advertise-http-addr": { ...text, describe: "HTTP address of the node, if you know it" },
+  json: { boolean: true, describe: "Print the result as JSON" },
+} as const satisfies Readonly<Record<string, Options>>;
+
+export const backupCommand: ProglogCommand = {
+  usage: "backup <file>",
+  summary: "Copy a cluster or a log into a file",
+  examples: [
+    ["proglog backup monday.backup --all", "the whole cluster"],
+    ["proglog backup - --all | gzip > monday.gz", "through a pipe"],
+    ["proglog backup orders.backup --log orders", "one log"],
+    ["proglog backup monday.backup --from 5000", "the default log, from an offset"],
+  ],
+  addFlags: (yargs) => yargs.options(backupFlags),
+  plan: (split) => async (session) => {
+    const { backup, backupOptions } = await import("./backup.js");
+    const { servers, secrets, discovery, timeoutMs } = session;
+    const given = backupOptions(split, servers);
+    const isChosen = split["log"] !== undefined || session.logName !== "default";
+    const logName = isChosen && given.all !== true ? session.logName : undefined;
+    const options = { ...given, secrets, discovery, timeoutMs, logName };
+    await backup(options, { ...surroundingsOf(session), openOutput: () => outputOf(session) });
+    return exitCodes.done;
+  },
+};
+
+export const restoreCommand: ProglogCommand = {
+  usage: "restore <file>",
+  summary: "Make a new cluster from a backup",
+  examples: [
+    ["proglog restore monday.backup --data-dir ./new", "needs no running node"],
+    ["proglog restore - --data-dir ./new", "reads standard input"],
+    ["proglog restore orders.backup --data-dir ./new", "adds a log"],
+    ["proglog-node start --data-dir ./new", "starts the new cluster"],
+  ],
+  addFlags: (yargs) => yargs.options(restoreFlags),
+  plan: (split) => async (session) => {
+    const { restore, restoreOptions } = await import("./restore.js");
+    const { hostname } = session.surroundings;
+    const openInput = (): AsyncIterable<Buffer> => inputOf(session);
+    await restore(restoreOptions(split), { ...surroundingsOf(session), hostname, openInput });
+    return exitCodes.done;
+  },
+};
+
+function surroundingsOf({ clock, output, stopping, surroundings }: Session): BackupSurroundings {
+  const { random, terminals, writeError } = surroundings;
+  return {
+    clock,
+    random,
+    signal: stopping,
+    print: (line) => void output.line(line),
+    note: (line) => writeError(`${line}\n`),
+    showProgress: terminals.stderr ? (line) => writeError(`${clearLine}${line}`) : undefined,
+  };
+}
+
+/** Unlike other commands, a backup fails if its reader goes away. @throws UsageError */
+function outputOf({ output, stopping, surroundings }: Session): BackupSink {
+  if (Reflect.get(surroundings.stdout, "isTTY") === true) {
+    throw new UsageError("A backup can't go to a terminal; give a file name, or add a pipe.");
+  }
+  return async (bytes) => {
+    await output.put(bytes);
+    await output.flush();
+    stopping.throwIfAborted();
+    if (!output.gone.aborted) return;
+    const why = output.failure?.message ?? "its reader has gone away";
+    throw new Error(`The backup is incomplete. Can't write to standard output: ${why}`);
+  };
+}
+
+/** @throws UsageError; the reason of the stop. */
+async function* inputOf({ stopping, surroundings }: Session): AsyncGenerator<Buffer> {
+  if (surroundings.terminals.stdin) {
+    throw new UsageError("A backup can't come from a terminal; give a file name, or add a pipe.");
+  }
+  try {
+    yield* addAbortSignal(stopping, surroundings.stdin) as AsyncIterable<Buffer>;
+  } catch (error) {
+    stopping.throwIfAborted();
+    throw error;
+  }
+}

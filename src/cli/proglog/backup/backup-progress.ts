@@ -1,0 +1,45 @@
+/**
+ * Shows the progress of a backup or restore in one line on the terminal.
+ * It never writes to standard output, which is for the result.
+ */
+import { formatBytes } from "../../../agent/options/option-kinds.js";
+import type { Clock } from "../../../common/clock.js";
+
+const everyMs = 200;
+const mebibyte = 1024 * 1024;
+
+export class BackupProgress {
+  readonly #clock: Clock;
+  readonly #show: ((line: string) => void) | undefined;
+  #shownMs = -Infinity;
+
+  /** @param show Replaces the line that was shown before; undefined if there is no terminal. */
+  constructor(clock: Clock, show: ((line: string) => void) | undefined) {
+    this.#clock = clock;
+    this.#show = show;
+  }
+
+  /** Shows how much is done, at most every 200 ms. Without `all`, `done` counts bytes. */
+  at(what: string, done: number, all: number | undefined): void {
+    if (this.#show === undefined || this.#clock.now() - this.#shownMs < everyMs) return;
+    this.#shownMs = this.#clock.now();
+    if (all === undefined) {
+      this.#show(`${what}: ${roundBytes(done)}`);
+      return;
+    }
+    const percent = all === 0 ? 100 : Math.floor((100 * done) / all);
+    this.#show(`${what}: ${String(percent)} %`);
+  }
+
+  /** Clears the line. */
+  end(): void {
+    if (this.#shownMs !== -Infinity) this.#show?.("");
+  }
+}
+
+/** Formats a size for people, in whole units. */
+export function roundBytes(bytes: number): string {
+  return bytes < mebibyte
+    ? `${String(bytes)} bytes`
+    : formatBytes(mebibyte * Math.round(bytes / mebibyte));
+}

@@ -1,0 +1,281 @@
+/**
+ * `proglog backup FILE`: copies a running cluster, or one of its logs, into a file or a pipe.
+ *
+ * For one log, the command asks the leader where the log ends, and copies the records up to there
+ * from any nodes. For a cluster, one node sends the whole backup. The cluster can keep working
+ * meanwhile, and the command's memory doesn't grow with the records.
+ *
+ * Invariant: a backup starts again only if nothing of it has gone into a pipe.
+ */
+import { parseInteger } from "../../../agent/options/option-kinds.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { SecretOptions } from "../../../client/grpc/secrets.js";
+import { secretsFrom } from "../../../client/grpc/secrets.js";
+import { pauseBeforeTry } from "../../../client/core/try-pause.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Random } from "../../../common/random.js";
+import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
+import { BackupWriter } from "../../../storage/backup-file.js";
+import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
+import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
+import { isRefusal } from "../../../wire/call-errors.js";
+import { credentialsWith } from "../../../wire/credentials.js";
+import { BackupProgress, roundBytes } from "./backup-progress.js";
+import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
+import { SourceError, copyCluster } from "./cluster-source.js";
+import { gatewayHint } from "../gateway-hint.js";
+import { LogSource } from "./log-source.js";
+
+/** How often the copy of a log starts, if retention deletes the records that it's about to read. */
+const startsMax = 5;
+/** The pause before the nodes are asked again, after all have failed. */
+const roundPauseMs = 250;
+/** Maximum number of logs that the warning names. */
+const namesMax = 5;
+
+export interface BackupOptions {
+  readonly file: string;
+  /** gRPC addresses of some nodes. */
+  readonly servers: readonly string[];
+  readonly secrets?: SecretOptions | undefined;
+  /** False: connect only to `servers`. */
+  readonly discovery?: boolean | undefined;
+  /** How long to wait for the cluster. */
+  readonly timeoutMs?: number | undefined;
+  /** True: copy the whole cluster. */
+  readonly all?: boolean | undefined;
+  /** Default: the log `default`, with a warning if there are others. */
+  readonly logName?: string | undefined;
+  /** First offset to copy; default: the start of the log. */
+  readonly from?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+/** What backup and restore need from the process. */
+export interface BackupSurroundings {
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Prints a line on standard output. */
+  readonly print: (line: string) => void;
+  /** Prints a line on standard error. */
+  readonly note: (line: string) => void;
+  /** Replaces the last line on standard error; undefined if that isn't a terminal. */
+  readonly showProgress?: ((line: string) => void) | undefined;
+  /** Aborts the command, which then removes its unfinished files. */
+  readonly signal: AbortSignal;
+}
+
+/** Reads the command's flags from what yargs parsed. @throws UsageError */
+export function backupOptions(
+  split: Readonly<Record<string, unknown>>,
+  servers: readonly string[],
+): BackupOptions {
+  const given = split["from"];
+  const from = parseInteger(given, { range: [0, Number.MAX_SAFE_INTEGER] });
+  if (given !== undefined && from === undefined) {
+    throw new UsageError(`--from can't be ${JSON.stringify(given)}; it takes an offset.`);
+  }
+  const all = split["all"] === true;
+  if (all && (given !== undefined || split["log"] !== undefined)) {
+    throw new UsageError("--all saves every log from its start; leave out --log and --from.");
+  }
+  return { file: fileOf(split), servers, all, from, json: split["json"] === true };
+}
+
+/** What `backup` needs from the process. */
+export interface CopySurroundings extends BackupSurroundings {
+  /** Standard output, for the file `-`. @throws UsageError if it is a terminal. */
+  readonly openOutput: () => BackupSink;
+}
+
+/** Where a backup goes. */
+interface Target {
+  /** Runs a copy. A file keeps its bytes only if it succeeds. */
+  readonly keep: <T>(copy: (sink: BackupSink) => Promise<T>) => Promise<T>;
+  readonly canStartAgain: () => boolean;
+}
+
+function targetOf(file: string, { openOutput }: CopySurroundings): Target {
+  if (file !== pipeName) {
+    const place = placeOf(file);
+    const keep: Target["keep"] = async (copy) => telling(file, async () => keepBackup(place, copy));
+    return { keep, canStartAgain: () => true };
+  }
+  const output = openOutput();
+  let isUsed = false;
+  const sink: BackupSink = async (bytes) => {
+    isUsed = true;
+    await output(bytes);
+  };
+  return { keep: async (copy) => copy(sink), canStartAgain: () => !isUsed };
+}
+
+/** A backup under way. */
+interface Copying extends BackupSurroundings {
+  readonly options: BackupOptions;
+  readonly source: LogSource;
+  readonly target: Target;
+  readonly progress: BackupProgress;
+  readonly clusterId: string;
+}
+
+/** A backup of one log, or of a cluster. */
+export type Saved = BackupSummary | (BackupSummary & ClusterCounts);
+
+/**
+ * Runs the command.
+ *
+ * @throws UsageError; ProglogError if the cluster or the disk fails; the signal's reason.
+ */
+export async function backup(
+  options: BackupOptions,
+  surroundings: CopySurroundings,
+): Promise<Saved> {
+  const { clock, random, signal, print, note, showProgress } = surroundings;
+  const { file, servers, secrets, discovery, timeoutMs, logName, all } = options;
+  const target = targetOf(file, surroundings);
+  const connection = { servers, secrets, discovery, timeoutMs };
+  const source = new LogSource({ ...connection, logName, clock, random, signal });
+  const progress = new BackupProgress(clock, showProgress);
+  try {
+    const clusterId = await clusterIdOf(source, options, clock);
+    const copying = { ...surroundings, options, source, target, progress, clusterId };
+    const saved = await (all === true ? saveCluster(copying) : saveLog(copying));
+    progress.end();
+    const say = file === pipeName ? note : print;
+    say(options.json === true ? jsonOf(file, saved) : textOf(file, saved));
+    return saved;
+  } finally {
+    progress.end();
+    await source.close();
+  }
+}
+
+async function clusterIdOf(
+  source: LogSource,
+  { servers, secrets = {} }: BackupOptions,
+  clock: Clock,
+): Promise<string> {
+  try {
+    return await source.clusterId();
+  } catch (error) {
+    if (!(error instanceof ProglogError) || error.code !== "unavailable") throw error;
+    const hint = await gatewayHint(servers, secretsFrom(secrets, clock), clock);
+    throw hint === undefined ? error : new UsageError(hint);
+  }
+}
+
+/** Asks one node after another, followers first, until each has failed and the time is up. */
+async function saveCluster(copying: Copying): Promise<Saved> {
+  const { options, source, target, progress, clock, signal, clusterId } = copying;
+  const secrets = secretsFrom(options.secrets ?? {}, clock);
+  const parts = {
+    clock,
+    signal,
+    clusterId: () => clusterId,
+    credentials: () => credentialsWith(secrets),
+    limits: { dialClock: clock },
+    onProgress: (bytes: number, all: number) => progress.at("Copying the cluster", bytes, all),
+  };
+  const deadline = source.deadline();
+  let failures = new Map<string, SourceError>();
+  for (;;) {
+    const address = source.servers.readTarget([...failures.keys()]);
+    try {
+      return await target.keep(async (sink) => copyCluster({ ...parts, address }, sink));
+    } catch (error) {
+      if (!(error instanceof SourceError)) throw error;
+      failures.set(address, error);
+      if (isRefusal(error) || !target.canStartAgain()) throw error;
+    }
+    if (!source.servers.haveAllFailed([...failures.keys()])) continue;
+    const errors = [...failures.values()];
+    const isFinal = errors.every(({ code }) => code === "not-found");
+    if (isFinal || !(await pauseBeforeTry(clock, roundPauseMs, deadline))) throw clearest(errors);
+    failures = new Map();
+  }
+}
+
+/** The error of a node that has answered explains more than that of a node that is down or old. */
+function clearest(errors: readonly SourceError[]): SourceError {
+  const rank = ({ code }: SourceError): number => ["unavailable", "not-found"].indexOf(code);
+  return errors.reduce((best, error) => (rank(error) < rank(best) ? error : best));
+}
+
+async function saveLog(copying: Copying): Promise<Saved> {
+  const { options, source, target, progress, clock, random, clusterId } = copying;
+  for (let starts = 1; ; starts += 1) {
+    const { startOffset, endOffset } = rangeOf(await source.bounds(), options.from);
+    const origin = { clusterId, startOffset, takenMs: clock.wallNow() };
+    const contents = { kind: "log", log: await source.describe() } as const;
+    if (starts === 1 && options.logName === undefined) await warnOfOthers(copying);
+    try {
+      return await target.keep(async (sink) => {
+        const writer = new BackupWriter(sink, random, origin, contents);
+        for await (const batch of source.batches(startOffset, endOffset)) {
+          await writer.add(batch);
+          progress.at("Copying the log", writer.endOffset - startOffset, endOffset - startOffset);
+        }
+        return writer.finish();
+      });
+    } catch (error) {
+      if (!isTrimmedError(error) || starts === startsMax || !target.canStartAgain()) throw error;
+    }
+  }
+}
+
+async function warnOfOthers({ source, note }: Copying): Promise<void> {
+  const { names, hasMore } = await source.others();
+  if (names.length === 0) return;
+  const count = `${hasMore ? "at least " : ""}${counted(names.length, "other log")}`;
+  const some = `${names.slice(0, namesMax).join(", ")}${names.length > namesMax ? ", …" : ""}`;
+  const left = `It leaves out ${count} (${some}) and all cursors`;
+  note(`This backup has only the log default. ${left}. Use --all to save the whole cluster.`);
+}
+
+interface Range {
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
+/** @throws ProglogError if the log has no record at the offset `from`. */
+function rangeOf({ startOffset, endOffset }: Range, start: number | undefined): Range {
+  if (start === undefined) return { startOffset, endOffset };
+  if (start < startOffset) {
+    const detail = `The log starts at offset ${String(startOffset)}; --from is ${String(start)}.`;
+    throw new ProglogError("offset-trimmed", detail, { fields: { startOffset } });
+  }
+  if (start >= endOffset && start > 0) {
+    const detail = `Nothing to copy: the next record will get offset ${String(endOffset)}.`;
+    throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset } });
+  }
+  return { startOffset: start, endOffset };
+}
+
+function jsonOf(file: string, saved: Saved): string {
+  const { takenMs, startOffset, endOffset, ...rest } = saved;
+  const range = "logCount" in saved ? {} : { startOffset, endOffset };
+  return JSON.stringify({ file, ...range, ...rest, takenAt: new Date(takenMs).toISOString() });
+}
+
+function textOf(file: string, saved: Saved): string {
+  const name = file === pipeName ? "Saved" : `${file}:`;
+  const what = "logCount" in saved ? countsText(saved) : recordsText(saved);
+  return `${name} ${what}, ${roundBytes(saved.bytes)}, from cluster ${saved.clusterId}`;
+}
+
+function recordsText({ count, startOffset, endOffset }: BackupSummary): string {
+  if (count === 0) return "no records, because the log is empty";
+  return `${String(count)} records, offsets ${String(startOffset)} to ${String(endOffset - 1)}`;
+}
+
+/** Says how much a backup of a cluster holds. */
+export function countsText({ logCount, count, cursorCount }: ClusterCounts): string {
+  const all = [counted(logCount, "log"), counted(count, "record"), counted(cursorCount, "cursor")];
+  return all.join(", ");
+}
+
+function counted(count: number, noun: string): string {
+  return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,188 @@
+/**
+ * Reads a log of a running cluster for a backup.
+ *
+ * The records stay in their encoded batches, so copying them costs little.
+ */
+import { realParts } from "../../../client/client.js";
+import type { ClientParts } from "../../../client/client.js";
+import { LogNumber } from "../../../client/grpc/log-lookup.js";
+import { LogReads, endOf } from "../../../client/grpc/consume/log-reads.js";
+import type { CallLimits, NodeCalls } from "../../../client/grpc/node-calls.js";
+import { resolveClientOptions } from "../../../client/grpc/options.js";
+import { RangeReader } from "../../../client/grpc/consume/range-reader.js";
+import type { SecretOptions } from "../../../client/grpc/secrets.js";
+import type { Deadline, Servers } from "../../../client/grpc/servers.js";
+import { WaitLimit } from "../../../client/core/wait-limit.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Random } from "../../../common/random.js";
+import type { RecordBatch } from "../../../common/record.js";
+import type { SavedLog } from "../../../storage/backup-file.js";
+import { unconfirmed } from "../consume.js";
+
+export interface LogSourceParts {
+  /** gRPC addresses of some nodes. */
+  readonly servers: readonly string[];
+  /** The options token, tlsCa, tlsCert and tlsKey. */
+  readonly secrets?: SecretOptions | undefined;
+  /** False: connect only to `servers`. */
+  readonly discovery?: boolean | undefined;
+  /** How long to wait for the list of members and for the end of the log. */
+  readonly timeoutMs?: number | undefined;
+  /** Default: the log `default`. */
+  readonly logName?: string | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly signal: AbortSignal;
+}
+
+/** How long a node may take to say which cluster it belongs to. */
+const identifyMs = 2000;
+/** After this time without a batch from any node, reading fails. */
+const patienceMs = 60_000;
+
+export class LogSource {
+  readonly #clock: Clock;
+  readonly #timeoutMs: number;
+  readonly #logName: string;
+  readonly #signal: AbortSignal;
+  readonly #client: ClientParts;
+  readonly #reads: LogReads;
+  /** The log's number. Undefined for the default log. */
+  readonly #number: LogNumber | undefined;
+
+  /** @throws ProglogError `invalid-request` for an invalid address. */
+  constructor(parts: LogSourceParts) {
+    const { signal, timeoutMs, secrets, discovery = true, logName = "default", ...given } = parts;
+    const limits = timeoutMs === undefined ? {} : { readTimeoutMs: timeoutMs };
+    const options = resolveClientOptions({ ...given, ...secrets, ...limits, discovery });
+    this.#clock = options.clock;
+    this.#timeoutMs = options.readTimeoutMs;
+    this.#logName = logName;
+    this.#signal = signal;
+    this.#client = realParts(options);
+    const { channels } = this.#client;
+    const reads = LogReads.of(options, channels);
+    this.#number = logName === "default" ? undefined : new LogNumber(logName, reads, channels);
+    this.#reads = this.#number?.reads() ?? reads;
+    // Keeps the process alive while no node is connected.
+    this.#client.hold.take();
+  }
+
+  /** The members. They are known after `clusterId`. */
+  get servers(): Servers {
+    return this.#reads.parts.servers;
+  }
+
+  /** The time at which a wait for the cluster ends, if it starts now. */
+  deadline(): Deadline {
+    return this.#limits();
+  }
+
+  #limits(timeoutMs = this.#timeoutMs): Deadline {
+    return { signal: this.#signal, deadlineMs: this.#clock.now() + timeoutMs };
+  }
+
+  /**
+   * Returns the id of the cluster that the nodes belong to.
+   *
+   * @throws ProglogError `wrong-cluster` if they belong to different clusters, `unavailable` if
+   *   none answers.
+   */
+  async clusterId(): Promise<string> {
+    const { servers } = this.#reads.parts;
+    const { channels } = this.#client;
+    await servers.learn(this.#limits());
+    const limits = { timeoutMs: identifyMs, signal: this.#signal };
+    const asked = servers.addresses().map(async (address) => {
+      const status = await channels
+        .to(address)
+        .clusterStatus(limits)
+        .catch(() => undefined);
+      return status?.clusterId ?? [];
+    });
+    const [clusterId, other] = new Set((await Promise.all(asked)).flat());
+    if (clusterId === undefined) throw servers.refusal ?? servers.noAnswer();
+    if (other === undefined) return clusterId;
+    const detail = `The nodes belong to two clusters, ${clusterId} and ${other}; use only one.`;
+    throw new ProglogError("wrong-cluster", detail);
+  }
+
+  /**
+   * Returns the start and the end of the log. The leader confirms the end. Call this after
+   * `clusterId` and before `batches`.
+   *
+   * @throws ProglogError
+   */
+  async bounds(): Promise<{ readonly startOffset: number; readonly endOffset: number }> {
+    await this.#number?.find(this.#limits());
+    const endOffset = await this.#reads
+      .end("linearizable", this.#limits())
+      .catch((error: unknown) => {
+        this.#signal.throwIfAborted();
+        // A node has already answered in `clusterId()`, so `unavailable` would name the wrong
+        // reason.
+        throw unconfirmed(error, "linearizable");
+      });
+    if (endOffset === 0) return { startOffset: 0, endOffset };
+    try {
+      await this.#reads.read(0, "linearizable", this.#limits());
+      return { startOffset: 0, endOffset };
+    } catch (error) {
+      if (!(error instanceof ProglogError) || error.code !== "offset-trimmed") throw error;
+      const { startOffset } = error.fields;
+      if (typeof startOffset !== "number") throw error;
+      return { startOffset, endOffset };
+    }
+  }
+
+  /** Returns the log's name and settings. Call this after `bounds`. @throws ProglogError */
+  async describe(): Promise<SavedLog> {
+    const name = this.#logName;
+    const found = await this.#askCurrent(async (node, limits) => node.findLog(name, limits));
+    const { retentionBytes = 0, retentionMs = 0, keys } = found ?? {};
+    return { name, retentionBytes, retentionMs, ...(keys === true && { keys }) };
+  }
+
+  /** Returns one page of the other logs' names. @throws ProglogError */
+  async others(): Promise<{ readonly names: readonly string[]; readonly hasMore: boolean }> {
+    const first = { prefix: "", after: "" };
+    const page = await this.#askCurrent(async (node, limits) => node.listLogs(first, limits));
+    const names = (page?.logs ?? []).map(({ name }) => name);
+    return {
+      names: names.filter((name) => name !== this.#logName),
+      hasMore: page?.hasMore ?? false,
+    };
+  }
+
+  /** Asks a node that is up to date. Undefined if it runs 0.1.0, which has no named logs. */
+  async #askCurrent<T>(
+    ask: (node: NodeCalls, limits: CallLimits) => Promise<T>,
+  ): Promise<T | undefined> {
+    return this.#reads.ask(this.#limits(), async (records, limits) => {
+      await endOf(records, { consistency: "linearizable" }, limits);
+      return ask(this.#client.channels.to(records.address), limits).catch((error: unknown) => {
+        if (error instanceof ProglogError && error.code === "not-found") return undefined;
+        throw error;
+      });
+    });
+  }
+
+  /**
+   * Yields the records from `from` to just before `to`. All of them must exist.
+   *
+   * @throws ProglogError for an error that other nodes would return too, or if nothing has arrived
+   *   for a minute. If the signal is aborted, throws its reason.
+   */
+  async *batches(from: number, to: number): AsyncGenerator<RecordBatch, void, undefined> {
+    const limit = new WaitLimit(this.#clock, patienceMs);
+    const signal = AbortSignal.any([this.#signal, limit.signal]);
+    const range = { from, to, signal, limit, follow: false, consistency: "linearizable" } as const;
+    yield* new RangeReader(this.#reads, { ...range, deadlineMs: Infinity }).batches();
+  }
+
+  async close(): Promise<void> {
+    await this.#client.channels.close();
+    this.#client.hold.release();
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * `proglog restore FILE --data-dir DIR`: makes the data directory of a new cluster from a backup.
+ *
+ * No node has to run for this. The directory must be empty for the first restore. Further restores
+ * can add named logs, as long as no node has run with the directory. A restore that fails leaves
+ * nothing. `proglog-node start --data-dir DIR` then starts the new cluster.
+ */
+import { existsSync } from "node:fs";
+import { rmdir } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+
+import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
+import type { NodeOptions } from "../../../agent/options/options.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { Restored } from "../../../agent/offline/restore.js";
+import { restore as restoreInto } from "../../../agent/offline/restore.js";
+import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
+import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
+import { LevelCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
+import { NodeDisk } from "../../../storage/disk/node-disk.js";
+import type { BackupSurroundings } from "./backup.js";
+import { countsText } from "./backup.js";
+import { fileOf, openBackup, pipeName, telling } from "./backup-place.js";
+import { BackupProgress } from "./backup-progress.js";
+import { textOf } from "../flags.js";
+
+const optionKeys = [
+  "dataDir",
+  "nodeName",
+  "segmentBytes",
+  "advertiseRpcAddr",
+  "advertiseHttpAddr",
+] as const satisfies readonly (keyof NodeOptions)[];
+
+export interface RestoreOptions extends Partial<Pick<NodeOptions, (typeof optionKeys)[number]>> {
+  readonly file: string;
+  readonly dataDir: string;
+  /** The log that gets the records. Default: the one that was saved. */
+  readonly logName?: string | undefined;
+  /** False: the restored logs keep everything. */
+  readonly keepsRetention?: boolean;
+  readonly json?: boolean;
+}
+
+/** Reads the command's flags from what yargs parsed. @throws UsageError */
+export function restoreOptions(split: Readonly<Record<string, unknown>>): RestoreOptions {
+  const given: Record<string, unknown> = {};
+  for (const key of optionKeys) {
+    const flag = flagOf(key);
+    if (split[flag] !== undefined) given[key] = parseOption(key, split[flag], `--${flag}`);
+  }
+  const { dataDir, ...rest } = given as Partial<NodeOptions>;
+  if (dataDir === undefined) throw new UsageError("restore needs --data-dir.");
+  const logName = textOf(split, "log");
+  const flags = { keepsRetention: split["retention"] !== false, json: split["json"] === true };
+  return { ...rest, file: fileOf(split), dataDir, logName, ...flags };
+}
+
+export interface RestoreSurroundings extends BackupSurroundings {
+  readonly hostname: string;
+  /** Standard input, for the file `-`. @throws UsageError if it is a terminal. */
+  readonly openInput: () => AsyncIterable<Buffer>;
+}
+
+/**
+ * Runs the command.
+ *
+ * @throws UsageError; DamageError for an incomplete or damaged backup; ProglogError if the disk
+ *   fails or is full; the signal's reason.
+ */
+export async function restore(
+  options: RestoreOptions,
+  surroundings: RestoreSurroundings,
+): Promise<Restored> {
+  const { print, note, openInput } = surroundings;
+  const { file, json, dataDir } = options;
+  const saved = file === pipeName ? undefined : await openBackup(file);
+  const missing = missingDirectories(resolve(dataDir));
+  try {
+    const backup = await (saved === undefined
+      ? BackupReader.open("Standard input", openInput())
+      : telling(file, async () => BackupReader.open(saved.path, chunksOf(saved))));
+    const backupBytes = await saved?.size();
+    const restored = await telling(dataDir, async () =>
+      write({ backup, backupBytes }, options, surroundings),
+    );
+    for (const line of notesOf(backup, restored, options)) note(line);
+    print(json === true ? jsonOf(resolve(dataDir), restored) : lineOf(dataDir, restored));
+    return restored;
+  } catch (error) {
+    // This fails for a directory that wasn't created, or that somebody else has filled.
+    for (const directory of missing) await rmdir(directory).catch(() => undefined);
+    throw error;
+  } finally {
+    await saved?.close();
+  }
+}
+
+/** The directory and those of its parents that don't exist, innermost first. */
+function missingDirectories(directory: string): string[] {
+  const isThere = existsSync(directory) || dirname(directory) === directory;
+  return isThere ? [] : [directory, ...missingDirectories(dirname(directory))];
+}
+
+async function write(
+  source: { readonly backup: BackupReader; readonly backupBytes: number | undefined },
+  options: RestoreOptions,
+  { clock, random, signal, hostname, showProgress }: RestoreSurroundings,
+): Promise<Restored> {
+  const { file: _file, json: _json, logName, keepsRetention, ...given } = options;
+  const { dataDir, nodeName, raftLogFileBytes, ...node } = nodeOptions(given, hostname);
+  const { backup, backupBytes } = source;
+  const keepsSize = backup.contents.kind === "cluster" && given.segmentBytes === undefined;
+  const disk = new NodeDisk(dataDir);
+  const progress = new BackupProgress(clock, showProgress);
+  try {
+    return await restoreInto({
+      ...{ disk, backup, backupBytes, logName, keepsRetention, clock, random, signal },
+      ...{ nodeName, raftLogFileBytes },
+      segmentBytes: keepsSize ? checkpointIn(backup).segmentBytes : node.segmentBytes,
+      rpcAddr: node.advertiseRpcAddr,
+      httpAddr: node.advertiseHttpAddr,
+      openCheckpoints: async () =>
+        LevelCheckpointStore.open(join(disk.rootDirectory, "checkpoint")),
+      onProgress: (bytes) => progress.at("Restoring", bytes, backupBytes),
+    });
+  } finally {
+    progress.end();
+  }
+}
+
+/** What the user may not expect. */
+function* notesOf(
+  { contents }: BackupReader,
+  { logName, checkpoint }: Restored,
+  options: RestoreOptions,
+): Generator<string, void, undefined> {
+  const saved = contents.kind === "log" ? contents.log : undefined;
+  if (saved !== undefined && saved.name !== (options.logName ?? "default")) {
+    const where =
+      logName === saved.name ? "that log, not into default" : `the log ${logName ?? ""}`;
+    yield `This is a backup of the log ${saved.name}. Its records went into ${where}.`;
+  }
+  const { defaultRetention, logs = [] } = checkpoint.named ?? {};
+  const settings =
+    contents.kind === "log" ? [saved] : [defaultRetention, ...logs.map(({ row }) => row)];
+  if (options.keepsRetention !== false && settings.some((one) => (one?.retentionMs ?? 0) > 0)) {
+    const remedy = "To keep them, restore with --no-retention.";
+    yield `Retention was restored too: the node deletes expired records when it starts. ${remedy}`;
+  }
+}
+
+function jsonOf(dataDir: string, restored: Restored): string {
+  const { backup, nodeId, clusterId, logName, checkpoint } = restored;
+  const { startOffset, endOffset, count, takenMs } = backup;
+  const what = logName === undefined ? countsOf(checkpoint) : { startOffset, endOffset, count };
+  const source = { backupClusterId: backup.clusterId, takenAt: new Date(takenMs).toISOString() };
+  return JSON.stringify({ dataDir, clusterId, nodeId, ...what, ...source });
+}
+
+function lineOf(dataDir: string, { backup, clusterId, logName, checkpoint }: Restored): string {
+  const records = `${String(backup.count)} records, the next offset is ${String(backup.endOffset)}`;
+  const what = logName === undefined ? countsText(countsOf(checkpoint)) : records;
+  const next = `Start it with proglog-node --data-dir ${dataDir}`;
+  const where = logName === undefined || logName === "default" ? "" : `log ${logName} of `;
+  return `${dataDir}: ${where}new cluster ${clusterId} with ${what}. ${next}`;
+}

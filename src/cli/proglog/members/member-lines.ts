@@ -1,0 +1,64 @@
+/**
+ * Prints members as a table, and finds the member that a person names.
+ *
+ * Ids are unique, but names needn't be. If two members share a name, the name identifies neither.
+ */
+import type { MemberStatus } from "../../../client/grpc/cluster-admin.js";
+import { ProglogError } from "../../../common/errors.js";
+import { tagsText } from "../../../common/tags.js";
+import { tableLines } from "../table.js";
+
+/** Returns the lines of the table. There is a column for tags only if some member has tags. */
+export function memberLines(members: readonly MemberStatus[]): string[] {
+  const rows = members.map((member) => [
+    member.name,
+    member.role,
+    member.voter ? "yes" : "no",
+    member.alive ? "yes" : "no",
+    member.lag === null || !member.alive ? "-" : String(member.lag),
+    member.rpcAddr,
+    member.httpAddr,
+    member.id,
+    tagsText(member.tags ?? {}),
+  ]);
+  const head = ["NAME", "ROLE", "VOTES", "ALIVE", "LAG", "RPC", "HTTP", "ID"];
+  const hasTags = rows.some((row) => row.at(-1) !== "");
+  return tableLines([hasTags ? [...head, "TAGS"] : head, ...rows]);
+}
+
+/**
+ * Finds the member to remove. If several members have the name and exactly one of them is dead,
+ * returns the dead one, because another node has taken its place.
+ *
+ * @throws ProglogError like `memberNamed`.
+ */
+export function leavingNamed(members: readonly MemberStatus[], called: string): MemberStatus {
+  const dead = members.filter(({ name, alive }) => name === called && !alive);
+  return dead.length === 1 && dead[0] !== undefined ? dead[0] : memberNamed(members, called);
+}
+
+/**
+ * Finds a member by its id or name.
+ *
+ * @throws ProglogError `unknown-member` if no member, or more than one, has this name.
+ */
+export function memberNamed(members: readonly MemberStatus[], called: string): MemberStatus {
+  const byId = members.find(({ id }) => id === called);
+  if (byId !== undefined) return byId;
+  const named = members.filter(({ name }) => name === called);
+  const [only] = named;
+  if (only !== undefined && named.length === 1) return only;
+  const shown = JSON.stringify(called);
+  if (only !== undefined) {
+    const ids = named.map(({ id }) => id).join(", ");
+    throw new ProglogError(
+      "unknown-member",
+      `Several members are called ${shown}; use one of the ids ${ids}.`,
+    );
+  }
+  const names = members.map(({ name }) => name).join(", ");
+  throw new ProglogError(
+    "unknown-member",
+    `There is no member ${shown}; the members are ${names}.`,
+  );
+}

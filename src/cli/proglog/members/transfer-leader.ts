@@ -1,0 +1,67 @@
+/**
+ * `proglog transfer-leader`: makes another voter the leader, and prints its name. The command waits
+ * until a node names the new leader, so that the next command finds that leader.
+ */
+import type { Argv } from "yargs";
+
+import type { LeaderHint } from "../../../common/errors.js";
+import { ProglogError } from "../../../common/errors.js";
+import { sleep } from "../../../common/clock.js";
+import type { Session, ProglogCommand } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import { isOn } from "../flags.js";
+import { memberNamed } from "./member-lines.js";
+
+const pollMs = 50;
+
+export const transferLeaderCommand: ProglogCommand = {
+  usage: "transfer-leader [member]",
+  summary: "Make another member the leader",
+  examples: [
+    ["proglog transfer-leader", "the voter that is furthest ahead"],
+    ["proglog transfer-leader n2", "this voter"],
+  ],
+  addFlags: (yargs: Argv) =>
+    yargs
+      .positional("member", { type: "string", describe: "Name or id of a voter" })
+      .option("json", { boolean: true, describe: "Print the new leader as JSON" }),
+  plan: (split) => {
+    const { member } = split;
+    const called = typeof member === "string" ? member : undefined;
+    return async (session) => transfer(called, isOn(split, "json"), session);
+  },
+};
+
+async function transfer(
+  called: string | undefined,
+  isJsonPrinted: boolean,
+  session: Session,
+): Promise<number> {
+  const { client, output, stopping, timeoutMs } = session;
+  const options = { timeoutMs, signal: stopping };
+  const { members, leader: former } = await client.cluster.status(options);
+  const id = called === undefined ? undefined : memberNamed(members, called).id;
+  await client.cluster.transferLeader(id, options);
+  const leader = await newLeader(session, former?.id);
+  const { name, id: leaderId } = leader;
+  await output.line(isJsonPrinted ? JSON.stringify({ leader }) : `${name} leads (${leaderId})`);
+  return exitCodes.done;
+}
+
+/**
+ * Waits until a node names the new leader. That happens shortly after the transfer.
+ *
+ * @throws ProglogError
+ */
+async function newLeader(session: Session, formerId: string | undefined): Promise<LeaderHint> {
+  const { client, clock, stopping, timeoutMs } = session;
+  const deadlineMs = clock.now() + timeoutMs;
+  while (clock.now() < deadlineMs) {
+    const leftMs = Math.max(1, deadlineMs - clock.now());
+    const { leader } = await client.cluster.status({ timeoutMs: leftMs, signal: stopping });
+    if (leader !== null && leader.id !== formerId) return leader;
+    await sleep(clock, pollMs, stopping);
+  }
+  const detail = "The leader has handed over, but no node has named the new leader in time.";
+  throw new ProglogError("outcome-unknown", detail);
+}

@@ -1,0 +1,226 @@
+/**
+ * Holds the calls of `produce` that haven't been sent yet.
+ *
+ * Here, such a call is called an entry, and an append that carries one or more entries to a node is
+ * called a frame. An entry that isn't in a frame yet is in the buffer, or waits for room in it.
+ *
+ * Invariants: entries keep the order of their calls. The entries in the buffer, and those in frames
+ * without an answer, take at most `bufferedBytesMax` bytes. At most `waitingMax` entries wait for
+ * room.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { checkEncodable } from "../../common/record.js";
+import { EncodedRecords } from "../grpc/produce/encoded-records.js";
+import type { ProduceCall } from "../grpc/produce/produce-call.js";
+
+/** Maximum number of entries that wait for room. */
+const waitingMax = 65_536;
+/**
+ * Once this many entries are unanswered, the buffer reports that it's full, although it still
+ * accepts more. An entry needs much more memory than a small record. This many small records
+ * fill two frames: one that is under way, and the next. More would only cost garbage collection.
+ */
+const plentyCount = 4096;
+
+export interface BacklogLimits {
+  readonly bufferedBytesMax: number;
+  readonly whenFull: "wait" | "reject";
+}
+
+interface FrameLimits {
+  readonly batchBytesMax: number;
+  readonly batchRecordsMax: number;
+}
+
+export class Backlog {
+  readonly #limits: BacklogLimits;
+  readonly #defer: Clock["defer"];
+  readonly #encoded = new EncodedRecords();
+  /** The entries in the buffer, in order, from `#next` on. Entries that have left are skipped. */
+  #queue: ProduceCall[] = [];
+  #next = 0;
+  #queuedCount = 0;
+  readonly #waiting = new Set<ProduceCall>();
+  readonly #onRoom = new Set<() => void>();
+  #isWaking = false;
+  /** Number and size of the entries in the buffer and in frames without an answer. */
+  #count = 0;
+  #bytes = 0;
+  /** The size of the largest entry so far. */
+  #bytesLargest = 1;
+
+  /** @param defer Delays the call that wakes the callers of `onRoom`. */
+  constructor(limits: BacklogLimits, defer: Clock["defer"] = (run) => run()) {
+    this.#limits = limits;
+    this.#defer = defer;
+  }
+
+  get isEmpty(): boolean {
+    return this.#queuedCount === 0;
+  }
+
+  /** True if a program should wait before its next call. */
+  get isFull(): boolean {
+    const { bufferedBytesMax } = this.#limits;
+    const hasRoom = this.#bytes + this.#bytesLargest <= bufferedBytesMax;
+    return this.#waiting.size > 0 || !hasRoom || this.#count >= plentyCount;
+  }
+
+  /** Adds an entry. @throws ProglogError `record-too-large`, `overloaded`, `invalid-request` */
+  add(entry: ProduceCall): void {
+    const { bufferedBytesMax, whenFull } = this.#limits;
+    if (entry.bytes > bufferedBytesMax) {
+      const detail = `The append has ${String(entry.bytes)} bytes, more than the buffer holds.`;
+      throw new ProglogError("record-too-large", detail, {
+        fields: { bytesMax: bufferedBytesMax },
+      });
+    }
+    this.#bytesLargest = Math.max(this.#bytesLargest, entry.bytes);
+    const hasRoom = this.#waiting.size === 0 && this.#bytes + entry.bytes <= bufferedBytesMax;
+    if (hasRoom) {
+      this.#admit(entry);
+      return;
+    }
+    if (whenFull === "reject" || this.#waiting.size >= waitingMax) {
+      const detail = "The client's buffer is full: records come faster than they are acknowledged.";
+      throw new ProglogError("overloaded", detail);
+    }
+    // The entry is encoded later, when it's too late to throw an error. So check it now.
+    for (const content of entry.contents) checkEncodable(content);
+    this.#waiting.add(entry);
+  }
+
+  #admit(entry: ProduceCall): void {
+    this.#encoded.encode(entry, entry.contents);
+    entry.forgetContents();
+    entry.isQueued = true;
+    this.#queue.push(entry);
+    this.#queuedCount += 1;
+    this.#count += 1;
+    this.#bytes += entry.bytes;
+  }
+
+  /** Removes an entry that was settled before it was in a frame. */
+  remove(entry: ProduceCall): void {
+    if (entry.isQueued) {
+      this.#leave(entry);
+      this.#tidy();
+      this.release([entry]);
+    } else {
+      this.#waiting.delete(entry);
+    }
+  }
+
+  #leave(entry: ProduceCall): void {
+    entry.isQueued = false;
+    this.#queuedCount -= 1;
+  }
+
+  /** Frees the space of answered entries, and moves waiting entries into the buffer. */
+  release(entries: readonly ProduceCall[]): void {
+    this.#count -= entries.length;
+    for (const entry of entries) this.#bytes -= entry.bytes;
+    for (const entry of this.#waiting) {
+      if (this.#bytes + entry.bytes > this.#limits.bufferedBytesMax) break;
+      this.#waiting.delete(entry);
+      this.#admit(entry);
+    }
+    if (this.#onRoom.size === 0 || this.isFull || this.#isWaking) return;
+    // Let the next frame leave first. The program then fills the buffer while the nodes work.
+    this.#isWaking = true;
+    this.#defer(() => {
+      this.#isWaking = false;
+      this.close();
+    });
+  }
+
+  /** Wakes all callers of `onRoom`. */
+  close(): void {
+    const waiting = [...this.#onRoom];
+    this.#onRoom.clear();
+    for (const wake of waiting) wake();
+  }
+
+  /** Calls `wake` once, when there is room. Returns a function that cancels the call. */
+  onRoom(wake: () => void): () => void {
+    this.#onRoom.add(wake);
+    return () => this.#onRoom.delete(wake);
+  }
+
+  /** The first entry in the buffer. */
+  get first(): ProduceCall | undefined {
+    while (this.#queue[this.#next]?.isQueued === false) this.#next += 1;
+    return this.#queue[this.#next];
+  }
+
+  /** All entries that aren't in a frame, in the order of their calls. */
+  get all(): readonly ProduceCall[] {
+    return [...this.#queued(), ...this.#waiting];
+  }
+
+  #queued(): readonly ProduceCall[] {
+    return this.#queue.slice(this.#next).filter(({ isQueued }) => isQueued);
+  }
+
+  /**
+   * True if the entries in the buffer fill a frame, or if one of them must have a frame of its own.
+   */
+  fills(limits: FrameLimits): boolean {
+    let [bytes, records] = [0, 0];
+    for (const entry of this.#queued()) {
+      bytes += entry.bytes;
+      records += entry.count;
+      const isFull = bytes >= limits.batchBytesMax || records >= limits.batchRecordsMax;
+      if (entry.isAlone || isFull) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Takes the entries for the next frame out of the buffer. Their bytes still count towards the
+   * buffer's limit until `release`. Returns no entries if the first entry can't be sent yet
+   * (`isHeld`).
+   */
+  take(limits: FrameLimits): ProduceCall[] {
+    const taken: ProduceCall[] = [];
+    let [bytes, records] = [0, 0];
+    for (let entry = this.first; entry !== undefined; entry = this.first) {
+      if (entry.isHeld) break;
+      // If the records of a frame are in several buffers of `EncodedRecords`, they must be copied
+      // into one. So a frame that is already half full takes no records from a second buffer.
+      const isInOne = taken.at(-1)?.buffer === taken[0]?.buffer;
+      const isApart =
+        isInOne && bytes >= limits.batchBytesMax / 2 && entry.buffer !== taken[0]?.buffer;
+      bytes += entry.bytes;
+      records += entry.count;
+      const isOver = bytes > limits.batchBytesMax || records > limits.batchRecordsMax;
+      if (taken.length > 0 && (entry.isAlone || isOver || isApart)) break;
+      taken.push(entry);
+      this.#leave(entry);
+      if (entry.isAlone) break;
+    }
+    this.#tidy();
+    return taken;
+  }
+
+  /** From time to time, forgets the entries that have left the buffer. */
+  #tidy(): void {
+    if (this.isEmpty) {
+      this.#queue = [];
+      this.#next = 0;
+      this.#encoded.rest();
+    } else if (this.#queue.length > 2 * this.#queuedCount + 64) {
+      this.#queue = [...this.#queued()];
+      this.#next = 0;
+    }
+  }
+
+  /** Puts back entries from `take`, in front of the others. */
+  putBack(entries: readonly ProduceCall[]): void {
+    for (const entry of entries) entry.isQueued = true;
+    this.#queuedCount += entries.length;
+    this.#queue = [...entries, ...this.#queued()];
+    this.#next = 0;
+  }
+}

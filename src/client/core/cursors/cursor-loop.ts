@@ -1,0 +1,444 @@
+/**
+ * Manages the cursor of one loop over records: finds or claims the cursor, passes the records on,
+ * and releases the claim. cursor-moves.ts decides when the cursor moves, and how far.
+ *
+ * Invariant: the loop gets no records while its claim may have expired.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import type { Clock, Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { ErrorCode } from "../../../common/errors.js";
+import type { CursorDescription, CursorMove } from "../../../common/api/log-description.js";
+import type { Random } from "../../../common/random.js";
+import type { CallDeadline, CursorCalls } from "../../grpc/cursor-calls.js";
+import { CursorMoves } from "./cursor-moves.js";
+import type { Stretch } from "./cursor-moves.js";
+import { startOfLog } from "./cursor-admin.js";
+import { beforeChange, notApplied } from "../not-applied.js";
+import type { Attend, Operations } from "../open-calls.js";
+import { trimmedTo } from "../trimmed-start.js";
+
+export interface CursorParts {
+  /** The log's name. */
+  readonly log: string;
+  /** The log's id. Undefined for the default log. */
+  readonly logId?: number | undefined;
+  readonly name: string;
+  readonly calls: CursorCalls;
+  /** The cluster. Only appends to this cluster can move the cursor. */
+  readonly servers: object;
+  /** The prefix of the reader's name in a claim. Random hex digits are added to it. */
+  readonly reader: string;
+  readonly operations: Pick<Operations, "begin">;
+  readonly attend: Attend;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** How long a commit may take. */
+  readonly timeoutMs: number;
+}
+
+/** Reads the records from an offset on, and reports how far it has looked for matching ones. */
+export type ReadFrom<Item> = (
+  from: number,
+  onProgress: (offset: number) => void,
+) => AsyncIterable<Item>;
+
+export interface LoopTerms {
+  readonly exclusive: boolean;
+  readonly signal: AbortSignal;
+  /** How long to wait while no node can answer. */
+  readonly patienceMs: number;
+}
+
+/** How long a claim lasts without a renewal. */
+const claimMs = 30_000;
+/** How often a claim is renewed. */
+const renewMs = 5000;
+/** How long a node lets a claim wait in line, and how long the answer may take after that. */
+const lineMs = { waitMs: 30_000, answerMs: 5000 };
+/** How long a change may take that the program hasn't asked for: a release, or a skip. */
+const ownChangeMs = 2000;
+/** How often the cursor is moved past records that the filter has left out. */
+const skipMs = 1000;
+
+/** Errors which say that another reader has the cursor now, or that the cursor was deleted. */
+const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "unknown-cursor"]);
+
+/** What a record needs of its loop. */
+export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit" | "append">;
+
+export class CursorLoop {
+  readonly #parts: CursorParts;
+  /** The cursor's id. It keeps the loop from moving a later cursor with the same name. */
+  #id: number | undefined;
+  /** The epoch of the claim; 0 without one. */
+  #epoch = 0;
+  #holder = "";
+  /**
+   * The claim certainly lasts until this time, which is `claimMs` after the last successful renewal
+   * was sent.
+   */
+  #heldUntilMs = Infinity;
+  readonly #moves = new CursorMoves(async (move) => this.#commit(move));
+  /** The offset after the last record that the program got, or where the loop started. */
+  #given = 0;
+  /**
+   * If the loop has just created the cursor, where the log ended then; otherwise 0. Such a cursor
+   * stands for the start of the log, even if retention moves the start before the first read.
+   */
+  #createdAtEnd = 0;
+  #skipping: Timer | undefined;
+  #isClosed = false;
+  /** `sent`: the loop has ended, but the release of its claim isn't confirmed. */
+  #release: "none" | "sent" | "done" = "none";
+  readonly #losing = new AbortController();
+  /** Aborts when the claim is released. */
+  readonly #releasing = new AbortController();
+  #renewal: Timer | undefined;
+
+  constructor(parts: CursorParts) {
+    this.#parts = parts;
+  }
+
+  get epoch(): number {
+    return this.#epoch;
+  }
+
+  /** Aborts once the loop has lost the cursor. The reason is an error with a code in `losses`. */
+  get lost(): AbortSignal {
+    return this.#losing.signal;
+  }
+
+  /** Yields the records from the cursor on, and closes the loop. */
+  async *records<Item extends { readonly offset: number }>(
+    { exclusive, signal, patienceMs }: LoopTerms,
+    read: ReadFrom<Item>,
+  ): AsyncGenerator<Item, void, undefined> {
+    const limits = (): CallDeadline => ({
+      signal,
+      deadlineMs: this.#parts.clock.now() + patienceMs,
+    });
+    try {
+      await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
+      for (;;) {
+        try {
+          for await (const record of read(this.#given, (offset) => this.#leaveOut(offset))) {
+            if (!this.isHeld) await this.hold(signal, patienceMs);
+            this.#leaveOut(record.offset);
+            this.#given = record.offset + 1;
+            yield record;
+          }
+          return;
+        } catch (error) {
+          const from = this.#given;
+          const to = trimmedTo(error);
+          if (to <= from || to > this.#createdAtEnd) throw error;
+          this.#begin(await this.#put({ from, to }, limits()));
+        }
+      }
+    } finally {
+      await this.close();
+    }
+  }
+
+  #begin({ id, offset }: CursorDescription): number {
+    this.#id = id;
+    this.#given = offset;
+    this.#moves.reach(offset);
+    return offset;
+  }
+
+  /** Notes that the program gets no further record before an offset. */
+  #leaveOut(offset: number): void {
+    this.#createdAtEnd = 0;
+    if (offset <= this.#given) return;
+    this.#moves.leaveOut({ from: this.#given, to: offset });
+    this.#skipLater();
+  }
+
+  #skipLater(): void {
+    if (this.#isClosed) return;
+    this.#skipping ??= this.#parts.clock.setTimer(skipMs, () => {
+      void this.#moves.inTurn(async () => this.#skip());
+    });
+  }
+
+  /** Never rejects. The program may only want to read, and may not even be allowed to commit. */
+  async #skip(): Promise<void> {
+    this.#skipping = undefined;
+    if (this.lost.aborted) return;
+    try {
+      await this.#moves.skip(async (move) => this.#move(move, ownChangeMs));
+    } catch (error) {
+      if (!(error instanceof ProglogError)) return;
+      if (error.code === "cursor-moved") this.#noteLoss(error);
+      else if (error.retryable || error.outcome === "unknown") this.#skipLater();
+    }
+  }
+
+  /**
+   * Finds the cursor, or creates it at the start of the log.
+   *
+   * @returns The offset at which it stands.
+   */
+  async open(limits: CallDeadline): Promise<number> {
+    return this.#begin(await this.#findOrCreate(limits));
+  }
+
+  /**
+   * Claims the cursor as soon as it is free.
+   *
+   * @param patienceMs How long to wait while no node can answer.
+   * @returns The offset at which it stands.
+   */
+  async claim(signal: AbortSignal, patienceMs: number): Promise<number> {
+    const { random, clock, reader } = this.#parts;
+    this.#holder = `${reader}-${random.uuid().slice(0, 8)}`;
+    this.#heldUntilMs = clock.now() + claimMs;
+    const claimed = await this.#claim(this.#holder, signal, patienceMs);
+    this.#epoch = claimed.epoch;
+    this.#renewLater();
+    return this.#begin(claimed);
+  }
+
+  /** False if the claim may have expired, because no node has confirmed a renewal for too long. */
+  get isHeld(): boolean {
+    return this.#parts.clock.now() < this.#heldUntilMs;
+  }
+
+  /**
+   * Renews a claim that may have expired. If this succeeds, no other reader had the cursor in the
+   * meantime.
+   *
+   * @param patienceMs How long to wait while no node can answer.
+   * @throws ProglogError `cursor-taken` if the claim has ended.
+   */
+  async hold(signal: AbortSignal, patienceMs: number): Promise<void> {
+    const deadlineMs = this.#parts.clock.now() + patienceMs;
+    while (!this.isHeld) await this.#renew({ signal, deadlineMs });
+  }
+
+  async #findOrCreate(limits: CallDeadline): Promise<CursorDescription> {
+    const { log, logId, name, calls } = this.#parts;
+    for (;;) {
+      try {
+        return await calls.ask("read", limits, async (node, tryLimits) =>
+          node.findCursor(log, name, { ...tryLimits, logId }),
+        );
+      } catch (error) {
+        if (!hasCode(error, "unknown-cursor")) throw error;
+      }
+      const to = await startOfLog(this.#parts, limits);
+      try {
+        const created = await this.#put({ from: 0, to }, limits);
+        if (created.offset === to) this.#createdAtEnd = to + created.lag;
+        return created;
+      } catch (error) {
+        // Another reader has created the cursor and claimed it in the meantime.
+        if (!hasCode(error, "cursor-taken")) throw error;
+      }
+    }
+  }
+
+  async #claim(
+    holder: string,
+    signal: AbortSignal,
+    patienceMs: number,
+  ): Promise<CursorDescription> {
+    const { log, name, calls, clock } = this.#parts;
+    for (;;) {
+      const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
+      // An earlier try may have succeeded although its answer was lost.
+      if (found.holder === holder) return found;
+      // A new cursor is claimed without waiting. If another reader has it, it isn't new any more.
+      const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs.waitMs;
+      const request = { type: "claim", log, name, id: found.id, holder, waitMs } as const;
+      const timeoutMs = waitMs + lineMs.answerMs;
+      try {
+        const limits = { signal, deadlineMs: clock.now() + patienceMs + waitMs };
+        return await calls.ask("write", limits, async (node, tryLimits) =>
+          node.changeCursor(request, { signal: tryLimits.signal, timeoutMs }),
+        );
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!(error instanceof ProglogError)) throw error;
+        this.#createdAtEnd = 0;
+        // Somebody may have deleted the cursor.
+        const isPassing = error.code === "cursor-taken" || error.code === "unknown-cursor";
+        if (!isPassing && error.outcome !== "unknown") throw error;
+      }
+    }
+  }
+
+  #renewLater(): void {
+    const { clock } = this.#parts;
+    const { signal } = this.#releasing;
+    this.#renewal = clock.setTimer(renewMs, () => {
+      // Claims don't expire while there is no leader. So if this renewal fails, it's enough to wait
+      // for the next one.
+      void this.#renew({ signal, deadlineMs: clock.now() + renewMs })
+        .catch(() => undefined)
+        .then(() => {
+          if (!signal.aborted && this.#hasClaim) this.#renewLater();
+        });
+    });
+  }
+
+  async #renew(limits: CallDeadline): Promise<void> {
+    const { log, name, calls, clock } = this.#parts;
+    const claim = { holder: this.#holder, epoch: this.#epoch };
+    const request = { type: "claim", log, name, id: this.#id, ...claim } as const;
+    try {
+      await calls.ask("repeatable", limits, async (node, tryLimits) => {
+        const sentMs = clock.now();
+        await node.changeCursor(request, tryLimits);
+        this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + claimMs);
+      });
+    } catch (error) {
+      throw this.#noteLoss(error);
+    }
+  }
+
+  /** True if the loop has claimed the cursor, and hasn't been told that the claim has ended. */
+  get #hasClaim(): boolean {
+    return this.#epoch > 0 && (!this.lost.aborted || hasCode(this.lost.reason, "cursor-moved"));
+  }
+
+  /**
+   * The epoch for a move. A release adds 1 to the cursor's epoch. So after the loop's end, the
+   * cluster accepts a move only if no other reader has claimed the cursor since then.
+   */
+  async #epochNow(limits: CallDeadline): Promise<number> {
+    if (this.#release === "sent") await beforeChange(this.#sendRelease(limits));
+    return this.#release === "done" ? this.#epoch + 1 : this.#epoch;
+  }
+
+  async #put({ from, to }: Stretch, limits: CallDeadline): Promise<CursorDescription> {
+    const { log, logId, name, calls } = this.#parts;
+    // A cursor's id names its log too.
+    const meant =
+      this.#id === undefined ? { logId } : { id: this.#id, from: from > 0 ? from : undefined };
+    const epoch = await this.#epochNow(limits);
+    const request = { type: "put", log, name, ...meant, offset: to, epoch } as const;
+    return calls.ask("repeatable", limits, async (node, tryLimits) =>
+      node.changeCursor(request, tryLimits),
+    );
+  }
+
+  async #within<T>(timeoutMs: number, call: (limits: CallDeadline) => Promise<T>): Promise<T> {
+    const { operations, clock } = this.#parts;
+    const operation = operations.begin();
+    try {
+      return await call({ signal: operation.signal, deadlineMs: clock.now() + timeoutMs });
+    } finally {
+      operation.end();
+    }
+  }
+
+  async #move(move: Stretch, timeoutMs: number): Promise<void> {
+    await this.#within(timeoutMs, async (limits) => this.#put(move, limits));
+  }
+
+  async #commit(move: Stretch): Promise<void> {
+    try {
+      await this.#move(move, this.#parts.timeoutMs);
+    } catch (error) {
+      throw this.#noteLoss(error);
+    }
+  }
+
+  /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
+  async commit(offset: number): Promise<void> {
+    await this.#parts.attend(this.#moves.commit(offset));
+  }
+
+  /**
+   * Makes an append that moves the cursor to an offset.
+   *
+   * @param servers The cluster that gets the append.
+   * @param produce An async function. It is called at once, and must wait for the move before it
+   *   sends anything. Returns undefined if it has decided not to append.
+   */
+  append<T>(
+    offset: number,
+    servers: object,
+    produce: (move: Promise<CursorMove>) => Promise<T>,
+  ): Promise<T> {
+    if (servers !== this.#parts.servers) {
+      const detail = "Option after must be a record that the same client has read.";
+      return Promise.reject(new ProglogError("invalid-request", detail));
+    }
+    let isSent = false;
+    const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
+      const { log, name, timeoutMs } = this.#parts;
+      const { from, to } = await stretch;
+      const epoch = await this.#within(timeoutMs, async (limits) => this.#epochNow(limits));
+      isSent = true;
+      return { log, name, id: this.#id, from, to, epoch };
+    };
+    return this.#moves.append(offset, (stretch) => {
+      const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
+      // If the append fails early, nothing awaits the move, so nothing else handles its error.
+      move.catch(() => undefined);
+      const call = produce(move);
+      call.catch((error: unknown) => {
+        if (isSent) this.#noteLoss(error);
+      });
+      return call;
+    });
+  }
+
+  /** Ends the loop if an error says that the cursor is lost. @returns The error for the caller. */
+  #noteLoss(error: unknown): unknown {
+    if (!(error instanceof ProglogError) || !losses.has(error.code)) return error;
+    const loss = error.code === "cursor-taken" ? this.#lossOf(error) : error;
+    this.#losing.abort(loss);
+    return loss;
+  }
+
+  #lossOf(cause: ProglogError): ProglogError {
+    const { fields, outcome } = cause;
+    const { holder } = fields;
+    const who = typeof holder === "string" && holder !== "" ? holder : "Nobody";
+    const detail = `This reader has lost the cursor ${JSON.stringify(this.#parts.name)}.`;
+    const options = { fields, outcome, cause };
+    return new ProglogError("cursor-taken", `${detail} ${who} holds it now.`, options);
+  }
+
+  /** Waits until all calls so far have ended, and releases the claim. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#skipping?.cancel();
+    const end = async (): Promise<void> => {
+      await this.#skip();
+      this.#releasing.abort();
+      this.#renewal?.cancel();
+      if (!this.#hasClaim) return;
+      this.#release = "sent";
+      // If this fails, the claim ends by itself, because nobody renews it.
+      await this.#within(ownChangeMs, async (limits) => this.#sendRelease(limits)).catch(
+        () => undefined,
+      );
+    };
+    await this.#parts.attend(this.#moves.inTurn(end));
+  }
+
+  async #sendRelease(limits: CallDeadline): Promise<void> {
+    const { log, name, calls } = this.#parts;
+    const request = { type: "release", log, name, id: this.#id, epoch: this.#epoch } as const;
+    try {
+      await calls.ask("repeatable", limits, async (node, tryLimits) =>
+        node.changeCursor(request, tryLimits),
+      );
+    } catch (error) {
+      // The claim has ended already.
+      if (!hasCode(error, "cursor-taken")) throw error;
+    }
+    this.#release = "done";
+  }
+}
+
+function hasCode(error: unknown, code: ErrorCode): boolean {
+  return error instanceof ProglogError && error.code === code;
+}

@@ -1,0 +1,196 @@
+/**
+ * Moves the cursor of one loop: for a commit, together with an append, or past records that the
+ * loop's filter has left out. In this file, "the append's record" means the record in `after`.
+ *
+ * Invariants:
+ * - Moves are made one at a time, in the order of the program's calls, whichever logs and producers
+ *   the appends use. So the cursor never passes a record whose append is under way or has just
+ *   failed.
+ * - Commits that wait next to each other are sent together.
+ * - Without a call of the program, the cursor only passes records that the program never gets.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import { ProglogError } from "../../../common/errors.js";
+import { notApplied } from "../not-applied.js";
+
+/** The offsets from `from` up to, but without, `to`. */
+export interface Stretch {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Moves the cursor forward to `to`, unless it stands below `from`. @throws ProglogError */
+export type Put = (move: Stretch) => Promise<void>;
+
+/** Commits that are sent together. */
+interface Commit {
+  offset: number;
+  readonly done: Promise<void>;
+}
+
+/** The error of an append, and how many appends had failed before it. */
+interface Failure {
+  readonly error: unknown;
+  readonly nth: number;
+}
+
+/** An append that moves the cursor. */
+interface Step {
+  /** The offset after the append's record. */
+  readonly offset: number;
+  /** Resolves when the call has ended: with whether it has appended, or with its failure. */
+  readonly ended: Promise<boolean | Failure>;
+  readonly start: (move: Stretch) => void;
+  readonly refuse: (error: ProglogError) => void;
+}
+
+export class CursorMoves {
+  readonly #put: Put;
+  /** The cursor has certainly reached this offset. */
+  #confirmed = 0;
+  /** Where the cursor would stand if no append had failed. */
+  #stands = 0;
+  /** The highest offset of a put whose outcome is unknown. */
+  #unsure = 0;
+  /** The newest records that the filter has left out. */
+  #gap: Stretch = { from: 0, to: 0 };
+  /** Resolves when all turns so far are over. */
+  #last: Promise<unknown> = Promise.resolve();
+  /** The commit that later commits can join. Undefined once it is sent, or another move follows. */
+  #next: Commit | undefined;
+  #failureCount = 0;
+  /** The newest failure among the appends whose turns are over. */
+  #failure: Failure | undefined;
+  /**
+   * The moves that failed appends asked for, by the offset after the append's record.
+   *
+   * If the program repeats such an append, the repeat makes the same move. So if the first try was
+   * applied after all, the cluster refuses the repeat. If the first try wasn't applied, the cluster
+   * refuses appends for later records until the repeat succeeds, because they would skip the failed
+   * append's record.
+   */
+  readonly #failed = new Map<number, Stretch>();
+
+  constructor(put: Put) {
+    this.#put = put;
+  }
+
+  /** Notes that the cursor has reached an offset. */
+  reach(offset: number): void {
+    this.#confirmed = Math.max(this.#confirmed, offset);
+    this.#stands = Math.max(this.#stands, offset);
+    for (const failed of this.#failed.keys()) if (failed <= offset) this.#failed.delete(failed);
+  }
+
+  /** Notes records that the program never gets. */
+  leaveOut(gap: Stretch): void {
+    if (gap.from < gap.to) this.#gap = gap;
+  }
+
+  /** Where the cursor goes if the program is done with all records before an offset. */
+  #targetOf(offset: number): number {
+    const to = this.#failed.get(offset)?.to ?? offset;
+    return offset >= this.#gap.from ? Math.max(to, this.#gap.to) : to;
+  }
+
+  /** True if the cursor stands at records that were left out, and no append has to be repeated. */
+  get canSkip(): boolean {
+    return this.#stands === this.#confirmed && this.#targetOf(this.#stands) > this.#stands;
+  }
+
+  /** Runs a function when all earlier turns are over. Later turns wait for it. */
+  async inTurn<T>(run: () => Promise<T>): Promise<T> {
+    this.#next = undefined;
+    const done = this.#last.then(run);
+    // The caller gets the error.
+    this.#last = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Moves the cursor past records that were left out, if it can. Call this only in a turn. */
+  async skip(put: Put): Promise<void> {
+    if (this.canSkip) await this.#send(this.#targetOf(this.#stands), put);
+  }
+
+  /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
+  async commit(offset: number): Promise<void> {
+    const commit = this.#next ?? this.#newCommit(offset);
+    commit.offset = Math.max(commit.offset, offset);
+    await commit.done;
+  }
+
+  #newCommit(offset: number): Commit {
+    const knownCount = this.#failureCount;
+    const send = async (): Promise<void> => {
+      if (this.#next === commit) this.#next = undefined;
+      // The program couldn't know of this failure, so the cursor must not pass the append's record.
+      if (this.#failure !== undefined && this.#failure.nth >= knownCount) throw this.#failure.error;
+      await this.#send(this.#targetOf(commit.offset), this.#put);
+    };
+    const commit: Commit = { offset, done: this.inTurn(send) };
+    this.#next = commit;
+    return commit;
+  }
+
+  async #send(to: number, put: Put): Promise<void> {
+    try {
+      await put({ from: this.#confirmed, to });
+      this.reach(to);
+    } catch (error) {
+      const isUnsure = error instanceof ProglogError && error.outcome === "unknown";
+      if (isUnsure) this.#unsure = Math.max(this.#unsure, to);
+      throw error;
+    }
+  }
+
+  /**
+   * Makes an append that moves the cursor past a record.
+   *
+   * @param offset The offset after the record.
+   * @param produce Is called at once, and must wait for the move before it sends anything. Returns
+   *   undefined if it has decided not to append.
+   */
+  append<T>(offset: number, produce: (move: Promise<Stretch>) => Promise<T>): Promise<T> {
+    let end: (result: boolean | Failure) => void = () => undefined;
+    const ended = new Promise<boolean | Failure>((resolve) => {
+      end = resolve;
+    });
+    const move = new Promise<Stretch>((start, refuse) => {
+      void this.inTurn(async () => this.#step({ offset, ended, start, refuse }));
+    });
+    const call = produce(move);
+    call.then(
+      (receipt) => end(receipt !== undefined),
+      (error: unknown) => {
+        const isApplied = error instanceof ProglogError && error.outcome === "applied";
+        end(isApplied || { error, nth: this.#failureCount++ });
+      },
+    );
+    // Awaiting the call here would let `flush()` resolve before the program sees the result.
+    return call;
+  }
+
+  async #step({ offset, ended, start, refuse }: Step): Promise<void> {
+    // An append must say exactly where the cursor stands. Making the put again settles that.
+    if (this.#unsure > this.#confirmed) {
+      await this.#send(this.#unsure, this.#put).catch((error: unknown) => {
+        refuse(notApplied(error));
+      });
+    }
+    const from = Math.max(this.#confirmed, this.#failed.get(offset)?.from ?? this.#stands);
+    if (offset <= from) {
+      const detail = `The cursor is already past this record, at offset ${String(from)}.`;
+      refuse(new ProglogError("cursor-moved", detail, { fields: { offset: from } }));
+      return;
+    }
+    const move = { from, to: this.#failed.get(offset)?.to ?? this.#targetOf(offset) };
+    start(move);
+    const result = await ended;
+    if (result === true) this.reach(move.to);
+    if (typeof result === "boolean") return;
+    this.#failed.set(offset, move);
+    this.#stands = Math.max(this.#stands, move.to);
+    if (result.nth > (this.#failure?.nth ?? -1)) this.#failure = result;
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * The records of a loop with a cursor. Each can move the cursor past itself, with `commit()` or
+ * together with an append.
+ */
+import { ProglogError } from "../../../common/errors.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import type { LogRecord } from "../../../common/record.js";
+import type { RecordsLoop } from "./cursor-loop.js";
+import { ConsumedRecord } from "../../grpc/record.js";
+
+/** A record from a loop with a cursor. */
+export class CursorRecord extends ConsumedRecord {
+  readonly #loop: RecordsLoop;
+
+  constructor(record: LogRecord, loop: RecordsLoop) {
+    super(record);
+    this.#loop = loop;
+  }
+
+  /**
+   * The number of the loop's claim, or 0 without `exclusive`. Each claim has a higher number than
+   * all earlier claims. So another system can use the number as a fencing token: if that system
+   * refuses every number below the highest that it has seen, it is safe from readers that have lost
+   * the cursor without noticing.
+   */
+  get epoch(): number {
+    return this.#loop.epoch;
+  }
+
+  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
+  static loopOf(record: CursorRecord): RecordsLoop {
+    const isRecord: boolean = record instanceof CursorRecord;
+    if (isRecord) return record.#loop;
+    const detail = "Option after must be a record from a loop with a cursor.";
+    throw new ProglogError("invalid-request", detail);
+  }
+
+  /** Returns the option `after` for the appends of a call that already has its move. */
+  static withMove(record: CursorRecord, move: Promise<CursorMove>): CursorRecord {
+    const { offset, timestampMs, value, epoch } = record;
+    const loop: RecordsLoop = {
+      epoch,
+      commit: async () => record.commit(),
+      append: async (_offset, _servers, produce) => produce(move),
+    };
+    return new CursorRecord({ offset, timestampMs, value }, loop);
+  }
+
+  /**
+   * Moves the cursor past this record. Resolves when that is durable in the cluster. Earlier
+   * records then count as done too.
+   *
+   * @throws ProglogError `cursor-taken` if another reader has claimed the cursor; the last error if
+   *   no try succeeds in time.
+   */
+  async commit(): Promise<void> {
+    await this.#loop.commit(this.offset + 1);
+  }
+}

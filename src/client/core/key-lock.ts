@@ -1,0 +1,72 @@
+/**
+ * Lets the updates of one key run one after the other, because concurrent updates would only make
+ * each other start again.
+ *
+ * Taking turns only saves work. It isn't needed for safety, because the cluster checks each append
+ * anyway. So an update waits only briefly for an earlier update that hangs, and never waits past
+ * its own deadline.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import type { Clock } from "../../common/clock.js";
+
+/** Maximum length of a turn. After this time, the next update starts anyway. */
+const turnMs = 1000;
+
+export class KeyTurns {
+  readonly #clock: Clock;
+  /**
+   * For each key, a promise that resolves when the last update has ended or has run for `turnMs`.
+   */
+  readonly #last = new Map<string, Promise<void>>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /**
+   * Waits for earlier updates of the key.
+   *
+   * @returns A function that ends the turn.
+   * @throws the signal's reason.
+   */
+  async take(
+    key: string,
+    { signal, waitMs }: { readonly signal: AbortSignal; readonly waitMs: number },
+  ): Promise<() => void> {
+    const before = this.#last.get(key);
+    let end = (): void => undefined;
+    const ended = new Promise<void>((resolve) => {
+      end = resolve;
+    });
+    const turn = ended.then(async () => before);
+    this.#last.set(key, turn);
+    void turn.then(() => {
+      if (this.#last.get(key) === turn) this.#last.delete(key);
+    });
+    if (before !== undefined) await this.#wait(before, signal, waitMs);
+    const timer = this.#clock.setTimer(turnMs, end);
+    const leave = (): void => {
+      timer.cancel();
+      end();
+    };
+    if (signal.aborted) leave();
+    signal.throwIfAborted();
+    return leave;
+  }
+
+  /** Waits until the promise resolves, the signal aborts, or the time is over. */
+  async #wait(before: Promise<void>, signal: AbortSignal, waitMs: number): Promise<void> {
+    await new Promise<void>((resolve) => {
+      const end = (): void => {
+        timer.cancel();
+        signal.removeEventListener("abort", end);
+        resolve();
+      };
+      const timer = this.#clock.setTimer(waitMs, end);
+      signal.addEventListener("abort", end, { once: true });
+      void before.then(end);
+      if (signal.aborted) end();
+    });
+  }
+}

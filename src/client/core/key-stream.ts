@@ -1,0 +1,283 @@
+/**
+ * The records of one key as a stream of their own, such as the events of one order. A program reads
+ * them, decides, and appends only if nobody else has appended in the meantime.
+ *
+ * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
+ * key.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { CursorMove } from "../../common/api/log-description.js";
+import { backoffMs } from "../../common/random.js";
+import type { Random } from "../../common/random.js";
+import { checkKey } from "./key-options.js";
+import type { IfUnchanged, KeyOptions } from "./key-options.js";
+import { refuseUnknownOptions } from "./known-options.js";
+import type { KeyTurns } from "./key-lock.js";
+import { linkedAbort } from "./linked-abort.js";
+import { unlessAborted } from "./open-calls.js";
+import type { Attend, Operations } from "./open-calls.js";
+import { checkTimeout } from "./read-options.js";
+import { trimmedTo } from "./trimmed-start.js";
+
+/** The records of a key, and the offset of the newest one. */
+export interface KeyState<Item> {
+  /** All records with the key, oldest first. */
+  readonly records: readonly Item[];
+  /** The offset of the newest record; null if the key has no records. */
+  readonly lastOffset: number | null;
+}
+
+/** Where the records of an append are. */
+export interface KeyReceipt {
+  /** Offset of the first record. */
+  readonly offset: number;
+  /** Offset of the last record, for the next `append`. */
+  readonly lastOffset: number;
+  /** When the leader accepted the records, in milliseconds since 1970. */
+  readonly timestampMs: number;
+}
+
+/** Options of `read`. */
+export interface KeyReadOptions {
+  /** Ends the call, which throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * How long to wait for the next record, in milliseconds; default `readTimeoutMs` of the client.
+   */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Options of `update`. */
+export interface KeyUpdateOptions {
+  /**
+   * Ends the call, which throws the signal's reason. During the append, the call throws a
+   * `ProglogError` instead, whose `outcome` says what happened to the records.
+   */
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * How long the call may take, retries and the time of `decide` included, in milliseconds; default
+   * `deliveryTimeoutMs` of the client. In the last try, the read and the append may each take up
+   * to a second longer.
+   */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** What to append: one value, several as a batch, or nothing. */
+export type Decision<Value> = Value | readonly Value[] | undefined;
+
+/** The parts of the log that a key's stream uses. */
+export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
+  readonly consume: (options: KeyOptions & KeyReadOptions) => AsyncIterable<Item>;
+  /** Appends records with the key, all or none. */
+  readonly append: (
+    values: readonly Value[],
+    options: Terms,
+    /** Replaces the option `after`, if the call has taken its turn with `inTurn`. */
+    move?: Promise<CursorMove>,
+  ) => Promise<{ readonly offset: number; readonly timestampMs: number }>;
+  /**
+   * Gives an update with the option `after` its place among the moves of the cursor. The update is
+   * called at once, and gets its move when the earlier moves have ended.
+   */
+  readonly inTurn: <T>(
+    after: NonNullable<Terms["after"]>,
+    update: (move: Promise<CursorMove>) => Promise<T>,
+  ) => Promise<T>;
+  /** Shared by all streams of the log. */
+  readonly turns: KeyTurns;
+  readonly operations: Pick<Operations, "begin">;
+  readonly attend: Attend;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly deliveryTimeoutMs: number;
+  readonly readTimeoutMs: number;
+}
+
+type Decide<Item, Value> = (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>;
+
+/** The option of `append` that both clients have. */
+export interface LastOffset {
+  /**
+   * Append only if this is still the offset of the key's newest record. With `null`, append only if
+   * the key has no records. If the condition isn't met, the call throws `key-changed`. Default:
+   * append in any case.
+   */
+  readonly lastOffset?: number | null | undefined;
+}
+
+/**
+ * The pause before `update` tries again. It stays short, because each conflict means that somebody
+ * else has succeeded.
+ */
+const backoff = { baseMs: 4, maxMs: 60 };
+/** How long a read or an append of the last try may take, even after the call's deadline. */
+const lastTryMs = 1000;
+
+/** The options of an append that a key's stream has to know. */
+interface KeyTerms {
+  readonly after?: object | undefined;
+  /** Further conditions, for other keys. */
+  readonly ifUnchanged?: IfUnchanged | undefined;
+}
+
+/** Reads and appends the records of one key. `log.stream(key)` returns one. */
+export class KeyStream<Item extends { readonly offset: number }, Value, Terms extends KeyTerms> {
+  readonly key: string;
+  readonly #parts: KeyStreamParts<Item, Value, Terms>;
+
+  /** @throws ProglogError `invalid-request` */
+  constructor(key: string, parts: KeyStreamParts<Item, Value, Terms>) {
+    this.key = checkKey(key);
+    this.#parts = parts;
+  }
+
+  /**
+   * Reads all records of the key. If they might not fit in memory, use `log.consume({ key })`.
+   *
+   * @throws ProglogError `keys-not-kept` and those of `consume`; the signal's reason.
+   */
+  async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
+    refuseUnknownOptions(options, ["signal", "timeoutMs"]);
+    const { clock, readTimeoutMs } = this.#parts;
+    const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
+    for (;;) {
+      const records: Item[] = [];
+      try {
+        for await (const record of this.#parts.consume({ ...options, key: this.key })) {
+          records.push(record);
+        }
+        return { records, lastOffset: records.at(-1)?.offset ?? null };
+      } catch (error) {
+        // Retention has overtaken the read. Deleted records count as never written, so start again.
+        if (trimmedTo(error) === 0 || clock.now() >= deadlineMs) throw error;
+      }
+    }
+  }
+
+  /**
+   * Appends one value, or several as a batch: all of them or none.
+   *
+   * @throws ProglogError `key-changed` if `lastOffset` isn't the newest offset any more;
+   *   `keys-not-kept`; those of `produce`.
+   */
+  async append(
+    values: Value | readonly Value[],
+    options?: LastOffset & Terms,
+  ): Promise<KeyReceipt> {
+    return this.#append(values, options);
+  }
+
+  async #append(
+    values: Value | readonly Value[],
+    options: (LastOffset & Terms) | undefined,
+    move?: Promise<CursorMove>,
+  ): Promise<KeyReceipt> {
+    const { lastOffset, ...rest } = { ...options } as LastOffset & Terms;
+    const terms = rest as LastOffset & Terms;
+    const ifUnchanged =
+      lastOffset === undefined
+        ? terms.ifUnchanged
+        : { ...terms.ifUnchanged, [this.key]: lastOffset };
+    const list = listOf(values);
+    const receipt = await this.#parts.append(list, { ...terms, ifUnchanged }, move);
+    const { offset, timestampMs } = receipt;
+    return { offset, lastOffset: offset + list.length - 1, timestampMs };
+  }
+
+  /**
+   * Reads the records, lets the program decide what to append, and appends it exactly once. If
+   * somebody else has appended to the key in the meantime, the call starts again, until `timeoutMs`
+   * has passed. With the option `after`, the call starts when the loop's earlier commits, appends
+   * and updates have ended.
+   *
+   * @param decide Gets the records of the key. Returns a value, a list of values, or nothing. It
+   *   may be called several times, so it must have no side effects.
+   * @returns Where the records are; undefined if `decide` has returned nothing.
+   * @throws what `decide` throws; ProglogError `key-changed` if every try met a conflict; those of
+   *   `read` and `append`.
+   */
+  async update(
+    decide: (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>,
+    options?: KeyUpdateOptions & Terms,
+  ): Promise<KeyReceipt | undefined> {
+    const after = options?.after;
+    if (after === undefined) return this.#update(decide, options, undefined);
+    return this.#parts.inTurn(after, async (move) => this.#update(decide, options, move));
+  }
+
+  async #update(
+    decide: Decide<Item, Value>,
+    options: (KeyUpdateOptions & Terms) | undefined,
+    move: Promise<CursorMove> | undefined,
+  ): Promise<KeyReceipt | undefined> {
+    checkTimeout({ ...options });
+    const { turns, operations, attend, clock, random, deliveryTimeoutMs } = this.#parts;
+    const { timeoutMs = deliveryTimeoutMs } = { ...options };
+    const deadlineMs = clock.now() + timeoutMs;
+    const leftMs = (): number => {
+      return Math.max(Math.min(timeoutMs, lastTryMs), deadlineMs - clock.now());
+    };
+    const operation = operations.begin(options?.signal);
+    const { signal } = operation;
+    let leave: (() => void) | undefined;
+    try {
+      if (move !== undefined) await attend(this.#within(move, signal, timeoutMs));
+      const waitMs = Math.max(1, deadlineMs - clock.now());
+      leave = await attend(turns.take(this.key, { signal, waitMs }));
+      for (let tries = 0; ; tries += 1) {
+        const state = await this.read({ signal, timeoutMs: leftMs() });
+        const deciding = Promise.resolve(decide(state));
+        // Later moves of the cursor wait for this call, so it must end even if `decide` hangs.
+        const decided = move === undefined ? deciding : this.#within(deciding, signal, leftMs());
+        const values = listOf(await decided);
+        signal.throwIfAborted();
+        if (values.length === 0) return undefined;
+        const { lastOffset } = state;
+        const terms = { ...(options as Terms), lastOffset, timeoutMs: leftMs() };
+        try {
+          return await this.#append(values, terms, move);
+        } catch (error) {
+          if (!this.#isConflict(error)) throw error;
+          await attend(sleep(clock, backoffMs(random, tries, backoff), signal));
+          if (clock.now() >= deadlineMs) throw error;
+        }
+      }
+    } finally {
+      leave?.();
+      operation.end();
+    }
+  }
+
+  /** Waits for a step before the append. @throws ProglogError; the signal's reason. */
+  async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
+    const late = new AbortController();
+    const timer = this.#parts.clock.setTimer(timeoutMs, () => {
+      const detail = "Nothing was appended, because decide or an earlier call took too long.";
+      late.abort(new ProglogError("unavailable", detail));
+    });
+    const wait = linkedAbort(signal, late.signal);
+    // Nothing else handles the error of a step that ends too late.
+    step.catch(() => undefined);
+    try {
+      return await unlessAborted(step, wait.signal);
+    } finally {
+      timer.cancel();
+      wait.end();
+    }
+  }
+
+  /** True if the append was refused because of a newer record with this key. */
+  #isConflict(error: unknown): boolean {
+    if (!(error instanceof ProglogError) || error.code !== "key-changed") return false;
+    return error.outcome === "not_applied" && error.fields["key"] === this.key;
+  }
+}
+
+function listOf<Value>(values: Decision<Value>): readonly Value[] {
+  if (values === undefined || values === null) return [];
+  return Array.isArray(values) ? (values as readonly Value[]) : [values as Value];
+}

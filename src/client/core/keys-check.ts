@@ -1,0 +1,75 @@
+/**
+ * Makes sure that the default log keeps an index by key, before the first request that needs one.
+ *
+ * A node of release 0.1.0 ignores fields that it doesn't know. It would return all records instead
+ * of those with one key, and would append even if a key has changed. The index can be turned on
+ * only if every member supports keys. So if one node says that the index is on, all members support
+ * keys. Named logs need no check, because a node that supports named logs also supports keys.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { withOutcome } from "../grpc/call-errors.js";
+import { endOf } from "../grpc/consume/log-reads.js";
+import type { LogReads } from "../grpc/consume/log-reads.js";
+import type { CallLimits, ClientChannels, NodeCalls } from "../grpc/node-calls.js";
+import type { Deadline } from "../grpc/servers.js";
+
+export class KeysCheck {
+  readonly #reads: LogReads;
+  readonly #channels: Pick<ClientChannels, "to">;
+  #isPassed = false;
+
+  /** @param reads The reads of the default log, which choose the nodes to ask. */
+  constructor(reads: LogReads, channels: Pick<ClientChannels, "to">) {
+    this.#reads = reads;
+    this.#channels = channels;
+  }
+
+  /** True once a node has said that the log keeps an index. */
+  get isPassed(): boolean {
+    return this.#isPassed;
+  }
+
+  /** @throws ProglogError `keys-not-kept` and those of a read; the signal's reason. */
+  async pass(limits: Deadline): Promise<void> {
+    if (this.#isPassed) return;
+    const keeps = await this.#reads.ask(limits, async ({ address }, tryLimits) =>
+      keepsKeys(this.#channels.to(address), tryLimits),
+    );
+    if (!keeps) {
+      const detail = "The default log keeps no index by key. Its setting `keys` turns it on.";
+      throw new ProglogError("keys-not-kept", detail);
+    }
+    this.#isPassed = true;
+  }
+}
+
+/**
+ * Calls `pass` before an append.
+ *
+ * @throws ProglogError with the outcome `not_applied`.
+ */
+export async function passBeforeAppend(check: KeysCheck, limits: Deadline): Promise<void> {
+  try {
+    await check.pass(limits);
+  } catch (cause) {
+    throw withOutcome(ProglogError.from(cause), "not_applied");
+  }
+}
+
+async function keepsKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
+  if (await saysKeys(node, limits)) return true;
+  // The node may not have heard yet that the index was turned on. The node is up to date once the
+  // leader has confirmed where the log ends.
+  await endOf(node, { consistency: "linearizable" }, limits);
+  return saysKeys(node, limits);
+}
+
+async function saysKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
+  try {
+    return (await node.findLog("default", limits)).keys === true;
+  } catch (error) {
+    // Release 0.1.0 doesn't have this call.
+    if (error instanceof ProglogError && error.code === "not-found") return false;
+    throw error;
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * The records that a program passes to either client.
+ *
+ * This file must not use Node's modules or types, because the client for browsers uses it too.
+ */
+import { ProglogError } from "../../common/errors.js";
+
+/** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
+export class JsonValue {
+  /** The JSON text. */
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
+/**
+ * Makes a value that is stored as JSON: `client.produce(json({ order: 7 }))`.
+ *
+ * @throws ProglogError `invalid-request` if JSON can't represent the value, such as a function.
+ */
+export function json(value: unknown): JsonValue {
+  let text: unknown;
+  try {
+    text = JSON.stringify(value);
+  } catch (error) {
+    throw invalid("The value can't be written as JSON.", error);
+  }
+  if (typeof text !== "string") throw invalid("The value can't be written as JSON.");
+  return new JsonValue(text);
+}
+
+/** The value of a record: bytes, a string (stored as UTF-8), or `json(value)`. */
+export type RecordValue = Uint8Array | string | JsonValue;
+
+/** A record to append. */
+export interface RecordInput {
+  readonly value: RecordValue;
+  /** Stored with the record. Several records may have the same key. */
+  readonly key?: string | undefined;
+  /** Names and values that are stored with the record. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+}
+
+/**
+ * Checks a record at run time, for callers without types.
+ *
+ * @returns A copy of the record's headers as a plain object. The original can be a `Headers`, a
+ *   `Map` or the like.
+ * @throws ProglogError `invalid-request`
+ */
+export function checkRecord({ value, key, headers }: RecordInput): RecordInput["headers"] {
+  const isValue = isText(value) || value instanceof Uint8Array || value instanceof JsonValue;
+  if (!isValue) throw invalid("A value must be bytes, a string, or json(value).");
+  if (key !== undefined) checkName(key);
+  if (headers === undefined) return undefined;
+  const given: unknown = headers;
+  if (typeof given !== "object" || given === null) throw invalid(namesAreText);
+  const plain = plainOf(given);
+  for (const text of Object.entries(plain).flat()) checkName(text);
+  return plain as Readonly<Record<string, string>>;
+}
+
+/** Copies an object, or a collection of names and values. */
+function plainOf(given: object): Readonly<Record<string, unknown>> {
+  if (!(Symbol.iterator in given) || Array.isArray(given)) return { ...given };
+  try {
+    return Object.fromEntries(given as Iterable<readonly [string, unknown]>);
+  } catch (error) {
+    throw invalid("Headers must be names with values.", error);
+  }
+}
+
+const namesAreText = "Keys and headers must be strings.";
+
+/**
+ * Refuses unpaired surrogates. UTF-8 can't represent them, so different keys could become equal.
+ */
+function checkName(name: unknown): void {
+  if (!isText(name)) throw invalid(namesAreText);
+  if (/\p{Surrogate}/u.test(name)) {
+    throw invalid("Keys and headers can't contain unpaired surrogates.");
+  }
+}
+
+function isText(value: unknown): value is string {
+  return typeof value === "string";
+}
+
+function invalid(detail: string, cause?: unknown): ProglogError {
+  return new ProglogError("invalid-request", detail, cause === undefined ? {} : { cause });
+}

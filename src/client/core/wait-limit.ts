@@ -1,0 +1,68 @@
+/**
+ * Limits how long a loop without `follow` waits for its next record, or for a node to confirm that
+ * the log has no more.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+
+export class WaitLimit {
+  readonly #clock: Clock;
+  readonly #timeoutMs: number | undefined;
+  readonly #late = new AbortController();
+  #timer: Timer | undefined;
+  /** Why the log couldn't be read since the last record. */
+  #reason: ProglogError | undefined;
+
+  /** @param timeoutMs Undefined: no limit. */
+  constructor(clock: Clock, timeoutMs: number | undefined) {
+    this.#clock = clock;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** Aborts at the limit, with the error for the caller. */
+  get signal(): AbortSignal {
+    return this.#late.signal;
+  }
+
+  /**
+   * Starts measuring the wait, unless it is already being measured.
+   *
+   * @param next The offset after the last record.
+   */
+  start(next: number): void {
+    const timeoutMs = this.#timeoutMs;
+    if (timeoutMs === undefined) return;
+    this.#timer ??= this.#clock.setTimer(timeoutMs, () => {
+      this.#late.abort(this.#error(next, timeoutMs));
+    });
+  }
+
+  /**
+   * Remembers why a try failed. `cannot-confirm` isn't replaced by a later error, because it
+   * explains more than the error of a node that is down.
+   */
+  failed(error: unknown): void {
+    if (!(error instanceof ProglogError) || this.#reason?.code === "cannot-confirm") return;
+    this.#reason = error;
+  }
+
+  /** Stops measuring, because a record has arrived or the loop has ended. */
+  stop(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
+    this.#reason = undefined;
+  }
+
+  #error(next: number, timeoutMs: number): ProglogError {
+    const cause = this.#reason;
+    const where = `from offset ${String(next)} on`;
+    const isRead = cause?.code === "cannot-confirm";
+    const what = isRead ? "confirmed that there are no more records" : "returned the records";
+    const why = cause === undefined ? "" : ` The last reason: ${cause.message}`;
+    const detail = `No node ${what} ${where} within ${String(timeoutMs)} ms.${why}`;
+    const code = isRead ? "cannot-confirm" : "unavailable";
+    return new ProglogError(code, detail, { outcome: null, cause });
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * The clock and the random numbers of browsers, workers and edge runtimes. This file uses only
+ * globals that all of these platforms have. Only the HTTP client imports it, for the default
+ * `clock` and `random`.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { Random } from "../../common/random.js";
+
+// Only this file and common/system.ts, its equivalent for Node.js, may break these lint rules.
+/* eslint-disable no-restricted-globals -- uses the real clock */
+/* eslint-disable no-restricted-properties -- uses the real clock and the real random source */
+
+/** The platform's clock. */
+export const webClock: Clock = {
+  now: () => performance.now(),
+  wallNow: () => Date.now(),
+  setTimer(delayMs, fire) {
+    const timer = setTimeout(fire, delayMs);
+    return {
+      cancel: () => {
+        clearTimeout(timer);
+      },
+    };
+  },
+  defer(run) {
+    setTimeout(run, 0);
+  },
+};
+
+/** The platform's random numbers. */
+export const webRandom: Random = {
+  next: () => Math.random(),
+  uuid() {
+    // `crypto.randomUUID` doesn't exist on pages without HTTPS.
+    const bytes = crypto.getRandomValues(new Uint8Array(16));
+    const hex = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+    const variant = ((bytes[8] ?? 0) & 0x3f) | 0x80;
+    const [first, second, third] = [hex.slice(0, 8), hex.slice(8, 12), hex.slice(13, 16)];
+    const fourth = variant.toString(16) + hex.slice(18, 20);
+    return `${first}-${second}-4${third}-${fourth}-${hex.slice(20)}`;
+  },
+};

@@ -1,0 +1,574 @@
+/**
+ * Sends the appends of an HTTP client, one request at a time, and retries each until it is
+ * answered.
+ *
+ * Records that are appended while a request is under way go together in the next request. Each call
+ * ends once: with an answer, with an error, or because its caller aborted it.
+ *
+ * Invariants: a request that may have been applied is sent again with the same records, sequence
+ * and `since`. A call that ended with `not_applied` is never sent afterwards.
+ */
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { KeyCondition } from "../../common/api/keys.js";
+import type { CursorMove } from "../../common/api/log-description.js";
+import type { Random } from "../../common/random.js";
+import { backoffMs } from "../../common/random.js";
+import { tracesOfCalls } from "../core/active-trace.js";
+import { copiesMs } from "../grpc/produce/producer-pool.js";
+import { asError, beforeSending, closed, invalid, unknownOutcome } from "./errors.js";
+import type { HttpCursorRecord } from "./cursors.js";
+import type { HttpTry } from "./calls.js";
+import type { LogPlace } from "./log-lookup.js";
+import type { HttpServers, PlainInit } from "./servers.js";
+import { toJson } from "./servers.js";
+import { conditionsOf } from "../core/key-options.js";
+import type { IfUnchanged } from "../core/key-options.js";
+import { refuseUnknownOptions } from "../core/known-options.js";
+import { linkedAbort } from "../core/linked-abort.js";
+import { onAbort, signalOf } from "../core/on-abort.js";
+import { unlessAborted } from "../core/open-calls.js";
+import { checkOffset, checkTimeout } from "../core/read-options.js";
+import { checkRecord, JsonValue } from "../core/record-input.js";
+import { pauseBeforeTry } from "../core/try-pause.js";
+
+/** Options of `produce`. */
+export interface HttpProduceOptions {
+  /** Stored with the record. Several records may have the same key. */
+  readonly key?: string | undefined;
+  /** Names and values that are stored with the record. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  /**
+   * Append only if the record gets exactly this offset. If not, the call throws
+   * `expected-offset-mismatch`.
+   */
+  readonly expectedOffset?: number | undefined;
+  /**
+   * Append only if each of these keys still has its newest record at the given offset, or still has
+   * no record (`null`). If not, the call throws `key-changed`.
+   */
+  readonly ifUnchanged?: IfUnchanged | undefined;
+  /**
+   * How many members must have the record on disk before the call resolves: a `majority` of the
+   * voters (the default), `all` members, or a number of members from 2 up.
+   */
+  readonly w?: "majority" | "all" | number | undefined;
+  /**
+   * A record from a loop with a cursor. The append also moves the cursor past the given record:
+   * both happen, or neither.
+   */
+  readonly after?: HttpCursorRecord | undefined;
+  /**
+   * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
+   * the client.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * Aborts the call. If the record was sent, it may still be appended: the `outcome` of the error
+   * says what is known.
+   */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Where a record was appended. */
+export interface HttpReceipt {
+  /** The record's place in the log. */
+  readonly offset: number;
+  /** When the leader accepted the record, in milliseconds since 1970. */
+  readonly timestampMs: number;
+}
+
+/** The value of a record. */
+export type HttpValue = string | Uint8Array | JsonValue;
+/** The options that are sent to the server. */
+type Terms = Omit<HttpProduceOptions, "signal" | "after" | "timeoutMs">;
+
+export interface HttpAppendsParts {
+  readonly servers: HttpServers;
+  readonly place: LogPlace;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly deliveryTimeoutMs: number;
+  readonly appendsWaitingMax: number;
+  /** Shared by all queues of the client: a position that the cluster has reached, or 0. */
+  readonly known: { position: number };
+  /** Aborts when the client closes. */
+  readonly closing: AbortSignal;
+}
+
+const produceNames = [
+  ...["key", "headers", "expectedOffset", "ifUnchanged", "w", "after", "timeoutMs", "signal"],
+];
+const backoff = { baseMs: 50, maxMs: 1000 };
+const tryMsMax = 12_000;
+const messagesMax = 1000;
+const messageCharsMax = 256 * 1024;
+/** No node accepts a longer request, however large its records may be. */
+const requestCharsMax = (16 * 1024 + 64) * 1024;
+/** A node accepts 16 KiB for the URL and the headers of a request together. */
+const pathCharsMax = 16 * 1024;
+/** The fields and parameters that release 0.2.0 refuses. */
+const newerNames = ["since", "json"];
+/** Errors that a single append in a request may have caused. */
+const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
+
+/** One call of `produce`. */
+class Append {
+  /** One value, or several that are appended as a batch. */
+  readonly values: readonly HttpValue[];
+  readonly terms: Terms;
+  /** How the append moves a cursor. */
+  readonly move: Promise<CursorMove> | undefined;
+  readonly deadlineMs: number;
+  readonly promise: Promise<HttpReceipt>;
+  isAlone: boolean;
+  isSettled = false;
+  /** The trace that the call belongs to. */
+  traceparent: string | undefined;
+  /** The request that contains this append. Undefined before the first try. */
+  sending: Sending | undefined;
+  /** Stops listening to the caller's signal. */
+  unlisten: (() => void) | undefined;
+  /** Ends the call at its deadline. */
+  timer: Timer | undefined;
+  readonly #resolve: (receipt: HttpReceipt) => void;
+  readonly #reject: (error: ProglogError) => void;
+
+  constructor(
+    values: readonly HttpValue[],
+    options: HttpProduceOptions,
+    deadlineMs: number,
+    move: Promise<CursorMove> | undefined,
+  ) {
+    const { key, expectedOffset } = options;
+    const conditions = conditionsOf(options.ifUnchanged);
+    const ifUnchanged = conditions && Object.fromEntries(conditions.map(entryOf));
+    const headers = options.headers === undefined ? undefined : { ...options.headers };
+    // `majority` is the default, so such a call can share a request with others.
+    const w = options.w === "majority" ? undefined : options.w;
+    // Copy the values, because the caller may change them before the record is sent, or between
+    // tries.
+    this.values = values.map((value) =>
+      value instanceof Uint8Array ? new Uint8Array(value) : value,
+    );
+    this.terms = { key, headers, expectedOffset, ifUnchanged, w };
+    this.deadlineMs = deadlineMs;
+    this.move = move;
+    const hasTerms = Object.values(this.terms).some((term) => term !== undefined);
+    const isPlain = values.length === 1 && !(values[0] instanceof Uint8Array);
+    this.isAlone = hasTerms || move !== undefined || !isPlain;
+    let ends: { resolve: (receipt: HttpReceipt) => void; reject: (error: Error) => void };
+    this.promise = new Promise((resolve, reject) => {
+      ends = { resolve, reject };
+    });
+    this.#resolve = (receipt) => ends.resolve(receipt);
+    this.#reject = (error) => ends.reject(error);
+  }
+
+  get chars(): number {
+    return this.values.reduce(
+      (sum, value) => sum + (value instanceof JsonValue ? value.text : value).length,
+      0,
+    );
+  }
+
+  settle(result: HttpReceipt | ProglogError): void {
+    if (this.isSettled) return;
+    this.isSettled = true;
+    this.unlisten?.();
+    this.timer?.cancel();
+    if (result instanceof ProglogError) this.#reject(result);
+    else this.#resolve(result);
+  }
+}
+
+type Numbering = Pick<Sending, "sequence" | "since">;
+
+/** One request, with all its tries. */
+class Sending {
+  /** The appends that it carries. They don't change once a try may have been applied. */
+  appends: readonly Append[];
+  sequence: number;
+  /** A position that the cluster had reached before the first try with this sequence. */
+  since: number;
+  /** The latest deadline of its appends. */
+  readonly deadlineMs: number;
+  /** Aborts once no caller is waiting for any of this request's appends. */
+  readonly givenUp = new AbortController();
+  isUnderWay = false;
+  /** True if a try ended without saying whether it was applied. */
+  mayBeApplied = false;
+  /** Why the last try failed. */
+  last = notSent();
+
+  constructor(appends: readonly Append[], { sequence, since }: Numbering) {
+    this.appends = appends;
+    this.sequence = sequence;
+    this.since = since;
+    this.deadlineMs = Math.max(...appends.map((append) => append.deadlineMs));
+    for (const append of appends) append.sending = this;
+  }
+
+  /**
+   * Returns the appends for the next try. They are the same as before if an earlier try may have
+   * been applied. Otherwise, appends that have ended are left out.
+   */
+  next(): readonly Append[] {
+    // The callers of appends that have ended were told `not_applied`. So these appends must never
+    // be sent again.
+    if (!this.mayBeApplied) this.appends = this.appends.filter(({ isSettled }) => !isSettled);
+    return this.appends;
+  }
+
+  /** True if the appends of this request may have been applied, or may still be applied. */
+  get isOpen(): boolean {
+    return this.isUnderWay || this.mayBeApplied;
+  }
+
+  get isWanted(): boolean {
+    return this.appends.some(({ isSettled }) => !isSettled);
+  }
+}
+
+export class HttpAppends {
+  readonly #parts: HttpAppendsParts;
+  readonly #producerId: string;
+  #sequence = 0;
+  /** The appends that wait to be sent, in the order of the calls. */
+  #queue = new Set<Append>();
+  #isSending = false;
+
+  constructor(parts: HttpAppendsParts) {
+    this.#parts = parts;
+    // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+    this.#producerId = `~${parts.random.uuid()}`;
+  }
+
+  /**
+   * Appends a record, or several as a batch.
+   *
+   * @param move How the append moves a cursor. The append keeps its place in the queue while it
+   *   waits for this promise.
+   * @throws ProglogError whose `outcome` says what happened to the record.
+   */
+  async add(
+    values: readonly HttpValue[],
+    options: HttpProduceOptions,
+    move?: Promise<CursorMove>,
+  ): Promise<HttpReceipt> {
+    refuseUnknownOptions(options, produceNames);
+    checkTimeout(options);
+    const { key, headers: given } = options;
+    const [headers] = values.map((value) => checkRecord({ value, key, headers: given }));
+    if (values.length === 0) throw invalid("A batch must have at least one record.");
+    if (values.length > 1 && values.some((value) => value instanceof Uint8Array)) {
+      throw invalid("Over HTTP, bytes can't be part of a batch. Append them alone.");
+    }
+    const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
+    const { timeoutMs = deliveryTimeoutMs } = options;
+    const signal = signalOf(options.signal);
+    if (closing.aborted) throw closed("not_applied");
+    if (this.#queue.size >= appendsWaitingMax) {
+      throw new ProglogError(
+        "overloaded",
+        "Too many appends are waiting in this client (appendsWaitingMax).",
+      );
+    }
+    checkNumbers(options);
+    if (signal?.aborted === true) throw abortedError(false, signal);
+    const deadlineMs = clock.now() + timeoutMs;
+    const append = new Append(values, { ...options, headers }, deadlineMs, move);
+    append.traceparent = this.#parts.servers.traceparent();
+    this.#queue.add(append);
+    append.timer = clock.setTimer(timeoutMs, () => {
+      this.#expire(append);
+    });
+    if (signal !== undefined) this.#listen(append, signal);
+    if (!this.#isSending) void this.#sendAll();
+    return append.promise;
+  }
+
+  #listen(append: Append, signal: AbortSignal): void {
+    const abort = (): void => {
+      this.#queue.delete(append);
+      const { sending } = append;
+      append.settle(abortedError(sending?.isOpen === true, signal));
+      if (sending?.isWanted === false) sending.givenUp.abort();
+    };
+    append.unlisten = onAbort(signal, abort);
+  }
+
+  async #sendAll(): Promise<void> {
+    this.#isSending = true;
+    // Wait, so that all calls of this turn of the event loop share a request.
+    await Promise.resolve();
+    while (this.#queue.size > 0 && !this.#parts.closing.aborted) {
+      await this.#send(new Sending(this.#take(), this.#number()));
+    }
+    for (const append of this.#queue) append.settle(closed("not_applied"));
+    this.#queue.clear();
+    this.#isSending = false;
+  }
+
+  #number(): Numbering {
+    return { sequence: this.#sequence++, since: this.#parts.known.position };
+  }
+
+  /**
+   * Handles the answer that the cluster may have applied and forgotten the request. If no try can
+   * have been applied, the request starts over from the cluster's position.
+   *
+   * @returns True if the request can be sent again.
+   */
+  #startsOver(sending: Sending, position: number): boolean {
+    this.#parts.known.position = position;
+    if (sending.mayBeApplied) return false;
+    Object.assign(sending, this.#number());
+    return true;
+  }
+
+  #take(): Append[] {
+    const taken: Append[] = [];
+    let chars = 0;
+    for (const append of this.#queue) {
+      chars += append.chars;
+      const isOver = taken.length >= messagesMax || chars > messageCharsMax;
+      if (taken.length > 0 && (append.isAlone || isOver)) break;
+      taken.push(append);
+      if (append.isAlone) break;
+    }
+    for (const append of taken) this.#queue.delete(append);
+    return taken;
+  }
+
+  /**
+   * Sends a request until it is answered, its deadline has passed, or no caller waits for it any
+   * more. Never rejects.
+   */
+  async #send(sending: Sending): Promise<void> {
+    const { servers, clock, random, closing } = this.#parts;
+    const call = linkedAbort(closing, sending.givenUp.signal);
+    const { deadlineMs } = sending;
+    const limits = { timeoutMs: tryMsMax, deadlineMs, signal: call.signal };
+    for (let tries = 0; !call.signal.aborted; tries += 1) {
+      if (clock.now() >= deadlineMs) break;
+      const server = servers.current;
+      try {
+        await this.#try(server, sending, limits);
+        break;
+      } catch (thrown) {
+        const last = asError(thrown, "unknown");
+        const { position } = last.fields;
+        if (last.code === "sequence-too-old" && typeof position === "number") {
+          if (this.#startsOver(sending, position)) continue;
+        }
+        sending.last = last;
+        if (last.outcome === "unknown") sending.mayBeApplied = true;
+        if (!last.retryable && last.code !== "outcome-unknown") break;
+        servers.failed(server);
+        const pause = pauseBeforeTry(clock, backoffMs(random, tries, backoff), limits);
+        if (!(await pause.catch(() => false))) break;
+      }
+    }
+    call.end();
+    this.#finish(sending);
+  }
+
+  /**
+   * Ends a call at its deadline. The exception is the call with the latest deadline in a request
+   * that may be applied: it ends when the request does, with the request's error.
+   */
+  #expire(append: Append): void {
+    this.#queue.delete(append);
+    const { sending } = append;
+    if (sending === undefined) append.settle(notSent());
+    else if (!sending.isOpen) append.settle(sending.last);
+    else if (append.deadlineMs < sending.deadlineMs) append.settle(unknownOutcome(notAnswered()));
+    if (sending?.isWanted === false) sending.givenUp.abort();
+  }
+
+  /** Sends the request once. @throws what `fetch` throws; ProglogError that the node returned. */
+  async #try(server: string, sending: Sending, limits: Omit<HttpTry, "server">): Promise<void> {
+    const { place, servers, clock } = this.#parts;
+    const move = sending.appends[0]?.move;
+    let cursor: CursorMove | undefined;
+    try {
+      await place.find({ server, ...limits }, "append");
+      if (move !== undefined) cursor = await unlessAborted(move, limits.signal);
+    } catch (thrown) {
+      throw beforeSending(thrown);
+    }
+    const open = sending.next();
+    const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
+    const { sequence, since } = sending;
+    const terms = {
+      producerId: this.#producerId,
+      sequence,
+      timeoutMs: copiesMs(timeoutMs),
+      cursor,
+    };
+    sending.isUnderWay = true;
+    try {
+      const [traceparent = null] = tracesOfCalls(open) ?? [];
+      const answer = await servers.withNewer(server, newerNames, async (isOld) => {
+        const request = checkSize(requestOf(open, { ...terms, since, isOld }, place));
+        return servers.ask(server, { ...request, ...limits, traceparent }, toJson);
+      });
+      const { offset, timestampMs } = receiptOf(answer);
+      for (const [nth, append] of open.entries()) {
+        append.settle({ offset: offset + nth, timestampMs });
+      }
+    } finally {
+      sending.isUnderWay = false;
+    }
+  }
+
+  /**
+   * Ends the calls that have no answer. The exception is a request that may have been refused
+   * because of a single record: its calls go back into the queue, to be sent one by one.
+   */
+  #finish({ appends, mayBeApplied, last }: Sending): void {
+    const open = appends.filter(({ isSettled }) => !isSettled);
+    if (appends.length > 1 && ownFaults.has(last.code) && !mayBeApplied) {
+      for (const append of open) {
+        append.isAlone = true;
+        append.sending = undefined;
+      }
+      this.#queue = new Set([...open, ...this.#queue]);
+      return;
+    }
+    // `key-changed` means that no earlier try was applied. Otherwise, the node would have
+    // recognized the repeated request before it checked the conditions. An earlier try can't be
+    // applied later either, because the key has changed.
+    const isUnknown = mayBeApplied && last.outcome !== "applied" && last.code !== "key-changed";
+    for (const append of open) append.settle(isUnknown ? unknownOutcome(last) : last);
+  }
+}
+
+interface AppendRequest {
+  readonly path: string;
+  readonly init: PlainInit & { readonly body: string | Blob };
+}
+
+/**
+ * Refuses numbers that JSON can't represent. Such a call would fail on each try, and delay others.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+function checkNumbers({ expectedOffset, w = "all" }: HttpProduceOptions): void {
+  if (expectedOffset !== undefined) checkOffset(expectedOffset);
+  if (w === "majority" || w === "all" || (Number.isSafeInteger(w) && w >= 2)) return;
+  throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
+}
+
+/**
+ * Refuses a request that is too large for any node. The node would cut the connection, so the
+ * client would take the outcome for unknown, and delay other calls with its retries.
+ *
+ * @throws ProglogError `record-too-large`, `invalid-request`
+ */
+function checkSize(request: AppendRequest): AppendRequest {
+  const { body } = request.init;
+  if (request.path.length > pathCharsMax) {
+    const detail = "With bytes as the value, the key, headers and conditions must fit in 16 KiB.";
+    throw new ProglogError("invalid-request", detail);
+  }
+  if ((typeof body === "string" ? body.length : body.size) <= requestCharsMax) return request;
+  const detail = "The append is over 16 MiB, so no node accepts it.";
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestCharsMax } });
+}
+
+/**
+ * Makes the request for some appends.
+ *
+ * @param sent `timeoutMs` is how long the server may wait for the copies that `w` asks for.
+ */
+function requestOf(
+  appends: readonly Append[],
+  sent: {
+    readonly producerId: string;
+    readonly sequence: number;
+    readonly since: number;
+    readonly timeoutMs: number;
+    readonly cursor: CursorMove | undefined;
+    /** True for a server that refuses `newerNames`. */
+    readonly isOld: boolean;
+  },
+  place: LogPlace,
+): AppendRequest {
+  const [first] = appends;
+  const [only] = first?.values ?? [];
+  const { producerId, sequence, cursor, isOld } = sent;
+  const since = isOld ? undefined : sent.since;
+  const timeoutMs = first?.terms.w === undefined ? undefined : sent.timeoutMs;
+  if (first !== undefined && only instanceof Uint8Array) {
+    const query = new URLSearchParams({ producerId, sequence: String(sequence) });
+    const { key, headers = {}, expectedOffset, ifUnchanged, w } = first.terms;
+    if (since !== undefined) query.set("since", String(since));
+    if (key !== undefined) query.set("key", key);
+    if (expectedOffset !== undefined) query.set("expectedOffset", String(expectedOffset));
+    if (ifUnchanged !== undefined) query.set("ifUnchanged", JSON.stringify(ifUnchanged));
+    if (w !== undefined) query.set("w", String(w));
+    if (timeoutMs !== undefined) query.set("timeoutMs", String(timeoutMs));
+    if (cursor !== undefined) query.set("cursor", JSON.stringify(cursor));
+    for (const [name, value] of Object.entries(headers)) query.set(`header.${name}`, value);
+    const type = { "content-type": "application/octet-stream" };
+    // `fetch` can send a Blob again after a redirect, but not an array.
+    const body = new Blob([only]);
+    return { path: place.path(query.toString()), init: { method: "POST", headers: type, body } };
+  }
+  const values = appends.flatMap((append) => append.values);
+  const texts = values.map((value) =>
+    value instanceof JsonValue ? value.text : JSON.stringify(value),
+  );
+  // Without this field, the server would store `json("42")` as the text 42.
+  const hasJsonString = values.some((value) => value instanceof JsonValue && /^"/.test(value.text));
+  const json = hasJsonString && !isOld ? values.map((one) => one instanceof JsonValue) : undefined;
+  const message =
+    texts.length === 1 ? `"message":${texts[0] ?? ""}` : `"messages":[${texts.join(",")}]`;
+  // Insert the JSON text unchanged. Parsing it would round large numbers.
+  const terms = JSON.stringify({
+    ...first?.terms,
+    producerId,
+    sequence,
+    since,
+    timeoutMs,
+    cursor,
+    json,
+  });
+  const body = `{${message},${terms.slice(1)}`;
+  const headers = { "content-type": "application/json" };
+  return { path: place.path(), init: { method: "POST", headers, body } };
+}
+
+function entryOf({ key, lastOffset }: KeyCondition): [string, number | null] {
+  return [key, lastOffset];
+}
+
+/** @throws ProglogError if the answer isn't from a node. It may be from a proxy, for example. */
+function receiptOf(answer: unknown): HttpReceipt {
+  const { offset, timestamp } = Object(answer) as Readonly<Record<string, unknown>>;
+  if (typeof offset === "number") return { offset, timestampMs: Date.parse(String(timestamp)) };
+  const detail = "The server's answer doesn't say where the record is.";
+  throw new ProglogError("unavailable", detail, { outcome: "unknown" });
+}
+
+/** The error for a call that its caller has aborted. */
+function abortedError(isOpen: boolean, { reason }: AbortSignal): ProglogError {
+  if (isOpen) {
+    const detail = "The call was aborted, and the record may or may not be in the log.";
+    return new ProglogError("outcome-unknown", detail, { cause: reason });
+  }
+  const detail = "The call was aborted before the record was appended.";
+  return new ProglogError("unavailable", detail, { cause: reason });
+}
+
+/** The error for a call that was sent and not answered before its deadline. */
+function notAnswered(): ProglogError {
+  return new ProglogError("unavailable", "The append was not answered in time.");
+}
+
+/** The error for a call that was never sent, because others before it took too long. */
+function notSent(): ProglogError {
+  return new ProglogError("unavailable", "The append was not sent in time.");
+}

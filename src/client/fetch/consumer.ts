@@ -1,0 +1,320 @@
+/**
+ * Reads the log in order over HTTP, from any server.
+ *
+ * If a reader with `follow` has received nothing for some seconds, it looks for a server that has
+ * the next record (holder-search.ts), and continues there. That may be the same server, if only the
+ * connection is dead.
+ *
+ * A server that can't confirm the end of the log breaks off its answer, and `fetch` then drops
+ * records that have already arrived. So after a failure, a reader without `follow` makes two
+ * requests: one for the records that a server has, and then one that asks whether there are more.
+ *
+ * A stream by key also has lines without a record. Such a line gives the offset at which to
+ * continue: no further record before that offset has the key.
+ *
+ * Invariant: yields each record once, in order of offset, whichever server it comes from.
+ */
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import type { KeyMatch } from "../../common/api/keys.js";
+import { backoffMs } from "../../common/random.js";
+import { HolderSearch, isThereAfter, reachesStill } from "../grpc/consume/find-record.js";
+import { asError, silent } from "./errors.js";
+import { progressOf, recordOf } from "./record.js";
+import type { HttpRecord } from "./record.js";
+import { toJson } from "./servers.js";
+import type { HttpServers } from "./servers.js";
+import type { LogPlace } from "./log-lookup.js";
+import { HttpStream } from "./stream.js";
+import { linkedAbort } from "../core/linked-abort.js";
+import { trimmedTo } from "../core/trimmed-start.js";
+import type { WaitLimit } from "../core/wait-limit.js";
+
+export interface HttpConsumerParts {
+  readonly servers: HttpServers;
+  /** The log, which has already been looked up. */
+  readonly place: LogPlace;
+  readonly clock: Clock;
+  readonly random: Random;
+  /**
+   * How long a server may take to start its answer. Without `follow`, `limit` allows the same time
+   * for the next record.
+   */
+  readonly readTimeoutMs: number;
+  readonly limit: WaitLimit;
+  /** Aborts when the caller's signal does, and when the time limit is over. */
+  readonly signal: AbortSignal;
+}
+
+export interface HttpRange {
+  readonly from: number;
+  /** Before the first record, the reader may skip deleted records up to this offset. */
+  readonly startMax: number;
+  /** Only with `match`: gets the offset before which no further record matches. */
+  readonly onProgress?: ((offset: number) => void) | undefined;
+  readonly follow: boolean;
+  /** Only these records. */
+  readonly match?: KeyMatch | undefined;
+  readonly consistency: "linearizable" | "local";
+}
+
+/** The result of waiting: records, the end, or the server at which to continue. */
+type Taken =
+  | { readonly kind: "records"; readonly records: readonly HttpRecord[]; readonly next: number }
+  | { readonly kind: "end" }
+  | { readonly kind: "behind"; readonly better: string };
+
+const backoff = { baseMs: 50, maxMs: 1000 };
+/** After this time without data, a server counts as silent. */
+const quietMs = 3000;
+/** How long a server may take to say whether it has a record. */
+const askMs = 1000;
+
+export class HttpConsumer {
+  readonly #parts: HttpConsumerParts;
+  readonly #range: HttpRange;
+  readonly #holders = new HolderSearch(async (server, _, signal) => this.#asks(server, signal));
+  #next: number;
+  /** Where the reader starts. */
+  #start: number;
+  /** True after a reconnect, until something shows that the log hasn't been replaced. */
+  #isInDoubt = false;
+  /** Number of streams that failed since the last record. */
+  #failures = 0;
+  /** How many silent streams the reader has abandoned since the last record. */
+  #left = 0;
+
+  constructor(parts: HttpConsumerParts, range: HttpRange) {
+    this.#parts = parts;
+    this.#range = range;
+    this.#next = range.from;
+    this.#start = range.from;
+  }
+
+  /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
+  async *records(): AsyncGenerator<HttpRecord, void, undefined> {
+    try {
+      yield* this.#fromNext();
+    } finally {
+      this.#parts.limit.stop();
+    }
+  }
+
+  async *#fromNext(): AsyncGenerator<HttpRecord, void, undefined> {
+    const { servers, clock, random, signal, limit } = this.#parts;
+    let better: string | undefined;
+    for (;;) {
+      limit.start(this.#next);
+      const isConfirmed = this.#failures === 0 || this.#range.follow;
+      const consistency = isConfirmed ? this.#range.consistency : "local";
+      const stream = this.#open(better ?? servers.current, consistency);
+      better = undefined;
+      this.#isInDoubt = this.#next > this.#start;
+      try {
+        for (;;) {
+          const taken = await this.#take(stream);
+          if (taken.kind === "behind") better = taken.better;
+          if (taken.kind !== "records") break;
+          this.#failures = 0;
+          this.#left = 0;
+          this.#isInDoubt = false;
+          limit.stop();
+          for (const record of taken.records) {
+            if (record.offset < this.#next) continue;
+            this.#next = record.offset + 1;
+            yield record;
+            signal.throwIfAborted();
+          }
+          this.#next = Math.max(this.#next, taken.next);
+          if (taken.next > 0) this.#range.onProgress?.(this.#next);
+        }
+        if (better === undefined && !this.#range.follow) {
+          await this.#checkReach(stream.server, signal);
+          signal.throwIfAborted();
+          if (consistency === this.#range.consistency) return;
+          if (await this.#isAtEnd(stream.server)) return;
+          continue;
+        }
+      } catch (error) {
+        signal.throwIfAborted();
+        if (this.#startsLater(trimmedTo(error))) continue;
+        if (!(error instanceof ProglogError) || !error.retryable) throw error;
+        limit.failed(error);
+      } finally {
+        stream.cancel();
+      }
+      if (better !== undefined) {
+        this.#left += 1;
+        servers.leave(stream.server, better);
+        continue;
+      }
+      servers.failed(stream.server);
+      this.#failures += 1;
+      await sleep(clock, backoffMs(random, this.#failures, backoff), signal);
+    }
+  }
+
+  /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
+  #startsLater(startOffset: number): boolean {
+    const isAllowed = this.#next === this.#start && startOffset <= this.#range.startMax;
+    if (!isAllowed || startOffset <= this.#next) return false;
+    this.#start = startOffset;
+    this.#next = startOffset;
+    return true;
+  }
+
+  /**
+   * How long a server may be silent. On a slow connection, any server may seem silent. So each
+   * server gets more time than the one before.
+   */
+  get #patienceMs(): number {
+    const { follow } = this.#range;
+    // A loop with a time limit must have time left for other servers.
+    const baseMs = follow ? quietMs : Math.min(quietMs, this.#parts.readTimeoutMs / 4);
+    return baseMs * 2 ** Math.min(follow ? this.#left : this.#failures, 5);
+  }
+
+  /** True if the leader confirms that there is no further record. @throws ProglogError */
+  async #isAtEnd(server: string): Promise<boolean> {
+    try {
+      const limits = { timeoutMs: this.#patienceMs, signal: this.#parts.signal };
+      await this.#read(server, "linearizable", limits);
+      return false;
+    } catch (error) {
+      if (isThereAfter(error) === false) return true;
+      throw asError(error, null);
+    }
+  }
+
+  #open(server: string, consistency: HttpRange["consistency"]): HttpStream {
+    const { servers, place, clock, readTimeoutMs, signal } = this.#parts;
+    const terms = `follow=${String(this.#range.follow)}&consistency=${consistency}`;
+    const path = place.path(`from=${String(this.#next)}&${terms}${this.#keyQuery}`);
+    return new HttpStream({ server, servers, clock, path, openMs: readTimeoutMs, signal });
+  }
+
+  get #keyQuery(): string {
+    const { match } = this.#range;
+    return match === undefined ? "" : `&${new URLSearchParams(match).toString()}`;
+  }
+
+  /** @throws ProglogError `unavailable` if the stream breaks or doesn't consist of records. */
+  async #take(stream: HttpStream): Promise<Taken> {
+    const { limit } = this.#parts;
+    while (!stream.hasNext) {
+      limit.start(this.#next);
+      const better = await this.#wait(stream);
+      if (stream.hasNext) break;
+      if (better !== undefined) return { kind: "behind", better };
+      // Part of a record has arrived, so the server isn't silent.
+      limit.stop();
+    }
+    try {
+      const lines = stream.take();
+      if (lines === undefined) return { kind: "end" };
+      return { kind: "records", ...this.#parse(lines) };
+    } catch (thrown) {
+      throw asError(thrown, null);
+    }
+  }
+
+  /**
+   * Returns the records in the lines. `next` is the offset from the last line without a record, or
+   * 0 if there is no such line.
+   *
+   * @throws SyntaxError, ProglogError
+   */
+  #parse(lines: readonly string[]): { readonly records: HttpRecord[]; readonly next: number } {
+    const records: HttpRecord[] = [];
+    let next = 0;
+    for (const line of lines) {
+      const shown: unknown = JSON.parse(line);
+      const place = this.#range.match === undefined ? undefined : progressOf(shown);
+      if (place === undefined) records.push(recordOf(shown));
+      else next = place;
+    }
+    return { records, next };
+  }
+
+  /**
+   * Waits until something arrives.
+   *
+   * @returns Undefined if something has arrived; otherwise a server that has the record that this
+   *   stream has failed to deliver.
+   * @throws ProglogError `unavailable` if a stream without `follow` is silent for too long;
+   *   `offset-out-of-range` if the log has been replaced by a shorter one.
+   */
+  async #wait(stream: HttpStream): Promise<string | undefined> {
+    const { servers, clock, signal } = this.#parts;
+    let isWoken = false;
+    const over = linkedAbort(signal);
+    const stop = stream.onNext(() => {
+      isWoken = true;
+      over.end();
+    });
+    try {
+      if (!this.#range.follow) {
+        await sleep(clock, this.#patienceMs, over.signal);
+        throw silent(stream.server);
+      }
+      for (;;) {
+        await sleep(clock, this.#patienceMs, over.signal);
+        const { server } = stream;
+        const others = servers.othersThan(server);
+        const better = await this.#holders.find(others, this.#next, over.signal, server);
+        if (better !== undefined) return better;
+        await this.#checkReach(stream.server, over.signal);
+      }
+    } catch (error) {
+      signal.throwIfAborted();
+      if (isWoken) return undefined;
+      throw error;
+    } finally {
+      stop();
+      over.end();
+    }
+  }
+
+  /** @throws ProglogError `offset-out-of-range` if the log has been replaced by a shorter one. */
+  async #checkReach(server: string, signal: AbortSignal): Promise<void> {
+    if (!this.#isInDoubt) return;
+    const limits = { timeoutMs: askMs, signal };
+    const read = async (): Promise<void> => this.#read(server, "linearizable", limits);
+    this.#isInDoubt = !(await reachesStill(read, this.#next));
+  }
+
+  /** True if the server has a record that should have arrived; undefined if unknown. */
+  async #asks(server: string, signal: AbortSignal): Promise<boolean | undefined> {
+    try {
+      if (this.#range.match !== undefined) return await this.#hasMatch(server, signal);
+      await this.#read(server, "local", { timeoutMs: askMs, signal });
+      return true;
+    } catch (error) {
+      signal.throwIfAborted();
+      return isThereAfter(error);
+    }
+  }
+
+  async #hasMatch(server: string, signal: AbortSignal): Promise<boolean> {
+    const { servers, place } = this.#parts;
+    const terms = `from=${String(this.#next)}&limit=1&consistency=local${this.#keyQuery}`;
+    const asked = { path: place.path(terms), timeoutMs: askMs, signal };
+    const page = Object(await servers.ask(server, asked, toJson)) as { messages?: unknown[] };
+    return (page.messages ?? []).length > 0;
+  }
+
+  /** Resolves if the server has the next record, and rejects otherwise. */
+  async #read(
+    server: string,
+    consistency: HttpRange["consistency"],
+    limits: { readonly timeoutMs: number; readonly signal: AbortSignal },
+  ): Promise<void> {
+    const { servers, place } = this.#parts;
+    const path = place.path(`offset=${String(this.#next)}&consistency=${consistency}`);
+    const asked = { path, ...limits };
+    // The status is enough. The stream will deliver the record itself.
+    await servers.ask(server, asked, async () => Promise.resolve());
+  }
+}

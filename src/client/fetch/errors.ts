@@ -1,0 +1,89 @@
+/**
+ * Turns failed HTTP requests into `ProglogError`s. An error that a node described keeps its code,
+ * outcome and fields. For any other failure, the outcome of a write is unknown.
+ */
+import { isErrorCode, ProglogError } from "../../common/errors.js";
+import type { ErrorFields, Outcome } from "../../common/errors.js";
+import { withoutUrlSecrets } from "../../common/secret-text.js";
+import { notApplied } from "../core/not-applied.js";
+
+/** The statuses with which a proxy refuses a request for its size, without passing it on. */
+const tooLarge = [413, 414, 431];
+
+/** Reads the error from a response that isn't a success. Never rejects. */
+export async function problemFrom(response: Response): Promise<ProglogError> {
+  const body: unknown = await response.json().catch(() => undefined);
+  const problem = typeof body === "object" && body !== null ? body : {};
+  const { code, detail, outcome, retryable, type, title, ...rest } = problem as Record<
+    string,
+    unknown
+  >;
+  if (typeof code !== "string" || !isErrorCode(code)) {
+    if (tooLarge.includes(response.status)) {
+      const sentence = `The request is too large for a proxy (status ${String(response.status)}).`;
+      return new ProglogError("record-too-large", sentence);
+    }
+    // The answer isn't from a node, but perhaps from a proxy. So it isn't known whether the request
+    // was applied.
+    const sentence = `The server answered ${String(response.status)}.`;
+    return new ProglogError("unavailable", sentence, { outcome: "unknown" });
+  }
+  return new ProglogError(code, String(detail), {
+    outcome: (outcome ?? null) as Outcome | null,
+    retryable: retryable === true,
+    fields: rest as ErrorFields,
+  });
+}
+
+/**
+ * Turns what `fetch` threw into a `ProglogError`.
+ *
+ * @param outcome The outcome to report if no node described the error. The request may still have
+ *   reached a node.
+ */
+export function asError(thrown: unknown, outcome: Outcome | null): ProglogError {
+  if (thrown instanceof ProglogError) {
+    const isSilence = thrown.code === "unavailable" && thrown.outcome === null;
+    return isSilence ? new ProglogError("unavailable", thrown.message, { outcome }) : thrown;
+  }
+  const message = thrown instanceof Error ? thrown.message : "";
+  const why = message.replace(/https?:\/\/.*@\S*/, withoutUrlSecrets);
+  // Programs print errors with their causes.
+  const cause = why === message ? thrown : undefined;
+  return new ProglogError("unavailable", `The server can't be reached: ${why}.`, {
+    outcome,
+    cause,
+  });
+}
+
+/** The error for an append that failed before its records were sent. */
+export function beforeSending(thrown: unknown): ProglogError {
+  return notApplied(asError(thrown, "not_applied"));
+}
+
+/** The error for a server that didn't answer in time. */
+export function silent(server: string): ProglogError {
+  const detail = `${withoutUrlSecrets(server)} didn't answer in time.`;
+  return new ProglogError("unavailable", detail, { outcome: null });
+}
+
+/** The error for an answer that isn't from a node, but from a proxy or a sign-in page. */
+export function notOfNode(): ProglogError {
+  const detail = "The answer isn't from a proglog node.";
+  return new ProglogError("unavailable", detail, { outcome: null });
+}
+
+export function unknownOutcome(cause: ProglogError): ProglogError {
+  const detail = `The record may or may not be in the log: ${cause.message}`;
+  return new ProglogError("outcome-unknown", detail, { cause });
+}
+
+/** The error for a call that ended because the client was closed. */
+export function closed(outcome: Outcome | null): ProglogError {
+  const detail = "The client is closed.";
+  return new ProglogError("unavailable", detail, { outcome, retryable: false });
+}
+
+export function invalid(detail: string): ProglogError {
+  return new ProglogError("invalid-request", detail);
+}

@@ -1,0 +1,79 @@
+/**
+ * Reads the records that the REST API returns.
+ *
+ * Values that aren't UTF-8 text come as base64, and are decoded to bytes.
+ */
+import { notOfNode } from "./errors.js";
+
+/** A record that was read from the log. */
+export interface HttpRecord {
+  /** The record's place in the log. */
+  readonly offset: number;
+  /** When the leader accepted the record, in milliseconds since 1970. */
+  readonly timestampMs: number;
+  /**
+   * Its value: the JSON value if it was appended as JSON, a string if it is UTF-8 text, or a
+   * `Uint8Array`.
+   */
+  readonly message: unknown;
+  /** Its key, if it has one. */
+  readonly key: string | undefined;
+  /** Its headers, or an empty object. */
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns the offset at which a page of records starts, and where the log ends.
+ *
+ * @throws ProglogError `unavailable`
+ */
+export function pageStartOf(shown: unknown): { readonly start: number; readonly end: number } {
+  const { messages, next, endOffset } = Object(shown) as Readonly<Record<string, unknown>>;
+  if (!Array.isArray(messages) || typeof next !== "number") throw notOfNode();
+  const start = messages.length === 0 ? next : recordOf(messages[0]).offset;
+  return { start, end: typeof endOffset === "number" ? endOffset : start };
+}
+
+/** If a line of a stream by key has no record, returns where the stream can continue. */
+export function progressOf(shown: unknown): number | undefined {
+  const { offset, next } = Object(shown) as Readonly<Record<string, unknown>>;
+  return offset === undefined && typeof next === "number" ? next : undefined;
+}
+
+/** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
+export function recordOf(shown: unknown): HttpRecord {
+  const { offset, timestamp, message, key, headers, encoding, unparsed } = Object(shown) as {
+    readonly offset?: number;
+    readonly timestamp: string;
+    readonly message: unknown;
+    readonly key?: string;
+    readonly headers?: Readonly<Record<string, string>>;
+    readonly encoding?: string;
+    readonly unparsed?: boolean;
+  };
+  if (typeof offset !== "number") throw notOfNode();
+  const decode = encoding === "base64" ? bytesOf : unparsed === true ? parsed : undefined;
+  return {
+    offset,
+    timestampMs: Date.parse(timestamp),
+    message: typeof message === "string" && decode !== undefined ? decode(message) : message,
+    key,
+    headers: headers ?? {},
+  };
+}
+
+/** Parses JSON that nests too deep for a server. Returns the text if it isn't JSON after all. */
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
+
+function bytesOf(base64: string): Uint8Array {
+  const text = atob(base64);
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < bytes.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}

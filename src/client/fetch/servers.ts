@@ -1,0 +1,136 @@
+/**
+ * Chooses the server of an HTTP client, and sends requests.
+ *
+ * All calls of a client use the same current server. A call that fails must report which server it
+ * used. So if two calls fail at the same server, the client moves on by one server, not by two.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { TraceSource } from "../core/active-trace.js";
+import { problemFrom, silent } from "./errors.js";
+import { traceHeaders } from "../../common/traceparent.js";
+import { linkedAbort } from "../core/linked-abort.js";
+
+export interface HttpServersParts {
+  /** Base URLs, at least one. */
+  readonly urls: readonly string[];
+  readonly fetch: typeof fetch;
+  readonly clock: Clock;
+  /** Finds the trace of a call. */
+  readonly traceparent: TraceSource;
+}
+
+/** What to send, with the headers as a plain object. */
+export interface PlainInit extends RequestInit {
+  readonly headers?: Record<string, string>;
+}
+
+/** One try of a request. */
+export interface Asked {
+  readonly path: string;
+  readonly init?: PlainInit;
+  readonly timeoutMs: number;
+  /** When the whole call ends. The request ends then too, even before `timeoutMs`. */
+  readonly deadlineMs?: number;
+  readonly signal: AbortSignal;
+  /** The trace that the request belongs to; null if none. Default: that of the calling code. */
+  readonly traceparent?: string | null;
+}
+
+/** How long a server counts as one of release 0.2.0 or earlier. It may be upgraded at any time. */
+const oldMs = 10_000;
+
+export class HttpServers {
+  readonly fetch: typeof fetch;
+  readonly traceparent: TraceSource;
+  readonly #urls: readonly string[];
+  readonly #clock: Clock;
+  /** By server: until when it gets only the fields and parameters that release 0.2.0 knows. */
+  readonly #oldUntilMs = new Map<string, number>();
+  #at = 0;
+
+  constructor({ urls, fetch, clock, traceparent }: HttpServersParts) {
+    this.#urls = [...new Set(urls)];
+    this.fetch = fetch;
+    this.traceparent = traceparent;
+    this.#clock = clock;
+  }
+
+  /** The server to use now. */
+  get current(): string {
+    return this.#urls[this.#at] ?? "";
+  }
+
+  /** Returns the other servers, starting after this one. */
+  othersThan(server: string): readonly string[] {
+    const at = this.#urls.indexOf(server);
+    return [...this.#urls.slice(at + 1), ...this.#urls.slice(0, at)];
+  }
+
+  /** Moves on from a server that failed, unless another call has already done that. */
+  failed(server: string): void {
+    const [next] = this.othersThan(server);
+    if (next !== undefined) this.leave(server, next);
+  }
+
+  /** Makes `better` the current server, unless another call has already moved on from `server`. */
+  leave(server: string, better: string): void {
+    if (this.current === server) this.#at = this.#urls.indexOf(better);
+  }
+
+  /**
+   * Makes a request with fields or parameters that release 0.2.0 doesn't know. If the server
+   * refuses one of them, it has done nothing, and gets the request again without them.
+   *
+   * @param names The names of these fields and parameters.
+   */
+  async withNewer<T>(
+    server: string,
+    names: readonly string[],
+    send: (isOld: boolean) => Promise<T>,
+  ): Promise<T> {
+    if (this.#clock.now() < (this.#oldUntilMs.get(server) ?? -Infinity)) return send(true);
+    try {
+      return await send(false);
+    } catch (error) {
+      const isRefused = error instanceof ProglogError && error.code === "invalid-request";
+      if (!isRefused || !names.some((name) => name === error.fields["field"])) throw error;
+      this.#oldUntilMs.set(server, this.#clock.now() + oldMs);
+      return send(true);
+    }
+  }
+
+  /**
+   * Sends a request to one server, once.
+   *
+   * @param take Reads the answer, within the same timeout.
+   * @throws ProglogError that the node returned, or `unavailable` if there is no answer in time;
+   *   what `fetch` throws.
+   */
+  async ask<T>(server: string, asked: Asked, take: (from: Response) => Promise<T>): Promise<T> {
+    const { path, init, signal, traceparent = this.traceparent() ?? null } = asked;
+    const leftMs = (asked.deadlineMs ?? Infinity) - this.#clock.now();
+    const timeoutMs = Math.max(1, Math.min(asked.timeoutMs, leftMs));
+    const late = new AbortController();
+    const call = linkedAbort(signal, late.signal);
+    const timer = this.#clock.setTimer(timeoutMs, () => late.abort(silent(server)));
+    try {
+      const response = await this.fetch(server + path, {
+        ...init,
+        ...(traceparent === null
+          ? {}
+          : { headers: { ...init?.headers, ...traceHeaders(traceparent) } }),
+        signal: call.signal,
+      });
+      if (response.ok) return await take(response);
+      throw await problemFrom(response);
+    } finally {
+      timer.cancel();
+      call.end();
+    }
+  }
+}
+
+export async function toJson(response: Response): Promise<unknown> {
+  return await response.json();
+}

@@ -1,0 +1,222 @@
+/**
+ * The calls that a client makes to nodes over gRPC.
+ *
+ * There is one channel for each address. A channel connects on its first call.
+ */
+import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
+import { ProglogError } from "../../common/errors.js";
+import type {
+  CursorDescription,
+  CursorRequest,
+  LogDescription,
+  LogSettings,
+} from "../../common/api/log-description.js";
+import type { LogRecord } from "../../common/record.js";
+import { ClusterServiceService as clusterMethods } from "../../gen/cluster/v1/cluster.js";
+import { LogService as logMethods } from "../../gen/log/v1/log.js";
+import { changeMethod } from "../../wire/cluster-change.js";
+import { cursorChangeToWire, cursorFromWire } from "../../wire/cursors.js";
+import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
+import { logFromWire, settingsToWire } from "../../wire/logs.js";
+import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
+import { NodeConnection, setTrace } from "../../wire/node-connection.js";
+import { recordFromWire, wireConsistency } from "../../wire/records.js";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
+import { parseExplanation, parseStatus } from "../../common/api/cluster-status.js";
+import type {
+  BatchesRequest,
+  CallLimits,
+  ClientChannels,
+  ConsumeBatchesCall,
+  CursorLimits,
+  ListLogsRequest,
+  NodeCalls,
+  ProduceBatchCall,
+  ReadRequest,
+} from "./node-calls.js";
+
+const channelLimits = { messageBytesMax: 64 * 1024 * 1024, keepAliveMs: 2000 };
+
+/** Opens a stream of appends to a node. */
+export function openProduceBatch(connection: NodeConnection, marks?: CallMarks): ProduceBatchCall {
+  const { path, requestSerialize, responseDeserialize } = produceBatchMethod;
+  return connection.start(
+    (client, metadata) =>
+      client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata),
+    marks,
+  );
+}
+
+/**
+ * Limits a stream's buffer to one message. grpc-js would buffer 16, each up to the size of a batch,
+ * and has no option to change that. So this sets a private field of Node.js. If a later version of
+ * Node.js doesn't have the field, slow readers use more memory.
+ */
+function holdOneMessage<Call extends ConsumeBatchesCall>(call: Call): Call {
+  const state: unknown = Reflect.get(call, "_readableState");
+  if (typeof state === "object" && state !== null) Reflect.set(state, "highWaterMark", 1);
+  return call;
+}
+
+class NodeChannel implements NodeCalls {
+  readonly address: string;
+  readonly #connection: NodeConnection;
+  /** Streams of records have a connection of their own, so that they don't delay other calls. */
+  readonly #readers: NodeConnection;
+  readonly #traceparent: ConnectionParts["traceparent"];
+
+  constructor(address: string, parts: ConnectionParts) {
+    this.address = address;
+    this.#connection = new NodeConnection(address, parts);
+    this.#readers = new NodeConnection(address, parts);
+    this.#traceparent = parts.traceparent;
+  }
+
+  produceBatch(): ProduceBatchCall {
+    return openProduceBatch(this.#connection);
+  }
+
+  consumeBatches(asked: BatchesRequest): ConsumeBatchesCall {
+    const { offset, consistency, follow, match, log, logName } = asked;
+    const traceparent = asked.traceparent ?? this.#traceparent?.();
+    const { path, requestSerialize } = logMethods.consumeBatches;
+    const request = {
+      offset: BigInt(offset),
+      consistency: wireConsistency(consistency),
+      follow,
+      log,
+      logName,
+      ...match,
+    };
+    const call = this.#readers.start((client, metadata) => {
+      setTrace(metadata, traceparent);
+      return client.makeServerStreamRequest(
+        ...([path, requestSerialize, decodeConsumedBatch, request, metadata] as const),
+      );
+    });
+    return holdOneMessage(call);
+  }
+
+  async read(asked: ReadRequest, limits: CallLimits): Promise<LogRecord> {
+    const { offset, log, logName } = asked;
+    const consistency = wireConsistency(asked.consistency);
+    const request = { offset: BigInt(offset), consistency, log, logName };
+    const terms = { ...limits, kind: "read" } as const;
+    const { record } = await this.#connection.ask(logMethods.consume, request, terms);
+    if (record !== undefined) return recordFromWire(record);
+    throw new ProglogError("internal", "The node answered without a record.", { outcome: null });
+  }
+
+  async findLog(name: string, limits: CallLimits): Promise<LogDescription> {
+    const terms = { ...limits, kind: "read" } as const;
+    return logFromWire((await this.#connection.ask(logMethods.getLog, { name }, terms)).log);
+  }
+
+  async listLogs(
+    request: ListLogsRequest,
+    limits: CallLimits,
+  ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }> {
+    const terms = { ...limits, kind: "read" } as const;
+    const page = { ...request, limit: 0 };
+    const { logs, hasMore } = await this.#connection.ask(logMethods.listLogs, page, terms);
+    return { logs: logs.map(logFromWire), hasMore };
+  }
+
+  async putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription> {
+    const request = { name, ...settingsToWire(settings) };
+    const terms = { ...limits, kind: "write" } as const;
+    return logFromWire((await this.#connection.ask(logMethods.putLog, request, terms)).log);
+  }
+
+  async deleteLog(name: string, id: number, limits: CallLimits): Promise<void> {
+    const terms = { ...limits, kind: "write" } as const;
+    await this.#connection.ask(logMethods.deleteLog, { name, id }, terms);
+  }
+
+  async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {
+    const terms = { ...limits, kind: "read" } as const;
+    const request = { log, name, logId: limits.logId };
+    const { cursor } = await this.#connection.ask(logMethods.getCursor, request, terms);
+    return cursorFromWire(cursor);
+  }
+
+  async listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]> {
+    const terms = { ...limits, kind: "read" } as const;
+    const request = { log, logId: limits.logId };
+    const { cursors } = await this.#connection.ask(logMethods.listCursors, request, terms);
+    return cursors.map(cursorFromWire);
+  }
+
+  async changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription> {
+    const terms = { ...limits, kind: "write" } as const;
+    const message = cursorChangeToWire(request);
+    const { cursor } = await this.#connection.ask(logMethods.changeCursor, message, terms);
+    return cursorFromWire(cursor);
+  }
+
+  async clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus> {
+    const terms = { ...limits, kind: "read" } as const;
+    const { json } = await this.#connection.ask(clusterMethods.getStatus, {}, terms);
+    return parseStatus(json);
+  }
+
+  async explain(limits: CallLimits): Promise<Explanation> {
+    const terms = { ...limits, kind: "read" } as const;
+    const { json } = await this.#connection.ask(clusterMethods.explain, {}, terms);
+    return parseExplanation(json);
+  }
+
+  async change(change: ClusterChange, limits: CallLimits): Promise<ChangeAnswer> {
+    const terms = { ...limits, kind: "write" } as const;
+    return (await this.#connection.ask(changeMethod(change), change, terms)).member;
+  }
+
+  async drop(): Promise<void> {
+    await Promise.all([this.#connection.drop(), this.#readers.drop()]);
+  }
+}
+
+/** The channels of a client: one for each address, made on first use. */
+export class Channels implements ClientChannels {
+  readonly #parts: ConnectionParts;
+  readonly #channels = new Map<string, NodeChannel>();
+  readonly #dropped = new Set<Promise<void>>();
+  #isClosed = false;
+
+  constructor(parts: ConnectionParts) {
+    const limits = { ...channelLimits, dialClock: parts.clock, ...parts.limits };
+    this.#parts = { ...parts, limits };
+  }
+
+  /** @throws ProglogError `unavailable` once closed. */
+  to(address: string): NodeCalls {
+    if (this.#isClosed) throw new ProglogError("unavailable", "The client is closed.");
+    const known = this.#channels.get(address);
+    if (known !== undefined) return known;
+    const channel = new NodeChannel(address, this.#parts);
+    this.#channels.set(address, channel);
+    return channel;
+  }
+
+  /** Drops the channels to all addresses except these. */
+  keepOnly(addresses: ReadonlySet<string>): void {
+    for (const [address, channel] of this.#channels) {
+      if (addresses.has(address)) continue;
+      this.#channels.delete(address);
+      this.#drop(channel);
+    }
+  }
+
+  #drop(channel: NodeChannel): void {
+    const dropped = channel.drop().finally(() => this.#dropped.delete(dropped));
+    this.#dropped.add(dropped);
+  }
+
+  /** Resolves when every socket is closed. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const channel of this.#channels.values()) this.#drop(channel);
+    this.#channels.clear();
+    await Promise.all(this.#dropped);
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * Reads one ConsumeBatches stream from one node, batch by batch.
+ *
+ * The stream flows only while the caller is waiting for the next batch. While the stream is paused,
+ * the connection's window fills up and the node stops reading the log.
+ */
+import { ProglogError } from "../../../common/errors.js";
+import type { RecordBatch } from "../../../common/record.js";
+import { countRecords } from "../../../common/record.js";
+import { fromServiceError } from "../../../wire/call-errors.js";
+import type { BatchesRequest, ConsumeBatchesCall, RecordCalls } from "../node-calls.js";
+
+/**
+ * What comes next in the stream: a batch, undefined at the end of the log, or the error that ended
+ * the stream.
+ */
+type Event = RecordBatch | undefined | ProglogError;
+
+export class BatchReader {
+  readonly #call: ConsumeBatchesCall;
+  readonly #events: Event[] = [];
+  #wake: (() => void) | undefined;
+
+  constructor(channel: RecordCalls, request: BatchesRequest) {
+    const call = channel.consumeBatches(request);
+    this.#call = call;
+    let failure: unknown;
+    const countMin = request.match === undefined ? 1 : 0;
+    call.on("data", (batch) => {
+      // This wakes the caller. The caller then stops waiting, and that pauses the stream.
+      this.#add(isSound(batch, countMin) ? batch : new ProglogError("internal", malformed));
+    });
+    call.on("error", (error) => {
+      failure = error;
+    });
+    // Batches that are still buffered come before the end.
+    const settle = (): void => {
+      this.#add(failure === undefined ? undefined : fromServiceError(failure, "read"));
+    };
+    call.on("status", () => {
+      if (call.readableEnded) settle();
+      else call.once("end", settle);
+    });
+    call.pause();
+  }
+
+  #add(event: Event): void {
+    this.#events.push(event);
+    this.#wake?.();
+  }
+
+  /**
+   * Calls `wake` when `take` has something to return, but never before `onNext` has returned.
+   *
+   * @returns A function that stops waiting.
+   */
+  onNext(wake: () => void): () => void {
+    this.#wake = wake;
+    this.#call.resume();
+    return () => {
+      this.#wake = undefined;
+      this.#call.pause();
+    };
+  }
+
+  get hasNext(): boolean {
+    return this.#events.length > 0;
+  }
+
+  /** Returns the next batch, or undefined at the end. @throws ProglogError if the stream failed. */
+  take(): RecordBatch | undefined {
+    const event = this.#events.shift();
+    if (event instanceof ProglogError) throw event;
+    return event;
+  }
+
+  cancel(): void {
+    this.#wake = undefined;
+    this.#call.cancel();
+    // Discard buffered data. If it stayed unread, the stream would never end.
+    this.#call.removeAllListeners("data");
+    this.#call.resume();
+  }
+}
+
+const malformed = "The node sent a malformed batch.";
+
+function isSound({ records, count }: RecordBatch, countMin: number): boolean {
+  try {
+    return count >= countMin && countRecords(records, Number.MAX_SAFE_INTEGER) === count;
+  } catch {
+    return false;
+  }
+}

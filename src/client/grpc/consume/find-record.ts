@@ -1,0 +1,84 @@
+/**
+ * When a stream is silent, finds a server that has the next record.
+ *
+ * A server that hangs or is cut off from its cluster looks like one with no new records. So a
+ * reader that has received nothing for some seconds asks the other servers for the next record. The
+ * search stops at the first server that answers, so that quiet streams cost little. The next search
+ * starts with the following server. Servers that don't answer are skipped, so the search succeeds
+ * even if only one of many servers works. If no other server answers, the reader asks its own
+ * server over a new connection, because a load balancer or a firewall may have forgotten the
+ * connection of the stream.
+ *
+ * This file must not use Node's modules, because the client for browsers uses it too.
+ */
+import { ProglogError } from "../../../common/errors.js";
+
+/** Asks whether a server has the record, or had it before it was deleted; undefined if unknown. */
+export type AskForRecord = (
+  server: string,
+  offset: number,
+  signal: AbortSignal,
+) => Promise<boolean | undefined>;
+
+export class HolderSearch {
+  readonly #ask: AskForRecord;
+  #lastAsked: string | undefined;
+
+  constructor(ask: AskForRecord) {
+    this.#ask = ask;
+  }
+
+  /**
+   * @param own The reader's own server, if it may have the record although the stream is silent.
+   * @returns A server that has the record, or undefined if the search didn't find one.
+   */
+  async find(
+    servers: readonly string[],
+    offset: number,
+    signal: AbortSignal,
+    own?: string,
+  ): Promise<string | undefined> {
+    const first = servers.indexOf(this.#lastAsked ?? "") + 1;
+    for (const server of [...servers.slice(first), ...servers.slice(0, first)]) {
+      this.#lastAsked = server;
+      const isThere = await this.#ask(server, offset, signal);
+      if (isThere !== undefined) return isThere ? server : undefined;
+    }
+    const isThere = own !== undefined && (await this.#ask(own, offset, signal)) === true;
+    return isThere ? own : undefined;
+  }
+}
+
+/**
+ * Given the error of a local read, returns whether the record exists or existed; undefined if
+ * unknown.
+ */
+export function isThereAfter(error: unknown): boolean | undefined {
+  if (!(error instanceof ProglogError)) return undefined;
+  if (error.code === "offset-trimmed") return true;
+  return error.code === "offset-out-of-range" ? false : undefined;
+}
+
+/**
+ * Checks that the log still reaches the offset up to which it was read. Readers call this if a
+ * stream is silent after a reconnect. The log may have been replaced by a shorter one, which would
+ * otherwise grow past that offset unnoticed.
+ *
+ * @param read Reads the record at `next`. If that record doesn't exist, the leader must confirm the
+ *   miss.
+ * @returns False if the end of the log can't be confirmed, for example without a quorum.
+ * @throws ProglogError `offset-out-of-range` if the log ends before `next`.
+ */
+export async function reachesStill(read: () => Promise<unknown>, next: number): Promise<boolean> {
+  try {
+    await read();
+    return true;
+  } catch (error) {
+    if (!(error instanceof ProglogError) || isThereAfter(error) === undefined) return false;
+    const { endOffset } = error.fields;
+    if (typeof endOffset !== "number" || endOffset >= next) return true;
+    const [end, last] = [String(endOffset), String(next - 1)];
+    const detail = `The log ends at offset ${end}, but was read up to ${last}: it is another log.`;
+    throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset }, cause: error });
+  }
+}

@@ -1,0 +1,210 @@
+/**
+ * Reads single records, and finds the end of the log, from any node.
+ *
+ * A read is tried on one node after another, until one answers or refuses permanently. There is a
+ * pause only after all nodes have failed. So the read soon reaches a working node, even if others
+ * hang.
+ */
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Random } from "../../../common/random.js";
+import { backoffMs } from "../../../common/random.js";
+import type { LogRecord } from "../../../common/record.js";
+import { isRefusal } from "../../../wire/call-errors.js";
+import { isReadRetryable } from "../call-errors.js";
+import { isThereAfter } from "./find-record.js";
+import type { RecordChannels } from "../log-channels.js";
+import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
+import type { ResolvedOptions } from "../options.js";
+import type { Consistency } from "../../core/read-options.js";
+import type { Deadline } from "../servers.js";
+import { Servers } from "../servers.js";
+import { sharedStreams } from "../produce/shared-streams.js";
+import { pauseBeforeTry } from "../../core/try-pause.js";
+
+export interface ReadParts {
+  readonly servers: Servers;
+  readonly channels: RecordChannels;
+  readonly clock: Clock;
+  readonly random: Random;
+  /**
+   * Only for a named log: called if a node doesn't know the log. Asks whether the log exists.
+   *
+   * @throws ProglogError `unknown-log` if the log was deleted.
+   */
+  readonly checkLog?: ((limits: Deadline) => Promise<void>) | undefined;
+  /** Only for gateways. */
+  readonly gateway?: GatewayReads;
+}
+
+/** What a gateway does differently, because it reads for others and knows more about members. */
+export interface GatewayReads {
+  /**
+   * Says whether a node has a record, without asking the node; undefined if unknown. Without this
+   * function, the nodes are asked.
+   */
+  readonly holds?: (address: string, offset: number) => boolean | undefined;
+  /** After this time without data, a stream looks for a node that has more. */
+  readonly quietMs?: number;
+  /**
+   * How long a stream that follows the log may go on failing. Other reads fail once every node has
+   * failed.
+   */
+  readonly patienceMs: number;
+}
+
+const backoff = { baseMs: 25, maxMs: 1000 };
+/** How long one try may take. The first is short, in case the node hangs. */
+const tryMs = { baseMs: 1000, maxMs: 8000 };
+const offsetMax = Number.MAX_SAFE_INTEGER;
+
+/** Asks a node for the offset that the next record of a log gets. */
+export async function endOf(
+  node: RecordCalls,
+  request: Omit<ReadRequest, "offset">,
+  limits: CallLimits,
+): Promise<number> {
+  try {
+    // No record has this offset. The refusal says where the log ends.
+    const last = await node.read({ ...request, offset: offsetMax }, limits);
+    return last.offset + 1;
+  } catch (error) {
+    const endOffset = error instanceof ProglogError ? error.fields["endOffset"] : undefined;
+    if (typeof endOffset === "number") return endOffset;
+    throw error;
+  }
+}
+
+export class LogReads {
+  readonly parts: ReadParts;
+
+  constructor(parts: ReadParts) {
+    this.parts = parts;
+  }
+
+  /** Makes the reads of a client from its options. Its producers use the same `parts`. */
+  static of(options: ResolvedOptions, channels: ClientChannels): LogReads {
+    const { clock, random } = options;
+    const servers = new Servers({
+      ...options,
+      seeds: options.servers,
+      ask: async (address, timeoutMs) => channels.to(address).clusterStatus({ timeoutMs }),
+      onMembers: (addresses) => channels.keepOnly(addresses),
+    });
+    return new LogReads({ servers, channels: sharedStreams(channels, clock), clock, random });
+  }
+
+  /** Reads a record. @throws ProglogError; the signal's reason. */
+  async read(offset: number, consistency: Consistency, limits: Deadline): Promise<LogRecord> {
+    return this.ask(limits, async (node, tryLimits) =>
+      node.read({ offset, consistency }, tryLimits),
+    );
+  }
+
+  /** Returns the offset that the next record gets. @throws ProglogError; the signal's reason. */
+  async end(consistency: Consistency, limits: Deadline): Promise<number> {
+    return this.ask(limits, async (node, tryLimits) => endOf(node, { consistency }, tryLimits));
+  }
+
+  /**
+   * Finds the first record with this timestamp or a later one. Timestamps never decrease, so a
+   * binary search finds it.
+   *
+   * @param end The end of the log, which is the result if no record is that new.
+   */
+  async firstSince(timestampMs: number, end: number, limits: Deadline): Promise<number> {
+    let [low, high] = [0, end];
+    while (low < high) {
+      const offset = Math.floor((low + high) / 2);
+      const takenMs = await this.#timeOf(offset, limits);
+      if (takenMs < timestampMs) low = offset + 1;
+      else high = offset;
+    }
+    return low;
+  }
+
+  /** The timestamp of a record. A trimmed record is older than all that are left. */
+  async #timeOf(offset: number, limits: Deadline): Promise<number> {
+    try {
+      return (await this.read(offset, "linearizable", limits)).timestampMs;
+    } catch (error) {
+      if (error instanceof ProglogError && error.code === "offset-trimmed") return -Infinity;
+      throw error;
+    }
+  }
+
+  /** Asks a node whether it has a record, or had it before it was trimmed; undefined if unknown. */
+  async holds(address: string, offset: number, signal: AbortSignal): Promise<boolean | undefined> {
+    const { gateway } = this.parts;
+    if (gateway?.holds !== undefined) return gateway.holds(address, offset);
+    const limits = { timeoutMs: tryMs.baseMs, signal };
+    try {
+      await this.parts.channels.to(address).read({ offset, consistency: "local" }, limits);
+      return true;
+    } catch (error) {
+      signal.throwIfAborted();
+      return isThereAfter(error);
+    }
+  }
+
+  /** True if a read would get the same error from another node, or later. */
+  isFinal(error: ProglogError): boolean {
+    // Nodes may refuse the gateway's own token for a short time while they get a new access file.
+    const isPassing = this.parts.gateway !== undefined && isRefusal(error);
+    return !isPassing && !isReadRetryable(error);
+  }
+
+  /** Throws the error, unless a read may succeed at another node, or later. */
+  async check(error: ProglogError, limits: Deadline): Promise<void> {
+    const { checkLog } = this.parts;
+    if (error.code === "unknown-log" && checkLog !== undefined) await checkLog(limits);
+    else if (this.isFinal(error)) throw error;
+  }
+
+  /**
+   * Asks one node after another, until one answers or refuses permanently.
+   *
+   * @throws ProglogError; the signal's reason.
+   */
+  async ask<T>(
+    limits: Deadline,
+    ask: (node: RecordCalls, limits: CallLimits) => Promise<T>,
+  ): Promise<T> {
+    const { servers, channels, clock, random, gateway } = this.parts;
+    const { signal, deadlineMs, traceparent } = limits;
+    let asked: string[] = [];
+    let last: ProglogError | undefined;
+    for (let attempt = 0; ; attempt += 1) {
+      if (servers.members.length > 0) {
+        if (servers.isStale) void servers.refresh();
+      } else {
+        // If nobody lists the members, the seeds may still answer the read.
+        await servers.learn(limits).catch(() => undefined);
+      }
+      signal.throwIfAborted();
+      const address = servers.readTarget(asked);
+      const leftMs = Math.max(1, deadlineMs - clock.now());
+      const timeoutMs = Math.min(leftMs, tryMs.maxMs, tryMs.baseMs * 2 ** Math.min(attempt, 10));
+      try {
+        const answer = await ask(channels.to(address), { timeoutMs, signal, traceparent });
+        servers.succeeded(address);
+        return answer;
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!(error instanceof ProglogError)) throw error;
+        await this.check(error, limits);
+        // The deadline cut this try short, so the previous try's error explains more.
+        if (clock.now() >= deadlineMs) throw last ?? error;
+        servers.failed(address);
+        asked.push(address);
+        // `cannot-confirm` stays the error to report, even if other nodes fail later. It explains
+        // more than the error of a node that doesn't answer.
+        if (last?.code !== "cannot-confirm") last = error;
+      }
+      if (!servers.haveAllFailed(asked)) continue;
+      if (gateway !== undefined) throw last;
+      asked = [address];
+      if (!(await pauseBeforeTry(clock, backoffMs(random, attempt, backoff), limits))) throw last;
+    }
+  }
+}

@@ -1,0 +1,319 @@
+/**
+ * Reads a range of the log in order, in encoded batches, from any node.
+ *
+ * If a stream breaks, a new stream starts at the next offset, maybe at another node. With `follow`,
+ * the reader retries for as long as it takes, and throws only errors that a retry can't fix. In a
+ * gateway, it gives up after some time (`patienceMs`). Without `follow`, it has a time limit, and
+ * stops at `to`, or when a node has confirmed that the log has no more records.
+ *
+ * With `match`, the nodes send only the records that match. A batch without records then only says
+ * that there are no matches before its offset.
+ *
+ * Invariant: the batches cover the range exactly, without a gap or a repeat.
+ */
+import { sleep } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { ErrorCode } from "../../../common/errors.js";
+import type { KeyMatch } from "../../../common/api/keys.js";
+import { backoffMs } from "../../../common/random.js";
+import type { RecordBatch } from "../../../common/record.js";
+import { cutOut } from "../../../common/record.js";
+import { BatchReader } from "./batch-reader.js";
+import { HolderSearch, reachesStill } from "./find-record.js";
+import { linkedAbort } from "../../core/linked-abort.js";
+import { endOf } from "./log-reads.js";
+import type { LogReads } from "./log-reads.js";
+import { unlessAborted } from "../../core/open-calls.js";
+import type { Consistency, From } from "../../core/read-options.js";
+import type { Deadline } from "../servers.js";
+import { startMaxOf, trimmedTo } from "../../core/trimmed-start.js";
+import type { WaitLimit } from "../../core/wait-limit.js";
+
+/** The range to read. `signal` aborts when the caller's signal does, or at the time limit. */
+export interface RangeRequest extends Deadline {
+  readonly from: From;
+  /** The offset to stop at. The records before it must exist. */
+  readonly to?: number;
+  /** True: wait for new records at the end of the log. */
+  readonly follow: boolean;
+  /** Only these records. Can't be combined with `to`. */
+  readonly match?: KeyMatch | undefined;
+  readonly consistency: Consistency;
+  readonly limit: WaitLimit;
+}
+
+const backoff = { baseMs: 25, maxMs: 1000 };
+/** After this time without data, other nodes are asked whether they have more. */
+const quietMsDefault = 3000;
+/** How long a node may take to confirm where the log ends. */
+const confirmMs = 1000;
+/** The reader gives up after this many `nodeFaults` without a batch in between. */
+const faultsMax = 10;
+
+/** Errors of a single node. Another node may serve the read. */
+const nodeFaults: ReadonlySet<ErrorCode> = new Set(["data-damaged", "internal", "not-found"]);
+
+export class RangeReader {
+  readonly #reads: LogReads;
+  readonly #request: RangeRequest;
+  readonly #to: number;
+  #next = 0;
+  /** Where the log ended when the reader began, if the reader has asked. */
+  #endAtStart = Infinity;
+  /** True until the first batch. */
+  #isUntouched = true;
+  /** How many times all nodes have failed since the last batch. */
+  #rounds = 0;
+  #faults = 0;
+  /** The nodes that have failed since the last batch, or since all nodes last failed. */
+  #failed: string[] = [];
+  /** Why streams have failed since the last batch, and since when. */
+  #trouble: { readonly error: ProglogError; readonly sinceMs: number } | undefined;
+  readonly #holders: HolderSearch;
+  /** True after a reconnect, until something shows that the log hasn't been replaced. */
+  #isInDoubt = false;
+  /** How many times the reader has left a silent stream for another node since the last batch. */
+  #left = 0;
+  /** A node that has the next record, which the last stream failed to deliver. */
+  #better: string | undefined;
+
+  constructor(reads: LogReads, request: RangeRequest) {
+    this.#reads = reads;
+    this.#holders = new HolderSearch(async (...asked) => reads.holds(...asked));
+    this.#request = request;
+    this.#to = request.to ?? Infinity;
+  }
+
+  /** Yields the batches. @throws ProglogError that a retry can't fix; the signal's reason. */
+  async *batches(): AsyncGenerator<RecordBatch, void, undefined> {
+    this.#next = await this.#start();
+    try {
+      yield* this.#fromNext();
+    } finally {
+      this.#request.limit.stop();
+    }
+  }
+
+  async *#fromNext(): AsyncGenerator<RecordBatch, void, undefined> {
+    const { signal, follow, match, consistency, limit, traceparent } = this.#request;
+    while (this.#next < this.#to) {
+      limit.start(this.#next);
+      const address = await this.#choose();
+      const request = { offset: this.#next, follow, match, consistency, traceparent };
+      const reader = new BatchReader(this.#reads.parts.channels.to(address), request);
+      const openedMs = this.#reads.parts.clock.now();
+      this.#isInDoubt = !this.#isUntouched;
+      // The error if the stream ends although it should go on: with `follow`, or before `to`.
+      let failure: unknown = new ProglogError("unavailable", "The node ended the stream.");
+      try {
+        for (;;) {
+          const batch = await this.#take(reader, address);
+          if (batch === undefined) break;
+          this.#checkPlace(batch, address);
+          const part = this.#partOf(batch);
+          if (part === undefined) continue;
+          this.#next = part.offset + part.count;
+          this.#isUntouched = false;
+          yield part;
+          if (this.#next >= this.#to) return;
+        }
+        if (!follow && this.#to === Infinity) {
+          await this.#checkReach(address, signal);
+          signal.throwIfAborted();
+          return;
+        }
+      } catch (error) {
+        failure = error;
+      } finally {
+        reader.cancel();
+      }
+      await this.#recover(address, failure, openedMs);
+    }
+  }
+
+  /**
+   * Returns the part of a batch that comes next, or undefined if the batch has only earlier
+   * records.
+   */
+  #partOf(batch: RecordBatch): RecordBatch | undefined {
+    if (this.#request.match === undefined) return cutOut(batch, this.#next, this.#to);
+    const from = Math.max(this.#next, batch.offset);
+    const isProgress = batch.count === 0 && batch.offset === from;
+    return isProgress ? batch : cutOut(batch, from, this.#to);
+  }
+
+  async #start(): Promise<number> {
+    const { from, consistency } = this.#request;
+    if (from === "earliest") return 0;
+    if (typeof from === "number" && from >= 0) return from;
+    const end = await this.#reads.end(consistency, this.#request);
+    this.#endAtStart = end;
+    if (from instanceof Date) return this.#reads.firstSince(from.getTime(), end, this.#request);
+    return from === "latest" ? end : Math.max(0, end + from);
+  }
+
+  async #choose(): Promise<string> {
+    const { servers } = this.#reads.parts;
+    const { signal } = this.#request;
+    signal.throwIfAborted();
+    if (servers.members.length === 0) await unlessAborted(servers.refresh(), signal);
+    else if (servers.isStale) void servers.refresh();
+    const better = this.#better;
+    this.#better = undefined;
+    return better ?? servers.readTarget(this.#failed);
+  }
+
+  /** Returns the next batch of a stream, or undefined at its end. */
+  async #take(reader: BatchReader, address: string): Promise<RecordBatch | undefined> {
+    const { signal } = this.#request;
+    while (!reader.hasNext) {
+      this.#request.limit.start(this.#next);
+      const isQuiet = await this.#wait(reader);
+      if (!isQuiet || reader.hasNext) continue;
+      await this.#ask(reader, address);
+      if (this.#better === undefined || reader.hasNext) continue;
+      this.#left += 1;
+      const detail = `The node at ${address} doesn't have records that ${this.#better} has.`;
+      throw new ProglogError("unavailable", detail, { outcome: null });
+    }
+    signal.throwIfAborted();
+    return reader.take();
+  }
+
+  /**
+   * Asks other nodes whether they have the missing record. Stops if the record arrives meanwhile,
+   * because the other nodes may hang.
+   */
+  async #ask(reader: BatchReader, address: string): Promise<void> {
+    const { signal } = this.#request;
+    const others = this.#reads.parts.servers.addresses().filter((other) => other !== address);
+    const search = linkedAbort(signal);
+    const stop = reader.onNext(() => search.end());
+    try {
+      const missing = await this.#missing(address, search.signal);
+      this.#better = await this.#holders.find(others, missing, search.signal);
+      if (this.#better === undefined) await this.#checkReach(address, search.signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!reader.hasNext) throw error;
+    } finally {
+      stop();
+      search.end();
+    }
+  }
+
+  /**
+   * The first record that the node at this address may lack. Without `match`, that's the next
+   * record to return. With `match`, the node may already have many later records that don't match.
+   * In that case, the result is the end offset of the node's own log.
+   */
+  async #missing(address: string, signal: AbortSignal): Promise<number> {
+    if (this.#request.match === undefined) return this.#next;
+    const node = this.#reads.parts.channels.to(address);
+    try {
+      return await endOf(node, { consistency: "local" }, { timeoutMs: confirmMs, signal });
+    } catch {
+      signal.throwIfAborted();
+      return this.#next;
+    }
+  }
+
+  /** @throws ProglogError `offset-out-of-range` if the log has been replaced by a shorter one. */
+  async #checkReach(address: string, signal: AbortSignal): Promise<void> {
+    if (!this.#isInDoubt) return;
+    const request = { offset: this.#next, consistency: "linearizable" } as const;
+    const limits = { timeoutMs: confirmMs, signal };
+    const node = this.#reads.parts.channels.to(address);
+    this.#isInDoubt = !(await reachesStill(async () => node.read(request, limits), this.#next));
+  }
+
+  /** The offset after the last record that was returned, or where the range starts. */
+  get next(): number {
+    return this.#next;
+  }
+
+  /** Waits for data. @returns True if nothing arrived for some time. */
+  async #wait(reader: BatchReader): Promise<boolean> {
+    const { signal } = this.#request;
+    signal.throwIfAborted();
+    // On a slow connection, a large batch takes a long time from any node. So each node gets more
+    // time than the one before.
+    const { quietMs = quietMsDefault } = this.#reads.parts.gateway ?? {};
+    const patienceMs = quietMs * 2 ** Math.min(this.#left, 5);
+    return new Promise((resolve, reject) => {
+      const end = (finish: () => void): void => {
+        timer.cancel();
+        stop();
+        signal.removeEventListener("abort", abort);
+        finish();
+      };
+      const abort = (): void => end(() => reject(signal.reason as Error));
+      const timer = this.#reads.parts.clock.setTimer(patienceMs, () => end(() => resolve(true)));
+      signal.addEventListener("abort", abort, { once: true });
+      const stop = reader.onNext(() => end(() => resolve(false)));
+    });
+  }
+
+  #checkPlace(batch: RecordBatch, address: string): void {
+    if (batch.offset > this.#next && this.#request.match === undefined) {
+      const detail = `The node at ${address} left out records before ${String(batch.offset)}.`;
+      throw new ProglogError("internal", detail, { outcome: null });
+    }
+    this.#rounds = 0;
+    this.#faults = 0;
+    this.#left = 0;
+    this.#isInDoubt = false;
+    this.#failed = [];
+    this.#trouble = undefined;
+    this.#reads.parts.servers.succeeded(address);
+    this.#request.limit.stop();
+  }
+
+  /** Prepares for the next stream. @throws an error that another stream can't fix. */
+  async #recover(address: string, failure: unknown, openedMs: number): Promise<void> {
+    const { servers, clock, random } = this.#reads.parts;
+    const { signal } = this.#request;
+    signal.throwIfAborted();
+    if (!(failure instanceof ProglogError)) throw failure;
+    this.#request.limit.failed(failure);
+    const startOffset = trimmedTo(failure);
+    if (startOffset > 0 && startOffset <= startMaxOf(this.#request, this.#endAtStart)) {
+      // As long as no record has been returned, the reader can skip the trimmed records. After
+      // that, skipping them would leave a gap.
+      if (this.#isUntouched) {
+        this.#next = startOffset;
+        return;
+      }
+    }
+    await this.#reads.check(failure, this.#request);
+    if (nodeFaults.has(failure.code)) this.#faults += 1;
+    if (this.#faults >= faultsMax) throw failure;
+    servers.failed(address);
+    this.#failed.push(address);
+    this.#checkPatience(failure, openedMs);
+    if (!servers.haveAllFailed(this.#failed)) return;
+    this.#failed = [address];
+    this.#rounds += 1;
+    await sleep(clock, backoffMs(random, this.#rounds, backoff), signal);
+  }
+
+  /** Ends a gateway's read that has failed for too long. @throws the error that explains most. */
+  #checkPatience(failure: ProglogError, openedMs: number): void {
+    const { gateway, clock, servers } = this.#reads.parts;
+    if (gateway === undefined) return;
+    const nowMs = clock.now();
+    const { patienceMs } = gateway;
+    const hasWorked = nowMs - openedMs > patienceMs;
+    const { sinceMs, error } = (hasWorked ? undefined : this.#trouble) ?? {
+      sinceMs: nowMs,
+      error: failure,
+    };
+    // `cannot-confirm` stays the error to report, even if other nodes fail later. It explains more
+    // than the error of a node that doesn't answer.
+    this.#trouble = { sinceMs, error: error.code === "cannot-confirm" ? error : failure };
+    const isOver = this.#request.follow
+      ? nowMs - sinceMs > patienceMs
+      : servers.haveAllFailed(this.#failed);
+    if (isOver) throw this.#trouble.error;
+  }
+}

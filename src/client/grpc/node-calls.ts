@@ -1,0 +1,145 @@
+/**
+ * The calls that a client makes to one node. They go through gRPC (channel.ts) or through a
+ * simulated network.
+ *
+ * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
+ * ends: with an answer, with an error, by its timeout or by its signal.
+ */
+import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
+import type {
+  CursorDescription,
+  CursorRequest,
+  LogDescription,
+  LogSettings,
+} from "../../common/api/log-description.js";
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
+import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
+import type { Consistency } from "../core/read-options.js";
+
+/** How long a call may take, and a signal that ends it earlier. */
+export interface CallLimits {
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+  /** The trace that the call belongs to, if it isn't that of the calling code. */
+  readonly traceparent?: string | undefined;
+}
+
+/** The limits of a question about cursors. */
+export interface CursorLimits extends CallLimits {
+  /** The log's id. If another log has the name now, the call fails with `unknown-log`. */
+  readonly logId?: number | undefined;
+}
+
+/** A stream. `status` is its last event, except for data that is still buffered. */
+export interface StreamCall<Response> {
+  /** True once all buffered data has been emitted. */
+  readonly readableEnded: boolean;
+  on(event: "data", listener: (response: Response) => void): unknown;
+  on(event: "error", listener: (error: unknown) => void): unknown;
+  on(event: "metadata" | "drain" | "status", listener: () => void): unknown;
+  once(event: "end", listener: () => void): unknown;
+  cancel(): void;
+}
+
+/**
+ * A stream of appends and their answers. The event `metadata` means that the node has accepted the
+ * stream.
+ */
+export interface ProduceBatchCall extends StreamCall<BatchResponse | Together<BatchResponse>> {
+  /**
+   * Sends one batch, or several together. Only a node that supports keys accepts several together.
+   *
+   * @returns False if the next write should wait for the event `drain`.
+   */
+  write(request: BatchRequest | Together<BatchRequest>): boolean;
+}
+
+/** A stream of batches from the log. The node sends them only as fast as they are read. */
+export interface ConsumeBatchesCall extends StreamCall<RecordBatch> {
+  pause(): unknown;
+  resume(): unknown;
+  removeAllListeners(event: "data"): unknown;
+}
+
+/** The log that a request is about. Both fields are undefined for the default log. */
+export interface WhichLog {
+  /** Number of the log. */
+  readonly log?: number | undefined;
+  /** Its name. If the log with this number has another name, the call fails with `unknown-log`. */
+  readonly logName?: string | undefined;
+}
+
+/** What to read from a node. With `follow`, the stream waits for new records at the end. */
+export interface BatchesRequest extends WhichLog {
+  readonly offset: number;
+  readonly consistency: Consistency;
+  readonly follow: boolean;
+  /**
+   * Only these records. A batch without records then says that there are no further matches before
+   * its offset.
+   */
+  readonly match?: KeyMatch | undefined;
+  /** The trace that the stream belongs to, if it isn't that of the calling code. */
+  readonly traceparent?: string | undefined;
+}
+
+/** Which record to read from a node. */
+export type ReadRequest = Omit<BatchesRequest, "follow" | "match" | "traceparent">;
+
+/** Which logs to list: those whose names start with `prefix` and come after `after`. */
+export interface ListLogsRequest {
+  readonly prefix: string;
+  readonly after: string;
+}
+
+/** The calls to one node that append and read records. */
+export interface RecordCalls {
+  readonly address: string;
+  /** Each batch on the stream names its own log. */
+  produceBatch(): ProduceBatchCall;
+  consumeBatches(request: BatchesRequest): ConsumeBatchesCall;
+  read(request: ReadRequest, limits: CallLimits): Promise<LogRecord>;
+}
+
+/**
+ * Calls to one node. A unary call throws a ProglogError or the signal's reason. If a call may or
+ * may not have changed the cluster, it throws `outcome-unknown`.
+ */
+export interface NodeCalls extends RecordCalls {
+  /**
+   * Describes the log with this name, as the node knows it. A node that doesn't know the log asks
+   * the leader.
+   */
+  findLog(name: string, limits: CallLimits): Promise<LogDescription>;
+  /** Returns one page of the logs that the node knows, sorted by name. */
+  listLogs(
+    request: ListLogsRequest,
+    limits: CallLimits,
+  ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }>;
+  /** Creates a log, or changes its settings. */
+  putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription>;
+  /** @param id If another log has the name now, the call fails with `unknown-log`. */
+  deleteLog(name: string, id: number, limits: CallLimits): Promise<void>;
+  /** Describes a cursor of the log with this name, as the leader knows it. */
+  findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription>;
+  listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]>;
+  /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
+  changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription>;
+  /** @param limits With `isLocal`, the node answers from its own state, without the leader. */
+  clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus>;
+  /** Returns what is wrong in the cluster. To find out, the node asks the other members. */
+  explain(limits: CallLimits): Promise<Explanation>;
+  change(change: ClusterChange, limits: CallLimits): Promise<ChangeAnswer>;
+}
+
+/** The connections to all nodes. */
+export interface ClientChannels {
+  /** @throws ProglogError `unavailable` once closed. */
+  to(address: string): NodeCalls;
+  /** Closes the connections to all addresses except these. */
+  keepOnly(addresses: ReadonlySet<string>): void;
+  /** Ends all calls, and resolves when all connections are closed. */
+  close(): Promise<void>;
+}

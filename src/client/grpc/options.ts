@@ -1,0 +1,194 @@
+/**
+ * The options of a client: their types, defaults and ranges.
+ *
+ * Invariant: everything in a client that can grow or wait is limited by an option.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { shownValue } from "../../common/shown-value.js";
+import { systemClock, systemRandom } from "../../common/system.js";
+import { isAddress } from "../../wire/addresses.js";
+import type { TraceOption, TraceSource } from "../core/active-trace.js";
+import { traceSourceOf } from "../core/active-trace.js";
+import { checkPorts, refuseUnknownOptions } from "../core/known-options.js";
+import type { SecretOptions } from "./secrets.js";
+import { secretNames } from "./secrets.js";
+
+const mebibyte = 1024 * 1024;
+
+/** A node remembers this many appends of a producer. Retries are safe only for those. */
+export const rememberedAppends = 5;
+
+/** How a producer groups records into appends, and how many records it may hold. */
+export interface ProducerLimits {
+  /**
+   * How long a record waits for others when no append is under way, in milliseconds; default 0, at
+   * most 60 000. While an append is under way, records are collected for the next append anyway.
+   */
+  readonly lingerMs: number;
+  /** Maximum bytes of records in one append; default 256 KiB, at most 4 MiB. */
+  readonly batchBytesMax: number;
+  /** Maximum number of records in one append; default 4096, at most 1 000 000. */
+  readonly batchRecordsMax: number;
+  /**
+   * Maximum number of appends under way at once, from 1 to 5; default 1, which always keeps the
+   * order of calls. With a higher value, the records of two appends may change places if one of the
+   * appends is retried. A producer with an id always uses 1, because the log would refuse an
+   * earlier sequence after a later one.
+   */
+  readonly appendsInFlightMax: number;
+  /** Maximum bytes of records that wait for an answer; default 32 MiB. */
+  readonly bufferedBytesMax: number;
+  /**
+   * What `produce` does when `bufferedBytesMax` is reached: `wait` for room (the default), or
+   * `reject` the call with `overloaded`. At most 65 536 calls can wait. Don't change the bytes of a
+   * value while its call waits, because they are copied only when there is room.
+   */
+  readonly whenFull: "wait" | "reject";
+  /** How long an append may take, retries included, in milliseconds; default 30 000. */
+  readonly deliveryTimeoutMs: number;
+}
+
+/** Options of a `Client`. Only `servers` is required. */
+export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
+  /**
+   * gRPC addresses of some nodes, `host:port` (port 8400 by default). The client finds the other
+   * nodes by itself, and never forgets these addresses.
+   */
+  readonly servers: readonly string[];
+  /**
+   * False: connect only to `servers`. Use this if the client can't reach the nodes at their own
+   * addresses, for example behind port mappings or a load balancer. Default true.
+   */
+  readonly discovery?: boolean;
+  /**
+   * How long the client tries `read`, `endOffset`, `status` and the calls about logs and the
+   * cluster, in milliseconds; default 10 000.
+   */
+  readonly readTimeoutMs?: number;
+  /** How long a node waits for the commit of one try of an append, in ms; default 10 000. */
+  readonly requestTimeoutMs?: number;
+  /** How old the list of members may be before it is fetched again, in ms; default 5000. */
+  readonly refreshMs?: number;
+  /**
+   * The trace that the calls belong to, as a `traceparent` of W3C Trace Context, or a function that
+   * returns the `traceparent` of the current call. Default: the active trace, if the program uses
+   * OpenTelemetry.
+   */
+  readonly traceparent?: TraceOption | undefined;
+  /** Replaces the system's clock, for tests and simulators. */
+  readonly clock?: Clock;
+  /** Replaces the system's random numbers, for tests and simulators. */
+  readonly random?: Random;
+}
+
+export interface ResolvedOptions
+  extends
+    Required<Omit<ClientOptions, keyof SecretOptions | "traceparent">>,
+    SecretOptions,
+    ProducerLimits {
+  readonly traceparent: TraceSource;
+}
+
+const defaultClientOptions = Object.freeze({
+  discovery: true,
+  readTimeoutMs: 10_000,
+  requestTimeoutMs: 10_000,
+  refreshMs: 5000,
+  lingerMs: 0,
+  batchBytesMax: mebibyte / 4,
+  batchRecordsMax: 4096,
+  appendsInFlightMax: 1,
+  bufferedBytesMax: 32 * mebibyte,
+  whenFull: "wait",
+  deliveryTimeoutMs: 30_000,
+} as const);
+
+/** The smallest and largest value of each option that is a number. */
+const ranges: Readonly<Record<string, readonly [number, number]>> = {
+  readTimeoutMs: [1, 2 ** 31 - 1],
+  requestTimeoutMs: [1, 2 ** 31 - 1],
+  refreshMs: [100, 2 ** 31 - 1],
+  lingerMs: [0, 60_000],
+  batchBytesMax: [1, 4 * mebibyte],
+  batchRecordsMax: [1, 1_000_000],
+  appendsInFlightMax: [1, rememberedAppends],
+  bufferedBytesMax: [1, Number.MAX_SAFE_INTEGER],
+  deliveryTimeoutMs: [1, 2 ** 31 - 1],
+};
+
+/** Leaves out options that are `undefined`, so that they don't replace a default. */
+function given(options: object): object {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+}
+
+function checkRanges(options: object): void {
+  for (const [name, [least, largest]] of Object.entries(ranges)) {
+    const value: unknown = Reflect.get(options, name);
+    if (value === undefined) continue;
+    if (Number.isSafeInteger(value) && Number(value) >= least && Number(value) <= largest) continue;
+    const range = `an integer from ${String(least)} to ${String(largest)}`;
+    throw new ProglogError(
+      "invalid-request",
+      `Option ${name} must be ${range}, not ${shownValue(value)}.`,
+    );
+  }
+  const whenFull: unknown = Reflect.get(options, "whenFull");
+  if (whenFull === undefined || whenFull === "wait" || whenFull === "reject") return;
+  throw new ProglogError("invalid-request", 'Option whenFull must be "wait" or "reject".');
+}
+
+function checkServers(servers: unknown): void {
+  if (!Array.isArray(servers) || servers.length === 0) {
+    const detail = "Option servers must be a list of at least one address.";
+    throw new ProglogError("invalid-request", detail);
+  }
+  for (const server of servers) {
+    if (isAddress(server)) continue;
+    const wanted = "host:port (a gRPC address, such as 127.0.0.1:8400)";
+    const detail = `Option servers: ${shownValue(server)} isn't ${wanted}.`;
+    throw new ProglogError("invalid-request", detail);
+  }
+}
+
+const clientNames = [
+  ...secretNames,
+  ...["servers", "discovery", "clock", "random", "whenFull", "traceparent"],
+  ...Object.keys(ranges),
+];
+
+/** Checks the options and adds the defaults. @throws ProglogError `invalid-request` */
+export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
+  refuseUnknownOptions(options, clientNames);
+  const resolved: ResolvedOptions = {
+    ...defaultClientOptions,
+    clock: systemClock,
+    random: systemRandom,
+    ...(given(options) as ClientOptions),
+    traceparent: traceSourceOf(options.traceparent),
+  };
+  checkServers(resolved.servers);
+  checkPorts(resolved);
+  checkRanges(resolved);
+  return { ...resolved, servers: [...new Set(resolved.servers)] };
+}
+
+/** The limits of one producer. Two of them have short names. */
+export interface OwnLimits extends Partial<ProducerLimits> {
+  /** Short name of `lingerMs`. */
+  readonly linger?: number;
+  /** Short name of `batchRecordsMax`. */
+  readonly batch?: number;
+}
+
+const limitNames = [...Object.keys(ranges), "whenFull", "linger", "batch", "id", "sequence"];
+
+/** Replaces the client's limits with a producer's own. @throws ProglogError `invalid-request` */
+export function resolveProducerLimits(options: ResolvedOptions, own: OwnLimits): ProducerLimits {
+  refuseUnknownOptions(own, limitNames);
+  const { linger: lingerMs, batch: batchRecordsMax, ...limits } = own;
+  const resolved = { ...options, ...given({ lingerMs, batchRecordsMax }), ...given(limits) };
+  checkRanges(resolved);
+  return resolved;
+}

@@ -1,0 +1,277 @@
+/**
+ * The entries and frames of a producer. Here, an entry is one call of `produce`. A frame is one
+ * append that is sent to a node, and carries one or more entries.
+ *
+ * Once a frame may have been applied, every further try has the same records and the same sequence.
+ * So the log applies it at most once.
+ */
+import { ProglogError } from "../../../common/errors.js";
+import type { Outcome } from "../../../common/errors.js";
+import type { KeyCondition } from "../../../common/api/keys.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import type { NewContent } from "../../../common/record.js";
+import type { BatchRequest } from "../../../wire/log-codec.js";
+import { tracesOfCalls } from "../../core/active-trace.js";
+import { withOutcome } from "../call-errors.js";
+import { joinRecords } from "./encoded-records.js";
+import type { Encoded } from "./encoded-records.js";
+import type { WhichLog } from "../node-calls.js";
+
+/** Where the records of an append are. */
+export interface BatchReceipt {
+  /** Offset of the first record. The others follow without a gap. */
+  readonly offset: number;
+  /** Number of records. */
+  readonly count: number;
+  /** When the leader accepted the records, in milliseconds since 1970. */
+  readonly timestampMs: number;
+  /**
+   * Only for a producer with an id: true if the log already had an append with this sequence. That
+   * append may be an earlier try of the same call. The other fields describe the records in the
+   * log.
+   */
+  readonly duplicate: boolean;
+}
+
+/**
+ * How many members must have an append on disk before it is answered: a majority of the voters, all
+ * members, or this many.
+ */
+export type WriteConcern = "majority" | "all" | number;
+
+/** The options of one call of `produce`, resolved. */
+export interface EntryTerms {
+  readonly expectedOffset: number | undefined;
+  readonly ifUnchanged?: readonly KeyCondition[] | undefined;
+  readonly w: WriteConcern | undefined;
+  /** Only for a producer with an id. */
+  readonly sequence: number | undefined;
+  readonly sinceMs: number;
+  readonly deadlineMs: number;
+  /** True if this call must not share an append with other calls. */
+  readonly isAlone: boolean;
+}
+
+const noContents: readonly NewContent[] = [];
+
+/**
+ * An entry: one call of `produce`. Thousands of entries wait at a time, and garbage-collecting them
+ * can take longer than all other work. So an entry refers to as few other objects as possible.
+ */
+export class ProduceCall implements Encoded {
+  /** The records, until they are encoded. */
+  contents: readonly NewContent[];
+  readonly count: number;
+  readonly bytes: number;
+  buffer: Buffer | undefined = undefined;
+  start = 0;
+  readonly expectedOffset: number | undefined;
+  readonly ifUnchanged: readonly KeyCondition[] | undefined;
+  readonly w: WriteConcern | undefined;
+  /** A cursor to move together with the append. */
+  cursor: CursorMove | undefined = undefined;
+  /** The trace that the call belongs to. */
+  traceparent: string | undefined = undefined;
+  /**
+   * True while the call waits to learn its `cursor`, or to learn whether the log keeps an index by
+   * key, which `ifUnchanged` needs. Meanwhile, neither this call nor later ones are sent.
+   */
+  isHeld = false;
+  /** True while the call is in the buffer, but not yet in a frame. */
+  isQueued = false;
+  readonly sequence: number | undefined;
+  readonly sinceMs: number;
+  readonly deadlineMs: number;
+  isAlone: boolean;
+  frame: ProduceBatch | undefined = undefined;
+  isSettled = false;
+  #toResult: ((receipt: BatchReceipt) => unknown) | undefined = undefined;
+  /** The functions of the promise that the caller has. */
+  #resolve: ((result: never) => void) | undefined = undefined;
+  #reject: ((error: ProglogError) => void) | undefined = undefined;
+  /** Called when the call has succeeded or failed. */
+  onSettled: (() => void)[] | undefined = undefined;
+
+  constructor(contents: readonly NewContent[], bytes: number, terms: EntryTerms) {
+    this.contents = contents;
+    this.count = contents.length;
+    this.bytes = bytes;
+    this.expectedOffset = terms.expectedOffset;
+    this.ifUnchanged = terms.ifUnchanged;
+    this.w = terms.w;
+    this.sequence = terms.sequence;
+    this.sinceMs = terms.sinceMs;
+    this.deadlineMs = terms.deadlineMs;
+    this.isAlone = terms.isAlone;
+  }
+
+  /** Makes the promise of this call. @param toResult Makes its result from the receipt. */
+  promise<Result>(toResult: (receipt: BatchReceipt) => Result): Promise<Result> {
+    this.#toResult = toResult;
+    return new Promise<Result>((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+    });
+  }
+
+  /** Drops `contents`, which isn't needed once the records are encoded. */
+  forgetContents(): void {
+    this.contents = noContents;
+  }
+
+  /** Ends the call. Must be called only once. */
+  settle(result: BatchReceipt | ProglogError): void {
+    this.isSettled = true;
+    if (result instanceof ProglogError) this.#reject?.(result);
+    else this.#resolve?.(this.#toResult?.(result) as never);
+    if (this.onSettled !== undefined) for (const tell of this.onSettled) tell();
+  }
+}
+
+/** Resolves or rejects an entry, unless that has already happened. */
+export type Settle = (entry: ProduceCall, result: BatchReceipt | ProglogError) => void;
+
+/** A frame: one append. */
+export interface ProduceBatch {
+  readonly entries: readonly ProduceCall[];
+  readonly records: Buffer;
+  readonly count: number;
+  /**
+   * The number of this append among those of the producer. Unlike `sequence`, it never leaves gaps.
+   */
+  ordinal: number;
+  sequence: number;
+  /**
+   * The cluster's position that the client knew when the frame got its sequence. Undefined for a
+   * producer with an id.
+   */
+  since: number | undefined;
+  /** True while the frame waits for an answer on the open stream. */
+  isSent: boolean;
+  /** True once the node was told to stop waiting for copies. */
+  isWithdrawn: boolean;
+  tries: number;
+  /** True if a try ended without saying whether it was applied. */
+  mayBeApplied: boolean;
+}
+
+/** Makes one frame from entries. */
+export function frameOf(
+  entries: readonly ProduceCall[],
+  place: Pick<ProduceBatch, "ordinal" | "sequence" | "since">,
+): ProduceBatch {
+  const records = joinRecords(entries);
+  let count = 0;
+  for (const entry of entries) count += entry.count;
+  const frame: ProduceBatch = {
+    entries,
+    records,
+    count,
+    ordinal: place.ordinal,
+    sequence: place.sequence,
+    since: place.since,
+    isSent: false,
+    isWithdrawn: false,
+    tries: 0,
+    mayBeApplied: false,
+  };
+  for (const entry of entries) entry.frame = frame;
+  return frame;
+}
+
+/** Makes the message for a frame. */
+export function requestOf(
+  frame: ProduceBatch,
+  { id, producerId, timeoutMs }: { id: number; producerId: string; timeoutMs: number },
+  log: WhichLog | undefined,
+): BatchRequest {
+  const { records, count, sequence, since, entries } = frame;
+  const { expectedOffset, w, cursor, ifUnchanged } = entries[0] ?? {};
+  return {
+    id,
+    records,
+    count,
+    timeoutMs,
+    producerId,
+    sequence,
+    since,
+    log: log?.log,
+    logName: log?.logName,
+    ...(expectedOffset === undefined ? {} : { expectedOffset }),
+    ...(typeof w === "number" ? { copies: w } : {}),
+    ...(w === "all" ? { allCopies: true } : {}),
+    ...(cursor === undefined ? {} : { cursor }),
+    ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
+    traceparents: tracesOfCalls(entries),
+  };
+}
+
+/** Makes the message that tells a node to stop waiting for copies of a frame. */
+export function withdrawalOf(id: number): BatchRequest {
+  const nothing = { records: Buffer.alloc(0), count: 0, timeoutMs: 0 };
+  return { id, ...nothing, isWithdrawn: true };
+}
+
+/** Resolves each entry of a frame with the place of its records. */
+export function settleApplied(frame: ProduceBatch, receipt: BatchReceipt, settle: Settle): void {
+  const { timestampMs, duplicate } = receipt;
+  let { offset } = receipt;
+  for (const entry of frame.entries) {
+    // The answer to a duplicate describes the original append, which may have another count.
+    const count = frame.entries.length === 1 ? receipt.count : entry.count;
+    settle(entry, { offset, count, timestampMs, duplicate });
+    offset += count;
+  }
+}
+
+/** Returns the outcome to report if the client gives up on the entry now. */
+function outcomeOf({ frame }: ProduceCall): Outcome {
+  const isOpen = frame !== undefined && (frame.isSent || frame.mayBeApplied);
+  return isOpen ? "unknown" : "not_applied";
+}
+
+/**
+ * Makes the error for an entry that the client gives up on before the answer arrives.
+ *
+ * @param last The error of the last try.
+ */
+export function givenUp(
+  entry: ProduceCall,
+  why: string,
+  { last, cause }: { last?: ProglogError | undefined; cause?: unknown } = {},
+): ProglogError {
+  const outcome = outcomeOf(entry);
+  const detail = last === undefined ? why : `${why} The last reason: ${last.message}`;
+  // After an unknown outcome, only a caller who knows the sequence can retry safely.
+  const retryable = outcome === "not_applied" || entry.sequence !== undefined;
+  const options = { outcome, retryable, cause: cause ?? last };
+  if (outcome === "unknown") return new ProglogError("outcome-unknown", detail, options);
+  const isTelling = last !== undefined && last.outcome === "not_applied";
+  const fields = isTelling ? last.fields : {};
+  return new ProglogError(isTelling ? last.code : "unavailable", detail, { ...options, fields });
+}
+
+/**
+ * Returns a node's error with the outcome of all tries, not only of the last one.
+ *
+ * If an earlier try may have been applied, the outcome stays unknown although this try was refused.
+ * For a producer with an id, this is true even of `sequence-too-old`, because the log may have
+ * applied the append and then forgotten it. Only two refusals keep the outcome `not_applied`: that
+ * the log has grown past the expected offset, and that a key has a newer record. In both cases, no
+ * try can be applied any more. Nor was an earlier try applied, because the node would then have
+ * recognized the append before it checked the conditions.
+ */
+export function refusalOf(frame: ProduceBatch, error: ProglogError): ProglogError {
+  if (!frame.mayBeApplied || error.outcome === "applied") return error;
+  const expected = frame.entries[0]?.expectedOffset ?? -1;
+  const { code, fields } = error;
+  const isPast = code === "expected-offset-mismatch" && Number(fields["actualOffset"]) > expected;
+  if (isPast || code === "key-changed") return error;
+  return withOutcome(error, "unknown");
+}
+
+/** The error for a frame that the cluster may have applied and then forgotten. */
+export function forgottenError(cause: ProglogError): ProglogError {
+  const detail = "The append had no answer for so long that the cluster may have forgotten it.";
+  return new ProglogError("outcome-unknown", detail, { retryable: false, cause });
+}

@@ -1,0 +1,604 @@
+/**
+ * Sends a producer's records to the leader: makes frames from the backlog, and sends each frame
+ * until it is answered. A frame is one append, and its entries are calls of `produce`
+ * (produce-call.ts).
+ *
+ * Invariants:
+ * - The oldest frame without an answer is among the newest five frames, because the log remembers
+ *   only the last five appends of a producer.
+ * - A frame that is sent again keeps its sequence, unless the log has said that this sequence was
+ *   never applied.
+ * - A frame's `since` changes only together with its sequence. So a cluster that has forgotten the
+ *   producer never takes a repeat, or a frame that the repeat could follow, for a new append.
+ * - No new frame is sent while another one has to be sent again.
+ */
+import type { Clock, Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Random } from "../../../common/random.js";
+import { backoffMs } from "../../../common/random.js";
+import { fromProduceError } from "../../../wire/described-error.js";
+import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
+import type { Backlog } from "../../core/backlog.js";
+import { BatchStream } from "../consume/batch-stream.js";
+import { withOutcome } from "../call-errors.js";
+import { copiesMs } from "./producer-pool.js";
+import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
+import {
+  forgottenError,
+  frameOf,
+  refusalOf,
+  requestOf,
+  settleApplied,
+  withdrawalOf,
+} from "./produce-call.js";
+import type { RecordChannels } from "../log-channels.js";
+import type { LogNumber } from "../log-lookup.js";
+import type { ProducerLimits } from "../options.js";
+import { rememberedAppends } from "../options.js";
+import type { Servers } from "../servers.js";
+import { isRefusal } from "../../../wire/call-errors.js";
+
+export interface LinkParts {
+  readonly id: string;
+  /** True if the caller chose the producer's id. Each entry then already has its sequence. */
+  readonly isNamed: boolean;
+  readonly limits: ProducerLimits;
+  /** How long a node waits for the commit of one try. */
+  readonly requestTimeoutMs: number;
+  readonly servers: Servers;
+  readonly channels: RecordChannels;
+  /** The log's number. Undefined for the default log. */
+  readonly log?: LogNumber | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** How long a node may take to accept a stream. */
+const acceptMs = { baseMs: 1000, maxMs: 8000 };
+/** How long a node may take to answer before the client asks other nodes for the leader. */
+const silenceMs = { baseMs: 400, maxMs: 1000 };
+/** The client's pauses while there is no leader: about two seconds of short ones, then longer. */
+const electionBackoff = { baseMs: 25, maxMs: 100, tries: 40, lateMaxMs: 400 };
+/** The client's pauses while the cluster refuses writes, for example because a disk is full. */
+const pressureBackoff = { baseMs: 100, maxMs: 2000 };
+/**
+ * While a node is silent, the client asks other nodes for the leader. The client asks this many
+ * times at short intervals, in case there is an election. Then the intervals grow.
+ */
+const promptSilences = 6;
+/**
+ * If a node names another leader, the client goes to that leader at once. After this many failures
+ * in a row, it pauses first.
+ */
+const promptTries = 3;
+
+/** An idle stream is closed after this time, because a node serves a limited number of streams. */
+const idleMs = 10_000;
+
+/** Errors that a single entry in a frame may have caused. */
+const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
+/** Errors of a node that works, but refuses writes at the moment. */
+const pressure: ReadonlySet<string> = new Set(["overloaded", "disk-full"]);
+
+export class ProducerLink {
+  readonly #parts: LinkParts;
+  readonly #backlog: Backlog;
+  readonly #settle: Settle;
+  /** Frames without an answer, by ordinal. */
+  #frames: ProduceBatch[] = [];
+  /** Frames that wait for an answer on the stream, by the id of their message. */
+  readonly #sent = new Map<number, ProduceBatch>();
+  #stream: BatchStream | undefined;
+  #isConnecting = false;
+  /** Aborts when the link is closed. */
+  readonly #closing = new AbortController();
+  #isWoken = false;
+  /** True if the last new frame had a single entry. */
+  #isSingle = false;
+  #isClosed = false;
+  #pause: Timer | undefined;
+  #linger: Timer | undefined;
+  #watch: Timer | undefined;
+  #idle: Timer | undefined;
+  #heardMs = 0;
+  /** The leader that the client knew when it sent the last frame. */
+  #leaderAtSend: string | undefined;
+  #silences = 0;
+  /** Failed tries since the last success. */
+  #failures = 0;
+  #nextId = 1;
+  #nextOrdinal = 0;
+  #nextSequence = 0;
+  /** The `since` of the frame with the highest sequence. */
+  #since: number | undefined;
+  #lastError: ProglogError | undefined;
+
+  /** @param settle Resolves or rejects an entry. */
+  constructor(parts: LinkParts, backlog: Backlog, settle: Settle) {
+    this.#parts = parts;
+    this.#backlog = backlog;
+    this.#settle = settle;
+  }
+
+  /** The error of the last try, if nothing has succeeded since. */
+  get lastError(): ProglogError | undefined {
+    return this.#lastError;
+  }
+
+  /** All entries in frames that have no answer yet. */
+  get entries(): readonly ProduceCall[] {
+    return this.#frames.flatMap(({ entries }) => entries);
+  }
+
+  /**
+   * Sends the backlog at the end of this turn of the event loop, with all records that are added
+   * until then. A program that awaits each call adds no more records in this turn, so its record is
+   * sent at once.
+   */
+  wake(): void {
+    if (this.#isWoken || this.#isClosed) return;
+    this.#isWoken = true;
+    const go = (): void => {
+      this.#isWoken = false;
+      this.#pump();
+    };
+    if (this.#frames.length === 0 && this.#isSingle) process.nextTick(go);
+    else this.#parts.clock.defer(go);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#closing.abort();
+    this.#stream?.drop();
+    this.#stream = undefined;
+    for (const timer of [this.#pause, this.#linger, this.#watch, this.#idle]) timer?.cancel();
+  }
+
+  #pump(): void {
+    if (this.#isClosed || this.#pause !== undefined) return;
+    this.#dropSettled();
+    this.#withdrawSettled();
+    if (this.#isIdle) {
+      if (this.#stream !== undefined) this.#leaveLater();
+      return;
+    }
+    const { servers } = this.#parts;
+    if (this.#stream !== undefined && this.#sent.size === 0) {
+      // If the leader has changed, move to it now, while no append is under way.
+      const isElsewhere = servers.leader !== undefined && servers.leader !== this.#stream.address;
+      if (isElsewhere && servers.writeTarget() === servers.leader) this.#drop();
+    }
+    if (this.#stream === undefined) {
+      void this.#connect();
+      return;
+    }
+    if (servers.isStale) void servers.refresh();
+    if (!this.#stream.isAccepted) return;
+    this.#sendAll(this.#stream);
+  }
+
+  get #isIdle(): boolean {
+    return this.#frames.length === 0 && this.#backlog.isEmpty;
+  }
+
+  #leaveLater(): void {
+    const { clock } = this.#parts;
+    this.#idle ??= clock.setTimer(idleMs, () => {
+      this.#idle = undefined;
+      if (!this.#isIdle) return;
+      if (clock.now() - this.#heardMs < idleMs) this.#leaveLater();
+      else this.#drop();
+    });
+  }
+
+  async #connect(): Promise<void> {
+    if (this.#isConnecting) return;
+    this.#isConnecting = true;
+    const { servers, channels, clock } = this.#parts;
+    try {
+      if (servers.leader === undefined) await servers.refresh();
+      if (!(await this.#findLog())) return;
+    } finally {
+      this.#isConnecting = false;
+    }
+    if (this.#isClosed || this.#stream !== undefined) return;
+    const channel = channels.to(servers.writeTarget());
+    const isCurrent = (): boolean => this.#stream === stream;
+    const waitMs = Math.min(acceptMs.maxMs, acceptMs.baseMs * 2 ** Math.min(this.#failures, 10));
+    const stream: BatchStream = new BatchStream(channel, clock, waitMs, {
+      accepted: () => {
+        if (isCurrent()) this.#pump();
+      },
+      answered: (response) => {
+        if (isCurrent()) this.#receive(response);
+      },
+      ended: (error, isUntaken) => {
+        if (isCurrent()) this.#end(error, isUntaken);
+      },
+    });
+    this.#stream = stream;
+  }
+
+  /** Finds the number of a named log. @returns False if nothing can be sent now. */
+  async #findLog(): Promise<boolean> {
+    const { log, clock, requestTimeoutMs } = this.#parts;
+    if (log === undefined) return true;
+    const deadlineMs = clock.now() + requestTimeoutMs;
+    try {
+      await log.findOrCreate({ signal: this.#closing.signal, deadlineMs });
+      return true;
+    } catch (thrown) {
+      if (this.#isClosed) return false;
+      const error = ProglogError.from(thrown);
+      this.#lastError = error;
+      if (error.retryable || error.outcome === "unknown") {
+        this.#failures += 1;
+        this.#restInElection();
+      } else {
+        this.#refuseAll(withOutcome(error, "not_applied"));
+      }
+      return false;
+    }
+  }
+
+  #sendAll(stream: BatchStream): void {
+    for (const frame of this.#frames) {
+      if (!frame.isSent) this.#send(stream, this.#withoutSettled(frame));
+    }
+    while (this.#mayForm()) {
+      const entries = this.#backlog.take(this.#parts.limits);
+      if (entries.length === 0) return;
+      const ordinal = this.#nextOrdinal++;
+      const sequence = entries[0]?.sequence ?? this.#nextSequence++;
+      const frame = frameOf(entries, { ordinal, sequence, since: this.#takeSince() });
+      this.#frames.push(frame);
+      this.#isSingle = entries.length === 1;
+      this.#send(stream, frame);
+    }
+  }
+
+  /** Returns the `since` for a frame that gets a new sequence. */
+  #takeSince(): number | undefined {
+    const { isNamed, servers } = this.#parts;
+    if (!isNamed) this.#since = servers.position;
+    return this.#since;
+  }
+
+  /**
+   * If a frame can't have been applied, returns it without the entries that have ended. Their
+   * callers were told `not_applied`, so these entries must not be sent again.
+   */
+  #withoutSettled(frame: ProduceBatch): ProduceBatch {
+    const open = frame.entries.filter((entry) => !entry.isSettled);
+    if (frame.mayBeApplied || open.length === frame.entries.length) return frame;
+    const left = frameOf(open, frame);
+    left.tries = frame.tries;
+    this.#frames = this.#frames.map((other) => (other === frame ? left : other));
+    this.#backlog.release(frame.entries.filter((entry) => entry.isSettled));
+    return left;
+  }
+
+  /** True if a new frame may be sent now. */
+  #mayForm(): boolean {
+    const { limits } = this.#parts;
+    const [oldest] = this.#frames;
+    if (this.#backlog.isEmpty || this.#frames.length >= limits.appendsInFlightMax) return false;
+    if (oldest !== undefined && this.#nextOrdinal - oldest.ordinal >= rememberedAppends) {
+      return false;
+    }
+    if (this.#frames.some((frame) => frame.tries > 1)) return false;
+    return !this.#lingers();
+  }
+
+  /** True if the first entry should wait for others. Sets a timer that ends the wait. */
+  #lingers(): boolean {
+    const { limits, clock } = this.#parts;
+    if (limits.lingerMs === 0 || this.#frames.length > 0) return false;
+    if (this.#backlog.isFull || this.#backlog.fills(limits)) return false;
+    const sinceMs = this.#backlog.first?.sinceMs ?? 0;
+    const leftMs = sinceMs + limits.lingerMs - clock.now();
+    if (leftMs <= 0) return false;
+    this.#linger ??= clock.setTimer(Math.ceil(leftMs), () => {
+      this.#linger = undefined;
+      this.#pump();
+    });
+    return true;
+  }
+
+  #send(stream: BatchStream, frame: ProduceBatch): void {
+    const { clock, requestTimeoutMs, id: producerId, log } = this.#parts;
+    const nowMs = clock.now();
+    let deadlineMs = 0;
+    for (const entry of frame.entries) deadlineMs = Math.max(deadlineMs, entry.deadlineMs);
+    // A node waits up to `requestTimeoutMs` for the commit. With a `w`, it waits for the copies
+    // until shortly before the deadline.
+    const leftMs = deadlineMs - nowMs;
+    const isPlain = frame.entries[0]?.w === undefined;
+    const timeoutMs = isPlain
+      ? Math.max(1, Math.ceil(Math.min(requestTimeoutMs, leftMs)))
+      : copiesMs(leftMs);
+    const id = this.#nextId++;
+    if (this.#sent.size === 0) this.#heardMs = nowMs;
+    this.#leaderAtSend = this.#parts.servers.leader;
+    frame.isSent = true;
+    frame.tries += 1;
+    this.#sent.set(id, frame);
+    stream.send(requestOf(frame, { id, producerId, timeoutMs }, log?.which));
+    this.#watch ??= clock.setTimer(silenceMs.baseMs, () => this.#listen());
+  }
+
+  #receive(response: BatchResponse): void {
+    const id = Number(response.id);
+    const frame = this.#sent.get(id);
+    if (frame === undefined) return;
+    this.#sent.delete(id);
+    frame.isSent = false;
+    this.#heardMs = this.#parts.clock.now();
+    this.#silences = 0;
+    if ("error" in response) this.#failed(frame, fromProduceError(response.error));
+    // An answer with `isCommitted: false` is sent before the commit. The client never asks for such
+    // an answer.
+    else if (!("isCommitted" in response)) this.#applied(frame, response);
+  }
+
+  #applied(frame: ProduceBatch, response: BatchApplied): void {
+    this.#failures = 0;
+    this.#lastError = undefined;
+    if (this.#stream !== undefined) this.#parts.servers.succeeded(this.#stream.address);
+    const wasFull = this.#backlog.isFull;
+    this.#remove(frame);
+    const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
+    const { isNamed } = this.#parts;
+    if (!isNamed && count !== frame.count) {
+      const detail = "The log has another append with this producer's sequence.";
+      this.#fail(frame, new ProglogError("internal", detail));
+    } else {
+      const receipt = { offset, count, timestampMs, duplicate: isNamed && duplicate };
+      settleApplied(frame, receipt, this.#settle);
+    }
+    // If the buffer was full, the next frame has nothing to wait for.
+    if (wasFull) this.#pump();
+    else this.wake();
+  }
+
+  #failed(frame: ProduceBatch, error: ProglogError): void {
+    const { log } = this.#parts;
+    if (error.code !== "unknown-log" || log === undefined) {
+      this.#refused(frame, error);
+      return;
+    }
+    // A new leader may not know the log yet. So ask again before the next try.
+    log.doubt();
+    if (error.outcome === "unknown") frame.mayBeApplied = true;
+    this.#retry(error);
+  }
+
+  #refused(frame: ProduceBatch, error: ProglogError): void {
+    if (error.leader !== undefined) this.#parts.servers.learnLeader(error.leader);
+    const isTooOld = error.code === "sequence-too-old" && !this.#parts.isNamed;
+    // The outcome of this error is about earlier tries, and the client knows more about those.
+    if (error.outcome === "unknown" && !isTooOld) frame.mayBeApplied = true;
+    const open = frame.entries.filter((entry) => !entry.isSettled);
+    if (open.length === 0) {
+      this.#remove(frame);
+    } else if (isTooOld) {
+      this.#tooOld(frame, error);
+    } else if (error.retryable || error.code === "outcome-unknown") {
+      this.#retry(error);
+      return;
+    } else if (ownFaults.has(error.code) && frame.entries.length > 1 && !frame.mayBeApplied) {
+      this.#split(frame);
+    } else {
+      // The error is about this append alone, so it says nothing about the others.
+      this.#lastError = undefined;
+      this.#remove(frame);
+      this.#fail(frame, refusalOf(frame, error));
+    }
+    this.wake();
+  }
+
+  /**
+   * Handles a sequence that the log refuses: either the log has later sequences but not this one,
+   * or it may have forgotten the producer, and then the error has the cluster's position.
+   *
+   * The log may also have forgotten the producer and then taken a later frame. That frame must have
+   * had a newer `since`.
+   */
+  #tooOld(frame: ProduceBatch, error: ProglogError): void {
+    const { position } = error.fields;
+    if (typeof position === "number") this.#parts.servers.position = position;
+    const mayBeForgotten = position !== undefined || frame.since !== this.#since;
+    if (frame.mayBeApplied && mayBeForgotten) {
+      this.#remove(frame);
+      this.#fail(frame, forgottenError(error));
+    } else {
+      this.#renumber(frame);
+    }
+  }
+
+  /** Gives a frame a new sequence. The log has never applied the old sequence, and never will. */
+  #renumber(frame: ProduceBatch): void {
+    frame.sequence = this.#nextSequence++;
+    frame.since = this.#takeSince();
+    frame.ordinal = this.#nextOrdinal++;
+    frame.mayBeApplied = false;
+    this.#frames = [...this.#frames.filter((other) => other !== frame), frame];
+  }
+
+  /** Sends each entry of a frame alone, so that only the one at fault fails. */
+  #split(frame: ProduceBatch): void {
+    this.#frames = this.#frames.filter((other) => other !== frame);
+    const open = frame.entries.filter((entry) => !entry.isSettled);
+    this.#backlog.release(frame.entries.filter((entry) => entry.isSettled));
+    for (const entry of open) {
+      entry.isAlone = true;
+      entry.frame = undefined;
+    }
+    this.#backlog.putBack(open);
+  }
+
+  #remove(frame: ProduceBatch): void {
+    // The end of its stream may have removed the frame already.
+    if (!this.#frames.includes(frame)) return;
+    this.#frames = this.#frames.filter((other) => other !== frame);
+    this.#backlog.release(frame.entries);
+  }
+
+  #fail(frame: ProduceBatch, error: ProglogError): void {
+    for (const entry of frame.entries) this.#settle(entry, error);
+  }
+
+  /**
+   * Called if a node has refused a frame that can be sent again. Chooses the node and the time for
+   * the next try.
+   */
+  #retry(error: ProglogError): void {
+    const { servers, random } = this.#parts;
+    this.#lastError = error;
+    this.#failures += 1;
+    if (pressure.has(error.code)) {
+      const hintMs = Math.min(pressureBackoff.maxMs, error.retryAfterMs ?? 0);
+      this.#rest(Math.max(hintMs / 2, backoffMs(random, this.#failures, pressureBackoff)));
+      return;
+    }
+    const address = this.#stream?.address;
+    const isNamedElsewhere = error.leader !== undefined && error.leader.rpcAddr !== address;
+    if (isNamedElsewhere && this.#failures <= promptTries) {
+      this.#drop();
+      this.wake();
+      return;
+    }
+    // The node doesn't know the current leader, but another node may.
+    // If only this log is missing at the leader, the appends to other logs stay there.
+    const isOwnFault = error.code === "unknown-log" && address === servers.leader;
+    if (address !== undefined && !isNamedElsewhere && !isOwnFault) servers.passOver(address);
+    this.#drop();
+    this.#restInElection();
+  }
+
+  #restInElection(): void {
+    const { baseMs, maxMs, tries, lateMaxMs } = electionBackoff;
+    const limits = { baseMs, maxMs: this.#failures <= tries ? maxMs : lateMaxMs };
+    this.#rest(backoffMs(this.#parts.random, this.#failures, limits));
+  }
+
+  /**
+   * Handles the end of the stream.
+   *
+   * @param isUntaken True if it is certain that the frames without an answer were not applied.
+   */
+  #end(error: ProglogError, isUntaken: boolean): void {
+    const { servers } = this.#parts;
+    const address = this.#stream?.address ?? "";
+    this.#lastError = error;
+    if (isRefusal(error)) {
+      this.#forget(isUntaken);
+      this.#refuseAll(error);
+      return;
+    }
+    this.#failures += 1;
+    servers.failed(address);
+    if (error.leader !== undefined) servers.learnLeader(error.leader);
+    const sent = [...this.#sent.values()];
+    this.#forget(isUntaken);
+    if (error.code === "record-too-large") {
+      for (const frame of sent) this.#refused(frame, error);
+      return;
+    }
+    // After the first failure, another node probably leads now, so look for it at once.
+    if (this.#failures === 1) this.wake();
+    else this.#restInElection();
+  }
+
+  /**
+   * Called if no append can succeed now, for example because this client may not append, or because
+   * the log doesn't exist. Rejects all waiting entries. Later calls try again.
+   */
+  #refuseAll(error: ProglogError): void {
+    for (const frame of this.#frames) this.#refused(frame, error);
+    for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
+      this.#settle(first, error);
+    }
+  }
+
+  /** Sends nothing for a while. */
+  #rest(delayMs: number): void {
+    if (this.#isClosed) return;
+    this.#pause ??= this.#parts.clock.setTimer(Math.max(1, Math.ceil(delayMs)), () => {
+      this.#pause = undefined;
+      this.#pump();
+    });
+  }
+
+  /** Gives up the stream. Frames without an answer may have been applied, and are sent again. */
+  #drop(): void {
+    this.#stream?.drop();
+    this.#forget(false);
+  }
+
+  #forget(isUntaken: boolean): void {
+    this.#stream = undefined;
+    for (const frame of this.#sent.values()) {
+      frame.isSent = false;
+      if (!isUntaken) frame.mayBeApplied = true;
+    }
+    this.#sent.clear();
+    this.#dropSettled();
+  }
+
+  /** Drops frames that would be sent again although no caller waits for them. */
+  #dropSettled(): void {
+    for (const frame of [...this.#frames]) {
+      if (!frame.isSent && frame.entries.every((entry) => entry.isSettled)) this.#remove(frame);
+    }
+  }
+
+  /**
+   * Withdraws frames that still wait for copies after all their callers have given up. Such frames
+   * would otherwise block the producer until their timeout.
+   */
+  #withdrawSettled(): void {
+    for (const [id, frame] of this.#sent) {
+      const { entries, isWithdrawn } = frame;
+      if (isWithdrawn || entries[0]?.w === undefined) continue;
+      if (!entries.every((entry) => entry.isSettled)) continue;
+      frame.isWithdrawn = true;
+      this.#stream?.send(withdrawalOf(id));
+    }
+  }
+
+  /** Checks whether the node has fallen silent. If so, asks other nodes for the leader. */
+  #listen(): void {
+    this.#watch = undefined;
+    if (this.#isClosed || this.#sent.size === 0) return;
+    const { clock } = this.#parts;
+    const patience = Math.max(0, this.#silences - promptSilences);
+    const waitMs = Math.min(silenceMs.maxMs, silenceMs.baseMs * 2 ** patience);
+    if (clock.now() - this.#heardMs >= waitMs) {
+      this.#silences = Math.min(this.#silences + 1, promptSilences + 4);
+      void this.#suspect();
+    }
+    this.#watch = clock.setTimer(waitMs, () => this.#listen());
+  }
+
+  async #suspect(): Promise<void> {
+    const { servers } = this.#parts;
+    const stream = this.#stream;
+    const heardMs = this.#heardMs;
+    if (stream === undefined) return;
+    await servers.refresh(stream.address);
+    const isSilent = this.#stream === stream && this.#heardMs === heardMs;
+    const { leader } = servers;
+    if (this.#isClosed || !isSilent || leader === undefined) return;
+    if (leader === stream.address) {
+      // If the node became the leader after the frame was sent, it may have relayed the frame to
+      // the old leader, and may still wait for that leader's answer. Only in this case does it help
+      // to send the frame again.
+      if (leader === this.#leaderAtSend) return;
+    } else {
+      servers.passOver(stream.address);
+    }
+    this.#drop();
+    this.wake();
+  }
+}

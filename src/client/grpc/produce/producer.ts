@@ -1,0 +1,517 @@
+/**
+ * Appends records, each exactly once, in the order of the calls. There is one exception: with
+ * `appendsInFlightMax` above 1, later appends can overtake an append that has to be sent again.
+ *
+ * While an append is under way, new records are collected for the next append. So by default
+ * nothing waits for a timer, and appends grow with the load. Each append has the producer's id and
+ * a sequence, so that it can be sent again, to any node, until it is answered.
+ *
+ * A node remembers the newest five appends of a producer (ADR-0011). So while an append has no
+ * answer, at most four more are sent after it. No matter how often the unanswered append is sent
+ * again, the node still knows whether it was applied, unless it has forgotten the whole producer.
+ * A random id starts with `~`, so that it never makes a node forget an id that a program chose.
+ */
+import { textBytesOf, travelsAlone } from "../../../common/api/append-terms.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import type { NewContent } from "../../../common/record.js";
+import { recordBytes } from "../../../common/record.js";
+import type { TraceSource } from "../../core/active-trace.js";
+import { Backlog } from "../../core/backlog.js";
+import { CursorRecord } from "../../core/cursors/cursor-record.js";
+import type { BatchReceipt, EntryTerms, WriteConcern } from "./produce-call.js";
+import { ProduceCall, givenUp } from "./produce-call.js";
+import { conditionsOf } from "../../core/key-options.js";
+import type { IfUnchanged } from "../../core/key-options.js";
+import { passBeforeAppend } from "../../core/keys-check.js";
+import type { KeysCheck } from "../../core/keys-check.js";
+import { noOptions, refuseUnknownOptions } from "../../core/known-options.js";
+import { onAbort, signalOf } from "../../core/on-abort.js";
+import type { Attend, Hold } from "../../core/open-calls.js";
+import type { OwnLimits, ProducerLimits } from "../options.js";
+import { ProducerLink } from "./producer-link.js";
+import type { LinkParts } from "./producer-link.js";
+import { checkTimeout } from "../../core/read-options.js";
+import type { RecordInput, RecordValue } from "../record.js";
+import { ConsumedRecord, contentOf } from "../record.js";
+import type { Servers } from "../servers.js";
+
+/** Where a record was appended: its `offset` and `timestampMs`, and whether it is a `duplicate`. */
+export type Receipt = Omit<BatchReceipt, "count">;
+
+/** Options of `produceBatch`, and of `produce`. */
+export interface AppendOptions {
+  /**
+   * Append only if the first record gets exactly this offset. If not, the call throws
+   * `expected-offset-mismatch`.
+   */
+  readonly expectedOffset?: number | undefined;
+  /**
+   * Append only if each of these keys still has its newest record at the given offset, or still has
+   * no record (`null`). If not, the call throws `key-changed` (fields `key` and `lastOffset`). The
+   * log must keep an index by key.
+   */
+  readonly ifUnchanged?: IfUnchanged | undefined;
+  /**
+   * How many members must have the records on disk before the call resolves: a `majority` of the
+   * voters (the default), `all` members, or a number of members from 2 up. If too few members have
+   * the records in time, the call throws `write-concern-timeout` (fields `offset` and `acks`). Even
+   * then, the records are in the log.
+   */
+  readonly w?: WriteConcern | undefined;
+  /**
+   * A record from a loop with a cursor. The append also moves the cursor past this record: both
+   * happen, or neither. If the cursor doesn't stand where the loop left it, the call throws
+   * `cursor-moved`.
+   */
+  readonly after?: CursorRecord | undefined;
+  /**
+   * The number of this append, only for a producer with an id. It must rise from append to append,
+   * and may leave gaps.
+   */
+  readonly sequence?: number | undefined;
+  /**
+   * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
+   * the client or producer.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * Aborts the call. If the append was sent, it may still be applied: the `outcome` of the error
+   * says what is known.
+   */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Options of `produce`. */
+export interface ProduceOptions extends AppendOptions {
+  /** Stored with the record. Several records may have the same key. */
+  readonly key?: string | undefined;
+  /** Names and values that are stored with the record. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+}
+
+/** Options of `client.producer()`. All limits default to those of the client. */
+export interface ProducerOptions extends OwnLimits {
+  /**
+   * A name of 1 to 126 bytes, for a program that must be able to repeat an append after a restart.
+   * The log remembers the newest sequences of each id. With an id, each call is an append of its
+   * own, and only one append is under way at a time. Default: a random id.
+   */
+  readonly id?: string | undefined;
+  /**
+   * Only with an id: the sequence of the first append. The producer then numbers the appends
+   * itself. If you leave it out, each append needs a `sequence`.
+   */
+  readonly sequence?: number | undefined;
+}
+
+export interface ProducerParts extends Omit<LinkParts, "limits" | "isNamed" | "id"> {
+  /** Only for the default log. */
+  readonly keys?: KeysCheck | undefined;
+  readonly hold: Hold;
+  readonly attend: Attend;
+  readonly onClose: () => void;
+  /** Finds the trace of a call. */
+  readonly traceparent: TraceSource;
+}
+
+/** Largest append: the default limit of a node. */
+const appendBytesMax = 4 * 1024 * 1024;
+/**
+ * Maximum bytes of an append's records and conditions together. A node ends a stream at a message
+ * above 18 MiB, and other appends use the same stream. The rest is for the message's other fields.
+ */
+const messageBytesMax = 18 * 1024 * 1024 - 8192;
+/** Shortest time between two checks of the deadlines. */
+const sweepMsMin = 10;
+const idBytesMax = 126;
+const appendNames = [
+  ...["expectedOffset", "ifUnchanged", "w", "after", "sequence", "timeoutMs", "signal"],
+];
+const produceNames = ["key", "headers", ...appendNames];
+const recordNames = ["value", "key", "headers"];
+const isReady = Promise.resolve();
+
+/**
+ * Turns an exception into a rejection, as an `async` function does. An `async` function isn't used,
+ * because it makes extra promises for each call, and these take more time than the rest of the
+ * call.
+ */
+export function promised<Result>(call: () => Promise<Result>): Promise<Result> {
+  try {
+    return call();
+  } catch (error) {
+    return Promise.reject(error);
+  }
+}
+
+function receiptOf({ offset, timestampMs, duplicate }: BatchReceipt): Receipt {
+  return { offset, timestampMs, duplicate };
+}
+
+/**
+ * Appends records in the order of the calls, with its own buffer and limits. Made by
+ * `client.producer()`.
+ */
+export class Producer implements AsyncDisposable {
+  /** The given id, or a random one. */
+  readonly id: string;
+  readonly #limits: ProducerLimits;
+  readonly #isNamed: boolean;
+  readonly #clock: Clock;
+  readonly #keys: KeysCheck | undefined;
+  readonly #hold: Hold;
+  readonly #attend: Attend;
+  readonly #backlog: Backlog;
+  readonly #link: ProducerLink;
+  readonly #onClose: () => void;
+  readonly #traceparent: TraceSource;
+  readonly #servers: Servers;
+  #nextSequence: number | undefined;
+  #sweep: { readonly atMs: number; cancel(): void } | undefined;
+  #isClosed = false;
+  /** Aborts when the producer is closed. */
+  readonly #closing = new AbortController();
+
+  /** @throws ProglogError `invalid-request`. */
+  constructor(options: ProducerOptions, limits: ProducerLimits, parts: ProducerParts) {
+    checkProducer(options);
+    this.id = options.id ?? `~${parts.random.uuid()}`;
+    this.#isNamed = options.id !== undefined;
+    this.#nextSequence = options.sequence;
+    // The log would refuse a sequence if a later one was applied before it.
+    this.#limits = this.#isNamed ? { ...limits, appendsInFlightMax: 1 } : limits;
+    this.#clock = parts.clock;
+    this.#keys = parts.keys;
+    this.#hold = parts.hold;
+    this.#attend = parts.attend;
+    this.#onClose = parts.onClose;
+    this.#traceparent = parts.traceparent;
+    this.#servers = parts.servers;
+    this.#backlog = new Backlog(limits, (run) => parts.clock.defer(run));
+    const link = { ...parts, limits: this.#limits, id: this.id, isNamed: this.#isNamed };
+    this.#link = new ProducerLink(link, this.#backlog, (entry, result) =>
+      this.#settle(entry, result),
+    );
+  }
+
+  /**
+   * Appends a record exactly once. Resolves when it is durable on a majority of the voters, or on
+   * as many members as `w` asks for.
+   *
+   * @throws ProglogError whose `outcome` says what happened to the record.
+   */
+  produce(value: RecordValue, options: ProduceOptions = noOptions): Promise<Receipt> {
+    return promised(() => {
+      refuseUnknownOptions(options, produceNames);
+      const { key, headers } = options;
+      return this.#append(() => [contentOf({ value, key, headers })], options, receiptOf);
+    });
+  }
+
+  /**
+   * Appends either all of the records, with consecutive offsets, or none.
+   *
+   * @throws ProglogError whose `outcome` says what happened to the records.
+   */
+  produceBatch(
+    records: readonly (RecordInput | RecordValue)[],
+    options: AppendOptions = noOptions,
+  ): Promise<BatchReceipt> {
+    return promised(() => {
+      refuseUnknownOptions(options, appendNames);
+      const isList: boolean = Array.isArray(records);
+      if (!isList) throw invalid("A batch must be a list of records.");
+      const contents = (): NewContent[] =>
+        records.map((record) =>
+          isInput(record) ? contentOfInput(record) : contentOf({ value: record }),
+        );
+      return this.#append(contents, options, (receipt) => receipt);
+    });
+  }
+
+  /**
+   * Resolves when the buffer has room for an append as large as the largest so far, and fewer than
+   * 4096 calls wait for their answer. If you don't await your calls of `produce`, await `ready`
+   * before each of them.
+   */
+  ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
+    if (options === noOptions && !this.#backlog.isFull) return isReady;
+    return this.#room(options);
+  }
+
+  async #room(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
+    refuseUnknownOptions(options, ["signal"]);
+    const signal = signalOf(options.signal);
+    signal?.throwIfAborted();
+    if (this.#isClosed || !this.#backlog.isFull) return;
+    const room = new Promise<void>((resolve, reject) => {
+      const forget = this.#backlog.onRoom(() => {
+        unlisten?.();
+        resolve();
+      });
+      const abort = (): void => {
+        forget();
+        reject(signal?.reason as Error);
+      };
+      const unlisten = signal === undefined ? undefined : onAbort(signal, abort);
+    });
+    await this.#attend(room);
+  }
+
+  /** Resolves when every append so far has succeeded or failed. It doesn't throw their errors. */
+  async flush(): Promise<void> {
+    const open = this.#open;
+    let left = open.length;
+    if (left === 0) return;
+    const ended = new Promise<void>((resolve) => {
+      const end = (): void => {
+        left -= 1;
+        if (left === 0) resolve();
+      };
+      for (const entry of open) (entry.onSettled ??= []).push(end);
+    });
+    await this.#attend(ended);
+  }
+
+  /** The calls without an answer. */
+  get #open(): readonly ProduceCall[] {
+    const all = [...this.#link.entries, ...this.#backlog.all];
+    return all.filter(({ isSettled }) => !isSettled);
+  }
+
+  /** Rejects appends that have no answer, and takes no more. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#closing.abort();
+    this.#link.close();
+    this.#sweep?.cancel();
+    for (const entry of this.#open) {
+      const error = givenUp(entry, "The producer is closed.");
+      this.#settle(entry, withoutRetry(error));
+    }
+    this.#backlog.close();
+    this.#onClose();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+
+  /** @param contents If it throws, the call counts as a failed append for the cursor of `after`. */
+  #append<Result>(
+    contents: () => readonly NewContent[],
+    options: AppendOptions,
+    toResult: (receipt: BatchReceipt) => Result,
+  ): Promise<Result> {
+    const { after } = options;
+    if (after === undefined) return this.#send(contents(), options, toResult);
+    const send = async (move: Promise<CursorMove>): Promise<BatchReceipt> =>
+      this.#send(contents(), options, (receipt) => receipt, move);
+    return CursorRecord.loopOf(after)
+      .append(after.offset + 1, this.#servers, send)
+      .then(toResult);
+  }
+
+  #send<Result>(
+    contents: readonly NewContent[],
+    options: AppendOptions,
+    toResult: (receipt: BatchReceipt) => Result,
+    move?: Promise<CursorMove>,
+  ): Promise<Result> {
+    if (this.#isClosed) {
+      throw new ProglogError("unavailable", "The producer is closed.", { retryable: false });
+    }
+    if (contents.length === 0) throw invalid("A batch must have at least one record.");
+    let bytes = 0;
+    for (const content of contents) bytes += recordBytes(content);
+    if (bytes > appendBytesMax) {
+      const limit = String(appendBytesMax);
+      const detail = `The append has ${String(bytes)} bytes; the limit is ${limit}.`;
+      throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
+    }
+    if (options !== noOptions) checkAppend(options, this.#isNamed);
+    const signal = signalOf(options.signal);
+    if (signal?.aborted === true) throw aborted(signal);
+    const entry = new ProduceCall(contents, bytes, this.#terms(options, bytes, move));
+    const check = entry.ifUnchanged === undefined ? undefined : this.#openCheck;
+    entry.isHeld = move !== undefined || check !== undefined;
+    entry.traceparent = this.#traceparent();
+    this.#backlog.add(entry);
+    const settled = entry.promise(toResult);
+    this.#listen(entry, signal);
+    this.#hold.take();
+    this.#armSweep(entry.deadlineMs);
+    this.#link.wake();
+    if (entry.isHeld) void this.#sendAfter(entry, move, check);
+    return this.#attend(settled);
+  }
+
+  /** The check that an append with conditions about keys must wait for, if any. */
+  get #openCheck(): KeysCheck | undefined {
+    return this.#keys?.isPassed === true ? undefined : this.#keys;
+  }
+
+  /**
+   * Lets a held entry be sent once its `cursor` is known, and the log is known to keep an index by
+   * key.
+   */
+  async #sendAfter(
+    entry: ProduceCall,
+    move: Promise<CursorMove> | undefined,
+    check: KeysCheck | undefined,
+  ): Promise<void> {
+    const limits = { signal: this.#closing.signal, deadlineMs: entry.deadlineMs };
+    try {
+      if (check !== undefined) await passBeforeAppend(check, limits);
+      entry.cursor = await move;
+      entry.isHeld = false;
+      this.#link.wake();
+    } catch (error) {
+      this.#settle(entry, ProglogError.from(error));
+    }
+  }
+
+  #terms(options: AppendOptions, bytes: number, move: object | undefined): EntryTerms {
+    const { expectedOffset, w, timeoutMs = this.#limits.deliveryTimeoutMs } = options;
+    // Round the time, because JavaScript engines store a fraction as a separate object.
+    const sinceMs = Math.floor(this.#clock.now());
+    const ifUnchanged = conditionsOf(options.ifUnchanged);
+    if (ifUnchanged !== undefined) checkMessage(bytes + textBytesOf({ ifUnchanged }));
+    // `majority` is the default, so a call that asks for it can share an append with other calls.
+    const copies = w === "majority" ? undefined : w;
+    return {
+      expectedOffset,
+      ifUnchanged,
+      w: copies,
+      sequence: this.#isNamed ? this.#takeSequence(options.sequence) : undefined,
+      sinceMs,
+      deadlineMs: sinceMs + timeoutMs,
+      isAlone:
+        this.#isNamed ||
+        travelsAlone({ expectedOffset, ifUnchanged, writeConcern: copies, cursor: move }),
+    };
+  }
+
+  #takeSequence(named: number | undefined): number {
+    const sequence = named ?? this.#nextSequence;
+    if (sequence === undefined) {
+      throw invalid(
+        "A producer with an id needs a sequence. Give one to producer(), or to each append.",
+      );
+    }
+    if (this.#nextSequence !== undefined) {
+      this.#nextSequence = Math.max(this.#nextSequence, sequence + 1);
+    }
+    return sequence;
+  }
+
+  #listen(entry: ProduceCall, signal: AbortSignal | undefined): void {
+    if (signal === undefined) return;
+    const abort = (): void => {
+      const error = givenUp(entry, "The call was aborted.", { cause: signal.reason });
+      this.#settle(entry, error);
+      if (entry.w !== undefined) this.#link.wake();
+    };
+    (entry.onSettled ??= []).push(onAbort(signal, abort));
+  }
+
+  #settle(entry: ProduceCall, result: BatchReceipt | ProglogError): void {
+    if (entry.isSettled) return;
+    if (entry.frame === undefined) this.#backlog.remove(entry);
+    this.#hold.give();
+    // Later entries have waited for this one.
+    if (entry.isHeld) this.#link.wake();
+    entry.settle(result);
+  }
+
+  /** Makes sure that the deadlines of all calls are checked no later than `deadlineMs`. */
+  #armSweep(deadlineMs: number): void {
+    if (this.#isClosed || (this.#sweep !== undefined && this.#sweep.atMs <= deadlineMs)) return;
+    this.#sweep?.cancel();
+    const delayMs = Math.max(sweepMsMin, Math.ceil(deadlineMs - this.#clock.now()));
+    const timer = this.#clock.setTimer(delayMs, () => {
+      this.#sweep = undefined;
+      this.#expire();
+    });
+    this.#sweep = { atMs: deadlineMs, cancel: () => timer.cancel() };
+  }
+
+  #expire(): void {
+    const nowMs = this.#clock.now();
+    let next = Infinity;
+    for (const entry of this.#open) {
+      if (entry.deadlineMs > nowMs) {
+        next = Math.min(next, entry.deadlineMs);
+        continue;
+      }
+      const waitedMs = String(Math.round(nowMs - entry.sinceMs));
+      const why = `The append was not acknowledged in ${waitedMs} ms.`;
+      this.#settle(entry, givenUp(entry, why, { last: this.#link.lastError }));
+    }
+    if (next < Infinity) this.#armSweep(next);
+  }
+}
+
+/** @throws ProglogError `invalid-request` */
+function contentOfInput(record: RecordInput): NewContent {
+  // A record that was read can be appended again, although it has more fields than `RecordInput`.
+  if (!(record instanceof ConsumedRecord)) refuseUnknownOptions(record, recordNames);
+  return contentOf(record);
+}
+
+export function isInput(record: unknown): record is RecordInput {
+  return typeof record === "object" && record !== null && "value" in record;
+}
+
+function checkProducer({ id, sequence }: ProducerOptions): void {
+  if (id === undefined) {
+    if (sequence === undefined) return;
+    throw invalid("A sequence needs a producer with an id.");
+  }
+  const bytes = typeof id === "string" ? Buffer.byteLength(id) : 0;
+  if (bytes < 1 || bytes > idBytesMax) {
+    throw invalid(`A producer's id must be a string of 1 to ${String(idBytesMax)} bytes.`);
+  }
+  checkInteger("sequence", sequence);
+}
+
+function checkAppend(options: AppendOptions, isNamed: boolean): void {
+  const { expectedOffset, sequence, w } = options;
+  checkInteger("expectedOffset", expectedOffset);
+  checkInteger("sequence", sequence);
+  if (sequence !== undefined && !isNamed) throw invalid("A sequence needs a producer with an id.");
+  checkTimeout(options);
+  if (w === undefined || w === "majority" || w === "all") return;
+  // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
+  if (!Number.isSafeInteger(w) || w < 2 || w >= 2 ** 32) {
+    throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
+  }
+}
+
+function checkMessage(bytes: number): void {
+  if (bytes <= messageBytesMax) return;
+  const size = `The append has ${String(bytes)} bytes with the keys of ifUnchanged`;
+  const detail = `${size}; the limit is ${String(messageBytesMax)}.`;
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: messageBytesMax } });
+}
+
+function checkInteger(name: string, value: number | undefined): void {
+  if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) return;
+  throw invalid(`Option ${name} must be an integer from 0 to 2^53-1.`);
+}
+
+function aborted(signal: AbortSignal): ProglogError {
+  const detail = "The call was aborted before anything was sent.";
+  return new ProglogError("unavailable", detail, { cause: signal.reason });
+}
+
+function withoutRetry(error: ProglogError): ProglogError {
+  const { code, message, outcome, fields, cause } = error;
+  return new ProglogError(code, message, { outcome, fields, cause, retryable: false });
+}
+
+function invalid(detail: string): ProglogError {
+  return new ProglogError("invalid-request", detail);
+}

@@ -1,0 +1,86 @@
+/**
+ * Converts between the records of a program and those of the log.
+ *
+ * Invariant: `ConsumedRecord.json()` returns what was passed to `json()`, and `text()` returns the
+ * string that was appended. The exception is a string that UTF-8 can't represent: it is stored as
+ * JSON, so `json()` returns it.
+ */
+import type { LogRecord, NewContent } from "../../common/record.js";
+import { checkRecord, JsonValue } from "../core/record-input.js";
+import type { RecordInput, RecordValue } from "../core/record-input.js";
+
+export { json, JsonValue } from "../core/record-input.js";
+export type { RecordInput, RecordValue } from "../core/record-input.js";
+
+/**
+ * True if the value is stored as JSON. That includes strings that UTF-8 can't represent, as in the
+ * REST API.
+ */
+function isKeptAsJson(value: RecordValue): boolean {
+  return typeof value === "string" ? !value.isWellFormed() : value instanceof JsonValue;
+}
+
+function valueBytes(value: RecordValue): Uint8Array {
+  if (typeof value === "string") {
+    return Buffer.from(value.isWellFormed() ? value : JSON.stringify(value));
+  }
+  return value instanceof JsonValue ? Buffer.from(value.text) : value;
+}
+
+/** Converts a record for the codec, without copying its bytes. @throws ProglogError */
+export function contentOf(record: RecordInput): NewContent {
+  // Copy the headers, because the caller may change them while the record waits for room.
+  const headers = checkRecord(record);
+  const { value, key } = record;
+  const isJson = record instanceof ConsumedRecord ? record.isJson : isKeptAsJson(value);
+  if (key === undefined && headers === undefined && !isJson) {
+    return { value: valueBytes(value) };
+  }
+  return {
+    value: valueBytes(value),
+    ...(key === undefined ? {} : { key }),
+    ...(headers === undefined || Object.keys(headers).length === 0 ? {} : { headers }),
+    ...(isJson ? { json: true } : {}),
+  };
+}
+
+/** A record that was read from the log. */
+export class ConsumedRecord {
+  /** The record's place in the log. */
+  readonly offset: number;
+  /**
+   * When the leader accepted the record, in milliseconds since 1970. Never lower than for earlier
+   * records.
+   */
+  readonly timestampMs: number;
+  /** Its key, if it has one. */
+  readonly key: string | undefined;
+  /** Its headers, or an empty object. */
+  readonly headers: Readonly<Record<string, string>>;
+  /**
+   * Its bytes. Small values share their memory with others. To keep a value for a long time, copy
+   * it with `Buffer.from(value)`. Otherwise, all records that arrived with it stay in memory.
+   */
+  readonly value: Buffer;
+  /** True if it was appended as JSON. */
+  readonly isJson: boolean;
+
+  constructor(record: LogRecord) {
+    this.offset = record.offset;
+    this.timestampMs = record.timestampMs;
+    this.key = record.key;
+    this.headers = record.headers ?? {};
+    this.value = record.value;
+    this.isJson = record.json === true;
+  }
+
+  /** Returns the value as UTF-8 text. */
+  text(): string {
+    return this.value.toString("utf8");
+  }
+
+  /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
+  json(): unknown {
+    return JSON.parse(this.text()) as unknown;
+  }
+}

@@ -1,0 +1,45 @@
+/**
+ * The options with which a program proves who it is, and recognizes the nodes. `Client` and the
+ * command `proglog` have the same options for this.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Secrets } from "../../wire/credentials.js";
+import { TlsFiles } from "../../wire/tls-files.js";
+import { checkToken } from "../core/token.js";
+
+/** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */
+export interface SecretOptions {
+  /** Token that this program shows, if the nodes have an access file. */
+  readonly token?: string | undefined;
+  /**
+   * Path or PEM text of the authorities that sign the nodes' certificates. If it's set, the client
+   * uses only TLS.
+   */
+  readonly tlsCa?: string | undefined;
+  /** Path or PEM text of this program's certificate. */
+  readonly tlsCert?: string | undefined;
+  /** Path or PEM text of the certificate's private key. */
+  readonly tlsKey?: string | undefined;
+}
+
+export const secretNames = ["token", "tlsCa", "tlsCert", "tlsKey"] as const;
+
+/** Checks the options and reads the files. @throws ProglogError `invalid-request` */
+export function secretsFrom(options: SecretOptions, clock: Clock): Secrets {
+  const { token, tlsCa: ca, tlsCert: cert, tlsKey: key } = options;
+  checkToken(token);
+  for (const name of secretNames) {
+    const value: unknown = options[name];
+    if (value === undefined || (typeof value === "string" && value !== "")) continue;
+    throw new ProglogError("invalid-request", `Option ${name} must be a path or PEM text.`);
+  }
+  if ((cert === undefined) !== (key === undefined)) {
+    throw new ProglogError("invalid-request", "Give both tlsCert and tlsKey, or neither.");
+  }
+  if (ca === undefined) {
+    if (cert === undefined) return { token };
+    throw new ProglogError("invalid-request", "Option tlsCert needs tlsCa.");
+  }
+  return { token, tls: new TlsFiles({ ca, cert, key }, clock) };
+}

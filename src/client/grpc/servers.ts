@@ -1,0 +1,384 @@
+/**
+ * Knows the members and the leader, and chooses the node for the next call.
+ *
+ * A client starts from the addresses it was given (the seeds) and asks some of them for the
+ * members. It asks again if a call fails, if its list is old, or if a leader falls silent. The list
+ * may be wrong. A wrong list costs only time, because every node relays writes and serves reads.
+ *
+ * Invariants: the seeds are never forgotten. A list of members is never replaced by an older one of
+ * the same cluster. A node that failed is avoided for a limited time, and used anyway if all others
+ * failed too.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { backoffMs, randomInteger } from "../../common/random.js";
+import { isAddress } from "../../wire/addresses.js";
+import { isRefusal } from "../../wire/call-errors.js";
+import type { ClusterStatus } from "../../common/api/cluster-status.js";
+import { linkedAbort } from "../core/linked-abort.js";
+import { unlessAborted } from "../core/open-calls.js";
+
+/** The part of a node's status that the client uses. */
+export type ServerList = Pick<
+  ClusterStatus,
+  "clusterId" | "term" | "commitIndex" | "leader" | "members"
+> &
+  Partial<Pick<ClusterStatus, "node">>;
+
+/** A member of the cluster, in the list that a node returned. */
+export interface ServerInfo {
+  /** Its unique id. */
+  readonly id: string;
+  /** Its name. Two members may have the same one. */
+  readonly name: string;
+  /** Its gRPC address. */
+  readonly rpcAddr: string;
+  /** Its HTTP address. */
+  readonly httpAddr: string;
+  /** False for a learner, which serves reads but doesn't vote. */
+  readonly voter: boolean;
+  /** True for the leader, as far as is known. */
+  readonly isLeader: boolean;
+}
+
+export interface ServersParts {
+  readonly seeds: readonly string[];
+  /** False: connect only to the seeds. */
+  readonly discovery: boolean;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly refreshMs: number;
+  /**
+   * True: read from all members alike, and only from members. By default, reads avoid the leader,
+   * and seeds that aren't members are used if the members fail.
+   */
+  readonly readsFromMembers?: boolean;
+  /** Asks a node for the members. */
+  readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
+  /** Called with all current addresses after each new list of members. */
+  readonly onMembers: (addresses: ReadonlySet<string>) => void;
+}
+
+/** How long a call may take, including all its tries. */
+export interface Deadline {
+  readonly signal: AbortSignal;
+  /** The deadline, on the monotonic clock. */
+  readonly deadlineMs: number;
+  /** The trace that the calls belong to, if it isn't that of the calling code. */
+  readonly traceparent?: string | undefined;
+}
+
+/** Maximum number of nodes that are asked for the members at once. */
+const askedMax = 5;
+/** Maximum number of members to take from a node's list. Real clusters are far smaller. */
+const membersMax = 256;
+const askTimeouts = { leastMs: 600, mostMs: 5000 };
+/**
+ * Timeout for asking other nodes while one node is suspected to have failed. It is short, because
+ * the nodes that are asked may themselves be waiting for an old leader. Asking again after the
+ * election gets a quick answer.
+ */
+const suspectAskMs = 300;
+const coolDown = { baseMs: 200, maxMs: 5000 };
+
+interface Failing {
+  readonly count: number;
+  readonly untilMs: number;
+}
+
+export class Servers {
+  /**
+   * A position that the cluster has reached: the number of records in all its logs. A node tells it
+   * when an append needs a newer one (producer-link.ts).
+   */
+  position = 0;
+  readonly #parts: ServersParts;
+  #members: readonly ServerInfo[] = [];
+  /** The newest list, from which `#members` come. */
+  #newest: ServerList | undefined;
+  #leader: string | undefined;
+  /** Without discovery: the seed that last said that it leads. Others may be unable to relay. */
+  #leadingSeed: string | undefined;
+  readonly #failing = new Map<string, Failing>();
+  #refreshing: Promise<boolean> | undefined;
+  #refreshedMs: number | undefined;
+  #silentRounds = 0;
+  #refusal: ProglogError | undefined;
+  /** Why a node most recently failed to answer. Undefined once a node answers. */
+  #silence: string | undefined;
+  /** Rises with each read, so that reads are spread evenly. */
+  #turn: number;
+
+  constructor(parts: ServersParts) {
+    this.#parts = parts;
+    // Starts at a random node, so that programs that start together don't all read from the same
+    // one.
+    this.#turn = randomInteger(parts.random, askedMax);
+  }
+
+  /** The refusal, if the last request for the members was refused by every node that answered. */
+  get refusal(): ProglogError | undefined {
+    return this.#refusal;
+  }
+
+  /** The members in the latest list; empty before the first answer. */
+  get members(): readonly ServerInfo[] {
+    // Without discovery, the client doesn't keep track of the leader. So the node's list says who
+    // leads.
+    if (!this.#parts.discovery) return this.#members;
+    return this.#members.map((member) => ({
+      ...member,
+      isLeader: member.rpcAddr === this.#leader,
+    }));
+  }
+
+  /** The address of the leader, as far as is known. */
+  get leader(): string | undefined {
+    return this.#leader;
+  }
+
+  /** Every address that the client may connect to. */
+  addresses(): string[] {
+    const { seeds, discovery } = this.#parts;
+    const members = discovery ? this.#members.map((member) => member.rpcAddr) : [];
+    return [...new Set([...members, ...seeds])];
+  }
+
+  /** Notes the leader that a node has named. */
+  learnLeader(hint: LeaderHint): void {
+    if (isAddress(hint.rpcAddr)) this.#setLeader(hint.rpcAddr);
+  }
+
+  #setLeader(address: string | undefined): void {
+    this.#leader = this.#parts.discovery ? address : undefined;
+  }
+
+  /** Avoids a node for a while, because it didn't answer, or answered incorrectly. */
+  failed(address: string): void {
+    const { clock, random } = this.#parts;
+    const count = (this.#failing.get(address)?.count ?? 0) + 1;
+    const delayMs = coolDown.baseMs / 2 + backoffMs(random, count - 1, coolDown);
+    this.#failing.set(address, { count, untilMs: clock.now() + delayMs });
+    this.#doubt(address);
+  }
+
+  /** Avoids a node for a moment, because it answers but can't serve the call now. */
+  passOver(address: string, forMs = coolDown.baseMs): void {
+    const count = this.#failing.get(address)?.count ?? 0;
+    this.#failing.set(address, { count, untilMs: this.#parts.clock.now() + forMs });
+    this.#doubt(address);
+  }
+
+  #doubt(address: string): void {
+    if (this.#leader === address) this.#leader = undefined;
+    if (this.#leadingSeed === address) this.#leadingSeed = undefined;
+  }
+
+  succeeded(address: string): void {
+    this.#failing.delete(address);
+  }
+
+  #isCooling(address: string): boolean {
+    return (this.#failing.get(address)?.untilMs ?? 0) > this.#parts.clock.now();
+  }
+
+  /** Returns the node to send writes to: the leader, or any node, which will relay them. */
+  writeTarget(): string {
+    const leader = this.#leader ?? this.#leadingSeed;
+    if (leader !== undefined && !this.#isCooling(leader)) return leader;
+    return this.#oneOf(this.addresses());
+  }
+
+  /** Returns the node to read from: if possible not the leader, and none of `except`. */
+  readTarget(except: readonly string[] = []): string {
+    const { readsFromMembers = false } = this.#parts;
+    const others = this.addresses().filter(
+      (address) => !except.includes(address) && (!readsFromMembers || this.#isMember(address)),
+    );
+    const avoided = readsFromMembers ? undefined : this.#leader;
+    const fit = others.filter(
+      (address) => address !== avoided && this.#isMember(address) && !this.#isCooling(address),
+    );
+    this.#turn += 1;
+    const next = fit[this.#turn % Math.max(1, fit.length)];
+    return next ?? this.#oneOf(others.length > 0 ? others : this.addresses());
+  }
+
+  /** True if no member is left to try. */
+  haveAllFailed(tried: readonly string[]): boolean {
+    const members = this.addresses().filter((address) => this.#isMember(address));
+    return members.every((address) => tried.includes(address));
+  }
+
+  /**
+   * True if the address is in the list of members. Reads prefer such addresses, because a seed may
+   * be the leader under another name.
+   */
+  #isMember(address: string): boolean {
+    const { discovery } = this.#parts;
+    if (!discovery || this.#members.length === 0) return true;
+    return this.#members.some((member) => member.rpcAddr === address);
+  }
+
+  /** Picks an address that isn't avoided now, or else the address whose cool-down ends first. */
+  #oneOf(addresses: readonly string[]): string {
+    const ready = addresses.filter((address) => !this.#isCooling(address));
+    const chosen = ready[randomInteger(this.#parts.random, ready.length)];
+    if (chosen !== undefined) return chosen;
+    const byTime = [...addresses].sort((a, b) => this.#untilOf(a) - this.#untilOf(b));
+    return byTime[0] ?? "";
+  }
+
+  #untilOf(address: string): number {
+    return this.#failing.get(address)?.untilMs ?? 0;
+  }
+
+  /** True if the list of members is older than `refreshMs`. */
+  get isStale(): boolean {
+    const { clock, refreshMs } = this.#parts;
+    return this.#refreshedMs === undefined || clock.now() - this.#refreshedMs >= refreshMs;
+  }
+
+  /**
+   * Asks some nodes for the members. Resolves as soon as a node names a leader, or when all have
+   * answered or timed out. Calls that overlap share one round. Never rejects.
+   *
+   * @param suspect A node that has fallen silent. It isn't asked, unless no other node is known. If
+   *   it was the leader, answers that still name it as the leader don't count.
+   * @returns True if any node answered.
+   */
+  async refresh(suspect?: string): Promise<boolean> {
+    this.#refreshing ??= this.#ask(suspect).finally(() => {
+      this.#refreshing = undefined;
+    });
+    return this.#refreshing;
+  }
+
+  /**
+   * Like `refresh()`, but only waits until the deadline.
+   *
+   * @throws ProglogError `unavailable` at the deadline; the signal's reason.
+   */
+  async learn({ signal, deadlineMs }: Deadline): Promise<boolean> {
+    const { clock } = this.#parts;
+    const late = new AbortController();
+    const either = linkedAbort(signal, late.signal);
+    const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), 2 ** 31 - 1);
+    const timer = clock.setTimer(leftMs, () => late.abort(this.noAnswer()));
+    try {
+      return await unlessAborted(this.refresh(), either.signal);
+    } finally {
+      timer.cancel();
+      either.end();
+    }
+  }
+
+  /** The error if no node answers. */
+  noAnswer(options: ProglogErrorOptions = { outcome: null }): ProglogError {
+    const why = this.#silence === undefined ? "" : ` ${this.#silence}`;
+    const detail = `No node answers at ${this.addresses().join(", ")}.${why}`;
+    return new ProglogError("unavailable", detail, options);
+  }
+
+  async #ask(suspect: string | undefined): Promise<boolean> {
+    const { ask } = this.#parts;
+    const patientMs = Math.min(askTimeouts.mostMs, askTimeouts.leastMs * 2 ** this.#silentRounds);
+    const timeoutMs = suspect === undefined ? patientMs : suspectAskMs;
+    const asked = this.#someToAsk(suspect);
+    let answers = 0;
+    let isTold = false;
+    let hasLeader = false;
+    await new Promise<void>((resolve) => {
+      let pending = asked.length;
+      const finish = (): void => {
+        pending -= 1;
+        if (hasLeader || pending === 0) resolve();
+      };
+      for (const address of asked) {
+        ask(address, timeoutMs).then(
+          (list) => {
+            isTold = true;
+            this.#refusal = undefined;
+            this.#silence = undefined;
+            answers += 1;
+            this.#noteSeed(address, list);
+            if (this.take(list, suspect)) hasLeader = true;
+            finish();
+          },
+          (error: unknown) => {
+            // A refusal shows that the node is up, so it counts as an answer. The call that follows
+            // gets the same refusal.
+            if (isRefusal(error)) {
+              if (!isTold) this.#refusal = error;
+              answers += 1;
+            }
+            // An error without a cause is a timeout. A node that is only slow may soon be the
+            // leader, so it isn't avoided.
+            if (error instanceof Error && error.cause !== undefined) {
+              this.failed(address);
+              this.#silence = error.message;
+            }
+            finish();
+          },
+        );
+      }
+    });
+    if (answers > 0) this.#silentRounds = 0;
+    else if (suspect === undefined) this.#silentRounds = Math.min(this.#silentRounds + 1, 4);
+    return answers > 0;
+  }
+
+  #noteSeed(address: string, { node, leader }: ServerList): void {
+    if (this.#parts.discovery) return;
+    if (node !== undefined && node.id === leader?.id) this.#leadingSeed = address;
+    else if (this.#leadingSeed === address) this.#leadingSeed = undefined;
+  }
+
+  #someToAsk(suspect: string | undefined): string[] {
+    const all = this.addresses();
+    const others = all.filter((address) => address !== suspect);
+    const left = others.length > 0 ? others : all;
+    const asked: string[] = [];
+    while (asked.length < askedMax && left.length > 0) {
+      const chosen = this.#oneOf(left);
+      asked.push(chosen);
+      left.splice(left.indexOf(chosen), 1);
+    }
+    return asked;
+  }
+
+  /**
+   * Adopts the parts of a node's status that are newer than what the client knows. `refresh()`
+   * calls this for each answer.
+   *
+   * @returns True if the status names a leader that isn't the suspect.
+   */
+  take(list: ServerList, suspect?: string): boolean {
+    this.#refreshedMs = this.#parts.clock.now();
+    const newest = this.#newest?.clusterId === list.clusterId ? this.#newest : undefined;
+    if (newest !== undefined && list.term < newest.term) return false;
+    const dialable = list.members.filter((member) => isAddress(member.rpcAddr));
+    const isNewer = list.term !== newest?.term || list.commitIndex >= newest.commitIndex;
+    if (isNewer && dialable.length > 0) {
+      if (newest === undefined) this.position = 0;
+      this.#newest = list;
+      this.#members = dialable
+        .slice(0, membersMax)
+        .map(({ id, name, rpcAddr, httpAddr, voter }) => {
+          const isLeader = id === list.leader?.id;
+          return { id, name, rpcAddr, httpAddr, voter, isLeader };
+        });
+      const addresses = new Set(this.addresses());
+      for (const address of this.#failing.keys()) {
+        if (!addresses.has(address)) this.#failing.delete(address);
+      }
+      this.#parts.onMembers(addresses);
+    }
+    const leader = dialable.find(({ id }) => id === list.leader?.id)?.rpcAddr;
+    if (leader === undefined || (leader === suspect && this.#leader === suspect)) return false;
+    this.#setLeader(leader);
+    return true;
+  }
+}

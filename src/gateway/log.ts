@@ -1,0 +1,356 @@
+/**
+ * The log service of a gateway, which has no replica: every answer comes from a member.
+ *
+ * Writes go to the leader, over the relay that nodes use among themselves. Reads use the client
+ * library, which spreads them over all members. If a member fails, the read continues on another
+ * member, at the same offset.
+ *
+ * A gateway must never repeat a write that may have been applied. It must never show a client
+ * `not-leader`, because the client may not be able to reach the leader.
+ */
+import { KeysCheck, passBeforeAppend } from "../client/core/keys-check.js";
+import { LogReads } from "../client/grpc/consume/log-reads.js";
+import { channelsOfLog } from "../client/grpc/log-channels.js";
+import type { ClientChannels } from "../client/grpc/node-calls.js";
+import { RangeReader } from "../client/grpc/consume/range-reader.js";
+import type { From } from "../client/core/read-options.js";
+import type { Deadline } from "../client/grpc/servers.js";
+import { WaitLimit } from "../client/core/wait-limit.js";
+import type { Clock } from "../common/clock.js";
+import { sleep } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import type { Random } from "../common/random.js";
+import type { LogRecord, RecordBatch } from "../common/record.js";
+import { decodeBatch } from "../common/record.js";
+import type { ProducerSequence } from "../machine/producers.js";
+import type {
+  AppendAnswer,
+  AppendOutcome,
+  AppendReceipt,
+  AppendRequest,
+  CommittedAppend,
+  ListPage,
+  ListRequest,
+  LogService,
+  ProduceOptions,
+  RangeStart,
+  ReadOptions,
+  StreamRequest,
+} from "../service/api.js";
+import { isCommitted } from "../service/api.js";
+import type { GatewayMembers } from "./members.js";
+import type { KnownBounds } from "./known-bounds.js";
+import { PageFill } from "../service/records/page-fill.js";
+import type { PeerCalls } from "../service/peer-calls.js";
+import { waitFor, waitForCall } from "../service/waiting.js";
+import { checkConcern } from "../service/records/write-concern.js";
+
+export interface GatewayLogParts {
+  readonly members: GatewayMembers;
+  readonly peers: Pick<PeerCalls, "produce" | "outcome">;
+  readonly channels: ClientChannels;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** The node name that the gateway puts in its answers. */
+  readonly nodeName: string;
+  /** How long to wait for an append or a read, unless the request says otherwise. */
+  readonly requestTimeoutMs: number;
+  /** Undefined for the default log. */
+  readonly named?: NamedLog | undefined;
+}
+
+/** What a gateway knows about a named log. The members' status is only about the default log. */
+export interface NamedLog {
+  readonly id: number;
+  /** Undefined if the gateway has only been told the number. */
+  readonly name?: string | undefined;
+  readonly bounds: KnownBounds;
+  /**
+   * Called if a member doesn't know the log. Asks the leader whether the log exists.
+   *
+   * @throws ProglogError `unknown-log` if the log was deleted.
+   */
+  readonly check: () => Promise<void>;
+}
+
+/**
+ * If a caller waits for an offset more than this many records past the end of the default log, the
+ * gateway doesn't follow the log, but only watches the end offset in the members' status. Otherwise
+ * the gateway would receive all the records in between.
+ */
+const nearCount = 1000;
+/** After this time without data, a stream looks for a member that has more. */
+const quietMs = 1000;
+/**
+ * After an error, the gateway waits this long before it follows the log or reads a record again.
+ */
+const followPauseMs = 100;
+
+export class GatewayLog implements LogService {
+  readonly #parts: GatewayLogParts;
+  readonly #reads: LogReads;
+  readonly #bounds: KnownBounds;
+  /**
+   * Checks that the default log has an index by key. Undefined for a named log, which needs no
+   * check (keys-check.ts).
+   */
+  readonly #keys: KeysCheck | undefined;
+  /**
+   * Number of reads that wait for a record near the end of the log. While there are any, the
+   * gateway follows the end.
+   */
+  #waitingCount = 0;
+  /** Aborted when no read waits any more, to stop following the end of the log. */
+  #following = new AbortController();
+  /** Reads in progress, by offset. All callers that have waited for a record share one read. */
+  readonly #sharedReads = new Map<number, Promise<LogRecord>>();
+
+  constructor(parts: GatewayLogParts) {
+    this.#parts = parts;
+    const { members, named, requestTimeoutMs: patienceMs } = parts;
+    const { servers } = members;
+    if (named === undefined) {
+      const holds = (address: string, offset: number) => members.holds(address, offset);
+      const gateway = { holds, quietMs, patienceMs };
+      this.#bounds = members.bounds;
+      this.#reads = new LogReads({ ...parts, servers, gateway });
+      this.#keys = new KeysCheck(this.#reads, parts.channels);
+    } else {
+      const channels = channelsOfLog(parts.channels, () => ({
+        log: named.id,
+        logName: named.name,
+      }));
+      const { bounds, check: checkLog } = named;
+      this.#bounds = bounds;
+      this.#reads = new LogReads({
+        ...parts,
+        servers,
+        channels,
+        checkLog,
+        gateway: { patienceMs },
+      });
+    }
+  }
+
+  async produce(request: CommittedAppend, options?: ProduceOptions): Promise<AppendReceipt>;
+  async produce(request: AppendRequest, options?: ProduceOptions): Promise<AppendAnswer>;
+  async produce(request: AppendRequest, { signal }: ProduceOptions = {}): Promise<AppendAnswer> {
+    const { peers, members, named, requestTimeoutMs } = this.#parts;
+    checkConcern(request);
+    if (request.ifUnchanged !== undefined && this.#keys !== undefined) {
+      await passBeforeAppend(this.#keys, this.#limits(signal));
+    }
+    const timeoutMs = request.timeoutMs ?? requestTimeoutMs;
+    const append = { ...request, log: named?.id, logName: named?.name, timeoutMs, forwarded: true };
+    const answer = await members.onLeader((leader) => peers.produce(leader, append, signal));
+    if (isCommitted(answer)) this.#bounds.noteEnd(answer.offset + answer.count);
+    return answer;
+  }
+
+  /** Safe to repeat, because an outcome never changes once it's decided. */
+  async outcome(producer: ProducerSequence): Promise<AppendOutcome> {
+    const { peers, members, named } = this.#parts;
+    return members.onLeader((leader) => peers.outcome(leader, producer, named?.id, named?.name));
+  }
+
+  async read(
+    offset: number,
+    options: ReadOptions & { readonly waitMs?: number } = {},
+  ): Promise<LogRecord> {
+    const { waitMs = 0, consistency = "linearizable", signal, span } = options;
+    if (waitMs > 0 && (await this.#waitForRecord(offset, waitMs, signal))) {
+      return this.#readAwaited(offset, signal);
+    }
+    try {
+      const [traceparent] = span?.traceparents ?? [];
+      const limits = { ...this.#limits(signal), traceparent };
+      const record = await this.#reads.read(offset, consistency, limits);
+      this.#bounds.noteEnd(offset + 1);
+      return record;
+    } catch (error) {
+      throw this.#failure(error);
+    }
+  }
+
+  #limits(signal = new AbortController().signal): Deadline {
+    const { clock, requestTimeoutMs } = this.#parts;
+    return { signal, deadlineMs: clock.now() + requestTimeoutMs };
+  }
+
+  /** The error for the client. */
+  #failure(thrown: unknown): unknown {
+    const isUnknown = thrown instanceof ProglogError && thrown.code === "unknown-log";
+    if (!isUnknown || this.#bounds.isGone) return this.#parts.members.readFailure(thrown);
+    // The log exists, but the members that answered haven't heard of it yet.
+    return new ProglogError("cannot-confirm", "No member that has the log answers. Retry.");
+  }
+
+  /**
+   * Reads a record that is known to exist, once for all callers that have waited for it. Retries
+   * until the request timeout, because a caller that has already waited shouldn't fail because of a
+   * short disturbance.
+   */
+  async #readAwaited(offset: number, signal: AbortSignal | undefined): Promise<LogRecord> {
+    const { clock, requestTimeoutMs } = this.#parts;
+    const deadlineMs = clock.now() + requestTimeoutMs;
+    for (;;) {
+      const reading = this.#sharedReads.get(offset) ?? this.#share(offset);
+      try {
+        await waitFor(clock, reading, { signal });
+        signal?.throwIfAborted();
+        return await reading;
+      } catch (error) {
+        signal?.throwIfAborted();
+        const isLasting = !(error instanceof ProglogError) || this.#reads.isFinal(error);
+        if (isLasting || clock.now() >= deadlineMs) throw error;
+      }
+      await sleep(clock, followPauseMs, signal);
+    }
+  }
+
+  /**
+   * Starts a read for all callers that wait for the record. The read is linearizable, so a member
+   * that is behind asks the leader instead of answering that the record doesn't exist.
+   */
+  #share(offset: number): Promise<LogRecord> {
+    const reading = this.read(offset).finally(() => this.#sharedReads.delete(offset));
+    this.#sharedReads.set(offset, reading);
+    return reading;
+  }
+
+  /** Waits until the record is known to exist, or the time is up. @returns True if it exists. */
+  async #waitForRecord(
+    offset: number,
+    waitMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<boolean> {
+    const { clock, named } = this.#parts;
+    const bounds = this.#bounds;
+    if (offset < bounds.endOffset) return true;
+    const isReported = named === undefined;
+    let isFollowing = false;
+    const followIfNear = (): void => {
+      if (isFollowing || (isReported && offset > bounds.endOffset + nearCount)) return;
+      isFollowing = true;
+      if (this.#waitingCount === 0) void this.#followEnd((this.#following = new AbortController()));
+      this.#waitingCount += 1;
+    };
+    const subscribe = (listener: () => void): (() => void) =>
+      bounds.onChange(() => {
+        if (offset < bounds.endOffset || bounds.isGone) listener();
+        else followIfNear();
+      });
+    followIfNear();
+    await waitForCall(clock, subscribe, { timeoutMs: waitMs, signal });
+    if (isFollowing) this.#waitingCount -= 1;
+    if (this.#waitingCount === 0) this.#following.abort();
+    return offset < bounds.endOffset;
+  }
+
+  /**
+   * Learns of new records as soon as a member has them. All waiting callers share one stream.
+   * Otherwise the callers would use up the members' streams, which other clients need too.
+   */
+  async #followEnd({ signal }: AbortController): Promise<void> {
+    const terms = { follow: true, consistency: "local", signal } as const;
+    while (!signal.aborted) {
+      try {
+        const offset = await this.#reads.end("local", this.#limits(signal));
+        this.#bounds.noteEnd(offset);
+        const batches = this.stream({ ...terms, from: { kind: "offset", offset } });
+        // `stream` notes the end of each batch.
+        while ((await batches.next()).done !== true);
+      } catch {
+        // Ignore the error. Each caller reads the record when its wait is over, and that read says
+        // what is wrong.
+      }
+      await sleep(this.#parts.clock, followPauseMs, signal).catch(() => undefined);
+    }
+  }
+
+  async list(request: ListRequest): Promise<ListPage> {
+    const page = new PageFill(request);
+    const reader = this.#reader({ ...request, follow: false });
+    try {
+      await this.#checkKeys(request);
+      for await (const batch of reader.batches()) {
+        this.#bounds.noteEnd(batch.offset + batch.count);
+        for (const record of decodeBatch(batch)) if (!page.add(record)) break;
+        if (page.isFull) break;
+      }
+      if (reader.next > this.#bounds.endOffset) await this.#learnEnd(reader.next, request);
+    } catch (error) {
+      const isTrimmed = error instanceof ProglogError && error.code === "offset-trimmed";
+      // The request for the next page reports that records were trimmed.
+      if (!isTrimmed || page.records.length === 0) throw this.#failure(error);
+    }
+    const last = page.isFull ? page.records.at(-1) : undefined;
+    const next = last === undefined ? reader.next : last.offset + 1;
+    return { records: page.records, next, ...this.bounds() };
+  }
+
+  /** Learns where the log ends, after an empty page that starts at `next`. */
+  async #learnEnd(next: number, request: ListRequest): Promise<void> {
+    const { from, consistency = "linearizable", signal } = request;
+    // An offset that the caller has chosen may be far beyond the end. The other kinds of `from`
+    // start at the end or before it, so after an empty page, `next` is the end.
+    const isChosen = from.kind === "offset";
+    const end = isChosen ? await this.#reads.end(consistency, this.#limits(signal)) : next;
+    this.#bounds.noteEnd(end);
+  }
+
+  async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
+    try {
+      await this.#checkKeys(request);
+      for await (const batch of this.#reader(request).batches()) {
+        this.#bounds.noteEnd(batch.offset + batch.count);
+        yield batch;
+      }
+    } catch (error) {
+      if (request.signal?.aborted !== true) throw this.#failure(error);
+    }
+  }
+
+  async #checkKeys({ match, signal }: Pick<StreamRequest, "match" | "signal">): Promise<void> {
+    if (match !== undefined) await this.#keys?.pass(this.#limits(signal));
+  }
+
+  #reader({
+    from,
+    follow,
+    match,
+    consistency = "linearizable",
+    signal,
+    span,
+  }: StreamRequest): RangeReader {
+    const { clock, requestTimeoutMs } = this.#parts;
+    const limit = new WaitLimit(clock, follow ? undefined : requestTimeoutMs);
+    const signals = signal === undefined ? [limit.signal] : [signal, limit.signal];
+    const terms = { follow, match, consistency, limit, ...this.#limits(AbortSignal.any(signals)) };
+    const [traceparent] = span?.traceparents ?? [];
+    return new RangeReader(this.#reads, { from: startOf(from), ...terms, traceparent });
+  }
+
+  bounds(): { readonly startOffset: number; readonly endOffset: number } {
+    const { startOffset, endOffset } = this.#bounds;
+    return { startOffset, endOffset };
+  }
+
+  position(): { readonly nodeName: string; readonly term: number; readonly endOffset: number } {
+    const { members, nodeName } = this.#parts;
+    return { nodeName, term: members.term, endOffset: this.#bounds.endOffset };
+  }
+}
+
+function startOf(from: RangeStart): From {
+  switch (from.kind) {
+    case "offset":
+      return from.offset;
+    case "before-end":
+      return from.count === 0 ? "latest" : -from.count;
+    case "timestamp":
+      return new Date(from.timestampMs);
+    default:
+      return from.kind;
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * The logs of a cluster as a gateway serves them. Every answer comes from a member.
+ *
+ * The members translate a log's name into its number. Reads and appends then use that number. The
+ * gateway keeps what it has learnt about each log, so that requests for the same log share this
+ * knowledge.
+ */
+import { endOf, LogReads } from "../client/grpc/consume/log-reads.js";
+import type { CallLimits, NodeCalls, WhichLog } from "../client/grpc/node-calls.js";
+import { ProglogError } from "../common/errors.js";
+import type {
+  LogDescription,
+  LogService,
+  LogSettings,
+  LogsPage,
+  LogsRequest,
+  LogsService,
+  PutLog,
+} from "../service/api.js";
+import { GatewayLog } from "./log.js";
+import type { GatewayLogParts } from "./log.js";
+import { KnownBounds } from "./known-bounds.js";
+import type { PeerCalls } from "../service/peer-calls.js";
+
+export interface GatewayLogsParts extends Omit<GatewayLogParts, "named"> {
+  readonly peers: Pick<PeerCalls, "produce" | "outcome" | "putLog" | "deleteLog">;
+}
+
+/** How many logs to remember. The members are asked again about a forgotten log. */
+const knownMax = 1000;
+/** How long to wait for the leader before asking other members. */
+const leaderMsMax = 1000;
+
+interface KnownLog {
+  readonly name: string | undefined;
+  readonly bounds: KnownBounds;
+  readonly records: GatewayLog;
+}
+
+type Ask<T> = (node: NodeCalls, limits: CallLimits) => Promise<T>;
+
+export class GatewayLogs implements LogsService {
+  /** The records of the default log. */
+  readonly default: GatewayLog;
+  readonly #parts: GatewayLogsParts;
+  readonly #reads: LogReads;
+  /** The known logs by number, least recently used first. */
+  readonly #known = new Map<number, KnownLog>();
+  /** Look-ups in progress, by the name of the log. */
+  readonly #finding = new Map<string, Promise<LogDescription>>();
+
+  constructor(parts: GatewayLogsParts) {
+    const { members, requestTimeoutMs: patienceMs } = parts;
+    this.#parts = parts;
+    this.default = new GatewayLog(parts);
+    this.#reads = new LogReads({ ...parts, servers: members.servers, gateway: { patienceMs } });
+  }
+
+  records(id: number, name?: string): LogService {
+    return id === 0 ? this.default : this.#know(id, name).records;
+  }
+
+  #know(id: number, name: string | undefined): KnownLog {
+    const before = this.#known.get(id);
+    const isSame = before !== undefined && (name ?? before.name) === before.name;
+    const known = isSame ? before : this.#open(id, name);
+    this.#known.delete(id);
+    this.#known.set(id, known);
+    const [oldest] = this.#known.keys();
+    if (this.#known.size > knownMax && oldest !== undefined) this.#known.delete(oldest);
+    return known;
+  }
+
+  #open(id: number, name: string | undefined): KnownLog {
+    const bounds = new KnownBounds();
+    const check = async (): Promise<void> => this.#check({ log: id, logName: name }, bounds);
+    const named = { id, name, bounds, check };
+    return { name, bounds, records: new GatewayLog({ ...this.#parts, named }) };
+  }
+
+  async #check(log: WhichLog, bounds: KnownBounds): Promise<void> {
+    const { members, channels, requestTimeoutMs: timeoutMs } = this.#parts;
+    const request = { ...log, consistency: "linearizable" } as const;
+    try {
+      const end = await members.onLeader(async ({ rpcAddr }) =>
+        endOf(channels.to(rpcAddr), request, { timeoutMs }),
+      );
+      bounds.noteEnd(end);
+    } catch (error) {
+      if (error instanceof ProglogError && error.code === "unknown-log") bounds.noteGone();
+      throw error;
+    }
+  }
+
+  /** Callers that ask for the same name at the same time share the answer. */
+  async find(name: string): Promise<LogDescription> {
+    const underway = this.#finding.get(name);
+    if (underway === undefined) return this.#find(name);
+    try {
+      return await underway;
+    } catch (error) {
+      if (!(error instanceof ProglogError) || error.code !== "unknown-log") throw error;
+      // That look-up may have been answered before this caller created the log.
+      return this.#finding.get(name) ?? this.#find(name);
+    }
+  }
+
+  async #find(name: string): Promise<LogDescription> {
+    const finding = this.ask(async (node, limits) => node.findLog(name, limits)).finally(() =>
+      this.#finding.delete(name),
+    );
+    this.#finding.set(name, finding);
+    const log = await finding;
+    if (log.id !== 0) {
+      const { bounds } = this.#know(log.id, name);
+      bounds.noteStart(log.startOffset);
+      bounds.noteEnd(log.endOffset);
+    }
+    return log;
+  }
+
+  async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
+    const { logs, hasMore } = await this.ask(async (node, limits) =>
+      node.listLogs({ prefix, after }, limits),
+    );
+    return { logs: logs.slice(0, limit), hasMore: hasMore || logs.length > limit };
+  }
+
+  async put(name: string, settings: LogSettings): Promise<PutLog> {
+    const { members, peers } = this.#parts;
+    return members.onLeader(async (leader) => peers.putLog(leader, name, settings));
+  }
+
+  async delete(name: string, id?: number): Promise<void> {
+    const { members, peers } = this.#parts;
+    return members.onLeader(async (leader) => peers.deleteLog(leader, name, id));
+  }
+
+  /**
+   * Asks the leader first, because it knows all logs. If there is no leader, or it doesn't answer,
+   * asks any member.
+   */
+  async ask<T>(ask: Ask<T>): Promise<T> {
+    const { members, channels, clock, requestTimeoutMs } = this.#parts;
+    const { leader } = members;
+    const deadlineMs = clock.now() + requestTimeoutMs;
+    try {
+      if (leader !== undefined) {
+        const asked = ask(channels.to(leader.rpcAddr), { timeoutMs: leaderMsMax });
+        const answer = await asked.catch((error: unknown) => {
+          if (!(error instanceof ProglogError) || this.#reads.isFinal(error)) throw error;
+          return undefined;
+        });
+        if (answer !== undefined) return answer;
+      }
+      const { signal } = new AbortController();
+      return await this.#reads.ask({ signal, deadlineMs }, async ({ address }, limits) =>
+        ask(channels.to(address), limits),
+      );
+    } catch (error) {
+      throw members.readFailure(error);
+    }
+  }
+}

@@ -1,0 +1,383 @@
+/**
+ * What a gateway knows about its cluster: who the members are, which of them answer, and who leads.
+ *
+ * The client library's tracker keeps the list of members and chooses the ones to read from. In
+ * addition, a gateway regularly asks each member for its local status. The answers may be outdated.
+ * If a request goes to the wrong member as a result, that member says so.
+ *
+ * Invariants: the gateway serves one cluster, the first that answered. All the gateway's calls name
+ * that cluster, and nodes of other clusters refuse the calls. At most one status request per
+ * address is in flight.
+ */
+import type { ClientChannels } from "../client/grpc/node-calls.js";
+import type { ServerInfo } from "../client/grpc/servers.js";
+import { Servers } from "../client/grpc/servers.js";
+import type { Clock, Timer } from "../common/clock.js";
+import { sleep } from "../common/clock.js";
+import type { LeaderHint } from "../common/errors.js";
+import { ProglogError } from "../common/errors.js";
+import type { Random } from "../common/random.js";
+import type { Logger } from "../observability/logger.js";
+import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
+import type { ClusterStatus } from "../service/api.js";
+import { KnownBounds } from "./known-bounds.js";
+
+export interface GatewayMembersOptions {
+  /** Time between two status requests to a member. */
+  readonly askMs: number;
+  /** Replaces `askMs` while no leader is known. */
+  readonly urgentAskMs: number;
+  /**
+   * Time between two status requests to the addresses in `join`. While no member answers, `askMs`
+   * applies instead.
+   */
+  readonly joinMs: number;
+}
+
+const defaults: GatewayMembersOptions = { askMs: 500, urgentAskMs: 100, joinMs: 5000 };
+
+export interface GatewayMembersParts {
+  readonly channels: ClientChannels;
+  /** gRPC addresses of any members. A host name may resolve to many members. */
+  readonly join: readonly string[];
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Pick<Logger, "info" | "warn">;
+  readonly options?: Partial<GatewayMembersOptions>;
+}
+
+/** A member that takes longer to report its status counts as silent. */
+const statusMsMax = 1000;
+/**
+ * A member with this many entries left to apply is still catching up. The gateway reads from it
+ * only if no other member is available.
+ */
+const behindCountMax = 1000;
+/** Maximum number of leaders that one request is offered to. */
+const leadersMax = 3;
+/**
+ * Minimum time between two rounds of status requests that `refresh` starts for a waiting caller.
+ */
+const roundPauseMs = 50;
+/** Maximum number of addresses of other clusters that are remembered. */
+const refusedMax = 64;
+
+export class GatewayMembers {
+  readonly servers: Servers;
+  /** The bounds of the default log. */
+  readonly bounds = new KnownBounds();
+  readonly #parts: GatewayMembersParts;
+  readonly #options: GatewayMembersOptions;
+  /** The latest answers, by address. An address that doesn't answer is left out. */
+  readonly #answers = new Map<string, ClusterStatus>();
+  readonly #asking = new Map<string, Promise<ClusterStatus>>();
+  /**
+   * Addresses that refuse the gateway. The value is the id of the other cluster that answers there,
+   * or null if the gateway's token is refused.
+   */
+  readonly #refused = new Map<string, string | null>();
+  #members: readonly ServerInfo[] = [];
+  #newest: ClusterStatus | undefined;
+  #term = 0;
+  #joinedMs = -Infinity;
+  #roundMs = -Infinity;
+  #timer: Timer | undefined;
+  #isClosed = false;
+
+  constructor(parts: GatewayMembersParts) {
+    const { channels, join, clock, random, options } = parts;
+    this.#parts = parts;
+    this.#options = { ...defaults, ...options };
+    this.servers = new Servers({
+      seeds: join,
+      discovery: true,
+      readsFromMembers: true,
+      refreshMs: Infinity,
+      clock,
+      random,
+      ask: async (address) => this.#ask(address),
+      onMembers: (addresses) => {
+        channels.keepOnly(addresses);
+        this.#compare();
+      },
+    });
+  }
+
+  /** Starts to ask the members. Until the first answer, nothing is known. */
+  start(): void {
+    this.#tick();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  get clusterId(): string | null {
+    return this.#newest?.clusterId ?? null;
+  }
+
+  /** The highest term that any member has reported. */
+  get term(): number {
+    return this.#term;
+  }
+
+  /** The offset after the last record that is known to be committed. */
+  get endOffset(): number {
+    return this.bounds.endOffset;
+  }
+
+  /** True if a member's last answer shows that it has the record; otherwise undefined (unknown). */
+  holds(address: string, offset: number): true | undefined {
+    return offset < (this.#answers.get(address)?.endOffset ?? 0) ? true : undefined;
+  }
+
+  /**
+   * A message for people, if another cluster answers and none of the gateway's own members does.
+   */
+  get replacement(): string | undefined {
+    const ours = this.clusterId;
+    const other = [...this.#refused.values()].find((clusterId) => clusterId !== null);
+    if (ours === null || this.answeringCount > 0 || other === undefined) return undefined;
+    const detail = `Cluster ${other} answers, but not cluster ${ours}, which this gateway serves`;
+    return `${detail}. If the new one has replaced the old one, restart the gateway.`;
+  }
+
+  get count(): number {
+    return this.#members.length;
+  }
+
+  get answeringCount(): number {
+    return this.#answering().length;
+  }
+
+  /** True if a member that answers is in contact with a quorum. */
+  get hasQuorum(): boolean {
+    return this.#answering().some(({ quorum }) => quorum);
+  }
+
+  /**
+   * The leader, if it answers. Followers keep naming a failed leader until they notice the failure.
+   */
+  get leader(): LeaderHint | undefined {
+    const leader = this.servers.members.find(({ isLeader }) => isLeader);
+    return leader !== undefined && this.#isAnswering(leader) ? leader : undefined;
+  }
+
+  /** The latest status from a member that answers. If no member answers, the last known status. */
+  get freshest(): ClusterStatus | undefined {
+    const [first, ...others] = this.#answering();
+    if (first === undefined) return this.#newest;
+    return others.reduce((best, status) => (isNewer(status, best) ? status : best), first);
+  }
+
+  /**
+   * Sends a request to the leader. If the request certainly had no effect there, tries the next
+   * leader.
+   *
+   * @throws ProglogError the leader's error; if there is no leader: no-leader, no-quorum,
+   *   unavailable.
+   */
+  async onLeader<T>(ask: (leader: LeaderHint) => Promise<T>): Promise<T> {
+    let leader = this.leader ?? (await this.#findLeader(undefined));
+    for (let tried = 1; ; tried += 1) {
+      try {
+        return await ask(leader);
+      } catch (thrown) {
+        const error = ProglogError.from(thrown);
+        if (!neverReachedLog(error)) throw error;
+        if (tried === leadersMax) throw this.noLeader(error);
+        leader = await this.#findLeader(leader, error);
+      }
+    }
+  }
+
+  /** Finds a leader other than `former`, which has refused. @throws ProglogError if none. */
+  async #findLeader(former: LeaderHint | undefined, refusal?: ProglogError): Promise<LeaderHint> {
+    const named = refusal?.leader;
+    if (named !== undefined && named.rpcAddr !== "" && named.id !== former?.id) return named;
+    // Ask twice: a round that is under way may have started before the former leader failed.
+    for (let round = 0; round < 2; round += 1) {
+      await this.refresh(former?.rpcAddr);
+      const { leader } = this;
+      if (leader !== undefined && leader.rpcAddr !== former?.rpcAddr) return leader;
+    }
+    throw refusal?.code === "unavailable" && this.leader !== undefined
+      ? refusal
+      : this.noLeader(refusal);
+  }
+
+  /**
+   * Asks the members now. Resolves when a member names a leader other than `former`, or when all
+   * have answered. Callers that ask in the meantime share the answers.
+   */
+  async refresh(former?: string): Promise<void> {
+    const { clock } = this.#parts;
+    const pauseMs = this.#roundMs + roundPauseMs - clock.now();
+    if (pauseMs > 0) await sleep(clock, pauseMs);
+    this.#roundMs = clock.now();
+    await this.servers.refresh(former);
+  }
+
+  /** The error for a request that needs the leader when there is none. */
+  noLeader(cause?: ProglogError): ProglogError {
+    if (this.count === 0 || this.replacement !== undefined) return this.noMember();
+    const options = { retryAfterMs: 1000, cause };
+    if (this.hasQuorum) {
+      const detail = "There is no leader at the moment: an election is under way. Retry.";
+      return new ProglogError("no-leader", detail, options);
+    }
+    const detail =
+      "Too few voters can be reached to elect a leader. Records can still be read. Retry later.";
+    return new ProglogError("no-quorum", detail, options);
+  }
+
+  noMember(): ProglogError {
+    const silence =
+      this.count === 0
+        ? "No member of the cluster has answered yet. Check --join and --access-file."
+        : "No member of the cluster answers. Retry.";
+    return new ProglogError("unavailable", this.replacement ?? silence, { retryAfterMs: 1000 });
+  }
+
+  /**
+   * The error of a failed read, for the client. If the gateway has found no member, or its cluster
+   * has been replaced, the error says so.
+   */
+  readFailure(thrown: unknown): unknown {
+    if (!(thrown instanceof ProglogError)) return thrown;
+    const error = withoutRefusal(thrown);
+    const isAlone = this.count === 0 || this.replacement !== undefined;
+    return error.code === "unavailable" && isAlone ? this.noMember() : error;
+  }
+
+  #tick(): void {
+    if (this.#isClosed) return;
+    const { clock } = this.#parts;
+    const { askMs, urgentAskMs, joinMs } = this.#options;
+    const addresses = new Set(this.#members.map(({ rpcAddr }) => rpcAddr));
+    const isDue = clock.now() - this.#joinedMs >= (this.answeringCount === 0 ? askMs : joinMs);
+    if (isDue) {
+      this.#joinedMs = clock.now();
+      for (const address of this.#parts.join) addresses.add(address);
+    }
+    for (const address of addresses) this.#ask(address).catch(() => undefined);
+    const nextMs = this.leader === undefined ? urgentAskMs : askMs;
+    this.#timer = clock.setTimer(nextMs, () => this.#tick());
+  }
+
+  async #ask(address: string): Promise<ClusterStatus> {
+    const underway = this.#asking.get(address);
+    if (underway !== undefined) return underway;
+    const asked = this.#question(address).finally(() => this.#asking.delete(address));
+    this.#asking.set(address, asked);
+    return asked;
+  }
+
+  async #question(address: string): Promise<ClusterStatus> {
+    try {
+      const limits = { timeoutMs: statusMsMax, isLocal: true };
+      const status = await this.#parts.channels.to(address).clusterStatus(limits);
+      this.#checkCluster(status);
+      this.#hear(address, status);
+      return status;
+    } catch (error) {
+      this.miss(address, ProglogError.from(error));
+      throw error;
+    }
+  }
+
+  /** @throws ProglogError if the node doesn't belong to the gateway's cluster. */
+  #checkCluster({ clusterId }: ClusterStatus): void {
+    if (clusterId === null) {
+      throw new ProglogError("unavailable", "The node doesn't belong to a cluster yet.");
+    }
+    if (this.clusterId === null || this.clusterId === clusterId) return;
+    const fields = { clusterId };
+    throw new ProglogError("wrong-cluster", "The node belongs to another cluster.", { fields });
+  }
+
+  #hear(address: string, status: ClusterStatus): void {
+    if (this.#isClosed) return;
+    const { logger } = this.#parts;
+    const { clusterId, node, term, leader, commitIndex, appliedIndex } = status;
+    if (this.#newest === undefined) logger.info({ address, clusterId }, "cluster-found");
+    if (this.#newest === undefined || !isNewer(this.#newest, status)) this.#newest = status;
+    this.servers.take(status);
+    this.#refused.delete(address);
+    const isNews = this.#answers.get(address)?.node.id !== node.id;
+    this.#answers.set(address, status);
+    const member = this.#members.find(({ id }) => id === node.id);
+    if (isNews && member?.rpcAddr === address) {
+      logger.info({ id: node.id, name: node.name, rpcAddr: address }, "member-answers");
+    }
+    this.#term = Math.max(this.#term, term);
+    this.bounds.noteStart(status.startOffset);
+    this.bounds.noteEnd(status.endOffset);
+    const isFit = leader !== null && commitIndex - appliedIndex < behindCountMax;
+    if (isFit || leader?.id === node.id) this.servers.succeeded(address);
+    else this.servers.passOver(address, 2 * this.#options.askMs);
+  }
+
+  /** Notes that a node didn't answer. It counts as silent until it answers again. */
+  miss(address: string, error: ProglogError): void {
+    if (this.#isClosed) return;
+    const { logger } = this.#parts;
+    this.servers.failed(address);
+    const member = this.#members.find(({ rpcAddr }) => rpcAddr === address);
+    if (this.#answers.delete(address) && member !== undefined) {
+      const { id, name, rpcAddr } = member;
+      logger.warn({ id, name, rpcAddr }, "member-silent");
+    }
+    // Nodes refuse requests that are meant for another cluster, and name their own cluster.
+    const { clusterId } = error.fields;
+    const other = typeof clusterId === "string" ? clusterId : isRefusal(error) ? null : undefined;
+    const known = this.#refused.get(address);
+    if (other === undefined && typeof known === "string") this.#refused.delete(address);
+    if (other === undefined || known === other) return;
+    if (this.#refused.size >= refusedMax) return;
+    this.#refused.set(address, other);
+    if (other === null) {
+      // Without this event, the node would seem to be gone.
+      logger.warn({ address, code: error.code, error: error.message }, "gateway-refused");
+    } else logger.warn({ address, clusterId: other, ours: this.clusterId }, "cluster-refused");
+  }
+
+  /** Logs how the list of members has changed. */
+  #compare(): void {
+    const { logger } = this.#parts;
+    const before = this.#members;
+    this.#members = this.servers.members;
+    for (const { id, name } of before) {
+      if (this.#members.every((member) => member.id !== id))
+        logger.info({ id, name }, "member-gone");
+    }
+    for (const { id, name, rpcAddr } of this.#members) {
+      const old = before.find((member) => member.id === id);
+      if (old?.name === name && old.rpcAddr === rpcAddr) continue;
+      logger.info({ id, name, rpcAddr }, "member-found");
+    }
+    const addresses = this.servers.addresses();
+    for (const known of [this.#answers, this.#refused]) {
+      for (const address of known.keys()) if (!addresses.includes(address)) known.delete(address);
+    }
+  }
+
+  #isAnswering({ id, rpcAddr }: ServerInfo): boolean {
+    return this.#answers.get(rpcAddr)?.node.id === id;
+  }
+
+  #answering(): ClusterStatus[] {
+    const answering = this.#members.filter((member) => this.#isAnswering(member));
+    return answering.flatMap(({ rpcAddr }) => this.#answers.get(rpcAddr) ?? []);
+  }
+}
+
+function isNewer(a: ClusterStatus, b: ClusterStatus): boolean {
+  return a.term === b.term ? a.commitIndex > b.commitIndex : a.term > b.term;
+}
+
+/** True if the request never reached a log, so another leader may accept it. */
+function neverReachedLog({ code, outcome }: ProglogError): boolean {
+  return (code === "not-leader" || code === "unavailable") && outcome !== "unknown";
+}

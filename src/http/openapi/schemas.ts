@@ -1,0 +1,380 @@
+/**
+ * The schemas of the OpenAPI document, which the descriptions of the routes refer to by name.
+ *
+ * Limits and lists of codes come from the modules that enforce them.
+ */
+import { errorTable } from "../../common/errors.js";
+import { keyConditionsMax } from "../../common/api/keys.js";
+import { membershipEventTable } from "../../service/api.js";
+import { findingTable } from "../../service/explain/types.js";
+import { producerNameBytesMax } from "../../service/records/producer.js";
+import { cursorId, epochRange, integer, schema, text, timestamp } from "./description.js";
+
+/** The limit counts bytes, so fewer characters fit if some of them aren't ASCII. */
+export const producerId = {
+  type: "string",
+  minLength: 1,
+  maxLength: producerNameBytesMax,
+} as const;
+
+/**
+ * The leader rejects a number that is larger than the number of members. There is no `default`,
+ * because some generated clients would send the default both as `w` and as `writeConcern`, and such
+ * a request is refused.
+ */
+export const writeConcern = {
+  oneOf: [{ enum: ["majority", "all"] }, { type: "integer", minimum: 1 }],
+} as const;
+
+export const timeoutMs = { type: "integer", minimum: 1, maximum: 600_000 } as const;
+
+const tags = {
+  type: "object",
+  additionalProperties: text,
+  description: "What the member says about itself",
+  examples: [{ zone: "eu-1" }],
+} as const;
+
+const since = { type: ["string", "null"], format: "date-time" } as const;
+
+const receiptProperties = {
+  offset: { ...integer, description: "The offset of the first record" },
+  count: { ...integer, description: "How many records the batch has" },
+  timestamp,
+} as const;
+
+export const schemas = {
+  Append: {
+    type: "object",
+    additionalProperties: false,
+    oneOf: [{ required: ["message"] }, { required: ["messages"] }],
+    dependentRequired: { producerId: ["sequence"], sequence: ["producerId"] },
+    properties: {
+      message: { description: "Any JSON value; it is read back as it was posted" },
+      messages: { type: "array", minItems: 1, maxItems: 10_000, items: {} },
+      json: {
+        oneOf: [{ type: "boolean" }, { type: "array", items: { type: "boolean" } }],
+        description: "Store a string as JSON, not as text: for all messages, or for each one",
+      },
+      key: text,
+      headers: { type: "object", additionalProperties: text },
+      expectedOffset: integer,
+      producerId: { ...producerId, description: "The producer's id, which makes a retry safe" },
+      sequence: {
+        ...integer,
+        description: "The producer's number for this append: higher each time, gaps are fine",
+      },
+      since: {
+        ...integer,
+        description:
+          "A position that the cluster had reached before the first try, or 0. With it, a repeat " +
+          "is refused if the cluster may have forgotten the first try",
+      },
+      timeoutMs: { ...timeoutMs, default: 10_000 },
+      w: {
+        ...writeConcern,
+        description: "How many members must have the records on disk; by default, a majority",
+      },
+      writeConcern: { ...writeConcern, description: "The long name of w" },
+      create: {
+        type: "boolean",
+        description: "Create the log if it doesn't exist. This needs the right `admin`",
+      },
+      ifUnchanged: {
+        type: "object",
+        description:
+          "Append only if each key's newest record is at this offset; null: no record has the key",
+        maxProperties: keyConditionsMax,
+        additionalProperties: { ...integer, type: ["integer", "null"] },
+      },
+      cursor: {
+        type: "object",
+        description:
+          "Also moves a cursor from one offset to another. If that fails, nothing is appended",
+        required: ["log", "name", "from", "to"],
+        additionalProperties: false,
+        properties: {
+          log: text,
+          name: text,
+          id: cursorId,
+          from: integer,
+          to: integer,
+          epoch: epochRange,
+        },
+      },
+    },
+  },
+  Uncommitted: {
+    type: "object",
+    required: ["committed"],
+    properties: {
+      committed: { const: false, description: "The records have no offset yet, and may be lost" },
+    },
+  },
+  AppendReceipt: {
+    type: "object",
+    required: ["offset", "timestamp"],
+    properties: receiptProperties,
+  },
+  DuplicateReceipt: {
+    type: "object",
+    required: ["offset", "timestamp", "duplicate"],
+    properties: {
+      ...receiptProperties,
+      duplicate: { const: true, description: "The offset and time are those of the first attempt" },
+    },
+  },
+  AppendOutcome: {
+    type: "object",
+    required: ["outcome"],
+    properties: {
+      outcome: {
+        enum: ["applied", "never", "unknown"],
+        description:
+          "Final. After `never`, not even an attempt that is still on its way will be applied",
+      },
+      ...receiptProperties,
+    },
+  },
+  Record: {
+    type: "object",
+    required: ["offset", "message", "timestamp"],
+    properties: {
+      offset: integer,
+      message: { description: "The value as it was posted, or as base64 if `encoding` says so" },
+      timestamp,
+      key: text,
+      headers: { type: "object", additionalProperties: text },
+      encoding: { const: "base64" },
+      unparsed: { const: true, description: "The message is the text of JSON that nests too deep" },
+    },
+  },
+  Progress: {
+    type: "object",
+    description: "Only in a stream by key: no further record before `next` has the key",
+    required: ["next"],
+    properties: { next: { ...integer, description: "The offset to continue from" } },
+  },
+  Page: {
+    type: "object",
+    required: ["messages", "startOffset", "endOffset", "next"],
+    properties: {
+      messages: { type: "array", items: schema("Record") },
+      startOffset: { ...integer, description: "The first offset of the log" },
+      endOffset: { ...integer, description: "The offset after the last committed record" },
+      next: { ...integer, description: "The offset to continue from" },
+    },
+  },
+  Leader: {
+    type: "object",
+    required: ["id", "name", "rpcAddr", "httpAddr"],
+    properties: { id: text, name: text, rpcAddr: text, httpAddr: text },
+  },
+  Member: {
+    type: "object",
+    required: ["id", "name", "role", "voter", "rpcAddr", "httpAddr", "alive"],
+    properties: {
+      id: text,
+      name: text,
+      role: { enum: ["leader", "follower", "learner"] },
+      voter: { type: "boolean" },
+      rpcAddr: text,
+      httpAddr: text,
+      alive: { type: "boolean" },
+      matchIndex: { type: ["integer", "null"] },
+      lag: { type: ["integer", "null"] },
+      lastContactMs: { type: ["number", "null"] },
+      roleSince: { ...since, description: "When the member got its role" },
+      aliveSince: { ...since, description: "When `alive` last changed" },
+      tags,
+    },
+  },
+  ClusterStatus: {
+    type: "object",
+    required: ["clusterId", "node", "term", "leader", "quorum", "readOnly", "source", "members"],
+    properties: {
+      clusterId: { type: ["string", "null"] },
+      node: { type: "object", properties: { id: text, name: text } },
+      term: integer,
+      leader: { oneOf: [schema("Leader"), { type: "null" }] },
+      quorum: { type: "boolean" },
+      readOnly: { type: "boolean" },
+      commitIndex: integer,
+      appliedIndex: integer,
+      startOffset: integer,
+      endOffset: integer,
+      source: { enum: ["leader", "local"] },
+      members: { type: "array", items: schema("Member") },
+    },
+  },
+  MembershipEvents: {
+    type: "object",
+    required: ["startedAt", "events", "startSequence", "nextSequence"],
+    properties: {
+      startedAt: { ...timestamp, description: "When this node started to watch" },
+      events: {
+        type: "array",
+        description: "Oldest first",
+        items: {
+          type: "object",
+          required: ["sequence", "type", "at", "term", "member"],
+          properties: {
+            sequence: integer,
+            type: { enum: Object.keys(membershipEventTable) },
+            at: timestamp,
+            term: integer,
+            member: {
+              type: ["object", "null"],
+              required: ["id", "name"],
+              properties: { id: text, name: text, tags },
+            },
+          },
+        },
+      },
+      startSequence: { ...integer, description: "The oldest sequence that is kept" },
+      nextSequence: { ...integer, description: "The sequence to continue from" },
+    },
+  },
+  Log: {
+    type: "object",
+    required: [
+      ...["name", "id", "startOffset", "endOffset", "bytes", "retentionBytes", "retentionMs"],
+    ],
+    properties: {
+      name: text,
+      id: { ...integer, description: "Never used again for another log" },
+      startOffset: { ...integer, description: "The first offset in the log" },
+      endOffset: { ...integer, description: "The offset that the next record gets" },
+      bytes: { ...integer, description: "Bytes of its records on disk" },
+      retentionBytes: { ...integer, description: "Minimum bytes to keep; 0 keeps everything" },
+      retentionMs: { ...integer, description: "Minimum time to keep records; 0 keeps everything" },
+      keys: { const: true, description: "Its records can be read by key" },
+    },
+  },
+  Cursor: {
+    type: "object",
+    required: ["log", "name", "id", "offset", "lag", "holder", "epoch", "movedAt"],
+    properties: {
+      log: text,
+      name: text,
+      id: { ...integer, description: "Never used again for another cursor" },
+      offset: { ...integer, description: "The next offset to read" },
+      lag: { ...integer, description: "Number of records from there to the end of the log" },
+      holder: { type: ["string", "null"], description: "Who has claimed it" },
+      epoch: { ...integer, description: "Rises with each claim and release" },
+      movedAt: timestamp,
+    },
+  },
+  Logs: {
+    type: "object",
+    required: ["logs", "next"],
+    properties: {
+      logs: { type: "array", items: schema("Log") },
+      next: { type: ["string", "null"], description: "`after` for the next page, if there is one" },
+    },
+  },
+  NamedMember: {
+    type: "object",
+    required: ["id", "name"],
+    properties: { id: text, name: text },
+  },
+  Finding: {
+    type: "object",
+    required: ["code", "severity", "detail", "action", "member"],
+    properties: {
+      code: {
+        enum: Object.keys(findingTable),
+        description: "A code keeps its meaning in later versions",
+      },
+      severity: { enum: ["error", "warning", "info"] },
+      detail: text,
+      action: { ...text, description: "The remedy; empty if none is needed" },
+      member: { oneOf: [schema("NamedMember"), { type: "null" }] },
+    },
+  },
+  Explanation: {
+    type: "object",
+    required: [
+      ...["clusterId", "node", "term", "leader", "source", "summary"],
+      ...["findings", "refusals", "ifStopped", "asked"],
+    ],
+    properties: {
+      clusterId: { type: ["string", "null"] },
+      node: schema("NamedMember"),
+      term: integer,
+      leader: { oneOf: [schema("Leader"), { type: "null" }] },
+      source: { enum: ["leader", "local"] },
+      summary: text,
+      findings: {
+        type: "array",
+        items: schema("Finding"),
+        description: "The most severe first",
+      },
+      refusals: {
+        type: "array",
+        description: "Votes and pre-votes that were refused in the last minute",
+        items: {
+          type: "object",
+          required: ["candidate", "voter", "preVote", "term", "reason", "count", "agoMs"],
+          properties: {
+            candidate: schema("NamedMember"),
+            voter: schema("NamedMember"),
+            preVote: { type: "boolean" },
+            term: integer,
+            reason: { type: ["string", "null"] },
+            count: integer,
+            agoMs: integer,
+          },
+        },
+      },
+      ifStopped: {
+        type: "array",
+        description: "What would happen to writes if a member stopped now",
+        items: {
+          type: "object",
+          required: ["member", "writes", "detail"],
+          properties: {
+            member: schema("NamedMember"),
+            writes: { enum: ["go-on", "pause", "stop"] },
+            detail: text,
+          },
+        },
+      },
+      asked: {
+        type: "array",
+        items: {
+          type: "object",
+          required: ["member", "answered"],
+          properties: { member: schema("NamedMember"), answered: { type: "boolean" } },
+        },
+      },
+    },
+  },
+  Readiness: {
+    type: "object",
+    required: ["ready"],
+    properties: {
+      ready: { type: "boolean" },
+      checks: {
+        type: "array",
+        items: {
+          type: "object",
+          properties: { name: text, ok: { type: "boolean" }, detail: text },
+        },
+      },
+    },
+  },
+  Problem: {
+    type: "object",
+    required: ["type", "title", "status", "detail", "code", "retryable", "outcome"],
+    properties: {
+      type: { type: "string", format: "uri" },
+      title: text,
+      status: { type: "integer" },
+      detail: text,
+      code: { enum: Object.keys(errorTable) },
+      retryable: { type: "boolean" },
+      outcome: { enum: ["not_applied", "unknown", "applied", null] },
+    },
+  },
+} as const;

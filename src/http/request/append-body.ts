@@ -1,0 +1,345 @@
+/**
+ * Turns the body of an append into encoded records and the conditions of the append.
+ *
+ * Invariant: the size of the encoded records is checked before they are built. They can be far
+ * larger than the body, because each record of a batch gets a copy of the batch's headers.
+ */
+import { keyConditionsMax } from "../../common/api/keys.js";
+import type { KeyCondition } from "../../common/api/keys.js";
+import {
+  encodeRecords,
+  headerCountMax,
+  recordBytes,
+  recordHeaderBytes,
+} from "../../common/record.js";
+import type { RecordContent } from "../../common/record.js";
+import type { AppendRequest, CursorMove, WriteConcern } from "../../service/api.js";
+import { producerOfFields, producerOfQuery } from "./append-producer.js";
+import { tooLarge } from "./body.js";
+import { cursorId, epochRange, integer } from "../openapi/description.js";
+import {
+  booleanField,
+  integerField,
+  invalid,
+  isText,
+  loneSurrogate,
+  parseJsonObject,
+  refuseUnknownFields,
+} from "./json-body.js";
+import { compactJson, elementTexts, fieldText } from "./json-span.js";
+import type { HttpOptions } from "../options.js";
+import { Query } from "./query.js";
+import { timeoutMs as timeoutRange } from "../openapi/schemas.js";
+
+/** An append as it was posted. */
+export interface ParsedAppend {
+  readonly request: AppendRequest;
+  /** True if the request had `messages`. The answer then has the field `count` too. */
+  readonly isBatch: boolean;
+  /** True if the append may create its log. */
+  readonly mayCreate: boolean;
+}
+
+type Limits = Pick<HttpOptions, "recordBytesMax" | "bodyBytesMax" | "batchCountMax">;
+
+/**
+ * The options of an append. A JSON body contains them as fields. With any other body, they are
+ * query parameters.
+ */
+const optionNames = [
+  "key",
+  "expectedOffset",
+  "producerId",
+  "sequence",
+  "since",
+  "timeoutMs",
+  "w",
+  "writeConcern",
+  "create",
+] as const;
+const queryNames: ReadonlySet<string> = new Set([...optionNames, "cursor", "ifUnchanged"]);
+const fieldNames: ReadonlySet<string> = new Set([
+  ...["message", "messages", "json", "headers", "cursor", "ifUnchanged"],
+  ...optionNames,
+]);
+/**
+ * Matches a query parameter that sets a header of the record: `header[NAME]`, as generated clients
+ * write it, or the shorter `header.NAME`.
+ */
+const headerPattern = /^header(?:\[(.+)\]|\.(.+))$/s;
+
+interface Envelope {
+  readonly key?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The options that decide whether an append is applied, and when it is answered. */
+type Conditions = Pick<
+  AppendRequest,
+  "expectedOffset" | "producer" | "timeoutMs" | "writeConcern" | "cursor" | "ifUnchanged"
+>;
+
+/** True for application/json and its relatives, such as application/cloudevents+json. */
+export function isJsonType(contentType: string | undefined): boolean {
+  if (contentType === undefined) return false;
+  if (contentType === "application/json") return true;
+  return /^\s*application\/(?:[^\s;]+\+)?json\s*(?:;|$)/i.test(contentType);
+}
+
+/** @throws ProglogError `record-too-large`; `invalid-request` that names the wrong field. */
+export function parseJsonAppend(
+  bytes: Buffer,
+  idempotencyKey: string | undefined,
+  limits: Limits,
+): ParsedAppend {
+  const { text, fields } = parseJsonObject(bytes);
+  refuseUnknownFields(fields, fieldNames);
+  const { message, messages } = fields;
+  if (message !== undefined && messages !== undefined) {
+    throw invalid("Give either message or messages, not both.", "messages");
+  }
+  const envelope = jsonEnvelope(fields);
+  const conditions = jsonConditions(fields, idempotencyKey);
+  const mayCreate = booleanField("create", fields["create"]) ?? false;
+  if (message !== undefined) {
+    const [isJson] = jsonMarksOf(fields["json"], 1);
+    const content = contentOf(message, () => fieldText(text, "message"), isJson);
+    const record = { ...envelope, ...content };
+    const request = { records: encode([record], limits), ...conditions };
+    return { request, isBatch: false, mayCreate };
+  }
+  if (messages === undefined) {
+    throw invalid("The field message (or messages) is missing.", "message");
+  }
+  if (!Array.isArray(messages)) throw invalid("The field messages must be an array.", "messages");
+  const records = batchOf(messages, text, { envelope, limits, json: fields["json"] });
+  const request = { records: encode(records, limits), ...conditions };
+  return { request, isBatch: true, mayCreate };
+}
+
+/** Takes the whole body as one record, and its options from the query. */
+export function parseRawAppend(
+  bytes: Buffer,
+  source: { readonly query: string; readonly idempotencyKey: string | undefined },
+  limits: Limits,
+): ParsedAppend {
+  const query = new Query(source.query, (name) => queryNames.has(name) || headerPattern.test(name));
+  const headers = Object.create(null) as Record<string, string>;
+  let hasHeaders = false;
+  for (const [parameter, value] of query.entries()) {
+    const [, bracketed, name = bracketed] = headerPattern.exec(parameter) ?? [];
+    if (name === undefined) continue;
+    if (name in headers) throw invalid(`The header ${name} is given twice.`, parameter);
+    headers[name] = value;
+    hasHeaders = true;
+  }
+  const key = query.text("key");
+  const record: RecordContent = {
+    value: bytes,
+    ...(key === undefined ? {} : { key }),
+    ...(hasHeaders ? { headers } : {}),
+  };
+  const conditions = queryConditions(query, source.idempotencyKey);
+  const request = { records: encode([record], limits), ...conditions };
+  return { request, isBatch: false, mayCreate: query.boolean("create") ?? false };
+}
+
+function queryConditions(query: Query, idempotencyKey: string | undefined): Conditions {
+  const [cursor, ifUnchanged] = [query.text("cursor"), query.text("ifUnchanged")];
+  return conditionsOf({
+    expectedOffset: query.integer("expectedOffset", integer),
+    producer: producerOfQuery(query, idempotencyKey),
+    timeoutMs: query.integer("timeoutMs", timeoutRange),
+    writeConcern: concernOf(countText(query.text("w")), countText(query.text("writeConcern"))),
+    cursor: cursorMoveOf(cursor === undefined ? undefined : jsonOf(cursor)),
+    ifUnchanged: keyConditionsOf(ifUnchanged === undefined ? undefined : jsonOf(ifUnchanged)),
+  });
+}
+
+/**
+ * Reads the field `json`, which says for all messages, or for each one, whether a string is stored
+ * as JSON. The result is empty if no string is.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
+  if (given === undefined || given === false) return [];
+  const marks: unknown = given === true ? Array<boolean>(count).fill(true) : given;
+  const isList = Array.isArray(marks) && marks.length === count;
+  if (isList && marks.every((mark) => typeof mark === "boolean")) return marks;
+  throw invalid("The field json must be true, false, or a list of these for each message.", "json");
+}
+
+/**
+ * The bytes of a posted value. A string is stored as its UTF-8 bytes. Anything else is stored as
+ * its JSON text, and so is a string that is marked as JSON or that UTF-8 can't represent.
+ */
+function contentOf(value: unknown, rawText: () => string, isJson = false): RecordContent {
+  if (!isJson && typeof value === "string" && !loneSurrogate.test(value)) {
+    return { value: Buffer.from(value, "utf8") };
+  }
+  return { value: Buffer.from(compactJson(rawText()), "utf8"), json: true };
+}
+
+function batchOf(
+  messages: readonly unknown[],
+  text: string,
+  options: { readonly envelope: Envelope; readonly limits: Limits; readonly json: unknown },
+): RecordContent[] {
+  const { envelope, limits } = options;
+  if (messages.length === 0) throw invalid("The field messages must not be empty.", "messages");
+  if (messages.length > limits.batchCountMax) {
+    const most = String(limits.batchCountMax);
+    throw invalid(`The field messages holds more than ${most} records.`, "messages");
+  }
+  const needsTexts = messages.some(
+    (message) => typeof message !== "string" || loneSurrogate.test(message),
+  );
+  const marks = jsonMarksOf(options.json, messages.length);
+  const hasJson = needsTexts || marks.length > 0;
+  const texts = hasJson ? elementTexts(fieldText(text, "messages")) : undefined;
+  return messages.map((message, nth) => {
+    const raw: unknown = texts?.next().value;
+    return { ...envelope, ...contentOf(message, () => String(raw), marks[nth]) };
+  });
+}
+
+function jsonEnvelope(fields: Readonly<Record<string, unknown>>): Envelope {
+  const { key, headers } = fields;
+  if (key !== undefined && !isText(key)) throw invalid("The field key must be a string.", "key");
+  if (headers === undefined) return key === undefined ? {} : { key };
+  if (typeof headers !== "object" || headers === null || Array.isArray(headers)) {
+    throw invalid("The field headers must be an object of strings.", "headers");
+  }
+  // The headers are counted first, because checking hundreds of thousands of them one by one would
+  // delay heartbeats.
+  if (Object.keys(headers).length > headerCountMax) {
+    throw invalid(`A record can have at most ${String(headerCountMax)} headers.`, "headers");
+  }
+  for (const [name, value] of Object.entries(headers) as [string, unknown][]) {
+    if (!isText(name) || !isText(value)) {
+      throw invalid("The field headers must be a flat object of strings.", "headers");
+    }
+  }
+  const flat = headers as Record<string, string>;
+  return key === undefined ? { headers: flat } : { key, headers: flat };
+}
+
+function jsonConditions(
+  fields: Readonly<Record<string, unknown>>,
+  idempotencyKey: string | undefined,
+): Conditions {
+  const { expectedOffset, timeoutMs, w, writeConcern } = fields;
+  return conditionsOf({
+    expectedOffset: integerField("expectedOffset", expectedOffset, integer),
+    producer: producerOfFields(fields, idempotencyKey),
+    timeoutMs: integerField("timeoutMs", timeoutMs, timeoutRange),
+    writeConcern: concernOf(w, writeConcern),
+    cursor: cursorMoveOf(fields["cursor"]),
+    ifUnchanged: keyConditionsOf(fields["ifUnchanged"]),
+  });
+}
+
+/** @throws ProglogError `invalid-request` */
+function jsonOf(text: string): unknown {
+  return parseJsonObject(Buffer.from(text)).fields;
+}
+
+/** The cursor that an append moves. @throws ProglogError `invalid-request` */
+function cursorMoveOf(value: unknown): CursorMove | undefined {
+  if (value === undefined) return undefined;
+  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+  const given: Readonly<Record<string, unknown>> = isObject ? { ...value } : {};
+  refuseUnknownFields(given, new Set(["log", "name", "id", "from", "to", "epoch"]));
+  const { log, name } = given;
+  const id = integerField("id", given["id"], cursorId);
+  const from = integerField("from", given["from"], integer);
+  const to = integerField("to", given["to"], integer);
+  const epoch = integerField("epoch", given["epoch"], epochRange);
+  if (isText(log) && isText(name) && from !== undefined && to !== undefined && to >= from) {
+    return { log, name, id, from, to, epoch };
+  }
+  throw invalid(
+    "The field cursor needs log, name, from and to, and from can't be above to.",
+    "cursor",
+  );
+}
+
+/**
+ * Reads the conditions about keys from an object with an offset, or null, for each key. A client
+ * can use any text as a key, even `__proto__`.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+function keyConditionsOf(value: unknown): KeyCondition[] | undefined {
+  if (value === undefined) return undefined;
+  const name = "ifUnchanged";
+  if (typeof value !== "object" || value === null || Array.isArray(value)) {
+    throw invalid("The field ifUnchanged must be an object of offsets by key.", name);
+  }
+  const conditions = Object.entries(value) as [string, unknown][];
+  if (conditions.length > keyConditionsMax) {
+    throw invalid(`The field ifUnchanged has more than ${String(keyConditionsMax)} keys.`, name);
+  }
+  return conditions.map(([key, lastOffset]) => {
+    if (!isText(key)) throw invalid("A key can't contain unpaired surrogates.", name);
+    if (lastOffset === null) return { key, lastOffset };
+    return { key, lastOffset: integerField(name, lastOffset, integer) ?? 0 };
+  });
+}
+
+/** Parses the number in the query parameter `w`, and returns any other text unchanged. */
+function countText(text: string | undefined): string | number | undefined {
+  return text !== undefined && /^-?\d{1,15}$/.test(text) ? Number(text) : text;
+}
+
+/**
+ * Reads the write concern from `w`, or from its longer name `writeConcern`.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+function concernOf(short: unknown, long: unknown): WriteConcern | undefined {
+  if (short !== undefined && long !== undefined) {
+    throw invalid("Give either w or writeConcern, not both.", "w");
+  }
+  const value = short === undefined ? long : short;
+  if (value === undefined || value === "majority" || value === "all") return value;
+  const name = short === undefined ? "writeConcern" : "w";
+  if (typeof value !== "number" || !Number.isSafeInteger(value)) {
+    throw invalid(`The field ${name} must be a number of members, "majority" or "all".`, name);
+  }
+  return value;
+}
+
+/** Removes the conditions that are undefined. */
+function conditionsOf(given: {
+  readonly [Name in keyof Conditions]: Conditions[Name] | undefined;
+}): Conditions {
+  const { expectedOffset, producer, timeoutMs, writeConcern, cursor, ifUnchanged } = given;
+  return {
+    ...(expectedOffset === undefined ? {} : { expectedOffset }),
+    ...(producer === undefined ? {} : { producer }),
+    ...(timeoutMs === undefined ? {} : { timeoutMs }),
+    ...(writeConcern === undefined ? {} : { writeConcern }),
+    ...(cursor === undefined ? {} : { cursor }),
+    ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
+  };
+}
+
+/**
+ * Encodes the records, but first checks how large they will be. A batch repeats its headers for
+ * each record, so a small body could become gigabytes.
+ */
+function encode(records: readonly RecordContent[], limits: Limits): Buffer {
+  const [first] = records;
+  if (first === undefined) throw invalid("There is nothing to append.", "messages");
+  const envelopeBytes = recordBytes(first) - recordHeaderBytes - first.value.length;
+  let totalBytes = 0;
+  for (const record of records) {
+    const bytes = envelopeBytes + record.value.length;
+    if (bytes > limits.recordBytesMax) throw tooLarge("A record", limits.recordBytesMax);
+    totalBytes += bytes;
+  }
+  if (totalBytes > limits.bodyBytesMax) throw tooLarge("The batch", limits.bodyBytesMax);
+  return encodeRecords(records);
+}

@@ -1,0 +1,50 @@
+/**
+ * Limits how many appends wait for their answers at once.
+ *
+ * Appends that wait for more copies than a commit needs may wait for a long time. These patient
+ * appends have slots of their own, so that they don't take the slots of other appends.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { isPatient } from "../../service/api.js";
+import type { AppendRequest } from "../../service/api.js";
+import { Budget } from "./budget.js";
+
+export class AppendSlots {
+  readonly #quick: Budget;
+  readonly #patient: Budget;
+  readonly #patientBytes: Budget;
+
+  constructor(limits: { readonly appendsMax: number; readonly bytesMax: number }) {
+    this.#quick = new Budget(limits.appendsMax);
+    this.#patient = new Budget(limits.appendsMax);
+    this.#patientBytes = new Budget(limits.bytesMax);
+  }
+
+  /**
+   * Takes a slot, and returns the function that gives it back.
+   *
+   * @throws ProglogError `overloaded` if none is free.
+   */
+  take({ records, writeConcern }: AppendRequest): () => void {
+    const patient = isPatient(writeConcern);
+    const slots = patient ? this.#patient : this.#quick;
+    // The log releases the records at the commit, but a patient append holds them until its answer.
+    const bytes = patient ? records.length : 0;
+    if (!slots.take(1)) throw overloaded();
+    if (!this.#patientBytes.take(bytes)) {
+      slots.giveBack(1);
+      throw overloaded();
+    }
+    return () => {
+      slots.giveBack(1);
+      this.#patientBytes.giveBack(bytes);
+    };
+  }
+}
+
+function overloaded(): ProglogError {
+  return new ProglogError(
+    "overloaded",
+    "Too many appends are waiting for their answers; try again.",
+  );
+}

@@ -1,0 +1,148 @@
+/**
+ * Reads query parameters.
+ *
+ * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
+ * malformed or out of range, the request is refused, and the error names the parameter.
+ */
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { Consistency, RangeStart } from "../../service/api.js";
+import { integer } from "../openapi/description.js";
+import type { IntegerRange } from "../openapi/description.js";
+import { invalid } from "./json-body.js";
+
+/** The parameters of one request. */
+export class Query {
+  readonly #values = new Map<string, string>();
+
+  /** @param isKnown Returns true if the route has a parameter with this name. */
+  constructor(text: string, isKnown: (name: string) => boolean) {
+    if (text === "") return;
+    let isText: boolean | undefined;
+    for (const [name, value] of new URLSearchParams(text)) {
+      if (!isKnown(name)) {
+        const shown = JSON.stringify(name.slice(0, 100));
+        throw invalid(`The query parameter ${shown} doesn't apply to this request.`, name);
+      }
+      if (this.#values.has(name)) throw invalid(`The parameter ${name} is given twice.`, name);
+      // URLSearchParams decodes escaped bytes that aren't UTF-8 to U+FFFD. Such bytes are refused,
+      // because different names could otherwise become equal.
+      if (`${name}${value}`.includes("\ufffd") && !(isText ??= isEscapedUtf8(text))) {
+        throw invalid(`The parameter ${name} isn't UTF-8.`, name);
+      }
+      this.#values.set(name, value);
+    }
+  }
+
+  entries(): IterableIterator<[string, string]> {
+    return this.#values.entries();
+  }
+
+  integer(name: string, range: IntegerRange): number | undefined {
+    const text = this.#values.get(name);
+    return text === undefined ? undefined : parseInteger(text, name, range);
+  }
+
+  text(name: string): string | undefined {
+    return this.#values.get(name);
+  }
+
+  boolean(name: string): boolean | undefined {
+    const text = this.#values.get(name);
+    if (text === undefined) return undefined;
+    if (text === "true" || text === "") return true;
+    if (text === "false") return false;
+    throw invalid(`The parameter ${name} must be true or false.`, name);
+  }
+
+  /** A duration such as `30s` or `500ms`, in milliseconds. */
+  durationMs(name: string, maxMs: number): number | undefined {
+    const text = this.#values.get(name);
+    if (text === undefined) return undefined;
+    const parts = /^(\d{1,9})(ms|s)$/.exec(text);
+    const durationMs = Number(parts?.[1]) * (parts?.[2] === "s" ? 1000 : 1);
+    if (parts === null || durationMs > maxMs) {
+      const most = String(maxMs);
+      throw invalid(`The parameter ${name} must be like 30s or 500ms, at most ${most}ms.`, name);
+    }
+    return durationMs;
+  }
+
+  consistency(): Consistency {
+    const text = this.#values.get("consistency") ?? "linearizable";
+    if (text === "linearizable" || text === "local") return text;
+    throw invalid("The parameter consistency must be linearizable or local.", "consistency");
+  }
+
+  /** Which records to return, by their keys; undefined for all. */
+  match(): KeyMatch | undefined {
+    const [key, keyPrefix] = [this.#values.get("key"), this.#values.get("keyPrefix")];
+    if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
+    if (keyPrefix === undefined) return { key };
+    throw invalid("Give either key or keyPrefix, not both.", "keyPrefix");
+  }
+
+  from(): RangeStart {
+    const text = this.#values.get("from");
+    return text === undefined ? { kind: "earliest" } : parseRangeStart(text);
+  }
+}
+
+/** Refuses the query if it has any parameter. */
+export function refuseQuery(text: string): void {
+  if (text !== "") new Query(text, () => false);
+}
+
+/** False if a query's escaped bytes aren't UTF-8. A `%` without digits stands for itself. */
+function isEscapedUtf8(text: string): boolean {
+  try {
+    decodeURIComponent(text.replace(/%(?![0-9a-f]{2})/gi, "%25"));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Parses digits, without a sign, fraction, exponent or space. */
+export function parseInteger(text: string, name: string, range: IntegerRange): number {
+  const value = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
+  if (!(value >= range.minimum && value <= range.maximum)) {
+    const bounds = `${String(range.minimum)} to ${String(range.maximum)}`;
+    throw invalid(`The parameter ${name} must be an integer from ${bounds}.`, name);
+  }
+  return value;
+}
+
+function parseRangeStart(text: string): RangeStart {
+  if (text === "earliest" || text === "latest") return { kind: text };
+  if (/^\d+$/.test(text)) {
+    return { kind: "offset", offset: parseInteger(text, "from", integer) };
+  }
+  if (/^-\d+$/.test(text)) {
+    return { kind: "before-end", count: parseInteger(text.slice(1), "from", integer) };
+  }
+  const timestampMs = text.startsWith("timestamp:") ? parseTimestamp(text.slice(10)) : undefined;
+  if (timestampMs !== undefined) return { kind: "timestamp", timestampMs };
+  throw invalid(
+    "The parameter from must be an offset, earliest, latest, -N or timestamp:<RFC 3339>.",
+    "from",
+  );
+}
+
+const timestampPattern =
+  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)([Zz]|[ +-]\d\d:\d\d)$/;
+
+/**
+ * Parses RFC 3339. Accepts a space for `+`, because an unescaped `+` in a query becomes a space.
+ */
+export function parseTimestamp(text: string): number | undefined {
+  const parts = timestampPattern.exec(text);
+  if (parts === null) return undefined;
+  const [, date = "", time = "", zone = ""] = parts;
+  const midnight = new Date(`${date}T00:00:00Z`);
+  // Date.parse turns the 30th of February into a day in March.
+  if (Number.isNaN(midnight.getTime()) || !midnight.toISOString().startsWith(date)) {
+    return undefined;
+  }
+  const timeMs = Date.parse(`${date}T${time}${zone.replace(" ", "+").toUpperCase()}`);
+  return Number.isNaN(timeMs) ? undefined : Math.max(0, timeMs);
+}

@@ -1,0 +1,111 @@
+/**
+ * Reads the log for an event source: a browser's `EventSource`, or a library that works like one.
+ *
+ * When its connection breaks, an event source reconnects by itself, and sends the last id that it
+ * has received. But if the status of the answer isn't 200, it gives up permanently. So after a
+ * temporary error, the answer must still have the status 200. And the event source must get an id
+ * before the first record, so that it can continue from there.
+ */
+import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { LogService, RangeStart, StreamRequest } from "../../service/api.js";
+import { waitFor } from "../../service/waiting.js";
+
+/** The pause before the log is read again after a temporary error. */
+const pauseMs = 500;
+
+/** A log, and where a stream of it starts. */
+export interface StreamStart {
+  readonly log: LogService;
+  readonly from: RangeStart;
+}
+
+export interface EventSourceRequest extends Omit<StreamRequest, "from"> {
+  readonly signal: AbortSignal;
+  /** True if the event source has reconnected, and has sent the last id that it received. */
+  readonly isResumed: boolean;
+}
+
+/**
+ * Yields the log's batches. If a temporary error comes before the first record, this function waits
+ * and tries again. If the first record may not come soon, the function first yields an empty batch
+ * that says where the stream starts.
+ *
+ * @param find Finds the log and the start. Called until it succeeds.
+ * @throws ProglogError if the error isn't temporary, or comes after the first record.
+ */
+export async function* eventBatches(
+  find: () => Promise<StreamStart>,
+  clock: Clock,
+  request: EventSourceRequest,
+): AsyncGenerator<RecordBatch, void, undefined> {
+  const { signal } = request;
+  let start: StreamStart | undefined;
+  let hasRecords = false;
+  for (;;) {
+    try {
+      start ??= await found(find(), clock, signal);
+      const { log } = start;
+      const offset = await emptyStart(log, { ...request, from: start.from });
+      if (offset !== undefined) {
+        start = { log, from: { kind: "offset", offset } };
+        yield { offset, count: 0, timestampMs: 0, records: Buffer.alloc(0) };
+      }
+      for await (const batch of log.stream({ ...request, from: start.from })) {
+        hasRecords = true;
+        yield batch;
+      }
+      return;
+    } catch (thrown) {
+      const error = ProglogError.from(thrown);
+      if (hasRecords || signal.aborted || !isPassing(error, request)) throw thrown;
+    }
+    await sleep(clock, pauseMs, signal);
+  }
+}
+
+/** Waits until the log and the start are found, or throws when the signal aborts. */
+async function found(
+  finding: Promise<StreamStart>,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<StreamStart> {
+  await waitFor(clock, finding, { signal });
+  signal.throwIfAborted();
+  return finding;
+}
+
+/** True if the error is temporary, so that reading the log again may succeed. */
+function isPassing(
+  error: ProglogError,
+  { isResumed, consistency }: Pick<EventSourceRequest, "isResumed" | "consistency">,
+): boolean {
+  // The event source got its offset from a node that is ahead of this one. This node will catch up.
+  const isAhead = error.code === "offset-out-of-range" && consistency === "local" && isResumed;
+  return error.retryable || isAhead;
+}
+
+/**
+ * Returns the offset at which the stream starts, if the start depends on where the log ends and
+ * there may be no record to send yet. Otherwise, returns undefined. The event source needs this
+ * offset in case it reconnects before it has a record. Without an offset, it would start again at
+ * the end of the log, and miss the records that were appended in between.
+ */
+async function emptyStart(
+  log: LogService,
+  { from, match, consistency = "linearizable", signal }: StreamRequest,
+): Promise<number | undefined> {
+  if (!isFromEnd(from)) return undefined;
+  const page = await log.list({ from, limit: 1, bytesMax: 1, consistency, signal });
+  const [first] = page.records;
+  if (first === undefined) return page.next;
+  // The first record's key might not match the filter. Then there may be no record to send for a
+  // while.
+  return match === undefined ? undefined : first.offset;
+}
+
+function isFromEnd({ kind }: RangeStart): boolean {
+  return kind !== "offset" && kind !== "earliest";
+}

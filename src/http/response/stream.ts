@@ -1,0 +1,245 @@
+/**
+ * GET /Data as a stream: NDJSON and server-sent events.
+ *
+ * Invariants: nothing is read ahead of a reader that doesn't keep up. A stream that didn't reach
+ * its end never looks complete. With NDJSON, the connection is cut, not closed. With server-sent
+ * events, the last event says why the stream ends.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { decodeBatch } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Timer } from "../../common/clock.js";
+import type { RangeStart } from "../../service/api.js";
+import { integer } from "../openapi/description.js";
+import { eventBatches } from "./event-source.js";
+import type { EventSourceRequest, StreamStart } from "./event-source.js";
+import { ClientGoneError, stopping } from "../exchange.js";
+import type { Exchange } from "../exchange.js";
+import { parseInteger, Query } from "../request/query.js";
+import { rangeStart } from "../routes/range-start.js";
+import { traceIdOf } from "../request/request-span.js";
+import { problemEvent, StreamWriter } from "./stream-writer.js";
+import type { StreamType } from "./stream-writer.js";
+
+const streamNames: ReadonlySet<string> = new Set([
+  ...["from", "cursor", "key", "keyPrefix", "limit", "follow", "consistency"],
+]);
+/**
+ * How long a stream that follows the log waits for its first batch before it sends its headers. If
+ * an error comes in this time, the answer still has the error's status.
+ */
+const firstBatchMs = 100;
+/** How much work it is to open a stream, in the units of `Turns`. */
+const openWork = 20;
+
+interface StreamPlan {
+  readonly type: StreamType;
+  /** Finds the log and where the stream starts. Can be called again after an error. */
+  readonly find: () => Promise<StreamStart>;
+  readonly request: Omit<EventSourceRequest, "signal">;
+  /** True if the client reconnects by itself when the stream ends (event-source.ts). */
+  readonly isEventSource: boolean;
+  /** Maximum number of records; undefined for all. */
+  readonly limit: number | undefined;
+}
+
+interface StreamSource {
+  readonly batches: AsyncGenerator<RecordBatch, void>;
+  /** The first batch, which has already been requested from the log. */
+  readonly pending: Promise<IteratorResult<RecordBatch, void>>;
+  readonly signal: AbortSignal;
+}
+
+/** Answers with a stream; resolves when it has ended. */
+export async function serveStream(exchange: Exchange, type: StreamType): Promise<void> {
+  const { clock, streams, turns } = exchange.host;
+  const plan = planOf(exchange, type);
+  const start = plan.isEventSource ? undefined : await plan.find();
+  const refusal = refusalOf(exchange);
+  if (refusal !== undefined) {
+    if (!plan.isEventSource) throw refusal;
+    sendProblem(exchange, refusal);
+    return;
+  }
+  const stop = new AbortController();
+  streams.add(stop);
+  const gone = (): void => {
+    stop.abort(exchange.signal.reason);
+  };
+  exchange.signal.addEventListener("abort", gone, { once: true });
+  const { signal } = stop;
+  const turn = turns.take(openWork);
+  if (turn !== undefined) await turn;
+  const request = { ...plan.request, signal };
+  const batches =
+    start === undefined
+      ? eventBatches(plan.find, clock, request)
+      : start.log.stream({ ...request, from: start.from });
+  try {
+    const pending = batches.next();
+    await firstBatch(exchange, pending, plan.request.follow);
+    if (!exchange.signal.aborted) await run(exchange, plan, { batches, pending, signal });
+  } catch (error) {
+    const mayComeBack = plan.isEventSource && exchange.host.isClosing();
+    if (!mayComeBack || exchange.response.headersSent) throw error;
+    sendProblem(exchange, stopping());
+  } finally {
+    streams.delete(stop);
+    exchange.signal.removeEventListener("abort", gone);
+    // Abort first, because `return()` doesn't resolve while the generator waits for records.
+    stop.abort(new ClientGoneError());
+    await batches.return().catch(() => undefined);
+  }
+}
+
+function refusalOf({ host }: Exchange): ProglogError | undefined {
+  const { options, streams, isClosing } = host;
+  if (isClosing()) return stopping();
+  if (streams.size < options.streamsMax) return undefined;
+  return new ProglogError("overloaded", "Too many streams are open on this node.");
+}
+
+/**
+ * Answers an event source with a stream that contains only an error, so that the event source
+ * reconnects.
+ */
+function sendProblem(exchange: Exchange, error: ProglogError): void {
+  exchange.send(200, streamHeaders("text/event-stream"), problemEvent(error));
+}
+
+/**
+ * Reads what the client asks for. A stream of server-sent events follows the log by default.
+ * Otherwise, it would end after the last record, and the event source would reconnect again and
+ * again.
+ */
+function planOf(exchange: Exchange, type: StreamType): StreamPlan {
+  const given = new Query(exchange.query, (name) => streamNames.has(name));
+  const isEvents = type === "text/event-stream";
+  const lastEventId = exchange.request.headers["last-event-id"];
+  const isResumed = isEvents && typeof lastEventId === "string" && lastEventId !== "";
+  const follow = given.boolean("follow") ?? isEvents;
+  const resumed = isResumed ? startAfter(lastEventId) : undefined;
+  return {
+    type,
+    find: async () => {
+      await exchange.findLog();
+      return { log: exchange.log, from: resumed ?? (await rangeStart(exchange, given)) };
+    },
+    isEventSource: isEvents && follow,
+    request: {
+      isResumed,
+      follow,
+      match: given.match(),
+      consistency: given.consistency(),
+      span: exchange.span,
+    },
+    limit: given.integer("limit", { ...integer, minimum: 1 }),
+  };
+}
+
+/** The offset after an event's id. The id -1 stands for the place before offset 0. */
+function startAfter(lastEventId: string): RangeStart {
+  if (lastEventId === "-1") return { kind: "offset", offset: 0 };
+  const range = { minimum: 0, maximum: integer.maximum - 1 };
+  return { kind: "offset", offset: parseInteger(lastEventId, "Last-Event-ID", range) + 1 };
+}
+
+/**
+ * Waits for the first batch before the headers are sent, so that the answer has the error's status
+ * if the range can't be read. A stream that follows the log waits only for a moment, because at the
+ * end of the log the next batch may not come soon.
+ */
+async function firstBatch(
+  { host }: Exchange,
+  pending: Promise<unknown>,
+  follow: boolean,
+): Promise<void> {
+  if (!follow) {
+    await pending;
+    return;
+  }
+  let timer: Timer | undefined;
+  const waited = new Promise<void>((resolve) => {
+    timer = host.clock.setTimer(firstBatchMs, resolve);
+  });
+  try {
+    await Promise.race([pending, waited]);
+  } finally {
+    timer?.cancel();
+  }
+}
+
+async function run(exchange: Exchange, plan: StreamPlan, source: StreamSource): Promise<void> {
+  const { response } = exchange;
+  response.writeHead(200, exchange.headers(streamHeaders(plan.type)));
+  if (exchange.isHead) {
+    response.end();
+    return;
+  }
+  response.flushHeaders();
+  const writer = new StreamWriter(exchange, plan.type, plan.request.follow);
+  try {
+    await pump(writer, plan, source);
+    writer.end();
+  } catch (error) {
+    endEarly(exchange, plan, { writer, error });
+  } finally {
+    writer.stopHeartbeat();
+  }
+}
+
+function streamHeaders(type: StreamType): Record<string, string> {
+  return {
+    "Content-Type": type === "text/event-stream" ? `${type}; charset=utf-8` : type,
+    "Cache-Control": "no-store",
+    Vary: "Accept",
+    // Proxies that buffer would hold back new records.
+    "X-Accel-Buffering": "no",
+  };
+}
+
+/** Moves records from the log to the reader, at the reader's pace. */
+async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource): Promise<void> {
+  const { batches, pending, signal } = source;
+  let left = plan.limit ?? Infinity;
+  let result = await pending;
+  while (result.done !== true) {
+    if (result.value.count === 0) writer.progress(result.value.offset, plan.request.match);
+    await writer.turn(result.value, signal);
+    for (const record of decodeBatch(result.value)) {
+      if (!writer.add(record)) await writer.flushed(signal);
+      left -= 1;
+      if (left === 0) return;
+    }
+    await writer.settled(signal);
+    result = await batches.next();
+  }
+  // If the signal aborts, the generator may simply end. That doesn't mean that the range is
+  // complete.
+  signal.throwIfAborted();
+}
+
+/**
+ * Ends a stream because of an error, or because the REST gateway stops. If the gateway stops, a
+ * stream that follows the log ends normally, because it has no end to reach. In all other cases,
+ * the reader must notice that records are missing.
+ */
+function endEarly(
+  exchange: Exchange,
+  plan: StreamPlan,
+  { writer, error: thrown }: { readonly writer: StreamWriter; readonly error: unknown },
+): void {
+  if (exchange.signal.aborted) return;
+  const { isClosing, logger } = exchange.host;
+  if (isClosing() && plan.request.follow) {
+    writer.end();
+    return;
+  }
+  const error = ProglogError.from(thrown);
+  if (error.code === "internal") {
+    const fields = { path: exchange.path, traceId: traceIdOf(exchange) };
+    logger.error({ error: thrown, ...fields }, "http-stream-failed");
+  }
+  if (plan.type === "text/event-stream") writer.problem(error);
+  else exchange.cut();
+}

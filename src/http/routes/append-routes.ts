@@ -1,0 +1,205 @@
+/**
+ * POST /Data, which appends.
+ *
+ * An append takes a slot only when its body has arrived, so that slow senders don't occupy slots.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import { isCommitted, isPatient } from "../../service/api.js";
+import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
+import type { ParsedAppend } from "../request/append-body.js";
+import { idempotencyKey, idempotencyKeyOf } from "../request/append-producer.js";
+import type { AppendSlots } from "../request/append-slots.js";
+import { readBody } from "../request/body.js";
+import { integer, json, query, schema, text } from "../openapi/description.js";
+import type { Exchange } from "../exchange.js";
+import { invalid } from "../request/json-body.js";
+import { refuseQuery } from "../request/query.js";
+import { timestampText } from "../response/representation.js";
+import type { Route } from "./route-table.js";
+import { refuseOtherOrigin } from "../request/same-origin.js";
+import { producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
+
+const location = {
+  Location: { description: "The address of the first record", schema: text },
+};
+
+const append: Route = {
+  method: "POST",
+  path: "/Data",
+  needs: "write",
+  log: "default",
+  startsTraces: true,
+  operationId: "append",
+  summary: "Append one record, or several as a batch",
+  description:
+    "A JSON body is an Append. With any other content type, the body's bytes are one record, and " +
+    "its options are query parameters. The answer comes when the records are committed. Send an " +
+    "Idempotency-Key if you, a library or a proxy may repeat the request. After a 500, a 504 or " +
+    "no answer, the records may be in the log, and a repeat without the key adds them again.",
+  parameters: [
+    query("key", "If the body isn't JSON: the record's key", text),
+    query("expectedOffset", "If the body isn't JSON: append only at this offset", integer),
+    query("producerId", "If the body isn't JSON: the producer's id; needs sequence", producerId),
+    query("sequence", "If the body isn't JSON: the producer's number for this append", integer),
+    query("since", "If the body isn't JSON: the field since of an Append", integer),
+    query("timeoutMs", "If the body isn't JSON: how long to wait, in milliseconds", timeoutMs),
+    {
+      ...query("header", "If the body isn't JSON: headers, each as `header[NAME]=value`", {
+        type: "object",
+        additionalProperties: text,
+      }),
+      style: "deepObject",
+      explode: true,
+    },
+    query("w", "If the body isn't JSON: how many members must store it", writeConcern),
+    query("writeConcern", "The long name of w", writeConcern),
+    query("create", "If the body isn't JSON: create the log if it doesn't exist", {
+      type: "boolean",
+    }),
+    query("cursor", "If the body isn't JSON: the field cursor of an Append, as JSON", text),
+    query("ifUnchanged", "If the body isn't JSON: the field ifUnchanged, as JSON", text),
+    idempotencyKey,
+  ],
+  requestBody: {
+    required: true,
+    content: {
+      ...json(schema("Append")),
+      "application/octet-stream": { schema: { type: "string", format: "binary" } },
+      "*/*": { schema: { type: "string", format: "binary" } },
+    },
+  },
+  responses: {
+    200: {
+      description: "Appended by an earlier attempt, at this offset",
+      headers: location,
+      content: json(schema("DuplicateReceipt")),
+    },
+    201: { description: "Committed", headers: location, content: json(schema("AppendReceipt")) },
+    202: {
+      description: "On the leader's disk, but not committed, because the request has w = 1",
+      content: json(schema("Uncommitted")),
+    },
+  },
+  problems: [
+    "not-leader",
+    "sequence-too-old",
+    "sequence-reused",
+    "expected-offset-mismatch",
+    "unknown-cursor",
+    "cursor-moved",
+    "cursor-taken",
+    "keys-not-kept",
+    "key-changed",
+    "record-too-large",
+    "unsupported-media-type",
+    "write-concern-unsatisfiable",
+    "no-leader",
+    "no-quorum",
+    "unavailable",
+    "outcome-unknown",
+    "write-concern-timeout",
+    "disk-full",
+  ],
+  serve: (exchange) => serveAppend(exchange, exchange.host.appends),
+};
+
+const dashboardAppend: Route = {
+  ...append,
+  path: "/dashboard/append",
+  operationId: "dashboardAppend",
+  summary: "Append as POST /Data does, but never redirect to the leader",
+  serve: (exchange) => serveAppend(exchange, exchange.host.dashboardAppends, true),
+};
+
+export const appendRoutes: readonly Route[] = [
+  append,
+  { ...append, path: "/data", operationId: "appendLowerCase" },
+  dashboardAppend,
+];
+
+async function serveAppend(
+  exchange: Exchange,
+  slots: AppendSlots,
+  // If a web page sends the append, the node relays it to the leader. A page can't follow a
+  // redirect, because the leader is another origin.
+  relay = exchange.request.headers.origin !== undefined,
+): Promise<void> {
+  refuseOtherOrigin(exchange, "A page from another origin may not append.");
+  const parsed = await parseAppend(exchange);
+  await exchange.requireLog(parsed.mayCreate);
+  const { span } = exchange;
+  const request = span === undefined ? parsed.request : { ...parsed.request, span };
+  if (request.cursor !== undefined) exchange.scopeOf("write").check(request.cursor.log);
+  const release = slots.take(request);
+  try {
+    const { log } = exchange;
+    const answer = await (isPatient(request.writeConcern)
+      ? exchange.patiently((signal) => log.produce(request, { relay, signal }))
+      : log.produce(request, { relay }));
+    answerAppend(exchange, parsed, answer);
+  } catch (error) {
+    throw withAdvice(error, request);
+  } finally {
+    release();
+  }
+}
+
+async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
+  const { options } = exchange.host;
+  const contentType = exchange.request.headers["content-type"];
+  const key = idempotencyKeyOf(exchange.request);
+  const isJson = isJsonType(contentType);
+  if (isJson) refuseQuery(exchange.query);
+  const body = await readBody(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
+  try {
+    if (isJson) return parseJsonAppend(body.bytes, key, options);
+    if (contentType === undefined && body.bytes.length === 0) {
+      throw invalid(
+        "There is nothing to append, because the request has no body and no Content-Type.",
+      );
+    }
+    return parseRawAppend(body.bytes, { query: exchange.query, idempotencyKey: key }, options);
+  } finally {
+    body.release();
+  }
+}
+
+/**
+ * If the append is, or may be, in the log, adds a sentence to the error that says whether it's safe
+ * to repeat the append. The advice matters because many programs and proxies repeat a request after
+ * a status such as 500 or 504.
+ */
+function withAdvice(thrown: unknown, { producer }: AppendRequest): unknown {
+  if (!(thrown instanceof ProglogError)) return thrown;
+  const { message, outcome, retryable, fields, cause } = thrown;
+  if (outcome !== "unknown" && outcome !== "applied") return thrown;
+  // The cluster may have forgotten the append, so a repeat would get the same answer.
+  if (thrown.code === "sequence-too-old") return thrown;
+  const advice =
+    producer === undefined
+      ? "Don't repeat it blindly: without an Idempotency-Key, a repeat can add it twice."
+      : "You can safely send it again: a repeat adds nothing.";
+  const options = { outcome, retryable, fields, cause };
+  return new ProglogError(thrown.code, `${message} ${advice}`, options);
+}
+
+/**
+ * Answers with the place of the records. If an earlier attempt has appended them, the status is 200
+ * and not 201, because this request has created nothing.
+ */
+function answerAppend(exchange: Exchange, { isBatch }: ParsedAppend, answer: AppendAnswer): void {
+  if (!isCommitted(answer)) {
+    exchange.sendJson(202, '{"committed":false}');
+    return;
+  }
+  const offset = String(answer.offset);
+  const count = isBatch ? `,"count":${String(answer.count)}` : "";
+  const timestamp = timestampText(answer.timestampMs);
+  const isDuplicate = answer.isDuplicate === true;
+  const duplicate = isDuplicate ? ',"duplicate":true' : "";
+  const body = `{"offset":${offset}${count},"timestamp":"${timestamp}"${duplicate}}`;
+  exchange.sendJson(isDuplicate ? 200 : 201, body, {
+    Location: `${exchange.dataPath}?offset=${offset}`,
+  });
+}

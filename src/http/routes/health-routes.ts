@@ -1,0 +1,78 @@
+/**
+ * /livez, /readyz and /metrics, which orchestrators and monitoring systems request.
+ *
+ * Liveness must never depend on the cluster. Otherwise, an orchestrator would restart healthy nodes
+ * because others are down.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { json, query, schema, text } from "../openapi/description.js";
+import { problemAnswer } from "../response/problem.js";
+import type { Route } from "./route-table.js";
+
+const live: Route = {
+  method: "GET",
+  path: "/livez",
+  needs: "nothing",
+  isProbe: true,
+  operationId: "live",
+  summary: "Check that the process answers",
+  responses: {
+    200: {
+      description: "Alive",
+      content: json({ type: "object", required: ["live"], properties: { live: { const: true } } }),
+    },
+  },
+  serve: (exchange) => exchange.sendJson(200, '{"live":true}'),
+};
+
+const ready: Route = {
+  method: "GET",
+  path: "/readyz",
+  needs: "nothing",
+  isProbe: true,
+  operationId: "ready",
+  summary: "Check that the node knows a leader and has caught up",
+  parameters: [
+    { ...query("verbose", "List the checks", { type: "boolean" }), allowEmptyValue: true },
+  ],
+  responses: { 200: { description: "Ready", content: json(schema("Readiness")) } },
+  problems: ["unavailable"],
+  serve(exchange) {
+    const { ready, checks } = exchange.host.cluster.readiness();
+    const isVerbose = /(?:^|&)verbose(?:=(?!false)|&|$)/.test(exchange.query);
+    const fields = isVerbose ? { ready, checks } : { ready };
+    if (ready) {
+      exchange.sendJson(200, JSON.stringify(fields));
+      return;
+    }
+    const failed = checks.filter((check) => !check.ok).map((check) => check.detail);
+    const error = new ProglogError(
+      "unavailable",
+      `The node is not ready: ${failed.join("; ") || "its checks have not passed"}.`,
+      { outcome: null },
+    );
+    const answer = problemAnswer(error, { isRead: true, fields });
+    exchange.send(answer.status, answer.headers, answer.body);
+  },
+};
+
+const metrics: Route = {
+  method: "GET",
+  path: "/metrics",
+  needs: "read",
+  operationId: "metrics",
+  summary: "Show metrics in the text format of Prometheus",
+  responses: { 200: { description: "The metrics", content: { "text/plain": { schema: text } } } },
+  problems: ["not-found"],
+  async serve(exchange) {
+    const { metrics } = exchange.host;
+    if (metrics === undefined) {
+      throw new ProglogError("not-found", "This server has no metrics.");
+    }
+    const { contentType, body } = await metrics();
+    const headers = { "Content-Type": contentType, "Cache-Control": "no-store" };
+    exchange.send(200, headers, Buffer.from(body));
+  },
+};
+
+export const healthRoutes: readonly Route[] = [live, ready, metrics];

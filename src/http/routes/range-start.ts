@@ -1,0 +1,18 @@
+/**
+ * Finds out where a page or a stream starts: at the parameter `from`, or at the offset of one of
+ * the log's cursors.
+ */
+import type { RangeStart } from "../../service/api.js";
+import { cursorsOf } from "./cursors-of.js";
+import type { Exchange } from "../exchange.js";
+import { invalid } from "../request/json-body.js";
+import type { Query } from "../request/query.js";
+
+/** @throws ProglogError `invalid-request`, `unknown-cursor`, `cannot-confirm`. */
+export async function rangeStart(exchange: Exchange, given: Query): Promise<RangeStart> {
+  const name = given.text("cursor");
+  if (name === undefined) return given.from();
+  if (given.text("from") !== undefined) throw invalid("Give either from or cursor.", "cursor");
+  const { offset } = await cursorsOf(exchange).find(exchange.logName, name, exchange.logId);
+  return { kind: "offset", offset };
+}

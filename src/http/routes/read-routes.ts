@@ -1,0 +1,262 @@
+/**
+ * GET /Data: one record, a page or a stream.
+ *
+ * Caches may store records, but not the answer that there is no record. A cache must revalidate a
+ * record with the node before each use. The record itself never changes, but retention may delete
+ * it, and a new cluster may get the same address.
+ */
+import type { LogRecord } from "../../common/record.js";
+import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
+import { preferredType } from "../request/accept.js";
+import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
+import { largeAnswerBytes } from "../exchange.js";
+import type { Exchange } from "../exchange.js";
+import { invalid } from "../request/json-body.js";
+import { Query } from "../request/query.js";
+import { jsonWork, recordHeaders, recordJson } from "../response/representation.js";
+import type { Route } from "./route-table.js";
+import { rangeStart } from "./range-start.js";
+import { serveStream } from "../response/stream.js";
+
+const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
+const pageNames: ReadonlySet<string> = new Set([
+  ...["from", "cursor", "key", "keyPrefix", "limit", "consistency"],
+]);
+const pageLimit = { minimum: 1, maximum: 10_000 } as const;
+const pageLimitDefault = 1000;
+const pageBytesMax = 4 * 1024 * 1024;
+
+const read: Route = {
+  method: "GET",
+  path: "/Data",
+  needs: "read",
+  log: "default",
+  startsTraces: true,
+  operationId: "read",
+  summary: "Read one record, a page, or a stream",
+  description:
+    "With `offset`, the answer is one record, as JSON or as its bare bytes " +
+    "(application/octet-stream). Without `offset`, it is a page, or a stream of the records from " +
+    "`from` on as application/x-ndjson or text/event-stream.",
+  parameters: [
+    query("offset", "Read only the record at this offset", integer),
+    query("wait", "With offset: how long to wait for the record, such as 30s or 500ms", text),
+    // `from` has no `default` here. Some generated clients send every default, and a request with
+    // both `from` and `offset` is refused.
+    query("from", "Where to start: earliest (default), an offset, latest, -N or timestamp:…", text),
+    query("cursor", "Start where this cursor of the log stands, instead of at from", text),
+    query("key", "Only records with this key", text),
+    query("keyPrefix", "Only records whose keys start with this", text),
+    query("limit", "The most records to return; in a page 1000 by default, at most 10 000", {
+      type: "integer",
+      minimum: 1,
+    }),
+    query("follow", "In a stream: keep sending new records (default for text/event-stream)", {
+      type: "boolean",
+    }),
+    query("consistency", "Whether the leader must confirm where the log ends", {
+      type: "string",
+      enum: ["linearizable", "local"],
+      default: "linearizable",
+    }),
+    {
+      name: "Last-Event-ID",
+      in: "header",
+      description: "With text/event-stream: continue after this offset, or -1 for the start",
+      schema: { ...integer, minimum: -1 },
+    },
+    {
+      name: "If-None-Match",
+      in: "header",
+      description: "With offset: the tags of answers that the client has",
+      schema: text,
+    },
+  ],
+  responses: {
+    200: {
+      description: "The record, the page or the stream",
+      headers: {
+        ETag: { description: "With offset: the record's strong tag", schema: text },
+        "X-Proglog-Offset": { description: "Bare bytes: the record's offset", schema: integer },
+        "X-Proglog-Timestamp": { description: "Bare bytes: the record's time", schema: timestamp },
+        "X-Proglog-Key": { description: "Bare bytes: the key, percent-encoded", schema: text },
+        "X-Proglog-Headers": {
+          description: "Bare bytes: the headers as name=value&..., percent-encoded",
+          schema: text,
+        },
+        "X-Proglog-Headers-Omitted": {
+          description: "Bare bytes: true if key and headers are too long for HTTP headers",
+          schema: text,
+        },
+      },
+      content: {
+        ...json({ oneOf: [schema("Record"), schema("Page")] }),
+        "application/octet-stream": { schema: { type: "string", format: "binary" } },
+        "application/x-ndjson": { schema: { oneOf: [schema("Record"), schema("Progress")] } },
+        "text/event-stream": { schema: text },
+      },
+    },
+    304: { description: "The client has the current answer" },
+  },
+  problems: [
+    "not-leader",
+    "offset-out-of-range",
+    "offset-trimmed",
+    "unknown-cursor",
+    "keys-not-kept",
+    "data-damaged",
+    "cannot-confirm",
+    "unavailable",
+  ],
+  serve: serveRead,
+};
+
+export const readRoutes: readonly Route[] = [
+  read,
+  {
+    ...read,
+    path: "/data",
+    operationId: "readLowerCase",
+    headOperationId: "readHeadLowerCase",
+  },
+];
+
+async function serveRead(exchange: Exchange): Promise<void> {
+  const isSingle = /(?:^|&)offset(?:=|&|$)/.test(exchange.query);
+  const type = isSingle
+    ? "application/json"
+    : preferredType(exchange.request.headers.accept, [
+        "application/json",
+        "application/x-ndjson",
+        "text/event-stream",
+      ]);
+  if (type !== "application/json") return serveStream(exchange, type);
+  await exchange.findLog();
+  return isSingle ? serveRecord(exchange) : servePage(exchange);
+}
+
+async function serveRecord(exchange: Exchange): Promise<void> {
+  const { log, span } = exchange;
+  const { options, largeReads } = exchange.host;
+  const given = new Query(exchange.query, (name) => singleNames.has(name));
+  const offset = given.integer("offset", integer) ?? 0;
+  const waitMs = given.durationMs("wait", options.waitMsMax);
+  const consistency = given.consistency();
+  // A read that doesn't wait gets no signal. The read ends before it could be aborted, and creating
+  // a signal would take longer than the read.
+  const record = await (waitMs === undefined
+    ? log.read(offset, { consistency, span })
+    : exchange.patiently((signal) =>
+        log.read(offset, { consistency, waitMs, signal, span }).catch((error: unknown) => {
+          signal.throwIfAborted();
+          throw error;
+        }),
+      ));
+  if (record.value.length <= largeAnswerBytes) {
+    answerRecord(exchange, record);
+    return;
+  }
+  // Large records that wait in the queue would fill the memory. So if the queue is busy, the record
+  // is dropped here, and read again when its turn comes. This function doesn't await the queue,
+  // because that would keep the record in memory too.
+  const held = largeReads.hasPlace ? record : undefined;
+  return serveLargeRecord(exchange, { offset, consistency }, held);
+}
+
+async function serveLargeRecord(
+  exchange: Exchange,
+  { offset, consistency }: { readonly offset: number; readonly consistency: Consistency },
+  held: LogRecord | undefined,
+): Promise<void> {
+  const { signal, host } = exchange;
+  await host.largeReads.run(signal, async () => {
+    const record = held ?? (await exchange.log.read(offset, { consistency, signal }));
+    await untilTurn(exchange, [record]);
+    answerRecord(exchange, record);
+  });
+}
+
+async function servePage(exchange: Exchange): Promise<void> {
+  const { log } = exchange;
+  const { largeReads, confirmedPages } = exchange.host;
+  const given = new Query(exchange.query, (name) => {
+    if (name === "follow") {
+      throw invalid("To follow the log, accept application/x-ndjson or text/event-stream.", name);
+    }
+    return pageNames.has(name);
+  });
+  const { signal } = exchange;
+  const request: ListRequest = {
+    from: await rangeStart(exchange, given),
+    match: given.match(),
+    limit: given.integer("limit", pageLimit) ?? pageLimitDefault,
+    bytesMax: pageBytesMax,
+    consistency: given.consistency(),
+    signal,
+    span: exchange.span,
+  };
+  const queue = request.consistency === "local" ? largeReads : confirmedPages;
+  await queue.run(signal, async () => {
+    const page = await log.list(request);
+    await untilTurn(exchange, page.records);
+    exchange.sendJson(200, pageJson(page), { Vary: "Accept" });
+  });
+}
+
+/**
+ * Waits until these records may be encoded as JSON. If many large records were encoded in one turn
+ * of the event loop, Raft's heartbeats would be late, and the node would learn too late that
+ * readers have left.
+ */
+async function untilTurn(exchange: Exchange, records: readonly LogRecord[]): Promise<void> {
+  const bytes = records.reduce((sum, record) => sum + record.value.length, 0);
+  const turn = exchange.host.turns.take(jsonWork(records.length, bytes));
+  if (turn !== undefined) await turn;
+  exchange.signal.throwIfAborted();
+}
+
+/**
+ * A record can be sent as JSON or as its bare value. These have different bytes, so each has its
+ * own strong tag. The tag includes the record's time, because a new cluster at this address would
+ * have a different record at the same offset.
+ */
+function answerRecord(exchange: Exchange, record: LogRecord): void {
+  const type = preferredType(exchange.request.headers.accept, [
+    "application/json",
+    "application/octet-stream",
+  ]);
+  const isRaw = type === "application/octet-stream";
+  const name = `${String(record.offset)}-${String(record.timestampMs)}`;
+  const tag = isRaw ? `"${name}.raw"` : `"${name}"`;
+  const headers = { ETag: tag, "Cache-Control": "no-cache", Vary: "Accept" };
+  if (exchange.isHeld(tag)) {
+    exchange.send(304, headers, "");
+  } else if (isRaw) {
+    const all = { ...headers, ...recordHeaders(record), "Content-Type": type };
+    exchange.send(200, all, record.value);
+  } else {
+    exchange.sendJson(200, recordJson(record), headers);
+  }
+}
+
+/**
+ * Returns the page as JSON. If the JSON would exceed `pageBytesMax`, the last records are left out.
+ * The service has limited the size of the encoded records, but escapes and base64 make the JSON
+ * larger.
+ */
+function pageJson(page: ListPage): string {
+  const messages: string[] = [];
+  let bytes = 0;
+  let next = page.next;
+  for (const record of page.records) {
+    const message = recordJson(record);
+    bytes += Buffer.byteLength(message) + 1;
+    if (bytes > pageBytesMax && messages.length > 0) {
+      next = record.offset;
+      break;
+    }
+    messages.push(message);
+  }
+  const places = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
+  return `{"messages":[${messages.join(",")}],${places},"next":${String(next)}}`;
+}

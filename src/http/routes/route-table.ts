@@ -1,0 +1,147 @@
+/**
+ * Finds the route that serves a request, and checks that the caller may use the route.
+ *
+ * A route describes itself: /openapi.json is put together from the routes (openapi.ts). Paths match
+ * exactly, except for segments that are parameters. HEAD has the same handler as GET, and the
+ * exchange leaves out the body.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { ErrorCode } from "../../common/errors.js";
+import type { Right } from "../../security/access.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import type { Exchange } from "../exchange.js";
+import { traceRequest } from "../request/request-span.js";
+
+export type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+
+/** Answers one request. Gets the parameters of the path, already decoded. */
+export type Handler = (exchange: Exchange, ...parameters: string[]) => Promise<void> | void;
+
+/** One method of one path: who may use it, what serves it, and its description for OpenAPI. */
+export interface Route {
+  readonly method: Method;
+  /** As OpenAPI writes it. Segments may be parameters: `/logs/{name}/data`. */
+  readonly path: string;
+  /** The right that a caller needs if the nodes have an access file or require TLS. */
+  readonly needs: Right | "nothing";
+  /** The log that the caller must be allowed to use: the default one, or the one in the path. */
+  readonly log?: "default" | "named";
+  /** True if the route is for probes. It then answers without TLS, even if TLS is required. */
+  readonly isProbe?: true;
+  /** True if a request may start a trace. Otherwise, it only continues the caller's trace. */
+  readonly startsTraces?: true;
+  readonly serve: Handler;
+  readonly operationId: string;
+  /** The operation id of HEAD. The default is `operationId` followed by `Head`. */
+  readonly headOperationId?: string;
+  readonly summary: string;
+  readonly description?: string;
+  /** Query parameters and headers. The parameters in the path are added to them. */
+  readonly parameters?: readonly object[];
+  readonly requestBody?: object;
+  /** The successful answers, by status. */
+  readonly responses: Readonly<Record<number, Answer>>;
+  /** The route's own error codes, in addition to those that all routes have (openapi.ts). */
+  readonly problems?: readonly ErrorCode[];
+}
+
+/** An answer, without the headers that every answer has. */
+export interface Answer {
+  readonly description: string;
+  readonly content?: object;
+  readonly headers?: object;
+}
+
+/** The path doesn't support the method; `allow` lists the methods that it supports. */
+export class MethodNotAllowedError extends ProglogError {
+  readonly allow: string;
+
+  constructor(allow: string) {
+    super("method-not-allowed", `This path only supports ${allow}.`, { outcome: null });
+    this.allow = allow;
+  }
+}
+
+type RoutesByMethod = Map<string, Route>;
+
+/** A path with parameters. Each parameter is a capture group of the pattern. */
+interface Pattern {
+  readonly pattern: RegExp;
+  readonly methods: RoutesByMethod;
+}
+
+export class RouteTable {
+  readonly #exact = new Map<string, RoutesByMethod>();
+  /** The routes whose path has a parameter. */
+  readonly #patterns = new Map<string, Pattern>();
+
+  constructor(routes: readonly Route[]) {
+    for (const route of routes) {
+      const { method, path } = route;
+      if (!path.includes("{")) {
+        const methods = this.#exact.get(path) ?? new Map<string, Route>();
+        this.#exact.set(path, methods.set(method, route));
+        continue;
+      }
+      const pattern = new RegExp(`^${path.replaceAll(/\{\w+\}/g, "([^/]+)")}$`);
+      const { methods } = this.#patterns.get(path) ?? { methods: new Map<string, Route>() };
+      this.#patterns.set(path, { pattern, methods: methods.set(method, route) });
+    }
+  }
+
+  /** @throws ProglogError `not-found`, `method-not-allowed`, `unauthenticated`, … */
+  async dispatch(exchange: Exchange): Promise<void> {
+    const exact = this.#exact.get(exchange.path);
+    if (exact !== undefined) {
+      await serve(routeOf(exact, exchange), exchange, []);
+      return;
+    }
+    for (const { pattern, methods } of this.#patterns.values()) {
+      const segments = pattern.exec(exchange.path)?.slice(1);
+      if (segments === undefined) continue;
+      await serve(routeOf(methods, exchange), exchange, segments.map(decodeSegment));
+      return;
+    }
+    throw notFound();
+  }
+}
+
+function serve(route: Route, exchange: Exchange, parameters: string[]): ReturnType<Handler> {
+  traceRequest(exchange, route);
+  checkAccess(route, exchange, parameters[0] ?? "");
+  return route.serve(exchange, ...parameters);
+}
+
+/** @throws ProglogError `unauthenticated`, `permission-denied`. */
+function checkAccess({ needs, isProbe, log }: Route, exchange: Exchange, parameter: string): void {
+  if (needs === "nothing") {
+    if (isProbe !== true) exchange.host.access?.admit(exchange.caller);
+    return;
+  }
+  const scope = exchange.scopeOf(needs);
+  if (log !== undefined) scope.check(log === "named" ? parameter : defaultLogName);
+  else if (needs !== "read") scope.checkWhole();
+}
+
+function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {
+  const route = methods.get(exchange.isHead ? "GET" : (exchange.request.method ?? "GET"));
+  if (route !== undefined) return route;
+  const allowed = [...methods.keys()].map((name) => (name === "GET" ? "GET, HEAD" : name));
+  throw new MethodNotAllowedError(allowed.join(", "));
+}
+
+function decodeSegment(segment: string): string {
+  if (segment.length > 300) throw notFound();
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    throw notFound();
+  }
+}
+
+function notFound(): ProglogError {
+  return new ProglogError(
+    "not-found",
+    "There is nothing at this path; /openapi.json lists all paths.",
+  );
+}

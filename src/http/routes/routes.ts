@@ -1,0 +1,43 @@
+/**
+ * Every route of the gateway, and /openapi.json, which describes them.
+ *
+ * To add a route, define it next to its handler, and add it to that file's list of routes.
+ */
+import { appendRoutes } from "./append-routes.js";
+import { clusterRoutes } from "./cluster-routes.js";
+import { cursorRoutes } from "./cursor-routes.js";
+import { dashboardRoutes } from "./dashboard-routes.js";
+import { json } from "../openapi/description.js";
+import { healthRoutes } from "./health-routes.js";
+import { logRoutes } from "./log-routes.js";
+import { openApiOf } from "../openapi/openapi.js";
+import { outcomeRoutes } from "./outcome-routes.js";
+import { readRoutes } from "./read-routes.js";
+import type { Route } from "./route-table.js";
+
+const self: Route = {
+  method: "GET",
+  path: "/openapi.json",
+  needs: "nothing",
+  operationId: "openApi",
+  summary: "Describe this API",
+  responses: {
+    200: { description: "The OpenAPI 3.1 document", content: json({ type: "object" }) },
+  },
+  serve: (exchange) => exchange.sendJson(200, openApiText, { "Cache-Control": "no-cache" }),
+};
+
+export const routes: readonly Route[] = [
+  ...dashboardRoutes,
+  ...readRoutes,
+  ...appendRoutes,
+  ...outcomeRoutes,
+  ...logRoutes,
+  ...cursorRoutes,
+  ...clusterRoutes,
+  ...healthRoutes,
+  self,
+];
+
+export const openApi = openApiOf(routes);
+const openApiText = JSON.stringify(openApi);

@@ -1,0 +1,377 @@
+/**
+ * The REST gateway: an HTTP server that passes each request to its route.
+ *
+ * A client must never be able to stop the node. An error ends only the exchange in which it
+ * happens, and a broken connection ends only its own exchanges. The gateway uses the node only
+ * through the services in `GatewayServices` (exchange-host.ts).
+ */
+import { createServer } from "node:http";
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import { Socket } from "node:net";
+import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
+
+import type { Caller } from "../common/caller.js";
+import { ProglogError } from "../common/errors.js";
+import { Port, tlsByte } from "../wire/tls-listener.js";
+import type { TlsFiles } from "../wire/tls-files.js";
+import { preflightHeaders } from "./request/cors.js";
+import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
+import { createHost } from "./exchange-host.js";
+import type { ExchangeHost, GatewayServices } from "./exchange-host.js";
+import { resolveHttpOptions } from "./options.js";
+import type { GivenHttpOptions } from "./options.js";
+import { problemAnswer } from "./response/problem.js";
+import { traceIdOf } from "./request/request-span.js";
+import { MethodNotAllowedError, RouteTable } from "./routes/route-table.js";
+import { routes } from "./routes/routes.js";
+
+export interface HttpGatewaySettings extends GatewayServices {
+  /** Without it, the gateway serves only unencrypted HTTP. */
+  readonly tls?: TlsFiles | undefined;
+  readonly options: GivenHttpOptions;
+}
+
+/** Where a server listens. */
+export interface BoundAddress {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** An open connection. */
+interface Connection {
+  readonly caller: Caller;
+  /** Its exchanges that aren't over. */
+  readonly exchanges: Set<Exchange>;
+  /** When its last request ended, by the monotonic clock. */
+  quietSinceMs: number;
+}
+
+const headerBytesMax = 16 * 1024;
+/**
+ * Maximum number of requests on one connection that wait for their answers. Clients may send them
+ * without waiting for earlier answers (pipelining).
+ */
+const pipelinedMax = 1024;
+/**
+ * Every connection may wait this long for its next request. After that, it's closed if the gateway
+ * needs room for other connections.
+ */
+const quietMsMin = 10_000;
+
+export class HttpGateway {
+  readonly #host: ExchangeHost;
+  readonly #routes: RouteTable;
+  readonly #server: Server;
+  readonly #port: Port;
+  readonly #connections = new Map<Duplex, Connection>();
+  #closed: Promise<void> | undefined;
+
+  /** @throws ProglogError `invalid-request` if an option is out of its range. */
+  constructor(settings: HttpGatewaySettings) {
+    const { tls, options, ...services } = settings;
+    this.#host = createHost(
+      services,
+      resolveHttpOptions(options),
+      () => this.#closed !== undefined,
+    );
+    this.#routes = new RouteTable(routes);
+    this.#server = this.#createServer();
+    const { clock } = services;
+    const onRefused = (address: string, reason: string): void =>
+      this.#host.logger.warn({ address, reason }, "http-connection-refused");
+    this.#port = new Port({ tls, protocol: "http/1.1", clock, onRefused });
+    if (tls !== undefined) this.#port.attach(this.#server);
+  }
+
+  /** The number of open streams. */
+  get streams(): number {
+    return this.#host.streams.size;
+  }
+
+  #createServer(): Server {
+    const { options } = this.#host;
+    const server = createServer({
+      headersTimeout: options.headersTimeoutMs,
+      requestTimeout: options.requestTimeoutMs,
+      keepAliveTimeout: options.keepAliveToldMs,
+      maxHeaderSize: headerBytesMax,
+      connectionsCheckingInterval: Math.min(1000, options.headersTimeoutMs),
+      // TCP keepalive. On quiet streams, it finds clients that have vanished without closing the
+      // connection.
+      keepAlive: true,
+      keepAliveInitialDelay: 30_000,
+      noDelay: true,
+      // The gateway itself refuses requests without a Host header, so that they get a problem
+      // document.
+      requireHostHeader: false,
+    });
+    server.maxConnections = options.connectionsMax;
+    // Finds clients that have stopped reading, even if the answers are small. Each successful write
+    // renews this timeout.
+    server.timeout = options.stallTimeoutMs;
+    server.on("timeout", (socket: Socket) => {
+      const connection = this.#connections.get(socket);
+      if (connection === undefined) return;
+      const leftMs = options.keepAliveTimeoutMs - this.#quietMs(connection);
+      // A client that is only waiting for its answer doesn't count as stalled.
+      const isAwaited = connection.exchanges.size > 0;
+      if (socket.writableLength > 0 || (!isAwaited && leftMs <= 0)) socket.destroy();
+      else if (!isAwaited) socket.setTimeout(Math.ceil(leftMs));
+    });
+    server.on("connection", (socket: Socket) => {
+      const exchanges = new Set<Exchange>();
+      const caller = this.#port.callerOf(socket);
+      this.#connections.set(socket, { caller, exchanges, quietSinceMs: this.#host.clock.now() });
+      if (this.#connections.size >= options.connectionsMax) this.#makeRoom();
+      socket.once("close", () => {
+        this.#connections.delete(socket);
+        for (const exchange of exchanges) exchange.markClosed();
+      });
+    });
+    server.on("request", (request, response) => {
+      this.#handle(request, response, false);
+    });
+    server.on("checkContinue", (request: IncomingMessage, response: ServerResponse) => {
+      this.#handle(request, response, true);
+    });
+    server.on("checkExpectation", (request: IncomingMessage, response: ServerResponse) => {
+      this.#handle(request, response, false);
+    });
+    server.on("clientError", (error, socket) => {
+      this.#refuseBroken(error, socket);
+    });
+    return server;
+  }
+
+  /** Closes connections that have waited for a request for too long, to make room for others. */
+  #makeRoom(): void {
+    for (const [socket, connection] of this.#connections) {
+      const isIdle = connection.exchanges.size === 0;
+      if (isIdle && this.#quietMs(connection) > quietMsMin) socket.destroy();
+    }
+  }
+
+  /** How long ago the connection's last request ended. */
+  #quietMs({ quietSinceMs }: Connection): number {
+    return this.#host.clock.now() - quietSinceMs;
+  }
+
+  /**
+   * Starts to listen. Port 0 takes any free port.
+   *
+   * @throws ProglogError `unavailable` that names the address, if it can't be bound.
+   */
+  async listen(host: string, port: number): Promise<BoundAddress> {
+    await new Promise<void>((resolve, reject) => {
+      const fail = (error: Error): void => {
+        reject(
+          new ProglogError("unavailable", bindFailure(error, `${host}:${String(port)}`), {
+            cause: error,
+          }),
+        );
+      };
+      this.#server.once("error", fail);
+      this.#server.listen({ host, port, backlog: 1024 }, () => {
+        this.#server.off("error", fail);
+        this.#server.on("error", (error) => {
+          this.#host.logger.error({ error }, "http-server-error");
+        });
+        resolve();
+      });
+    });
+    const bound = this.#server.address() as AddressInfo;
+    this.#host.logger.info({ host: bound.address, port: bound.port }, "http-listening");
+    return { host: bound.address, port: bound.port };
+  }
+
+  /**
+   * Stops accepting connections, ends streams, cuts idle connections and waits for the answers that
+   * are under way. Takes at most `closeTimeoutMs`, or `withinMs` if that is less. This method may
+   * be called again.
+   */
+  close(withinMs = Infinity): Promise<void> {
+    this.#closed ??= this.#close(Math.min(withinMs, this.#host.options.closeTimeoutMs));
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    // The code below needs `#closed` to be set, which marks the gateway as closing. `close()` can
+    // set it only after this function has returned its promise.
+    await Promise.resolve();
+    // This class closes idle connections itself. If Node.js did that, it would also cut connections
+    // whose clients are still reading their last answer.
+    this.#server.closeIdleConnections = () => undefined;
+    const ended = new Promise<void>((resolve) => {
+      if (!this.#server.listening) resolve();
+      else this.#server.close(() => resolve());
+    });
+    this.#port.close();
+    for (const stream of this.#host.streams) stream.abort(stopping());
+    for (const [socket, { exchanges }] of this.#connections) {
+      if (exchanges.size === 0) socket.destroy();
+      for (const exchange of exchanges) exchange.stopWaiting();
+    }
+    const timer = this.#host.clock.setTimer(timeoutMs, () => {
+      this.#host.logger.warn({ connections: this.#connections.size }, "http-close-cut-connections");
+      for (const socket of this.#connections.keys()) socket.destroy();
+    });
+    await ended;
+    timer.cancel();
+  }
+
+  #handle(request: IncomingMessage, response: ServerResponse, expectsContinue: boolean): void {
+    const connection = this.#connections.get(request.socket);
+    // The client has gone.
+    if (connection === undefined) return;
+    const { caller, exchanges } = connection;
+    const exchange = new Exchange(this.#host, { request, response, expectsContinue, caller });
+    const isCrowded = exchanges.size >= pipelinedMax;
+    this.#track(connection, exchange);
+    if (request.headers.host === undefined && request.httpVersion === "1.1") {
+      const detail = "An HTTP/1.1 request needs the header Host.";
+      this.#fail(exchange, new ProglogError("invalid-request", detail));
+      return;
+    }
+    const preflight = preflightHeaders(request, this.#host.options.allowedOrigins);
+    if (preflight !== undefined) {
+      exchange.send(204, preflight, "");
+      return;
+    }
+    const served = isCrowded ? Promise.reject(crowded()) : this.#routes.dispatch(exchange);
+    served.catch((error: unknown) => {
+      this.#fail(exchange, error);
+    });
+  }
+
+  #track(connection: Connection, exchange: Exchange): void {
+    const { exchanges } = connection;
+    exchanges.add(exchange);
+    exchange.response.on("close", () => {
+      exchanges.delete(exchange);
+      connection.quietSinceMs = this.#host.clock.now();
+      exchange.markClosed();
+      // An answer that started before the gateway began to close has no `Connection: close` header.
+      // So the gateway has to close the connection here.
+      if (this.#closed !== undefined && exchanges.size === 0) exchange.request.socket.destroySoon();
+    });
+  }
+
+  /** Answers with the error, unless the client has gone or the answer has started. */
+  #fail(exchange: Exchange, thrown: unknown): void {
+    if (thrown instanceof ClientGoneError || exchange.isClosed) return;
+    const { logger } = this.#host;
+    const error = this.#redirectable(ProglogError.from(thrown), exchange);
+    exchange.failure = error.code;
+    if (error.code === "internal") {
+      const { method } = exchange.request;
+      const fields = { method, path: exchange.path, traceId: traceIdOf(exchange) };
+      logger.error({ error: thrown, ...fields }, "http-request-failed");
+    }
+    if (exchange.response.headersSent) {
+      exchange.cut();
+      return;
+    }
+    const scheme = exchange.caller.isSecure ? "https" : "http";
+    const answer = problemAnswer(error, {
+      isRead: exchange.isRead,
+      dataPath: exchange.dataPath,
+      location:
+        error.code === "not-leader" && error.leader !== undefined
+          ? `${scheme}://${error.leader.httpAddr}${exchange.target}`
+          : undefined,
+      ...(thrown instanceof MethodNotAllowedError ? { headers: { Allow: thrown.allow } } : {}),
+    });
+    try {
+      exchange.send(answer.status, answer.headers, answer.body);
+    } catch (error) {
+      logger.error({ error, traceId: traceIdOf(exchange) }, "http-answer-failed");
+      exchange.cut();
+    }
+  }
+
+  /**
+   * Replaces a redirect with `no-leader` if the leader's address is unknown, or is this node's own
+   * address.
+   */
+  #redirectable(error: ProglogError, exchange: Exchange): ProglogError {
+    if (error.code !== "not-leader") return error;
+    const { leader } = error;
+    const isElsewhere =
+      leader !== undefined &&
+      leader.httpAddr !== "" &&
+      leader.id !== this.#host.cluster.identify().member.id &&
+      leader.httpAddr !== exchange.request.headers.host;
+    if (isElsewhere) return error;
+    return new ProglogError("no-leader", "This node doesn't know the leader yet; try again.", {
+      cause: error,
+    });
+  }
+
+  /**
+   * Closes a connection on which a request was malformed or didn't arrive in time. If possible,
+   * this method first sends the reason, unless the client could mistake the reason for the answer
+   * to another request.
+   */
+  #refuseBroken(error: Error & { code?: string; rawPacket?: Buffer }, socket: Duplex): void {
+    if (socket instanceof Socket && error.rawPacket?.[0] === tlsByte) this.#port.noteTls(socket);
+    const exchanges = this.#connections.get(socket)?.exchanges ?? [];
+    // If an earlier request still waits for its answer, the client would mistake this error for
+    // that answer, and believe that the earlier append wasn't applied.
+    const isOwed = [...exchanges].some(
+      ({ request, response }) => request.complete || response.headersSent,
+    );
+    // Browsers open connections before they need them. If an error were sent on an unused
+    // connection, the browser would mistake it for the answer to its first request.
+    const isUnused = socket instanceof Socket && socket.bytesRead === 0;
+    if (!socket.writable || isOwed || isUnused || error.code === "ECONNRESET") {
+      socket.destroy();
+      return;
+    }
+    const answer = problemAnswer(new ProglogError("invalid-request", brokenDetail(error.code)), {
+      isRead: false,
+    });
+    const headers = {
+      ...addPosition({ ...answer.headers }, this.#host.log),
+      "Content-Length": Buffer.byteLength(answer.body),
+      Connection: "close",
+    };
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${String(value)}\r\n`);
+    socket.end(`HTTP/1.1 400 Bad Request\r\n${lines.join("")}\r\n${answer.body}`, () => {
+      socket.destroy();
+    });
+  }
+}
+
+function crowded(): ProglogError {
+  const detail = "Too many requests on this connection wait for answers; read some answers first.";
+  return new ProglogError("overloaded", detail);
+}
+
+function brokenDetail(code: string | undefined): string {
+  if (code === "ERR_HTTP_REQUEST_TIMEOUT") {
+    return "The request did not arrive in time, and no part of it was applied.";
+  }
+  if (code === "HPE_HEADER_OVERFLOW") {
+    return `The request's headers are over ${String(headerBytesMax)} bytes.`;
+  }
+  return "This isn't an HTTP/1.1 request.";
+}
+
+function bindFailure(error: Error & { code?: string }, address: string): string {
+  switch (error.code) {
+    case "EADDRINUSE":
+      return `The HTTP address ${address} is in use; free it or choose another address.`;
+    case "EACCES":
+      return `This user may not bind the HTTP address ${address}; choose port 1024 or higher.`;
+    case "EADDRNOTAVAIL":
+    case "ENOTFOUND":
+      return `The HTTP address ${address} isn't an address of this host.`;
+    default:
+      return `The HTTP address ${address} can't be bound (${error.code ?? "unknown cause"}).`;
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * Slowly reads all segments, again and again, and compares the sealed ones with those of the other
+ * members. This finds damage while the other copies are still good, and before a read hits it.
+ *
+ * For each segment, the scrub checks the bytes against the checksum that they were written with,
+ * and then compares this checksum with another member's. The scrub changes nothing itself. It asks
+ * for a repair if a segment is damaged, or if a majority of all members has a different version of
+ * the segment. If versions differ without such a majority, the scrub only logs the checksum of each
+ * member's segment.
+ */
+import { crc32 } from "node:zlib";
+
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Member } from "../../raft/index.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { DamageError } from "../../storage/damage.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
+import { Pace } from "../rate-limit.js";
+import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
+import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.js";
+
+export interface ScrubParts {
+  readonly logs: CommitLogs;
+  readonly source: SegmentSource;
+  /** This node's name, for log events. */
+  readonly name: string;
+  /** The other members, at their current addresses. */
+  readonly members: () => readonly Member[];
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly signal: AbortSignal;
+  /** 0 turns the scrub off. */
+  readonly bytesPerSecond: number;
+  /** Time from the end of a pass to the start of the next one. */
+  readonly restMs: number;
+  /** Replaces a segment with the one that a majority has. */
+  readonly onOutvoted: (segment: SegmentId, damage: DamageError) => void;
+  readonly onMismatch: () => void;
+}
+
+const readBytes = 256 * 1024;
+const openBytes = 4096;
+
+export class Scrub {
+  readonly #parts: ScrubParts;
+  readonly #pace: Pace;
+  /** The member to ask next. All are asked in turn. */
+  #turn = 0;
+
+  constructor(parts: ScrubParts) {
+    this.#parts = parts;
+    this.#pace = new Pace(parts);
+  }
+
+  start(): void {
+    if (this.#parts.bytesPerSecond > 0) void this.#run();
+  }
+
+  /** Never rejects. */
+  async #run(): Promise<void> {
+    const { clock, logger, restMs, signal } = this.#parts;
+    while (!signal.aborted) {
+      try {
+        await this.#pass();
+        await sleep(clock, restMs, signal);
+      } catch (error) {
+        if (signal.aborted) return;
+        logger.warn({ error: (error as Error).message }, "scrub-failed");
+        await sleep(clock, restMs, signal).catch(() => undefined);
+      }
+    }
+  }
+
+  async #pass(): Promise<void> {
+    const { logs, clock, logger } = this.#parts;
+    const startMs = clock.now();
+    let count = 0;
+    for (const log of logs.all()) count += await this.#readLog(log);
+    const seconds = Math.round((clock.now() - startMs) / 1000);
+    logger.debug({ segments: count, seconds }, "scrubbed");
+  }
+
+  /** @returns The number of segments. */
+  async #readLog(log: number | undefined): Promise<number> {
+    const { logs, signal } = this.#parts;
+    let last = -1;
+    for (let count = 0; ; count += 1) {
+      signal.throwIfAborted();
+      if (log !== undefined && !logs.has(log)) return count;
+      // A resting log isn't woken unless it has sealed segments
+      // (storage/commit-log/commit-logs.ts).
+      const hasSealed = logs.stateOf(log).segments.length > 1;
+      const sealed = hasSealed ? logs.at(log).sealedSegments() : [];
+      const ref = sealed.find(({ baseOffset }) => baseOffset > last);
+      if (ref === undefined) {
+        await this.#readNewest(log);
+        return count;
+      }
+      last = ref.baseOffset;
+      if (await this.#isWhole(ref)) await this.#compare(ref);
+    }
+  }
+
+  /** The newest segment is all that a small log has. It has another length on each member. */
+  async #readNewest(log: number | undefined): Promise<void> {
+    const { logs, signal } = this.#parts;
+    // Opening a file counts as a read of some bytes, so that many tiny logs are read slowly too.
+    let owedBytes = logs.stateOf(log).segments.length === 0 ? 0 : openBytes;
+    await logs.checkNewest(log, async (bytes) => {
+      owedBytes += bytes;
+      if (owedBytes < readBytes) return;
+      await this.#pace.spend(owedBytes, signal);
+      owedBytes = 0;
+    });
+    if (owedBytes > 0) await this.#pace.spend(owedBytes, signal);
+  }
+
+  /** True if the segment is intact. If it's damaged, the commit log requests the repair. */
+  async #isWhole(ref: SegmentRef): Promise<boolean> {
+    const { logs, signal } = this.#parts;
+    const { log, baseOffset } = ref;
+    const isGone = (): boolean =>
+      (log !== undefined && !logs.has(log)) || logs.at(log).isTrimmed(baseOffset);
+    let checksum = 0;
+    try {
+      for (let position = 0; position < ref.bytes;) {
+        const bytes = Math.min(readBytes, ref.bytes - position);
+        const data = await logs.readRaw(ref, position, bytes);
+        checksum = crc32(data, checksum);
+        position += data.length;
+        await this.#pace.spend(data.length, signal);
+      }
+    } catch (error) {
+      if (error instanceof DamageError || isGone()) return false;
+      throw error;
+    }
+    if (isGone()) return false;
+    const isWhole = checksum === ref.checksum;
+    if (!isWhole) await logs.at(log).findDamage(baseOffset);
+    return isWhole;
+  }
+
+  async #compare(ref: SegmentRef): Promise<void> {
+    const { members, signal, source } = this.#parts;
+    const all = members();
+    this.#turn += 1;
+    for (let step = 0; step < all.length; step += 1) {
+      const member = all[(this.#turn + step) % all.length];
+      if (member === undefined) return;
+      const request = { log: ref.log, baseOffset: ref.baseOffset, position: 0, bytes: 0 };
+      const answer = await source(member, request, signal).catch(() => undefined);
+      if (answer?.ref === undefined) continue;
+      if (!isSameSegment(answer.ref, ref)) await this.#judge(ref, all);
+      return;
+    }
+  }
+
+  /** Called if two intact copies of a segment differ. Asks all members which version they have. */
+  async #judge(own: SegmentRef, all: readonly Member[]): Promise<void> {
+    const { logs, onMismatch, onOutvoted } = this.#parts;
+    const votes = await askMembers(this.#parts, all, own);
+    if (own.log !== undefined && !logs.has(own.log)) return;
+    const now = logs.at(own.log).sealedSegment(own.baseOffset);
+    const differs = votes.some(({ ref }) => !isSameSegment(ref, own));
+    // The segment may have been repaired in the meantime, on this node or on another one.
+    if (now === undefined || !isSameSegment(now, own) || !differs) return;
+    onMismatch();
+    const agreeing = majorityAgainst(own, votes, all.length + 1);
+    const isOutvoted = agreeing.length > 0;
+    this.#tell(own, votes, isOutvoted);
+    if (!isOutvoted) return;
+    const what = "a majority of the members has a different segment";
+    onOutvoted(own, new DamageError(segmentPath(own), 0, what));
+  }
+
+  #tell(own: SegmentRef, votes: readonly SegmentVote[], isOutvoted: boolean): void {
+    const { logger, name } = this.#parts;
+    const checksums = [{ member: { name }, ref: own }, ...votes].map(
+      ({ member, ref }) => [member.name, checksumText(ref)] as const,
+    );
+    logger.error(
+      {
+        segment: segmentName(own),
+        checksums: Object.fromEntries(checksums),
+        isOutvoted,
+      },
+      "scrub-mismatch",
+    );
+  }
+}

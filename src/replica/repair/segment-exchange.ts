@@ -1,0 +1,118 @@
+/**
+ * What members tell each other about their sealed segments: which ones they have, and their bytes.
+ *
+ * Sealed segments have the same bytes on every node, so any member can answer. The node that asks
+ * checks every answer by its checksums, and trusts no member.
+ */
+import type { Member } from "../../raft/index.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+
+/** Maximum bytes of one answer, small enough to arrive in time over a slow connection. */
+export const segmentReadBytesMax = 256 * 1024;
+
+export interface SegmentRequest extends SegmentId {
+  readonly position: number;
+  /** At most `segmentReadBytesMax`; 0 only asks which version of the segment the member has. */
+  readonly bytes: number;
+  /**
+   * True to ask for a segment even if it's still being written to. The answer for such a segment
+   * has no `ref`.
+   */
+  readonly isActive?: boolean;
+}
+
+export interface SegmentAnswer {
+  /** undefined if there is no such segment, or it is still being written. */
+  readonly ref: SegmentRef | undefined;
+  /** Bytes from the position on, as they are in the store. They haven't been checked. */
+  readonly data: Buffer;
+}
+
+/** Asks a member. @throws ProglogError */
+export type SegmentSource = (
+  peer: Member,
+  request: SegmentRequest,
+  signal: AbortSignal,
+) => Promise<SegmentAnswer>;
+
+/** The answer of this node. @throws DamageError, ProglogError */
+export async function answerSegment(
+  logs: CommitLogs,
+  { log, baseOffset, position, bytes, isActive = false }: SegmentRequest,
+): Promise<SegmentAnswer> {
+  if (log !== undefined && !logs.has(log)) return { ref: undefined, data: Buffer.alloc(0) };
+  const commitLog = logs.at(log);
+  // A named log may keep its newest records in memory for long. Only bytes in files are served.
+  if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);
+  const ref = commitLog.sealedSegment(baseOffset);
+  const active = commitLog.activeSegment();
+  if (ref === undefined && isActive && active?.baseOffset === baseOffset) {
+    const held = Math.min(bytes, segmentReadBytesMax, active.writtenBytes - position);
+    const data = held <= 0 ? Buffer.alloc(0) : await commitLog.readRaw(baseOffset, position, held);
+    return { ref, data };
+  }
+  const wanted = Math.min(bytes, segmentReadBytesMax, (ref?.bytes ?? 0) - position);
+  if (ref === undefined || wanted <= 0) return { ref, data: Buffer.alloc(0) };
+  return { ref, data: await commitLog.readRaw(baseOffset, position, wanted) };
+}
+
+/** A segment, as one member describes it. */
+export interface SegmentVote {
+  readonly member: Member;
+  readonly ref: SegmentRef;
+}
+
+/**
+ * Asks all members at once which version of a segment they have. Those that don't answer don't
+ * count.
+ */
+export async function askMembers(
+  { source, signal }: { readonly source: SegmentSource; readonly signal: AbortSignal },
+  members: readonly Member[],
+  { log, baseOffset }: SegmentId,
+): Promise<SegmentVote[]> {
+  const votes = await Promise.all(
+    members.map(async (member) => {
+      const request = { log, baseOffset, position: 0, bytes: 0 };
+      const answer = await source(member, request, signal).catch(() => undefined);
+      return answer?.ref === undefined ? [] : [{ member, ref: answer.ref }];
+    }),
+  );
+  return votes.flat();
+}
+
+export function isSameSegment(one: SegmentRef, other: SegmentRef): boolean {
+  return (
+    one.log === other.log &&
+    one.baseOffset === other.baseOffset &&
+    one.endOffset === other.endOffset &&
+    one.bytes === other.bytes &&
+    one.checksum === other.checksum
+  );
+}
+
+/**
+ * The members that agree with each other against this node.
+ *
+ * @param own What this node has.
+ * @param votes What the other members have.
+ * @param memberCount All members, including this node and those that didn't answer.
+ * @returns Empty unless the agreeing members are more than half of all members.
+ */
+export function majorityAgainst(
+  own: SegmentRef,
+  votes: readonly SegmentVote[],
+  memberCount: number,
+): readonly SegmentVote[] {
+  for (const { ref } of votes) {
+    const agreeing = votes.filter((vote) => isSameSegment(vote.ref, ref));
+    if (2 * agreeing.length > memberCount && !isSameSegment(ref, own)) return agreeing;
+  }
+  return [];
+}
+
+/** A segment's checksum as 8 hexadecimal digits, for log events. */
+export function checksumText(ref: SegmentRef): string {
+  return ref.checksum.toString(16).padStart(8, "0");
+}

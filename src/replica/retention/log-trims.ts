@@ -1,0 +1,99 @@
+/**
+ * Decides where each named log should start, according to its retention.
+ *
+ * Retention by size deletes whole segments, as long as the remaining ones still hold
+ * `retentionBytes`. Retention by age deletes individual records, because a small log may never fill
+ * a segment. A log's records are only read when its first record may have expired, so checking many
+ * logs costs little.
+ *
+ * If a leader's clock was ahead, records have timestamps in the future, and seem newer than they
+ * are. So records are also deleted once this node has had them for the retention time.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { LogRow } from "../../storage/checkpoint/checkpoint.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { DamageError } from "../../storage/damage.js";
+
+/** A log and the first offset to keep. */
+export type LogTrim = readonly [log: number, startOffset: number];
+
+/** Records may exceed their retention time by this share, so that many are trimmed together. */
+const delayShare = 1 / 100;
+
+export class LogTrims {
+  readonly #logs: CommitLogs;
+  readonly #clock: Clock;
+  /** The timestamp of a log's first record, as far as it is known. */
+  readonly #oldestMs = new Map<number, number>();
+  /** Where each log ended at an earlier check, and when that was, by a clock that never jumps. */
+  readonly #earlier = new Map<number, { readonly endOffset: number; readonly atMs: number }>();
+
+  constructor(logs: CommitLogs, clock: Clock) {
+    this.#logs = logs;
+    this.#clock = clock;
+  }
+
+  /** The logs to trim now. The timestamps of a damaged log are ignored until it is repaired. */
+  async wanted(rows: Iterable<LogRow>): Promise<LogTrim[]> {
+    const trims: LogTrim[] = [];
+    const seen = new Set<number>();
+    for (const row of [...rows]) {
+      seen.add(row.log);
+      const { startOffset } = this.#logs.has(row.log)
+        ? this.#logs.stateOf(row.log)
+        : { startOffset: 0 };
+      const byTimestamps = await this.#byTimestamps(row).catch(zeroIfDamaged);
+      const wanted = Math.max(this.#byBytes(row), this.#byTimeHeld(row), byTimestamps);
+      if (wanted > startOffset) trims.push([row.log, wanted]);
+    }
+    for (const byLog of [this.#oldestMs, this.#earlier]) {
+      for (const log of byLog.keys()) if (!seen.has(log)) byLog.delete(log);
+    }
+    return trims;
+  }
+
+  #byBytes({ log, retentionBytes }: LogRow): number {
+    if (retentionBytes === 0 || !this.#logs.has(log)) return 0;
+    const { segments } = this.#logs.stateOf(log);
+    let left = segments.reduce((sum, { bytes }) => sum + bytes, 0);
+    let startOffset = 0;
+    for (const { bytes, endOffset } of segments.slice(0, -1)) {
+      if (left - bytes < retentionBytes) break;
+      left -= bytes;
+      startOffset = endOffset;
+    }
+    return startOffset;
+  }
+
+  #byTimeHeld({ log, retentionMs }: LogRow): number {
+    if (retentionMs === 0 || !this.#logs.has(log)) return 0;
+    const { startOffset, endOffset } = this.#logs.stateOf(log);
+    const nowMs = this.#clock.now();
+    const earlier = this.#earlier.get(log);
+    if (earlier === undefined || earlier.endOffset <= startOffset) {
+      this.#earlier.set(log, { endOffset, atMs: nowMs });
+      return 0;
+    }
+    return nowMs - earlier.atMs >= retentionMs * (1 + delayShare) ? earlier.endOffset : 0;
+  }
+
+  async #byTimestamps({ log, retentionMs }: LogRow): Promise<number> {
+    const nowMs = this.#clock.wallNow();
+    if (retentionMs === 0 || !this.#logs.has(log)) return 0;
+    const { startOffset, endOffset } = this.#logs.stateOf(log);
+    const expiresMs = (this.#oldestMs.get(log) ?? -Infinity) + retentionMs * (1 + delayShare);
+    if (startOffset === endOffset || nowMs < expiresMs) return 0;
+    const commitLog = this.#logs.at(log);
+    const wanted = await commitLog.offsetAt(nowMs - retentionMs);
+    const [next] = await commitLog.read(wanted, 1);
+    // If the log has to be trimmed, its first timestamp isn't noted. The trim may fail, and then
+    // the next check must look again.
+    if (wanted <= startOffset) this.#oldestMs.set(log, next?.timestampMs ?? nowMs);
+    return wanted;
+  }
+}
+
+function zeroIfDamaged(error: unknown): number {
+  if (error instanceof DamageError) return 0;
+  throw error;
+}

@@ -1,0 +1,227 @@
+/**
+ * Fetches a snapshot into its own directory, and puts it in force.
+ *
+ * None of the node's own data is touched until the snapshot is put in force. Every segment is
+ * checked against the checkpoint's checksum and synced before the core hears of the snapshot. If a
+ * transfer breaks, the next one continues with what has arrived, from any member. The leader offers
+ * the snapshot, but it's the busiest member. So it's asked only if no other member could provide
+ * the snapshot (ADR-0018).
+ *
+ * Putting a snapshot in force can safely be interrupted at any point. The bytes that the older
+ * checkpoint names are still there, because segments are the same on every node (rule R-S3).
+ */
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { ProducerLimits } from "../../machine/producers.js";
+import { StateMachine } from "../../machine/state-machine.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Member, NodeId } from "../../raft/index.js";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
+import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { DiskError } from "../../storage/disk/disk.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { segmentPath } from "../../storage/commit-log/segment.js";
+import { IncomingSegments, incomingDirectory, isSame } from "./incoming-segments.js";
+import type { FetchedSnapshot, SnapshotPort } from "./snapshot-installing.js";
+import type { SnapshotSource } from "./snapshot-parts.js";
+
+export interface SnapshotReceivingParts {
+  readonly disk: Disk;
+  readonly logs: CommitLogs;
+  readonly checkpoints: CheckpointStore;
+  readonly source: SnapshotSource;
+  /** As in `ReplicaOptions`. */
+  readonly producers?: ProducerLimits | undefined;
+  /** The members to ask, at their current addresses, including the one that offers the snapshot. */
+  readonly sources: (offering: NodeId) => readonly Member[];
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly signal: AbortSignal;
+  /** Called for each chunk that arrives. */
+  readonly onReceived: (bytes: number) => void;
+  /** Called when a transfer has ended. */
+  readonly onEnd?: (ms: number, isWhole: boolean) => void;
+}
+
+/** How long to wait before writing to a full disk again. */
+const fullRetryMs = 500;
+
+export class SnapshotReceiving implements SnapshotPort {
+  readonly #parts: SnapshotReceivingParts;
+  /**
+   * Local segments that differ from those that a checkpoint names. This node doesn't claim to have
+   * them.
+   */
+  readonly #doubted = new Set<string>();
+
+  constructor(parts: SnapshotReceivingParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Asks each member once for a snapshot. If no member can provide one, the leader repeats its
+   * offer.
+   */
+  async fetch(from: NodeId, indexMin: number): Promise<FetchedSnapshot | undefined> {
+    const { sources, logger, signal, disk } = this.#parts;
+    const isLast = ({ id }: Member): number => Number(id === from);
+    const peers = [...sources(from)].sort((one, other) => isLast(one) - isLast(other));
+    const incoming = await IncomingSegments.open(disk, signal);
+    for (const log of this.#parts.logs.all()) await this.#beginActive(incoming, log);
+    for (const peer of peers) {
+      signal.throwIfAborted();
+      try {
+        return await this.#fetchFrom(peer, indexMin, incoming);
+      } catch (error) {
+        // An error of this node's own disk would occur with every member.
+        if (error instanceof DiskError || signal.aborted) throw error;
+        const fields = { from: peer.name, error: (error as Error).message };
+        logger.warn(fields, "snapshot-fetch-failed");
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * Copies what this node already has of a log's newest segment, instead of fetching it. Otherwise,
+   * a busy log could grow by a whole segment while the node fetches the newest one, and the node
+   * would never catch up.
+   */
+  async #beginActive(incoming: IncomingSegments, log: number | undefined): Promise<void> {
+    const { logs, signal } = this.#parts;
+    if (log !== undefined && !logs.has(log)) return;
+    const active = logs.at(log).activeSegment();
+    if (active === undefined || active.writtenBytes === 0) return;
+    const { baseOffset, writtenBytes } = active;
+    const id = { log, baseOffset };
+    await incoming.begin(id, async (position, bytesMax) => {
+      signal.throwIfAborted();
+      const bytes = Math.min(bytesMax, writtenBytes - position);
+      if (bytes === 0) return undefined;
+      // Bytes that can't be read here are fetched.
+      return logs.readRaw(id, position, bytes).catch(() => undefined);
+    });
+  }
+
+  async #fetchFrom(
+    peer: Member,
+    indexMin: number,
+    incoming: IncomingSegments,
+  ): Promise<FetchedSnapshot> {
+    try {
+      const checkpoint = await this.#transfer(incoming, peer, indexMin);
+      await incoming.finish((ref) => isSame(ref, this.#ownOf(ref)));
+      return this.#fetched(checkpoint, incoming.names());
+    } catch (error) {
+      // The sender has found its segment to be damaged, so the part that has arrived may be wrong.
+      // The next member has to send the segment from the beginning.
+      if (error instanceof ProglogError && error.code === "data-damaged")
+        await incoming.emptyLast();
+      throw error;
+    } finally {
+      await incoming.close();
+    }
+  }
+
+  /** Deletes the files of transfers. Must not be called during a transfer or an install. */
+  async discard(): Promise<void> {
+    await this.#parts.disk.removeTree(incomingDirectory);
+  }
+
+  async #transfer(incoming: IncomingSegments, peer: Member, indexMin: number): Promise<Checkpoint> {
+    const { source, clock, logger, signal, onReceived } = this.#parts;
+    const startMs = clock.now();
+    const own = this.#ownSealed().filter((ref) => !incoming.has(ref));
+    const resumed = incoming.held();
+    const heldBytes = resumed.reduce((sum, segment) => sum + segment.bytes, 0);
+    logger.info({ from: peer.name, indexMin, heldBytes }, "snapshot-fetching");
+    let checkpoint: Checkpoint | undefined;
+    let bytes = 0;
+    let isWhole = false;
+    try {
+      for await (const part of source(peer, { indexMin, held: [...own, ...resumed] }, signal)) {
+        if (part.kind === "checkpoint") {
+          checkpoint = part.checkpoint;
+          this.#doubt(checkpoint, own);
+          await incoming.follow(checkpoint);
+        } else {
+          bytes += part.chunk.data.length;
+          onReceived(part.chunk.data.length);
+          await incoming.take(part.chunk);
+        }
+      }
+      if (checkpoint === undefined) throw new Error("a snapshot ended before its checkpoint");
+      isWhole = true;
+      return checkpoint;
+    } finally {
+      const ms = Math.round(clock.now() - startMs);
+      logger.info({ from: peer.name, bytes, ms }, "snapshot-transfer-ended");
+      this.#parts.onEnd?.(ms, isWhole);
+    }
+  }
+
+  /** @throws Error if this node's segments differ from those that the checkpoint names. */
+  #doubt(checkpoint: Checkpoint, own: readonly SegmentRef[]): void {
+    const named = new Map(allSegments(checkpoint).map((ref) => [segmentPath(ref), ref]));
+    const others = own.filter((ref) => {
+      const other = named.get(segmentPath(ref));
+      return other !== undefined && !isSame(other, ref);
+    });
+    for (const ref of others) this.#doubted.add(segmentPath(ref));
+    if (others.length > 0)
+      throw new Error("segments of the snapshot differ from those on this node");
+  }
+
+  /** Sealed segments of the logs in force, which need not be fetched again. */
+  #ownSealed(): SegmentRef[] {
+    return this.#parts.logs.all().flatMap((log) => this.#ownSealedOf(log));
+  }
+
+  #ownSealedOf(log: number | undefined): SegmentRef[] {
+    const { logs } = this.#parts;
+    if (log !== undefined && !logs.has(log)) return [];
+    const sealed = logs.stateOf(log).segments.slice(0, -1);
+    return sealed.filter((ref) => !this.#doubted.has(segmentPath(ref)));
+  }
+
+  #ownOf({ log, baseOffset }: SegmentId): SegmentRef | undefined {
+    return this.#ownSealedOf(log).find((ref) => ref.baseOffset === baseOffset);
+  }
+
+  #fetched(checkpoint: Checkpoint, fetched: ReadonlySet<string>): FetchedSnapshot {
+    const { disk, logs, checkpoints, clock } = this.#parts;
+    return {
+      index: checkpoint.appliedIndex,
+      term: checkpoint.appliedTerm,
+      configuration: checkpoint.configuration,
+      install: async () => {
+        await this.#retryWhileFull(async () => logs.sync());
+        await logs.install(checkpoint, incomingDirectory, fetched);
+        await this.#retryWhileFull(async () => checkpoints.save(checkpoint));
+        await logs.removeTrimmed(checkpoint);
+        await disk.removeTree(incomingDirectory);
+        return new StateMachine(logs, checkpoint, clock, this.#parts.producers);
+      },
+    };
+  }
+
+  /**
+   * Retries a write until the disk has space. The install can't be abandoned, because the core has
+   * already replaced its log with the snapshot.
+   */
+  async #retryWhileFull(write: () => Promise<void>): Promise<void> {
+    const { clock, signal } = this.#parts;
+    for (;;) {
+      try {
+        await write();
+        return;
+      } catch (error) {
+        if (!(error instanceof DiskError) || error.fault !== "full") throw error;
+        await sleep(clock, fullRetryMs, signal);
+      }
+    }
+  }
+}

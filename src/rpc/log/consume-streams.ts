@@ -1,0 +1,213 @@
+/**
+ * Serves ConsumeStream and ConsumeBatches: streams the log to a reader at the reader's own pace.
+ *
+ * grpc-js buffers everything that is written. So only a limited number of bytes is written ahead,
+ * and reading the log pauses until the connection has taken these bytes. If the reader disconnects,
+ * the stream ends at once, even while it waits for a record. All streams of a node share a limited
+ * part of the event loop's time, so that many streams don't delay other work.
+ */
+import type { ServerWritableStream } from "@grpc/grpc-js";
+
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { decodeBatch, recordBytes } from "../../common/record.js";
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Turns } from "../../common/read-budget.js";
+import type {
+  ConsumeBatchesRequest,
+  ConsumeRequest,
+  ConsumeResponse,
+} from "../../gen/log/v1/log.js";
+import type { Span } from "../../observability/tracing.js";
+import type { LogScope } from "../../security/log-scope.js";
+import type { LogService, StreamRequest } from "../../service/api.js";
+import type { CallContext, Decoded } from "../server/call-gate.js";
+import { requireDecoded } from "../server/call-gate.js";
+import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
+
+/** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
+const waitMs = 60_000;
+/** The pause before a read is repeated, in case reads return without waiting for `waitMs`. */
+const pauseMs = 100;
+/** The cost of opening a stream, of a message, and of its bytes, in the units of `Turns`. */
+const openWork = 20;
+const messageWork = 5;
+const bytesPerWork = 8 * 1024;
+import type { LogFields } from "./log-sources.js";
+
+export interface ConsumeParts {
+  /** The records of a log, by its number, if the caller may use it. */
+  readonly recordsIn: (log: LogFields, scope: LogScope) => LogService;
+  readonly clock: Clock;
+  /** Shared by all streams of the node. */
+  readonly turns: Turns;
+  /** Maximum bytes that may be buffered for one reader. */
+  readonly readerBytesMax: number;
+}
+
+/** Writes to one reader, no faster than its connection takes the data. */
+class Reader<Response> {
+  readonly #call: ServerWritableStream<unknown, Response>;
+  readonly #signal: AbortSignal;
+  readonly #bytesMax: number;
+  #bytes = 0;
+  /** The number of records so far. */
+  count = 0;
+
+  constructor(
+    call: ServerWritableStream<unknown, Response>,
+    signal: AbortSignal,
+    bytesMax: number,
+  ) {
+    this.#call = call;
+    this.#signal = signal;
+    this.#bytesMax = bytesMax;
+  }
+
+  /** @returns A promise to await before the next write, or undefined if no wait is needed. */
+  write(response: Response, bytes: number, count = 1): Promise<void> | undefined {
+    this.#bytes += bytes;
+    this.count += count;
+    if (this.#bytes < this.#bytesMax) {
+      if (this.#call.write(response)) return undefined;
+      return this.#until((resume) => {
+        this.#call.once("drain", resume);
+        return () => this.#call.off("drain", resume);
+      });
+    }
+    return this.#until((resume) => {
+      this.#call.write(response, resume);
+      return () => undefined;
+    });
+  }
+
+  /** Waits until the connection has taken the data. Rejects as soon as the reader disconnects. */
+  async #until(listen: (resume: () => void) => () => void): Promise<void> {
+    const signal = this.#signal;
+    signal.throwIfAborted();
+    await new Promise<void>((resolve, reject) => {
+      const abort = (): void => {
+        unlisten();
+        reject(signal.reason as Error);
+      };
+      signal.addEventListener("abort", abort, { once: true });
+      const unlisten = listen(() => {
+        signal.removeEventListener("abort", abort);
+        resolve();
+      });
+    });
+    this.#bytes = 0;
+  }
+}
+
+/**
+ * Waits for a record that doesn't exist yet. A stream with `follow` may start beyond the end of the
+ * log.
+ *
+ * @throws ProglogError any error of the log except `offset-out-of-range`.
+ */
+async function waitForRecord(parts: ConsumeParts, request: FromOffset): Promise<void> {
+  const { offset, signal } = request;
+  for (;;) {
+    try {
+      await request.log.read(offset, { signal, waitMs, consistency: request.consistency });
+      return;
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!(error instanceof ProglogError) || error.code !== "offset-out-of-range") throw error;
+    }
+    await sleep(parts.clock, pauseMs, signal);
+  }
+}
+
+interface FromOffset {
+  readonly log: LogService;
+  readonly offset: number;
+  readonly consistency: NonNullable<StreamRequest["consistency"]>;
+  readonly match?: KeyMatch | undefined;
+  readonly signal: AbortSignal;
+  readonly span: Span | undefined;
+}
+
+/** Reads batches from an offset on. With `follow`, the offset may be beyond the end of the log. */
+async function* batchesFrom(
+  parts: ConsumeParts,
+  request: FromOffset,
+  follow: boolean,
+): AsyncGenerator<RecordBatch, void, undefined> {
+  const { log, offset, consistency, match, signal, span } = request;
+  const turn = parts.turns.take(openWork);
+  if (turn !== undefined) await turn;
+  if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
+  const from = { kind: "offset", offset } as const;
+  yield* log.stream({ from, follow, consistency, match, signal, span });
+}
+
+/**
+ * Handles ConsumeStream. It sends one record per message, and follows the log until the reader
+ * disconnects.
+ */
+export function consumeStream(parts: ConsumeParts) {
+  return async (
+    call: ServerWritableStream<Decoded<ConsumeRequest>, ConsumeResponse>,
+    { signal, scope, span }: CallContext,
+  ): Promise<void> => {
+    const request = requireDecoded(call.request);
+    const offset = offsetFrom(request.offset, "offset");
+    const consistency = consistencyFrom(request.consistency);
+    const reader = new Reader(call, signal, parts.readerBytesMax);
+    const from = { log: parts.recordsIn(request, scope), offset, consistency, signal, span };
+    try {
+      for await (const batch of batchesFrom(parts, from, true)) {
+        const turn = parts.turns.take(messageWork * batch.count);
+        if (turn !== undefined) await turn;
+        signal.throwIfAborted();
+        for (const record of decodeBatch(batch)) {
+          const taken = reader.write({ record: recordToWire(record) }, recordBytes(record));
+          if (taken !== undefined) await taken;
+        }
+        signal.throwIfAborted();
+      }
+      signal.throwIfAborted();
+    } finally {
+      span?.set({ "messaging.batch.message_count": reader.count });
+    }
+  };
+}
+
+/** @throws ProglogError `invalid-request` */
+function matchFrom({ key, keyPrefix }: ConsumeBatchesRequest): KeyMatch | undefined {
+  if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
+  if (keyPrefix === undefined) return { key };
+  throw new ProglogError("invalid-request", "Give either key or key_prefix, not both.");
+}
+
+/** Handles ConsumeBatches: the batches as they are stored in the log. */
+export function consumeBatches(parts: ConsumeParts) {
+  return async (
+    call: ServerWritableStream<Decoded<ConsumeBatchesRequest>, RecordBatch>,
+    { signal, scope, span }: CallContext,
+  ): Promise<void> => {
+    const request = requireDecoded(call.request);
+    const offset = offsetFrom(request.offset, "offset");
+    const consistency = consistencyFrom(request.consistency);
+    const reader = new Reader(call, signal, parts.readerBytesMax);
+    const log = parts.recordsIn(request, scope);
+    const from = { log, offset, consistency, match: matchFrom(request), signal, span };
+    try {
+      for await (const batch of batchesFrom(parts, from, request.follow)) {
+        const turn = parts.turns.take(messageWork + batch.records.length / bytesPerWork);
+        if (turn !== undefined) await turn;
+        signal.throwIfAborted();
+        const taken = reader.write(batch, batch.records.length, batch.count);
+        if (taken !== undefined) await taken;
+        signal.throwIfAborted();
+      }
+      signal.throwIfAborted();
+    } finally {
+      span?.set({ "messaging.batch.message_count": reader.count });
+    }
+  };
+}

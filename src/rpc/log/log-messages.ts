@@ -1,0 +1,252 @@
+/**
+ * Converts requests and answers between the messages of `log.v1` and the types of the services.
+ *
+ * wire/records.ts converts the records in them.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { RecordContent } from "../../common/record.js";
+import {
+  checkEncodable,
+  encodeRecords,
+  recordBytes,
+  recordHeaderBytes,
+} from "../../common/record.js";
+import { Outcome as WireOutcome } from "../../gen/log/v1/log.js";
+import type {
+  GetOutcomeResponse,
+  ProduceRequest,
+  ProduceResponse,
+  Server,
+} from "../../gen/log/v1/log.js";
+import type {
+  AppendAnswer,
+  AppendOutcome,
+  AppendRequest,
+  ClusterStatus,
+  MemberStatus,
+  WriteConcern,
+} from "../../service/api.js";
+import { isCommitted } from "../../service/api.js";
+import { namedProducer, relayedProducer } from "../../service/records/producer.js";
+import type { ProducerSequence } from "../../service/records/producer.js";
+import type { BatchRequest } from "../../wire/log-codec.js";
+import { contentFromWire, offsetFrom } from "../../wire/records.js";
+
+/** The fields of a request that identify its producer. A request has both or neither. */
+export interface ProducerFields {
+  readonly producerId?: string | undefined;
+  readonly sequence?: number | undefined;
+  readonly since?: number | undefined;
+}
+
+/**
+ * Reads the producer of a request.
+ *
+ * @param read Converts the id to the producer's id in the log, which has a prefix. A client sends
+ *   the id without this prefix, and a relaying node sends it with the prefix.
+ * @throws ProglogError `invalid-request`.
+ */
+export function producerFrom(
+  { producerId, sequence, since }: ProducerFields,
+  read: (id: string, sequence: number) => ProducerSequence,
+): ProducerSequence | undefined {
+  if (producerId === undefined && sequence === undefined) return undefined;
+  if (producerId === undefined) {
+    throw new ProglogError("invalid-request", "A sequence needs a producer_id.");
+  }
+  if (sequence === undefined) {
+    throw new ProglogError("invalid-request", "A producer_id needs a sequence.");
+  }
+  const producer = read(producerId, sequence);
+  return since === undefined ? producer : { ...producer, since };
+}
+
+/** A record to append, and its conditions. */
+export interface SingleAppend {
+  readonly content: RecordContent;
+  /** The size of the encoded record. */
+  readonly bytes: number;
+  readonly expectedOffset: number | undefined;
+  readonly timeoutMs: number | undefined;
+  readonly producer: ProducerSequence | undefined;
+  readonly writeConcern: WriteConcern | undefined;
+  /** Number of the log; undefined for the default log. */
+  readonly log: number | undefined;
+  readonly logName: string | undefined;
+}
+
+/**
+ * Reads a ProduceRequest.
+ *
+ * @throws ProglogError `invalid-request`, `record-too-large`.
+ */
+export function singleAppendFrom(request: ProduceRequest, bytesMax: number): SingleAppend {
+  const { record, expectedOffset, timeoutMs, producerId, sequence, since } = request;
+  if (record === undefined) {
+    throw new ProglogError("invalid-request", "The request has no record.");
+  }
+  const content = contentFromWire(record);
+  const bytes = recordBytes(content);
+  const contentBytes = bytes - recordHeaderBytes;
+  if (contentBytes > bytesMax) {
+    const detail = `The record has ${contentBytes} bytes, and the limit is ${bytesMax}.`;
+    throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
+  }
+  // Check the record now. Otherwise an invalid record could be appended together with others, and
+  // all of them would fail.
+  checkEncodable(content, bytes);
+  return {
+    content,
+    bytes,
+    expectedOffset: optionalFrom(expectedOffset, "expected_offset"),
+    timeoutMs: timeoutMs === 0 ? undefined : timeoutMs,
+    // Nodes relay appends only with ProduceBatch, so this id comes from a client.
+    producer: producerFrom(
+      {
+        producerId,
+        sequence: optionalFrom(sequence, "sequence"),
+        since: optionalFrom(since, "since"),
+      },
+      namedProducer,
+    ),
+    writeConcern: concernFrom(request).writeConcern,
+    log: request.log === 0 ? undefined : request.log,
+    logName: request.logName,
+  };
+}
+
+/** The fields of a request that say how many copies it waits for. */
+export interface CopyFields {
+  readonly copies?: number | undefined;
+  readonly allCopies?: boolean | undefined;
+}
+
+/** @throws ProglogError `invalid-request`. */
+export function concernFrom({ copies, allCopies = false }: CopyFields): {
+  readonly writeConcern?: WriteConcern;
+} {
+  if (copies === undefined) return allCopies ? { writeConcern: "all" } : {};
+  if (!allCopies) return { writeConcern: copies };
+  throw new ProglogError("invalid-request", "Give either copies or all_copies, not both.");
+}
+
+/**
+ * Reads the append of a ProduceBatchRequest.
+ *
+ * @param isForwarded True if another node relays the append. Then the producer's id already has its
+ *   prefix.
+ * @throws ProglogError `invalid-request`.
+ */
+export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): AppendRequest {
+  const { records, expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
+  const producer = producerFrom(request, isForwarded ? relayedProducer : namedProducer);
+  return {
+    records,
+    ...(expectedOffset === undefined ? {} : { expectedOffset }),
+    ...(producer === undefined ? {} : { producer }),
+    ...(timeoutMs === 0 ? {} : { timeoutMs }),
+    ...(cursor === undefined ? {} : { cursor }),
+    ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
+    ...concernFrom(request),
+    ...(isForwarded ? { forwarded: true } : {}),
+  };
+}
+
+/** Converts a write concern to the fields of a request. */
+export function copyFields(writeConcern: WriteConcern | undefined): CopyFields {
+  if (writeConcern === "all") return { allCopies: true };
+  return typeof writeConcern === "number" ? { copies: writeConcern } : {};
+}
+
+function optionalFrom(value: bigint | undefined, name: string): number | undefined {
+  return value === undefined ? undefined : offsetFrom(value, name);
+}
+
+/** Combines records into one append. If there are several, their conditions must be equal. */
+export function appendRequestFrom(
+  appends: readonly SingleAppend[],
+  isForwarded: boolean,
+): AppendRequest {
+  const [first] = appends;
+  return {
+    records: encodeRecords(appends.map((append) => append.content)),
+    ...(first?.expectedOffset === undefined ? {} : { expectedOffset: first.expectedOffset }),
+    ...(first?.producer === undefined ? {} : { producer: first.producer }),
+    ...(first?.timeoutMs === undefined ? {} : { timeoutMs: first.timeoutMs }),
+    ...(first?.writeConcern === undefined ? {} : { writeConcern: first.writeConcern }),
+    ...(isForwarded ? { forwarded: true } : {}),
+  };
+}
+
+/** The answer for one record. `ordinal` is its position among the records appended together. */
+export function produceResponseFrom(answer: AppendAnswer, ordinal = 0): ProduceResponse {
+  const met = { writeConcernTimeout: undefined };
+  if (!isCommitted(answer)) {
+    return { offset: 0n, timestampMs: 0n, duplicate: false, uncommitted: true, ...met };
+  }
+  return {
+    offset: BigInt(answer.offset + ordinal),
+    timestampMs: BigInt(answer.timestampMs),
+    duplicate: answer.isDuplicate === true,
+    ...met,
+  };
+}
+
+/**
+ * The answer for a record that is committed, but didn't reach the requested number of disks in
+ * time. The client gets a regular answer for this case, not an error.
+ *
+ * @throws The given error, unless its code is `write-concern-timeout`.
+ */
+export function tooFewCopiesFrom(thrown: unknown): ProduceResponse {
+  const error = ProglogError.from(thrown);
+  if (error.code !== "write-concern-timeout") throw thrown;
+  const { offset = 0, timestampMs = 0, acks = 0 } = error.fields;
+  return {
+    offset: BigInt(Number(offset)),
+    timestampMs: BigInt(Number(timestampMs)),
+    duplicate: false,
+    writeConcernTimeout: { acks: Number(acks), detail: error.message },
+  };
+}
+
+/** Converts an outcome to the answer of GetOutcome. */
+export function outcomeToWire(outcome: AppendOutcome): GetOutcomeResponse {
+  const nothing = { offset: 0n, count: 0, timestampMs: 0n };
+  switch (outcome.type) {
+    case "never":
+      return { outcome: WireOutcome.NEVER, ...nothing };
+    case "unknown":
+      return { outcome: WireOutcome.UNSPECIFIED, ...nothing };
+    case "applied": {
+      const { offset, count, timestampMs } = outcome;
+      const [at, when] = [BigInt(offset), BigInt(timestampMs)];
+      return { outcome: WireOutcome.APPLIED, offset: at, count, timestampMs: when };
+    }
+  }
+}
+
+/** Reads another node's answer to GetOutcome. An unknown value counts as `unknown`. */
+export function outcomeFromWire(wire: GetOutcomeResponse): AppendOutcome {
+  switch (wire.outcome) {
+    case WireOutcome.APPLIED: {
+      const offset = offsetFrom(wire.offset, "offset");
+      const timestampMs = offsetFrom(wire.timestampMs, "timestamp_ms");
+      return { type: "applied", offset, count: wire.count, timestampMs };
+    }
+    case WireOutcome.NEVER:
+      return { type: "never" };
+    default:
+      return { type: "unknown" };
+  }
+}
+
+function serverFrom(member: MemberStatus, leaderId: string | undefined): Server {
+  const { id, name, rpcAddr, httpAddr, voter } = member;
+  return { id, name, rpcAddr, httpAddr, voter, isLeader: id === leaderId };
+}
+
+/** Converts the members to the answer of GetServers. */
+export function serversFrom(status: ClusterStatus): Server[] {
+  return status.members.map((member) => serverFrom(member, status.leader?.id));
+}

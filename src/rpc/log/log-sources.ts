@@ -1,0 +1,68 @@
+/**
+ * Finds the log that a gRPC message names by its number, and checks that the caller may use it. A
+ * message without a number is about the default log, as all messages were in release 0.1.0.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { LogScope } from "../../security/log-scope.js";
+import type { CursorsService, LogService, LogsService } from "../../service/api.js";
+
+export interface LogSources {
+  /** The default log. */
+  readonly log: LogService;
+  /** Undefined if there is only the default log. */
+  readonly logs?: LogsService | undefined;
+  /** The name of the log with this number, if this node knows the log. */
+  readonly logNameOf?: ((log: number) => string | undefined) | undefined;
+  readonly cursors?: CursorsService | undefined;
+}
+
+/** @throws ProglogError `unknown-log` if there is only the default log. */
+export function logsOf({ logs }: LogSources): LogsService {
+  if (logs === undefined) throw unknownLog("This server has only the default log.");
+  return logs;
+}
+
+/** @throws ProglogError `unknown-cursor` if there are no cursors. */
+export function cursorsOf({ cursors }: LogSources): CursorsService {
+  if (cursors !== undefined) return cursors;
+  throw new ProglogError("unknown-cursor", "This server has no cursors.");
+}
+
+/** The fields with which a request names a log. */
+export interface LogFields {
+  readonly log?: number | undefined;
+  readonly logName?: string | undefined;
+}
+
+/**
+ * The records of a log.
+ *
+ * @throws ProglogError `unknown-log`, `permission-denied`, `invalid-request`.
+ */
+export function recordsOf(
+  sources: LogSources,
+  { log = 0, logName = "" }: LogFields,
+  scope: LogScope,
+): LogService {
+  if (log === 0) {
+    if (logName !== "" && logName !== defaultLogName) {
+      throw new ProglogError("invalid-request", "A log_name needs the log's number in log.");
+    }
+    scope.check(defaultLogName);
+    return sources.log;
+  }
+  const known = sources.logNameOf?.(log);
+  if (logName !== "") {
+    scope.check(logName);
+    if (known !== undefined && known !== logName) throw unknownLog("Another log has this number.");
+  }
+  if (!scope.isWhole) {
+    // The caller's word isn't enough, because a leader of release 0.2.0 doesn't compare the name.
+    if (known === undefined) throw unknownLog("This node doesn't know the log.");
+    // The error has only the number, because the caller must not learn the names of other logs.
+    if (!scope.has(known)) throw scope.denied(`may not use the log with the number ${String(log)}`);
+  }
+  return logsOf(sources).records(log, logName === "" ? undefined : logName);
+}

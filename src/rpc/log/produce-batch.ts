@@ -1,0 +1,238 @@
+/**
+ * Serves ProduceBatch: each request is a batch of records, many batches can be under way, and each
+ * answer has the id of its batch.
+ *
+ * A failed batch is answered with its error, and the stream goes on. Answers that are ready in the
+ * same turn of the event loop are written together. The server sends its metadata at once, so that
+ * a relaying node knows that the stream was accepted.
+ *
+ * In the log, the id of a producer has a prefix. A client sends `producer_id` without the prefix,
+ * and this node adds the prefix. A relaying node sends the id with the prefix. The two cases must
+ * be kept apart. Otherwise, two producers could get the same id.
+ *
+ * Invariants: the log gets `records` unchanged, as one append. If the node ends the stream, it has
+ * answered every batch that it accepted, so a batch without an answer wasn't applied.
+ */
+import { Metadata } from "@grpc/grpc-js";
+import type { ServerDuplexStream } from "@grpc/grpc-js";
+
+import { inMessages } from "../../common/api/append-terms.js";
+import { ProglogError } from "../../common/errors.js";
+import { countRecords } from "../../common/record.js";
+import type { AppendRequest } from "../../service/api.js";
+import { isPatient } from "../../service/api.js";
+import type { CallContext } from "../server/call-gate.js";
+import { endBatch, traceBatch } from "../server/call-span.js";
+import { produceErrorFrom } from "../server/grpc-errors.js";
+import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
+import { batchesIn, batchIdIn, decodeBatchRequest } from "../../wire/log-codec.js";
+import { batchAppendFrom } from "./log-messages.js";
+import { recordsOf } from "./log-sources.js";
+import type { ProduceParts } from "./produce-stream.js";
+import { StreamLedger } from "./stream-ledger.js";
+
+export type ProduceBatchCall = ServerDuplexStream<Buffer, BatchResponse | Together<BatchResponse>>;
+
+interface Answer {
+  readonly response: BatchResponse;
+  readonly count: number;
+  readonly bytes: number;
+}
+
+/** @throws ProglogError `invalid-request`, `record-too-large`. */
+function checkBatch(request: BatchRequest, recordBytesMax: number): void {
+  const { records, count } = request;
+  const counted = countRecords(records, recordBytesMax);
+  if (counted === 0) throw new ProglogError("invalid-request", "The batch has no records.");
+  if (counted === count) return;
+  const detail = `The count of the batch is ${count}, but it has ${counted} records.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
+/** Returns roughly the size of an answer's error, which can quote a long key. */
+function errorBytesOf({ response }: Answer): number {
+  if (!("error" in response)) return 0;
+  const { detail, fields } = response.error;
+  return Buffer.byteLength(detail + Object.values(fields).join(""));
+}
+
+export class ProduceBatchStream {
+  readonly #call: ProduceBatchCall;
+  readonly #parts: ProduceParts;
+  readonly #context: CallContext;
+  readonly #ledger: StreamLedger;
+  #underway = 0;
+  /**
+   * True once the client has sent several batches in one message. Such a client can also read
+   * several answers in one message.
+   */
+  #takesTogether = false;
+  /**
+   * Batches that may have to wait for more copies after their commit, by id. Aborting a batch's
+   * controller ends the batch's wait.
+   */
+  readonly #patient = new Map<BatchId, AbortController>();
+  /** The answers to write at the end of this turn. */
+  #answers: Answer[] = [];
+  #stopped: { readonly error?: unknown } | undefined;
+  #finish: { resolve(): void; reject(error: unknown): void } | undefined;
+
+  constructor(call: ProduceBatchCall, context: CallContext, parts: ProduceParts) {
+    this.#call = call;
+    this.#context = context;
+    this.#parts = parts;
+    this.#ledger = new StreamLedger(call, parts.options);
+  }
+
+  /** Serves the stream until it ends. Rejects if it ends with an error. */
+  async run(): Promise<void> {
+    const { signal } = this.#context;
+    this.#call.sendMetadata(new Metadata());
+    await new Promise<void>((resolve, reject) => {
+      this.#finish = { resolve, reject };
+      const abort = (): void => {
+        this.#stop({ error: signal.reason as Error });
+        for (const wait of this.#patient.values()) wait.abort();
+      };
+      signal.addEventListener("abort", abort, { once: true });
+      if (signal.aborted) abort();
+      this.#call.on("data", (wire: Buffer) => this.#receive(wire));
+      this.#call.once("end", () => this.#stop({}));
+    });
+  }
+
+  #receive(wire: Buffer): void {
+    if (this.#stopped !== undefined) return;
+    try {
+      const batches = batchesIn(wire);
+      this.#takesTogether ||= batches.length > 1;
+      for (const batch of batches) this.#decode(batch);
+    } catch (error) {
+      this.#stop({ error });
+    }
+  }
+
+  /** @throws ProglogError `invalid-request` if not even the batch's id can be read. */
+  #decode(batch: Buffer): void {
+    let request: BatchRequest;
+    try {
+      request = decodeBatchRequest(batch);
+    } catch (error) {
+      this.#refuse(batchIdIn(batch), error);
+      return;
+    }
+    this.#take(request, batch.length);
+  }
+
+  #refuse(id: BatchId, error: unknown): void {
+    this.#ledger.hold(1, 0);
+    this.#answer({ response: this.#refusal(id, error), count: 1, bytes: 0 });
+  }
+
+  /**
+   * @param bytes Size of the encoded request. The records are a view of the encoded request, so all
+   *   of it stays in memory.
+   */
+  #take(request: BatchRequest, bytes: number): void {
+    if (request.isWithdrawn === true) {
+      this.#patient.get(request.id)?.abort();
+      return;
+    }
+    let append: AppendRequest;
+    try {
+      append = batchAppendFrom(request, this.#context.isForwarded);
+      // The records are a view of the message. While a batch waits for copies, it must not keep the
+      // other batches of the same message in memory.
+      if (this.#takesTogether && isPatient(append.writeConcern)) {
+        append = { ...append, records: Buffer.from(append.records) };
+      }
+      if (request.cursor !== undefined) this.#context.scope.check(request.cursor.log);
+      checkBatch(request, this.#parts.options.recordBytesMax);
+      this.#parts.gate.enter(bytes, isPatient(append.writeConcern));
+    } catch (error) {
+      this.#refuse(request.id, error);
+      return;
+    }
+    this.#underway += 1;
+    void this.#append(request, append, bytes);
+  }
+
+  async #append(request: BatchRequest, append: AppendRequest, bytes: number): Promise<void> {
+    const { id } = request;
+    const { isForwarded, scope } = this.#context;
+    const { tracer } = this.#parts;
+    const span = tracer && traceBatch(tracer, request.traceparents, isForwarded);
+    const wait = isPatient(append.writeConcern) ? new AbortController() : undefined;
+    if (wait !== undefined) this.#patient.set(id, wait);
+    // A batch that waits for copies must not stop the stream for others. The gate limits its bytes.
+    const held = wait === undefined ? { count: request.count, bytes } : { count: 1, bytes: 0 };
+    this.#ledger.hold(held.count, held.bytes);
+    let response: BatchResponse;
+    try {
+      const receipt = await recordsOf(this.#parts, request, scope).produce(
+        { ...append, span },
+        { relay: !isForwarded, signal: wait?.signal },
+      );
+      response = { id, ...receipt };
+    } catch (error) {
+      response = this.#refusal(id, error, span?.traceId);
+    } finally {
+      this.#parts.gate.leave(bytes, wait !== undefined);
+      if (wait !== undefined && this.#patient.get(id) === wait) this.#patient.delete(id);
+    }
+    this.#underway -= 1;
+    if (span !== undefined) endBatch(span, "error" in response ? response.error.code : undefined);
+    this.#answer({ response, ...held });
+  }
+
+  #refusal(id: BatchId, thrown: unknown, traceId?: string): BatchResponse {
+    const error = this.#parts.gate.describe("ProduceBatch", thrown, traceId);
+    return { id, error: produceErrorFrom(error) };
+  }
+
+  #answer(answer: Answer): void {
+    if (this.#finish === undefined) return;
+    this.#answers.push(answer);
+    // Appends that are applied together get their results in microtasks of the same task. So this
+    // flush writes all their answers.
+    if (this.#answers.length === 1) queueMicrotask(() => this.#flush());
+  }
+
+  #flush(): void {
+    const answers = this.#answers;
+    this.#answers = [];
+    if (this.#finish === undefined) return;
+    if (this.#takesTogether && answers.length > 1) {
+      for (const some of inMessages(answers, errorBytesOf)) {
+        this.#call.write({ together: some.map(({ response }) => response) }, () => {
+          for (const { count, bytes } of some) this.#ledger.release(count, bytes);
+        });
+      }
+    } else {
+      for (const { response, count, bytes } of answers) {
+        this.#call.write(response, () => this.#ledger.release(count, bytes));
+      }
+    }
+    this.#endIfIdle();
+  }
+
+  /** Stops accepting batches, and ends the stream when the accepted ones are answered. */
+  #stop(reason: { readonly error?: unknown }): void {
+    const isGone = this.#call.cancelled;
+    if (this.#stopped === undefined || isGone) this.#stopped = reason;
+    if (isGone) this.#end(reason.error);
+    else this.#endIfIdle();
+  }
+
+  #endIfIdle(): void {
+    const isIdle = this.#underway === 0 && this.#answers.length === 0;
+    if (this.#stopped !== undefined && isIdle) this.#end(this.#stopped.error);
+  }
+
+  #end(error: unknown): void {
+    const finish = this.#finish;
+    this.#finish = undefined;
+    if (error === undefined) finish?.resolve();
+    else finish?.reject(error);
+  }
+}

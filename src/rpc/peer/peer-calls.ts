@@ -1,0 +1,429 @@
+/**
+ * Calls other nodes over gRPC, and relays appends to the leader.
+ *
+ * Connections stay open for later calls, and are closed once they have been unused for a while.
+ * While a node looks for other nodes, it makes a new connection for each call. The reason is that
+ * the address may belong to a load balancer, which can connect the node to itself. A new connection
+ * has a chance to reach another node. Appends use streams with connections of their own
+ * (relay-stream.ts), so that they don't delay other calls. Every call has a deadline and fails with
+ * a ProglogError.
+ */
+import type { ChannelCredentials } from "@grpc/grpc-js";
+
+import { openProduceBatch } from "../../client/grpc/channel.js";
+import { parseExplanation, parseStatus } from "../../common/api/cluster-status.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
+import type { LeaderHint } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.js";
+import { ClusterServiceService as methods } from "../../gen/cluster/v1/cluster.js";
+import { LogService as logMethods } from "../../gen/log/v1/log.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+import type {
+  AppendAnswer,
+  AppendOutcome,
+  AppendReceipt,
+  AppendRequest,
+  ClusterStatus,
+  CommittedAppend,
+  CursorDescription,
+  CursorRequest,
+  FormAnswer,
+  FormRequest,
+  JoinReceipt,
+  JoinRequest,
+  LogSettings,
+  NodeIdentity,
+  PutLog,
+} from "../../service/api.js";
+import { isPatient } from "../../service/api.js";
+import type { Explanation } from "../../service/explain/types.js";
+import type { PeerCalls } from "../../service/peer-calls.js";
+import { changeMethod } from "../../wire/cluster-change.js";
+import { formatAddress, requireAddress } from "../../wire/addresses.js";
+import { credentialsWith } from "../../wire/credentials.js";
+import { messageBytesMaxDefault } from "../../wire/held-channel.js";
+import type { CallTerms, ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
+import { NodeConnection } from "../../wire/node-connection.js";
+import { callBatch } from "../server/call-span.js";
+import {
+  memberFromWire,
+  memberToWire,
+  proposalFromWire,
+  proposalToWire,
+  viewFromWire,
+} from "../cluster-service.js";
+import { outcomeFromWire } from "../log/log-messages.js";
+import { cursorChangeToWire, cursorFromWire } from "../../wire/cursors.js";
+import { logFromWire, settingsToWire } from "../../wire/logs.js";
+import type { RelayLimits, RelayLink } from "./relay-stream.js";
+import { RelayStream } from "./relay-stream.js";
+
+export interface PeerCallOptions extends RelayLimits {
+  /** The deadline of calls that read. */
+  readonly callMsMax: number;
+  /** The deadline of calls between new nodes that form a cluster. */
+  readonly formMsMax: number;
+  /**
+   * The deadline of calls that change the cluster. To add a node, the leader first calls that node
+   * back and commits the change, and only then answers.
+   */
+  readonly changeMsMax: number;
+  /**
+   * Maximum number of addresses with open connections. The connections to the least recently used
+   * address are closed first.
+   */
+  readonly addressesMax: number;
+  /** How long an unused connection stays open. */
+  readonly idleMsMax: number;
+}
+
+const peerCallDefaults: PeerCallOptions = Object.freeze({
+  callMsMax: 2000,
+  formMsMax: 1000,
+  changeMsMax: 10_000,
+  addressesMax: 64,
+  idleMsMax: 60_000,
+  relayCountMax: 16_384,
+  relayBytesMax: 32 * 1024 * 1024,
+  relayConnectMsMax: 2000,
+  relayTimeoutMs: 10_000,
+  messageBytesMax: messageBytesMaxDefault,
+});
+
+export interface PeerCallParts {
+  readonly clock: Clock;
+  /** The caller's cluster. If it's null or undefined, nodes of any cluster may answer. */
+  readonly clusterId?: () => string | null;
+  readonly options?: Partial<PeerCallOptions>;
+  /** Returns the credentials for each new connection. The default is plain text. */
+  readonly credentials?: () => ChannelCredentials;
+}
+
+/** The connections to one address. */
+interface Peer {
+  connection: NodeConnection | undefined;
+  relay: RelayStream | undefined;
+  patientRelay: RelayStream | undefined;
+  callsInFlight: number;
+  usedMs: number;
+}
+
+export class GrpcPeerCalls implements PeerCalls {
+  readonly #clock: Clock;
+  readonly #parts: ConnectionParts;
+  readonly #options: PeerCallOptions;
+  readonly #peers = new Map<string, Peer>();
+  /** The connections that serve only one call. */
+  readonly #passing = new Set<NodeConnection>();
+  readonly #closing = new Set<Promise<void>>();
+  #sweep: Timer | undefined;
+  #isClosed = false;
+
+  constructor(parts: PeerCallParts) {
+    this.#clock = parts.clock;
+    this.#options = { ...peerCallDefaults, ...parts.options };
+    const { messageBytesMax } = this.#options;
+    this.#parts = { credentials: () => credentialsWith({}), ...parts, limits: { messageBytesMax } };
+  }
+
+  /** The number of addresses with open connections. */
+  get addresses(): number {
+    return this.#peers.size;
+  }
+
+  async identify(rpcAddr: string): Promise<NodeIdentity> {
+    const terms = { ...this.#read(), isForAnybody: true };
+    const { clusterId, member } = await this.#callOnce(rpcAddr, methods.identify, {}, terms);
+    return { clusterId: clusterId === "" ? null : clusterId, member: memberFromWire(member) };
+  }
+
+  async form(rpcAddr: string, request: FormRequest): Promise<FormAnswer> {
+    const { formMsMax: timeoutMs } = this.#options;
+    const terms = { kind: "read", timeoutMs, isForAnybody: true } as const;
+    const { member, view, proposal, nth } = request;
+    const answer = await this.#callOnce(
+      rpcAddr,
+      methods.form,
+      {
+        member: memberToWire(member),
+        view: view.map(memberToWire),
+        proposal: proposalToWire(proposal),
+        nth,
+      },
+      terms,
+    );
+    return {
+      clusterId: answer.clusterId === "" ? null : answer.clusterId,
+      isForming: answer.isForming,
+      member: memberFromWire(answer.member),
+      view: viewFromWire(answer.view),
+      pledge: proposalFromWire(answer.pledge),
+    };
+  }
+
+  async join(
+    rpcAddr: string,
+    asked: JoinRequest,
+    { isOwn } = { isOwn: false },
+  ): Promise<JoinReceipt> {
+    const { clusterId, member, wasMember } = asked;
+    const request = { clusterId: clusterId ?? "", member: memberToWire(member), wasMember };
+    const terms = { ...this.#change(), isForAnybody: isOwn };
+    const answer = isOwn
+      ? await this.#callOnce(rpcAddr, methods.join, request, terms)
+      : await this.#call(rpcAddr, methods.join, request, terms);
+    return { clusterId: answer.clusterId, members: answer.members.map(memberFromWire) };
+  }
+
+  async status(rpcAddr: string): Promise<ClusterStatus> {
+    const terms = { ...this.#read(), isLocal: true };
+    const { json } = await this.#call(rpcAddr, methods.getStatus, {}, terms);
+    return parseStatus(json);
+  }
+
+  async explain(rpcAddr: string): Promise<Explanation> {
+    const terms = { ...this.#read(), isLocal: true, isForAnybody: true };
+    const { json } = await this.#call(rpcAddr, methods.explain, {}, terms);
+    return parseExplanation(json) as Explanation;
+  }
+
+  async change(rpcAddr: string, change: ClusterChange): Promise<ChangeAnswer> {
+    const answer = await this.#call(rpcAddr, changeMethod(change), change, this.#change());
+    return answer.member;
+  }
+
+  async produce(
+    leader: LeaderHint,
+    request: CommittedAppend,
+    signal?: AbortSignal,
+  ): Promise<AppendReceipt>;
+  async produce(
+    leader: LeaderHint,
+    request: AppendRequest,
+    signal?: AbortSignal,
+  ): Promise<AppendAnswer>;
+  async produce(
+    leader: LeaderHint,
+    request: AppendRequest,
+    signal?: AbortSignal,
+  ): Promise<AppendAnswer> {
+    const peer = this.#peer(leader.rpcAddr);
+    // Appends that may have to wait for more copies after their commit have a stream of their own.
+    // The leader stops reading a stream if too many of its appends wait, and other appends must not
+    // get stuck behind the waiting ones.
+    const relay = isPatient(request.writeConcern) ? "patientRelay" : "relay";
+    peer[relay] ??= new RelayStream(() => this.#link(leader.rpcAddr), {
+      clock: this.#clock,
+      limits: this.#options,
+    });
+    if (request.span === undefined) return await peer[relay].produce(request, signal);
+    const span = callBatch(request.span, leader.rpcAddr);
+    try {
+      const answer = await peer[relay].produce({ ...request, span }, signal);
+      span.end();
+      return answer;
+    } catch (error) {
+      span.end(ProglogError.from(error).code);
+      throw error;
+    }
+  }
+
+  async outcome(
+    { rpcAddr }: LeaderHint,
+    { id, sequence }: ProducerSequence,
+    log: number | undefined,
+    logName?: string,
+  ): Promise<AppendOutcome> {
+    const request = { producerId: id, sequence: BigInt(sequence), log, logName };
+    const { changeMsMax: timeoutMs } = this.#options;
+    const terms = { kind: "read", timeoutMs, isForwarded: true } as const;
+    return outcomeFromWire(await this.#call(rpcAddr, logMethods.getOutcome, request, terms));
+  }
+
+  async putLog({ rpcAddr }: LeaderHint, name: string, settings: LogSettings): Promise<PutLog> {
+    const request = { name, ...settingsToWire(settings) };
+    const terms = { ...this.#change(), isForwarded: true };
+    const { log, created } = await this.#callNew(rpcAddr, logMethods.putLog, request, terms);
+    return { log: logFromWire(log), isNew: created };
+  }
+
+  async deleteLog({ rpcAddr }: LeaderHint, name: string, id?: number): Promise<void> {
+    const terms = { ...this.#change(), isForwarded: true };
+    await this.#callNew(rpcAddr, logMethods.deleteLog, { name, id }, terms);
+  }
+
+  async changeCursor(
+    { rpcAddr }: LeaderHint,
+    change: CursorRequest,
+    signal?: AbortSignal,
+  ): Promise<CursorDescription> {
+    const waitMs = change.type === "claim" ? (change.waitMs ?? 0) : 0;
+    const timeoutMs = this.#options.changeMsMax + waitMs;
+    const terms = { kind: "write", timeoutMs, signal, isForwarded: true } as const;
+    const request = cursorChangeToWire(change);
+    const { cursor } = await this.#callNew(rpcAddr, logMethods.changeCursor, request, terms);
+    return cursorFromWire(cursor);
+  }
+
+  /** Closes all connections. Calls under way fail. It's safe to call this method again. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#sweep?.cancel();
+    for (const address of [...this.#peers.keys()]) this.#drop(address);
+    for (const connection of [...this.#passing]) this.#pass(connection);
+    await Promise.all(this.#closing);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #read(): CallTerms {
+    return { kind: "read", timeoutMs: this.#options.callMsMax };
+  }
+
+  #change(): CallTerms {
+    return { kind: "write", timeoutMs: this.#options.changeMsMax };
+  }
+
+  #link(rpcAddr: string): RelayLink {
+    const connection = this.#connect(rpcAddr);
+    return {
+      address: rpcAddr,
+      produceBatch: () => openProduceBatch(connection, { isForwarded: true }),
+      drop: async () => connection.drop(),
+    };
+  }
+
+  #connect(rpcAddr: string): NodeConnection {
+    return new NodeConnection(rpcAddr, this.#parts);
+  }
+
+  async #call<Request, Response>(
+    rpcAddr: string,
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+    terms: CallTerms,
+  ): Promise<Response> {
+    const peer = this.#peer(rpcAddr);
+    peer.connection ??= this.#connect(rpcAddr);
+    peer.callsInFlight += 1;
+    try {
+      return await peer.connection.ask(method, request, terms);
+    } finally {
+      peer.callsInFlight -= 1;
+      peer.usedMs = this.#clock.now();
+    }
+  }
+
+  /** Calls a method that release 0.1.0 doesn't have. */
+  async #callNew<Request, Response>(
+    rpcAddr: string,
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+    terms: CallTerms,
+  ): Promise<Response> {
+    try {
+      return await this.#call(rpcAddr, method, request, terms);
+    } catch (cause) {
+      if (ProglogError.from(cause).code !== "not-found") throw cause;
+      const detail = "The leader runs a release without named logs and cursors. Upgrade it first.";
+      throw new ProglogError("unsafe-change", detail, { retryable: false, cause });
+    }
+  }
+
+  /** Makes a call over a connection of its own, which is closed afterwards. */
+  async #callOnce<Request, Response>(
+    rpcAddr: string,
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+    terms: CallTerms,
+  ): Promise<Response> {
+    this.#requireOpen();
+    const connection = this.#connect(rpcAddr);
+    this.#passing.add(connection);
+    try {
+      return await connection.ask(method, request, terms);
+    } finally {
+      this.#pass(connection);
+    }
+  }
+
+  #requireOpen(): void {
+    if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
+  }
+
+  /** Returns the entry for an address, new or known, and marks it as used. */
+  #peer(rpcAddr: string): Peer {
+    this.#requireOpen();
+    const address = formatAddress(requireAddress(rpcAddr, "rpcAddr"));
+    const known = this.#peers.get(address);
+    if (known !== undefined) {
+      known.usedMs = this.#clock.now();
+      return known;
+    }
+    if (this.#peers.size >= this.#options.addressesMax) this.#dropOldest();
+    const usedMs = this.#clock.now();
+    const peer: Peer = {
+      connection: undefined,
+      relay: undefined,
+      patientRelay: undefined,
+      callsInFlight: 0,
+      usedMs,
+    };
+    this.#peers.set(address, peer);
+    this.#scheduleSweep();
+    return peer;
+  }
+
+  /** @throws ProglogError `overloaded` if every address is in use. */
+  #dropOldest(): void {
+    let oldest: [string, Peer] | undefined;
+    for (const entry of this.#peers) {
+      if (isIdle(entry[1]) && (oldest === undefined || entry[1].usedMs < oldest[1].usedMs)) {
+        oldest = entry;
+      }
+    }
+    if (oldest === undefined) {
+      throw new ProglogError("overloaded", "The node is calling too many other nodes at once.");
+    }
+    this.#drop(oldest[0]);
+  }
+
+  #scheduleSweep(): void {
+    if (this.#sweep !== undefined || this.#peers.size === 0 || this.#isClosed) return;
+    this.#sweep = this.#clock.setTimer(this.#options.idleMsMax / 2, () => {
+      this.#sweep = undefined;
+      const usedMsMin = this.#clock.now() - this.#options.idleMsMax;
+      for (const [address, peer] of [...this.#peers]) {
+        if (isIdle(peer) && peer.usedMs <= usedMsMin) this.#drop(address);
+      }
+      this.#scheduleSweep();
+    });
+  }
+
+  #drop(address: string): void {
+    const peer = this.#peers.get(address);
+    if (peer === undefined) return;
+    this.#peers.delete(address);
+    const { connection, relay, patientRelay } = peer;
+    this.#awaitClosed(Promise.all([connection?.drop(), relay?.close(), patientRelay?.close()]));
+  }
+
+  /** Closes a connection that serves only one call, unless it's already closed. */
+  #pass(connection: NodeConnection): void {
+    if (this.#passing.delete(connection)) this.#awaitClosed(connection.drop());
+  }
+
+  #awaitClosed(dropped: Promise<unknown>): void {
+    const closing = dropped.then(() => undefined).finally(() => this.#closing.delete(closing));
+    this.#closing.add(closing);
+  }
+}
+
+function isIdle(peer: Peer): boolean {
+  return (
+    peer.callsInFlight === 0 && peer.relay?.isIdle !== false && peer.patientRelay?.isIdle !== false
+  );
+}

@@ -1,0 +1,219 @@
+/**
+ * An outgoing stream to a peer, which reconnects until it's closed.
+ *
+ * The stream opens at once. When it breaks, it opens again after a short random pause. It counts as
+ * up when the peer has answered the handshake. Each attempt has a new channel, so that the peer's
+ * name is resolved again and nothing is left of the old connection.
+ *
+ * Invariants: there is at most one attempt at a time, and `send` never waits. At most
+ * `queueBytesMax` bytes wait for the socket, plus up to 1 MiB that grpc-js has reported as written
+ * but hasn't sent yet.
+ */
+import { isIP } from "node:net";
+
+import type { ClientDuplexStream, Metadata } from "@grpc/grpc-js";
+
+import type { Clock, Timer } from "../../common/clock.js";
+import type { Random } from "../../common/random.js";
+import type { ExchangeResponse } from "../../gen/raft/v1/raft.js";
+import { RaftService } from "../../gen/raft/v1/raft.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Message } from "../../raft/message.js";
+import type { Peer } from "../../replica/transport.js";
+import type { Address } from "../../wire/addresses.js";
+import { parseAddress } from "../../wire/addresses.js";
+import type { HeldChannel } from "../../wire/held-channel.js";
+import type { Lane } from "./peer-handshake.js";
+
+export interface LaneLimits {
+  readonly queueBytesMax: number;
+  readonly messageBytesMax: number;
+  readonly backoffMsMin: number;
+  readonly backoffMsMax: number;
+  readonly handshakeMsMax: number;
+}
+
+/** The parts of a transport that its lanes use. */
+export interface LanePort {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Pick<Logger, "info" | "warn">;
+  readonly limits: LaneLimits;
+  /** The metadata to open the stream with, or undefined while this node has no cluster. */
+  greeting(peer: Peer, lane: Lane): Metadata | undefined;
+  openChannel(address: Address): HeldChannel;
+  /** Resolves to true if the host is an IP address or a name that resolves. Never rejects. */
+  isFound(host: string): Promise<boolean>;
+  encode(message: Message): Buffer;
+  /** Called when a stream that was up breaks. */
+  onBroken(peer: Peer): void;
+}
+
+interface Try {
+  readonly channel: HeldChannel;
+  readonly call: ClientDuplexStream<Buffer, ExchangeResponse>;
+  /** When the peer answered the handshake. */
+  upSinceMs: number | undefined;
+  /** Bytes that wait for the socket. */
+  queuedBytes: number;
+}
+
+/** If a stream was up for this long, the next pause is short again. */
+const stableMs = 1000;
+
+const identity = (wire: Buffer): Buffer => wire;
+
+export class PeerLane {
+  readonly #port: LanePort;
+  readonly #peer: Peer;
+  readonly #lane: Lane;
+  #try: Try | undefined;
+  /** Fires when the pause before the next attempt is over, or when a handshake takes too long. */
+  #timer: Timer | undefined;
+  #failureCount = 0;
+  /** True while the peer's name is being resolved. */
+  #isLooking = false;
+  #isClosed = false;
+  /**
+   * The last reason that was logged for a broken stream. The same reason isn't logged twice in a
+   * row, unless the stream was up in between.
+   */
+  #loggedReason: string | undefined;
+
+  constructor(port: LanePort, peer: Peer, lane: Lane) {
+    this.#port = port;
+    this.#peer = peer;
+    this.#lane = lane;
+    this.#dial();
+  }
+
+  /** Sends a message, or drops it if it can't be sent now. Returns true if it was sent. */
+  send(message: Message): boolean {
+    const open = this.#try;
+    if (open?.upSinceMs === undefined || !open.call.writable) return false;
+    const { queueBytesMax, messageBytesMax } = this.#port.limits;
+    if (open.queuedBytes >= queueBytesMax) return false;
+    const wire = this.#port.encode(message);
+    if (wire.length > messageBytesMax) {
+      const fields = { peerId: this.#peer.id, type: message.type, bytes: wire.length };
+      this.#port.logger.warn({ ...fields, messageBytesMax }, "peer-message-too-large");
+      return false;
+    }
+    if (open.queuedBytes + wire.length > queueBytesMax) return false;
+    open.queuedBytes += wire.length;
+    open.call.write(wire, () => {
+      open.queuedBytes -= wire.length;
+    });
+    return true;
+  }
+
+  /** Ends a pause before the next attempt, because the peer has just called. */
+  hurry(): void {
+    if (this.#isClosed || this.#isLooking || this.#try !== undefined) return;
+    this.#timer?.cancel();
+    this.#dial();
+  }
+
+  /** Closes the stream permanently. Resolves when its sockets are closed. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    const open = this.#try;
+    this.#try = undefined;
+    open?.call.cancel();
+    await open?.channel.drop();
+  }
+
+  #dial(): void {
+    const address = parseAddress(this.#peer.rpcAddr);
+    if (address === undefined || address.port === 0) {
+      this.#pause("not an address");
+      return;
+    }
+    if (isIP(address.host) !== 0) {
+      this.#open(address);
+      return;
+    }
+    // First check that the name can be resolved. Otherwise, if a lookup hangs, grpc-js would start
+    // another lookup with each attempt.
+    this.#isLooking = true;
+    void this.#port.isFound(address.host).then((isFound) => {
+      this.#isLooking = false;
+      if (this.#isClosed) return;
+      if (isFound) this.#open(address);
+      else this.#pause("its name can't be resolved");
+    });
+  }
+
+  #open(address: Address): void {
+    const greeting = this.#port.greeting(this.#peer, this.#lane);
+    if (greeting === undefined) {
+      this.#pause("no cluster yet");
+      return;
+    }
+    const channel = this.#port.openChannel(address);
+    const { path, responseDeserialize } = RaftService.exchange;
+    const call = channel.client.makeBidiStreamRequest(
+      path,
+      identity,
+      responseDeserialize,
+      greeting,
+    );
+    const started: Try = { channel, call, upSinceMs: undefined, queuedBytes: 0 };
+    this.#try = started;
+    call.on("metadata", () => {
+      this.#answered(started);
+    });
+    call.on("error", (error: Error) => {
+      this.#lost(started, error.message);
+    });
+    call.on("end", () => {
+      this.#lost(started, "ended by the peer");
+    });
+    call.resume();
+    this.#timer = this.#port.clock.setTimer(this.#port.limits.handshakeMsMax, () => {
+      this.#lost(started, "no answer to the handshake");
+    });
+  }
+
+  #answered(started: Try): void {
+    if (this.#try !== started) return;
+    this.#timer?.cancel();
+    started.upSinceMs = this.#port.clock.now();
+    this.#loggedReason = undefined;
+    this.#port.logger.info(this.#fields(), "peer-stream-up");
+  }
+
+  #lost(started: Try, reason: string): void {
+    if (this.#try !== started) return;
+    this.#timer?.cancel();
+    this.#try = undefined;
+    started.call.cancel();
+    void started.channel.drop();
+    const { upSinceMs } = started;
+    if (upSinceMs !== undefined && this.#port.clock.now() - upSinceMs >= stableMs) {
+      this.#failureCount = 0;
+    }
+    this.#pause(reason);
+    if (upSinceMs !== undefined) this.#port.onBroken(this.#peer);
+  }
+
+  #pause(reason: string): void {
+    if (reason !== this.#loggedReason) {
+      this.#loggedReason = reason;
+      this.#port.logger.warn({ ...this.#fields(), reason }, "peer-stream-down");
+    }
+    const { backoffMsMin, backoffMsMax } = this.#port.limits;
+    const capMs = Math.min(backoffMsMax, backoffMsMin * 2 ** Math.min(this.#failureCount + 1, 20));
+    this.#failureCount++;
+    const delayMs = backoffMsMin + this.#port.random.next() * Math.max(0, capMs - backoffMsMin);
+    this.#timer = this.#port.clock.setTimer(delayMs, () => {
+      this.#dial();
+    });
+  }
+
+  #fields(): object {
+    const { id, name, rpcAddr } = this.#peer;
+    return { peerId: id, peerName: name, rpcAddr, lane: this.#lane };
+  }
+}

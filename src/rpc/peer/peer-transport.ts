@@ -1,0 +1,348 @@
+/**
+ * Sends Raft messages between nodes, over gRPC streams.
+ *
+ * A node opens two streams to each peer, each with a connection of its own: one for entries, and
+ * one for messages that must not wait behind entries. Each peer also opens two streams to this
+ * node. If a peer opens one of its streams again, the newer stream replaces the older one. Messages
+ * are delivered in the turn of the event loop in which they arrive. This module reports the
+ * addresses that it learns from handshakes, but doesn't act on them. Only `setPeers` says which
+ * peers to connect to, and where.
+ *
+ * Invariants: a stream with a refused handshake delivers nothing. A message that can't be decoded
+ * ends its stream and changes no state. Every queue has a limit.
+ */
+import { credentials as channelCredentials, Metadata, status } from "@grpc/grpc-js";
+import type {
+  ChannelCredentials,
+  ServerDuplexStream,
+  ServerUnaryCall,
+  ServerWritableStream,
+} from "@grpc/grpc-js";
+
+import { assert } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { Seldom } from "../../common/log-throttle.js";
+import type {
+  ExchangeResponse,
+  FetchSnapshotRequest,
+  FetchSnapshotResponse,
+  ReadSegmentRequest,
+  ReadSegmentResponse,
+} from "../../gen/raft/v1/raft.js";
+import type { Member, Message, NodeId } from "../../raft/message.js";
+import type { Introduction, Peer, Transport } from "../../replica/transport.js";
+import type { Address } from "../../wire/addresses.js";
+import type { PeerAsking } from "./segment-call.js";
+import { holdChannel } from "../../wire/held-channel.js";
+import { NameLookups } from "./name-lookups.js";
+import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
+import { handshakeMetadata, isRefusal, lanes, readHandshake } from "./peer-handshake.js";
+import type { LaneLimits, LanePort } from "./peer-lane.js";
+import { PeerLane } from "./peer-lane.js";
+import { MessageEncoder, decodeMessage } from "./raft-codec.js";
+import { readSegment } from "./segment-call.js";
+import { readSnapshot } from "./snapshot-stream.js";
+
+type InboundCall = ServerDuplexStream<Buffer, ExchangeResponse>;
+type InboundStream =
+  InboundCall | ServerWritableStream<FetchSnapshotRequest, FetchSnapshotResponse>;
+/** A call that starts with a handshake. */
+export type GreetedCall = InboundStream | ServerUnaryCall<ReadSegmentRequest, ReadSegmentResponse>;
+
+export interface PeerTransportOptions extends LaneLimits {
+  /** Maximum number of open streams from peers. Further ones are refused. */
+  readonly inboundCountMax: number;
+  /** The longest wait for the next part of a snapshot. */
+  readonly snapshotIdleMsMax: number;
+  /** The longest wait for a piece of a segment. */
+  readonly segmentMsMax: number;
+}
+
+const peerTransportDefaults: PeerTransportOptions = Object.freeze({
+  queueBytesMax: 16 * 1024 * 1024,
+  messageBytesMax: 8 * 1024 * 1024,
+  backoffMsMin: 50,
+  backoffMsMax: 500,
+  handshakeMsMax: 3000,
+  inboundCountMax: 256,
+  snapshotIdleMsMax: 10_000,
+  segmentMsMax: 3000,
+});
+
+export interface PeerTransportParts {
+  /** Returns this node. Called for each handshake, because the node's addresses may change. */
+  readonly self: () => Introduction;
+  /** Returns undefined until the node belongs to a cluster. Until then, the node has no streams. */
+  readonly clusterId: () => string | undefined;
+  /** Returns the disk format that a peer must know. The default is the oldest one. */
+  readonly format?: () => number;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: LanePort["logger"];
+  readonly options?: Partial<PeerTransportOptions>;
+  /** Returns the credentials for each new connection. The default is plain text. */
+  readonly credentials?: () => ChannelCredentials;
+}
+
+/** How long `close` waits for the sockets to close. */
+const closeMsMax = 1000;
+
+export class PeerTransport implements Transport {
+  readonly #lookups = new NameLookups();
+  readonly #parts: PeerTransportParts;
+  readonly #options: PeerTransportOptions;
+  readonly #port: LanePort;
+  readonly #peers = new Map<NodeId, { readonly peer: Peer; readonly lanes: Map<Lane, PeerLane> }>();
+  /** The current streams from peers, by node and lane. */
+  readonly #inbound = new Map<string, { readonly from: NodeId; readonly call: InboundCall }>();
+  readonly #contactMs = new Map<NodeId, number>();
+  readonly #closing = new AbortController();
+  readonly #refusals: Seldom;
+  #receive: ((message: Message) => void) | undefined;
+  #reportUnreachable: ((peer: NodeId) => void) | undefined;
+  #reportAddress: ((member: Introduction) => void) | undefined;
+  #reportInvitation: ((from: Member) => void) | undefined;
+
+  constructor(parts: PeerTransportParts) {
+    this.#parts = parts;
+    this.#refusals = new Seldom(parts.clock);
+    this.#options = { ...peerTransportDefaults, ...parts.options };
+    const { queueBytesMax, messageBytesMax } = this.#options;
+    assert(queueBytesMax >= messageBytesMax, "the queue to a peer fits the largest message");
+    const encoder = new MessageEncoder();
+    this.#port = {
+      encode: (message) => encoder.encode(message),
+      clock: parts.clock,
+      random: parts.random,
+      logger: parts.logger,
+      limits: this.#options,
+      greeting: (peer, lane) => this.#greeting(peer, lane),
+      openChannel: (address) => this.#openChannel(address),
+      isFound: async (host) => this.#lookups.isFound(host),
+      onBroken: (peer) => this.#reportUnreachable?.(peer.id),
+    };
+  }
+
+  onMessage(receive: (message: Message) => void): void {
+    this.#receive = receive;
+  }
+
+  onUnreachable(report: (peer: NodeId) => void): void {
+    this.#reportUnreachable = report;
+  }
+
+  /** Registers a listener for the addresses and tags that peers send in accepted handshakes. */
+  onPeerAddress(report: (member: Introduction) => void): void {
+    this.#reportAddress = report;
+  }
+
+  /**
+   * Registers a listener for calls that name this node's id while the node doesn't belong to a
+   * cluster. Such a call means that someone has added the node to the caller's cluster. The call
+   * itself is refused, because the node hasn't joined yet.
+   */
+  onInvitation(report: (from: Member) => void): void {
+    this.#reportInvitation = report;
+  }
+
+  lastContact(peer: NodeId): number | undefined {
+    return this.#contactMs.get(peer);
+  }
+
+  send(message: Message): boolean {
+    const lane = this.#peers.get(message.to)?.lanes.get(laneOf(message));
+    return lane?.send(message) ?? false;
+  }
+
+  setPeers(peers: readonly Peer[]): void {
+    if (this.#closing.signal.aborted) return;
+    const wanted = new Map(peers.map((peer) => [peer.id, peer]));
+    wanted.delete(this.#parts.self().id);
+    for (const [id, held] of this.#peers) {
+      if (wanted.get(id)?.rpcAddr === held.peer.rpcAddr) continue;
+      for (const lane of held.lanes.values()) void lane.close();
+      this.#peers.delete(id);
+      if (!wanted.has(id)) this.#forgetContact(id);
+    }
+    for (const [id, peer] of wanted) {
+      if (this.#peers.has(id)) continue;
+      const opened = lanes.map((lane) => [lane, new PeerLane(this.#port, peer, lane)] as const);
+      this.#peers.set(id, { peer, lanes: new Map(opened) });
+    }
+  }
+
+  /** Handles Raft/Exchange: accepts a stream from a peer, or refuses it. */
+  accept(call: InboundCall): void {
+    // Without a listener, an error that grpc-js reports for a broken stream would be thrown.
+    call.on("error", () => undefined);
+    const outcome = this.checkHandshake(call);
+    if (isRefusal(outcome)) {
+      endWith(call, outcome);
+      return;
+    }
+    const { from, lane = "control" } = outcome;
+    const key = `${from.id} ${lane}`;
+    const older = this.#inbound.get(key);
+    if (older === undefined && this.#inbound.size >= this.#options.inboundCountMax) {
+      endWith(call, { code: status.RESOURCE_EXHAUSTED, details: "Too many streams from peers." });
+      return;
+    }
+    const stream = { from: from.id, call };
+    this.#inbound.set(key, stream);
+    if (older !== undefined) {
+      endWith(older.call, { code: status.ABORTED, details: "A newer stream took its place." });
+    }
+    const isCurrent = (): boolean => this.#inbound.get(key) === stream;
+    const forget = (): void => {
+      if (!isCurrent()) return;
+      this.#inbound.delete(key);
+      this.#forgetContact(from.id);
+    };
+    call.on("data", (wire: Buffer) => {
+      if (isCurrent() && !this.#deliver(wire, outcome, call)) forget();
+    });
+    call.on("end", () => {
+      forget();
+      call.end();
+    });
+    call.on("cancelled", forget);
+    call.on("close", forget);
+    call.sendMetadata(new Metadata());
+    this.#contactMs.set(from.id, this.#parts.clock.now());
+    this.#reportAddress?.(from);
+    for (const outgoing of this.#peers.get(from.id)?.lanes.values() ?? []) outgoing.hurry();
+  }
+
+  /** Checks the metadata of a call. Returns the handshake, or a refusal with the reason. */
+  checkHandshake(call: GreetedCall): Handshake | Refusal {
+    if (this.#closing.signal.aborted) {
+      return { code: status.UNAVAILABLE, details: "The node is stopping." };
+    }
+    const { self, clusterId, format } = this.#parts;
+    const local = { self: self(), clusterId: clusterId(), format: format?.() ?? 1 };
+    const outcome = readHandshake(call.metadata, local);
+    if (!isRefusal(outcome)) return outcome;
+    this.#tellRefusal(call.getPeer(), outcome.details);
+    if (outcome.invitedBy !== undefined) this.#reportInvitation?.(outcome.invitedBy);
+    return outcome;
+  }
+
+  #tellRefusal(address: string, reason: string): void {
+    if (!this.#refusals.isDue(reason)) return;
+    this.#parts.logger.warn({ address, reason }, "peer-refused");
+  }
+
+  /**
+   * Fetches a snapshot from a peer. The call is cancelled when the loop over the parts ends, the
+   * signal aborts, the transport closes, or the next part takes too long.
+   *
+   * @throws ProglogError with the peer's code, or `unavailable` if the peer can't be reached.
+   */
+  async *fetchSnapshot(
+    peer: Peer,
+    request: FetchSnapshotRequest,
+    signal: AbortSignal,
+  ): AsyncGenerator<FetchSnapshotResponse, void, undefined> {
+    yield* readSnapshot(request, {
+      ...this.#asking(peer, signal),
+      clock: this.#parts.clock,
+      idleMsMax: this.#options.snapshotIdleMsMax,
+    });
+  }
+
+  /**
+   * Reads a piece of a segment from a peer. The call is cancelled if the signal aborts, the
+   * transport closes, or the answer takes too long.
+   *
+   * @throws ProglogError with the peer's code, or `unavailable` if the peer can't be reached.
+   */
+  async readSegment(
+    peer: Peer,
+    request: ReadSegmentRequest,
+    signal: AbortSignal,
+  ): Promise<ReadSegmentResponse> {
+    const deadlineMs = this.#parts.clock.wallNow() + this.#options.segmentMsMax;
+    return readSegment(request, { ...this.#asking(peer, signal), deadlineMs });
+  }
+
+  #asking(peer: Peer, signal: AbortSignal): PeerAsking {
+    return {
+      peer,
+      metadata: this.#greeting(peer, undefined),
+      openChannel: (address) => this.#openChannel(address),
+      signal: AbortSignal.any([signal, this.#closing.signal]),
+    };
+  }
+
+  async close(): Promise<void> {
+    if (this.#closing.signal.aborted) return;
+    this.#closing.abort(new ProglogError("unavailable", "The node is stopping."));
+    for (const { call } of this.#inbound.values()) {
+      endWith(call, { code: status.UNAVAILABLE, details: "The node is stopping." });
+    }
+    this.#inbound.clear();
+    const outgoing = [...this.#peers.values()].flatMap((held) => [...held.lanes.values()]);
+    this.#peers.clear();
+    this.#contactMs.clear();
+    const waiting = new AbortController();
+    const late = sleep(this.#parts.clock, closeMsMax, waiting.signal).catch(() => undefined);
+    await Promise.race([Promise.all(outgoing.map((lane) => lane.close())), late]);
+    waiting.abort();
+  }
+
+  /** @returns False if the message can't be decoded. Its stream has then been ended. */
+  #deliver(wire: Buffer, handshake: Handshake, call: InboundCall): boolean {
+    const { from, to } = handshake;
+    let message: Message;
+    try {
+      message = decodeMessage(wire, { from: from.id, to });
+    } catch (error) {
+      const reason = ProglogError.from(error).message;
+      this.#parts.logger.warn({ peerId: from.id, reason }, "peer-message-malformed");
+      endWith(call, { code: status.INVALID_ARGUMENT, details: reason });
+      return false;
+    }
+    this.#contactMs.set(from.id, this.#parts.clock.now());
+    this.#receive?.(message);
+    return true;
+  }
+
+  /**
+   * Forgets when another node was last heard from, unless that node is a peer or has an open stream
+   * to this node.
+   */
+  #forgetContact(id: NodeId): void {
+    const isHeard = [...this.#inbound.values()].some((stream) => stream.from === id);
+    if (!isHeard && !this.#peers.has(id)) this.#contactMs.delete(id);
+  }
+
+  #greeting(peer: Peer, lane: Lane | undefined): Metadata | undefined {
+    const clusterId = this.#parts.clusterId();
+    if (clusterId === undefined) return undefined;
+    return handshakeMetadata({ clusterId, from: this.#parts.self(), to: peer.id, lane });
+  }
+
+  #openChannel(address: Address): ReturnType<typeof holdChannel> {
+    const credentials = this.#parts.credentials?.() ?? channelCredentials.createInsecure();
+    const { messageBytesMax } = this.#options;
+    // Raft messages go over these streams, so this node must notice within seconds that a peer is
+    // cut off.
+    return holdChannel(address, credentials, { messageBytesMax, keepAliveMs: 1000 });
+  }
+}
+
+/** The stream for a message. */
+function laneOf(message: Message): Lane {
+  const isBulk =
+    message.type === "snapshotOffer" ||
+    (message.type === "appendRequest" && message.entries.length > 0);
+  return isBulk ? "bulk" : "control";
+}
+
+/** Ends a call on the server with a status. grpc-js takes the status from an emitted error. */
+export function endWith(call: InboundStream, refusal: Refusal): void {
+  call.emit("error", refusal);
+}

@@ -1,0 +1,156 @@
+/**
+ * Converts the parts of a snapshot to and from their messages.
+ *
+ * Each chunk of a segment has a CRC-32, which is checked before the chunk reaches the disk. A
+ * checkpoint lists all segments and producers, and may be larger than a message. So a checkpoint is
+ * sent in pieces. The receiver has the whole checkpoint when a part of another kind follows, or
+ * when the stream ends.
+ */
+import { crc32 } from "node:zlib";
+
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type {
+  FetchSnapshotRequest,
+  FetchSnapshotResponse,
+  SegmentChunk,
+} from "../../gen/raft/v1/raft.js";
+import type {
+  SnapshotPart,
+  SnapshotRequest,
+  SnapshotSource,
+} from "../../replica/snapshot/snapshot-parts.js";
+import { checkpointTexts, decodeInSteps } from "../../replica/snapshot/snapshot-parts.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { PeerTransport } from "./peer-transport.js";
+import { segmentIdOf } from "./segment-wire.js";
+import type { SnapshotHandler } from "./snapshot-stream.js";
+
+/** The largest piece of a checkpoint in one message. */
+const pieceBytesMax = 1024 * 1024;
+/**
+ * The receiver accepts at most this many pieces of a checkpoint. This is enough for two million
+ * segments.
+ */
+const pieceCountMax = 256;
+
+/** Returns a handler that sends snapshots of the replica. */
+export function snapshotHandler(
+  read: (request: SnapshotRequest) => AsyncIterable<SnapshotPart>,
+  clock: Pick<Clock, "defer">,
+): SnapshotHandler {
+  return async (message, write, signal) => {
+    for await (const part of read(requestOf(message))) {
+      for await (const sent of partToWire(part, clock)) {
+        signal.throwIfAborted();
+        await write(sent);
+      }
+    }
+  };
+}
+
+/** Returns a source that fetches snapshots from peers over the transport. */
+export function snapshotSource(
+  transport: PeerTransport,
+  clock: Pick<Clock, "defer">,
+): SnapshotSource {
+  return async function* fetch(peer, request, signal) {
+    const held = request.held.map(({ log = 0, baseOffset, bytes, checksum }) => ({
+      baseOffset: BigInt(baseOffset),
+      bytes: BigInt(bytes),
+      checksum,
+      log,
+    }));
+    const message = { group: 0, indexMin: BigInt(request.indexMin), held };
+    let pieces: Buffer[] = [];
+    for await (const { part } of transport.fetchSnapshot(peer, message, signal)) {
+      if (part?.$case === "checkpoint") {
+        pieces.push(part.value);
+        if (pieces.length > pieceCountMax) throw damaged();
+        continue;
+      }
+      if (pieces.length > 0) yield await checkpointOf(pieces, clock);
+      pieces = [];
+      if (part === undefined) throw damaged();
+      yield chunkOf(part.value);
+    }
+    if (pieces.length > 0) yield await checkpointOf(pieces, clock);
+  };
+}
+
+function requestOf(message: FetchSnapshotRequest): SnapshotRequest {
+  const held = message.held.map(({ log, baseOffset, bytes, checksum }) => ({
+    ...segmentIdOf(log, baseOffset),
+    bytes: Number(bytes),
+    checksum,
+  }));
+  return { indexMin: Number(message.indexMin), held };
+}
+
+async function nextTurn(clock: Pick<Clock, "defer">): Promise<void> {
+  await new Promise<void>((resolve) => {
+    clock.defer(resolve);
+  });
+}
+
+/** Encodes a checkpoint, one piece in each turn of the event loop. */
+async function* piecesOf(
+  checkpoint: Checkpoint,
+  clock: Pick<Clock, "defer">,
+): AsyncGenerator<Buffer> {
+  let waiting: Buffer[] = [];
+  let bytes = 0;
+  for (const text of checkpointTexts(checkpoint)) {
+    const encoded = Buffer.from(text);
+    waiting.push(encoded);
+    for (bytes += encoded.length; bytes > pieceBytesMax; bytes -= pieceBytesMax) {
+      const all = Buffer.concat(waiting);
+      waiting = [all.subarray(pieceBytesMax)];
+      yield all.subarray(0, pieceBytesMax);
+      await nextTurn(clock);
+    }
+  }
+  yield Buffer.concat(waiting);
+}
+
+async function* partToWire(
+  part: SnapshotPart,
+  clock: Pick<Clock, "defer">,
+): AsyncGenerator<FetchSnapshotResponse> {
+  if (part.kind === "checkpoint") {
+    for await (const value of piecesOf(part.checkpoint, clock)) {
+      yield { part: { $case: "checkpoint", value } };
+    }
+    return;
+  }
+  const { log = 0, baseOffset, position, data } = part.chunk;
+  const value = {
+    baseOffset: BigInt(baseOffset),
+    position: BigInt(position),
+    data,
+    checksum: crc32(data),
+    log,
+  };
+  yield { part: { $case: "chunk", value } };
+}
+
+async function checkpointOf(
+  pieces: readonly Buffer[],
+  clock: Pick<Clock, "defer">,
+): Promise<SnapshotPart> {
+  const steps = decodeInSteps(Buffer.concat(pieces));
+  let step = steps.next();
+  for (; step.done !== true; step = steps.next()) await nextTurn(clock);
+  if (step.value === undefined) throw damaged();
+  return { kind: "checkpoint", checkpoint: step.value };
+}
+
+function chunkOf({ log, baseOffset, position, data, checksum }: SegmentChunk): SnapshotPart {
+  if (crc32(data) !== checksum) throw damaged();
+  const chunk = { ...segmentIdOf(log, baseOffset), position: Number(position), data };
+  return { kind: "chunk", chunk };
+}
+
+function damaged(): ProglogError {
+  return new ProglogError("unavailable", "A part of a snapshot was damaged on the way.");
+}

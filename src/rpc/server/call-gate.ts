@@ -1,0 +1,352 @@
+/**
+ * gRPC calls pass through this gate on their way to a handler, except those of `raft.v1.Raft` and
+ * unary health checks. The gate refuses calls for another cluster, limits how many calls and
+ * streams are open, ends them when the node stops, and turns errors into statuses.
+ *
+ * grpc-js does none of this. Without the gate, a client would wait forever if the handler rejects,
+ * and a message that can't be decoded would be answered with INTERNAL. Streams wouldn't be counted,
+ * and an open stream would keep the server from stopping.
+ *
+ * Invariants: each call ends with exactly one status. An error that isn't a ProglogError is logged
+ * once with its stack, and its text is never sent.
+ */
+import type {
+  Metadata,
+  sendUnaryData,
+  ServerDuplexStream,
+  ServerUnaryCall,
+  ServiceDefinition,
+  StatusObject,
+  UntypedHandleCall,
+  UntypedServiceImplementation,
+} from "@grpc/grpc-js";
+import { status } from "@grpc/grpc-js";
+
+import { ProglogError } from "../../common/errors.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Span, Tracer } from "../../observability/tracing.js";
+import type { LogScope } from "../../security/log-scope.js";
+import type { NodeIdentity } from "../../service/api.js";
+import { forwardedKey, localKey } from "../../wire/node-connection.js";
+import { CallScopes } from "./access-check.js";
+import { endCall, traceCall, traceIdOf } from "./call-span.js";
+import { checkCluster } from "./cluster-check.js";
+import { isUnexpected, statusFrom } from "./grpc-errors.js";
+import type { RpcOptions } from "../options.js";
+
+/** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
+const undecodable: unique symbol = Symbol("undecodable");
+
+/** A message from a service definition that `tolerant` returned. */
+export type Decoded<Request> = Request | typeof undecodable;
+
+/** @throws ProglogError `invalid-request` if the message could not be decoded. */
+export function requireDecoded<Request>(message: Decoded<Request>): Request {
+  if (message === undecodable) {
+    throw new ProglogError("invalid-request", "The message is malformed.");
+  }
+  return message;
+}
+
+/** Returns the same service definition, but leaves malformed messages to the handlers. */
+export function tolerant(definition: ServiceDefinition): ServiceDefinition {
+  const methods = Object.entries(definition).map(([name, method]) => {
+    const requestDeserialize = (wire: Buffer): unknown => {
+      try {
+        return method.requestDeserialize(wire);
+      } catch {
+        return undecodable;
+      }
+    };
+    return [name, { ...method, requestDeserialize }] as const;
+  });
+  return Object.fromEntries(methods);
+}
+
+/** The facts about a call that its handler gets besides the request. */
+export interface CallContext {
+  /**
+   * Aborts when the client disconnects, and on a stream also when the node stops. The reason is a
+   * ProglogError.
+   */
+  readonly signal: AbortSignal;
+  /** True if another node relayed the call. */
+  readonly isForwarded: boolean;
+  /** True if the node must answer from its own state, without asking the leader. */
+  readonly isLocal: boolean;
+  /** The logs that the caller may use. */
+  readonly scope: LogScope;
+  /**
+   * The call's span. Undefined if the call isn't traced. Also undefined for streams that append,
+   * because each of their appends has a span of its own.
+   */
+  readonly span?: Span | undefined;
+}
+
+/** The common part of unary calls and streams. */
+interface AnyCall {
+  readonly cancelled: boolean;
+  readonly metadata: Metadata;
+  getPath(): string;
+  once(event: "cancelled", listener: () => void): unknown;
+}
+
+/** A call with a stream of answers. */
+interface StreamCall extends AnyCall {
+  end(): unknown;
+  /** Ends the stream with a status, which grpc-js takes from an emitted error. */
+  emit(event: "error", status: StatusObject): unknown;
+}
+
+export class CallGate {
+  readonly #options: RpcOptions;
+  readonly #logger: Pick<Logger, "error">;
+  readonly #identify: () => NodeIdentity;
+  readonly #scopes: CallScopes;
+  readonly #tracer: Tracer | undefined;
+  readonly #streams = new Set<AbortController>();
+  /** Number of open streams of each kind. No kind can crowd out another. */
+  readonly #streamCounts = { reads: 0, appends: 0, relays: 0 };
+  /** Number of open streams of services that `guard` wrapped. */
+  #guardedStreams = 0;
+  #callsInFlight = 0;
+  /** Bytes of all appends under way. */
+  #appendBytes = 0;
+  /** Bytes of the appends under way that may have to wait for more copies after their commit. */
+  #patientBytes = 0;
+  readonly #closing = new AbortController();
+
+  /** @param identify Returns the node's current cluster and member. */
+  constructor(
+    options: RpcOptions,
+    logger: Pick<Logger, "error">,
+    identify: () => NodeIdentity,
+    scopes = new CallScopes(undefined),
+    tracer?: Tracer,
+  ) {
+    this.#options = options;
+    this.#logger = logger;
+    this.#identify = identify;
+    this.#scopes = scopes;
+    this.#tracer = tracer;
+  }
+
+  /** The number of open streams. */
+  get streams(): number {
+    return this.#streams.size;
+  }
+
+  /**
+   * Aborts when the node stops. Unary calls may still finish then, so their own signals don't
+   * abort.
+   */
+  get closing(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** Ends each stream with `unavailable` as soon as its pending appends are answered. */
+  close(): void {
+    this.#closing.abort(stopping());
+    for (const controller of this.#streams) controller.abort(stopping());
+  }
+
+  /**
+   * Counts the bytes of an append until `leave` is called.
+   *
+   * @param patient True if the append may have to wait for more copies after its commit. Such
+   *   appends may only use half of the limit.
+   * @throws ProglogError `overloaded` if the limit is reached.
+   */
+  enter(bytes: number, patient: boolean): void {
+    const max = this.#options.appendBytesInFlightMax;
+    const isFull = this.#appendBytes + bytes > max;
+    const isPatientFull = patient && this.#patientBytes > 0 && this.#patientBytes + bytes > max / 2;
+    if (isFull || isPatientFull) {
+      throw new ProglogError("overloaded", "The node has too many bytes of appends under way.");
+    }
+    this.#appendBytes += bytes;
+    if (patient) this.#patientBytes += bytes;
+  }
+
+  leave(bytes: number, patient: boolean): void {
+    this.#appendBytes -= bytes;
+    if (patient) this.#patientBytes -= bytes;
+  }
+
+  unary<Request, Response>(
+    method: string,
+    handle: (request: Request, context: CallContext) => Promise<Response>,
+  ): (call: ServerUnaryCall<Decoded<Request>, Response>, answer: sendUnaryData<Response>) => void {
+    return (call, answer) => {
+      const controller = this.#controller(call);
+      const span = traceCall(this.#tracer, call);
+      const run = async (): Promise<Response> => {
+        checkCluster(call.metadata, this.#identify);
+        if (this.#callsInFlight > this.#options.callsInFlightMax) {
+          throw new ProglogError("overloaded", "The node has too many calls under way.");
+        }
+        const context = this.#contextOf(call, controller.signal, span);
+        return await handle(requireDecoded(call.request), context);
+      };
+      this.#callsInFlight += 1;
+      void run()
+        .then(
+          (response) => {
+            answer(null, response);
+            if (span !== undefined) endCall(span);
+          },
+          (thrown: unknown) => {
+            const traceId = traceIdOf(call, span);
+            const failure = this.#statusOf(method, thrown, controller.signal, traceId);
+            answer(failure);
+            if (span !== undefined) endCall(span, failure);
+          },
+        )
+        .finally(() => {
+          this.#callsInFlight -= 1;
+        });
+    };
+  }
+
+  /** @param appends True if the stream appends. These streams are counted separately. */
+  stream<Call extends StreamCall>(
+    method: string,
+    handle: (call: Call, context: CallContext) => Promise<void>,
+    appends = false,
+  ): (call: Call) => void {
+    return (call) => {
+      const controller = this.#controller(call);
+      const span = appends ? undefined : traceCall(this.#tracer, call);
+      const isRelay = appends && call.metadata.get(forwardedKey).length > 0;
+      const clientKind = appends ? "appends" : "reads";
+      const kind = isRelay ? "relays" : clientKind;
+      const run = async (): Promise<void> => {
+        this.#closing.signal.throwIfAborted();
+        checkCluster(call.metadata, this.#identify);
+        const { streamsMax, relayStreamsMax } = this.#options;
+        if (this.#streamCounts[kind] >= (isRelay ? relayStreamsMax : streamsMax)) {
+          throw new ProglogError("overloaded", "The node has too many open streams.");
+        }
+        this.#streams.add(controller);
+        this.#streamCounts[kind] += 1;
+        await handle(call, this.#contextOf(call, controller.signal, span));
+      };
+      void run()
+        .then(
+          () => {
+            call.end();
+            if (span !== undefined) endCall(span);
+          },
+          (thrown: unknown) => {
+            if (call.cancelled) {
+              if (span !== undefined) endCall(span, { code: status.CANCELLED });
+              return;
+            }
+            const traceId = traceIdOf(call, span);
+            const failure = this.#statusOf(method, thrown, controller.signal, traceId);
+            call.emit("error", failure);
+            if (span !== undefined) endCall(span, failure);
+          },
+        )
+        .finally(() => {
+          if (this.#streams.delete(controller)) this.#streamCounts[kind] -= 1;
+        });
+    };
+  }
+
+  /**
+   * Wraps a service that is open to everybody, so that its streams are counted and ended like those
+   * of the `Log` service. Such streams may only use a quarter of the limit, and the rest is for the
+   * `Log` service. Unary methods aren't wrapped.
+   */
+  guard(
+    definition: ServiceDefinition,
+    implementation: UntypedServiceImplementation,
+  ): UntypedServiceImplementation {
+    const guarded = Object.entries(implementation).map(([name, handle]) => {
+      const isStream = definition[name]?.responseStream === true;
+      return [name, isStream ? this.#guardStream(name, handle) : handle] as const;
+    });
+    return Object.fromEntries(guarded);
+  }
+
+  #guardStream(method: string, handle: UntypedHandleCall): UntypedHandleCall {
+    const serve = handle as (call: ServerDuplexStream<unknown, unknown>) => void;
+    const guarded = this.stream(
+      method,
+      async (call: ServerDuplexStream<unknown, unknown>, context) => {
+        const { signal } = context;
+        if (this.#guardedStreams >= Math.ceil(this.#options.streamsMax / 4)) {
+          throw new ProglogError("overloaded", "The node has too many open streams of this kind.");
+        }
+        this.#guardedStreams += 1;
+        try {
+          serve(call);
+          pauseWithoutReader(call);
+          await new Promise<void>((resolve, reject) => {
+            call.once("finish", resolve);
+            signal.addEventListener("abort", () => reject(signal.reason as Error), { once: true });
+          });
+        } finally {
+          this.#guardedStreams -= 1;
+        }
+      },
+    );
+    return guarded as UntypedHandleCall;
+  }
+
+  #contextOf({ metadata }: AnyCall, signal: AbortSignal, span?: Span): CallContext {
+    return {
+      signal,
+      isForwarded: metadata.get(forwardedKey).length > 0,
+      isLocal: metadata.get(localKey).length > 0,
+      scope: this.#scopes.of(metadata),
+      span,
+    };
+  }
+
+  #controller(call: AnyCall): AbortController {
+    const controller = new AbortController();
+    call.once("cancelled", () => controller.abort(clientGone()));
+    if (call.cancelled) controller.abort(clientGone());
+    return controller;
+  }
+
+  /**
+   * Returns the status with which a call ends. If the signal has aborted, its reason decides the
+   * status, unless the handler threw a ProglogError.
+   */
+  #statusOf(method: string, thrown: unknown, signal: AbortSignal, traceId?: string): StatusObject {
+    const isOurs = thrown instanceof ProglogError;
+    const cause: unknown = signal.aborted && !isOurs ? signal.reason : thrown;
+    return statusFrom(this.describe(method, cause, traceId));
+  }
+
+  /** Returns the error that a client may see. Unexpected errors are logged. */
+  describe(method: string, thrown: unknown, traceId?: string): ProglogError {
+    if (isUnexpected(thrown)) {
+      this.#logger.error({ error: thrown, method, traceId }, "rpc-call-failed");
+    }
+    return ProglogError.from(thrown);
+  }
+}
+
+/**
+ * Stops reading requests while the client doesn't read its answers. Otherwise the answers would
+ * pile up in memory.
+ */
+function pauseWithoutReader(call: ServerDuplexStream<unknown, unknown>): void {
+  call.on("data", () => {
+    if (!call.writableNeedDrain) return;
+    call.pause();
+    call.once("drain", () => call.resume());
+  });
+}
+
+function clientGone(): ProglogError {
+  return new ProglogError("unavailable", "The client has disconnected.");
+}
+
+function stopping(): ProglogError {
+  return new ProglogError("unavailable", "The node is stopping.");
+}

@@ -1,0 +1,203 @@
+/**
+ * A node's gRPC server. It serves the log, membership, health and reflection, and the services that
+ * the agent adds for peers, all on one port.
+ *
+ * Invariants: everything that a client can make grow has a limit (options.ts). `close()` ends
+ * within its timeout and leaves no sockets or timers behind.
+ */
+import { createServer } from "node:net";
+
+import { Server, ServerCredentials } from "@grpc/grpc-js";
+
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Tracer } from "../../observability/tracing.js";
+import type { Access } from "../../security/access.js";
+import type { ClusterService } from "../../service/api.js";
+import type { ClusterBackups } from "../../service/logs/cluster-backups.js";
+import { Port } from "../../wire/tls-listener.js";
+import type { TlsFiles } from "../../wire/tls-files.js";
+import { accessInterceptor, CallScopes } from "./access-check.js";
+import type { Address } from "../../wire/addresses.js";
+import { formatAddress } from "../../wire/addresses.js";
+import { CallGate } from "./call-gate.js";
+import { addClusterService } from "../cluster-service.js";
+import { Health } from "./health.js";
+import {
+  allowResets,
+  enlargeServerWindow,
+  listenersOf,
+  serverChannelOptions,
+} from "./http2-window.js";
+import { addLogService } from "../log/log-service.js";
+import type { LogSources } from "../log/log-sources.js";
+import type { GivenRpcOptions, RpcOptions } from "../options.js";
+import { resolveRpcOptions } from "../options.js";
+import { partialMessageInterceptor } from "./partial-messages.js";
+import { addReflection } from "./reflection.js";
+
+export interface RpcServerSettings extends LogSources {
+  readonly cluster: ClusterService;
+  /** Without it, the server doesn't send backups. */
+  readonly backups?: ClusterBackups;
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "info" | "warn" | "error">;
+  readonly options: GivenRpcOptions;
+  /** Decides what each caller may do. Without it, anyone may do anything. */
+  readonly access?: Access | undefined;
+  /** Without it, calls aren't traced. */
+  readonly tracer?: Tracer | undefined;
+  /** Without it, the server only speaks plain text. */
+  readonly tls?: TlsFiles | undefined;
+  /** Adds further services, such as Raft for the peers. */
+  readonly addServices?: (server: Server) => void;
+}
+
+export class RpcServer {
+  readonly #server: Server;
+  readonly #gate: CallGate;
+  readonly #health: Health;
+  readonly #clock: Clock;
+  readonly #logger: RpcServerSettings["logger"];
+  readonly #options: RpcOptions;
+  readonly #port: Port;
+  #closed: Promise<void> | undefined;
+
+  /** @throws ProglogError `invalid-request` if an option is out of range. */
+  constructor(settings: RpcServerSettings) {
+    const { cluster, clock, logger, access } = settings;
+    const options = resolveRpcOptions(settings.options);
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#options = options;
+    this.#port = new Port({
+      tls: settings.tls,
+      protocol: "h2",
+      clock,
+      onRefused: (address, reason) => logger.warn({ address, reason }, "rpc-connection-refused"),
+    });
+    const scopes = new CallScopes(access);
+    this.#gate = new CallGate(options, logger, () => cluster.identify(), scopes, settings.tracer);
+    this.#server = new Server({
+      ...serverChannelOptions(options),
+      // Clients hold back calls beyond this limit. The limit is higher than `streamsMax`, so that a
+      // stream that exceeds `streamsMax` still reaches the server and gets an error.
+      "grpc.max_concurrent_streams": options.streamsMax + options.callsPerConnectionMax,
+      interceptors: [
+        partialMessageInterceptor(options.partialBytesMax),
+        ...(access === undefined ? [] : [accessInterceptor(access, this.#port, scopes)]),
+      ],
+    });
+    allowResets(this.#server);
+    addLogService(this.#server, { ...settings, options, gate: this.#gate });
+    addClusterService(this.#server, cluster, this.#gate, settings.backups);
+    this.#health = new Health(this.#server, this.#gate, {
+      clock,
+      isReady: () => cluster.readiness().ready,
+    });
+    addReflection(this.#server, this.#gate);
+    settings.addServices?.(this.#server);
+  }
+
+  /** The number of open streams. */
+  get streams(): number {
+    return this.#gate.streams;
+  }
+
+  /**
+   * Starts to listen. Port 0 stands for any free port. The health service answers NOT_SERVING until
+   * `setServing(true)`.
+   *
+   * @throws ProglogError `unavailable` that names the address if it can't be bound.
+   */
+  async listen(host: string, port: number): Promise<Address> {
+    const address = formatAddress({ host, port });
+    const bound = await this.#bind({ host, port }).catch((error: unknown) => {
+      const message = error instanceof Error ? error.message : String(error);
+      throw new ProglogError("unavailable", bindFailure(message, address), { cause: error });
+    });
+    enlargeServerWindow(this.#server, (reason) =>
+      this.#logger.warn({ reason }, "rpc-small-window"),
+    );
+    for (const listener of listenersOf(this.#server)) {
+      listener.maxConnections = this.#options.connectionsMax;
+      this.#port.attach(listener);
+    }
+    this.#logger.info({ host, port: bound }, "rpc-listening");
+    return { host, port: bound };
+  }
+
+  async #bind({ host, port }: Address): Promise<number> {
+    // Try the address first, because grpc-js writes to stderr if it can't bind.
+    if (port !== 0) await tryBind({ host, port });
+    return await new Promise<number>((resolve, reject) => {
+      const address = formatAddress({ host, port });
+      const credentials = ServerCredentials.createInsecure();
+      this.#server.bindAsync(address, credentials, (error, boundPort) => {
+        if (error === null) resolve(boundPort);
+        else reject(error);
+      });
+    });
+  }
+
+  /** With false, the health service answers NOT_SERVING even if the node is ready. */
+  setServing(serving: boolean): void {
+    if (this.#closed === undefined) this.#health.setServing(serving);
+  }
+
+  /**
+   * Stops the server. The health service answers NOT_SERVING, streams end with `unavailable`, and
+   * calls under way may finish. After `closeTimeoutMs`, or `withinMs` if that's less, the remaining
+   * calls are cut off. It's safe to call this method again.
+   */
+  close(withinMs = Infinity): Promise<void> {
+    this.#closed ??= this.#close(Math.min(withinMs, this.#options.closeTimeoutMs));
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(timeoutMs: number): Promise<void> {
+    this.#health.setServing(false);
+    this.#gate.close();
+    this.#port.close();
+    await new Promise<void>((resolve) => {
+      const timer = this.#clock.setTimer(timeoutMs, () => {
+        this.#logger.warn({ streams: this.#gate.streams }, "rpc-close-cut-calls");
+        this.#server.forceShutdown();
+        resolve();
+      });
+      this.#server.tryShutdown(() => {
+        timer.cancel();
+        // grpc-js keeps idle sessions open until this call.
+        this.#server.forceShutdown();
+        resolve();
+      });
+    });
+  }
+}
+
+/** Rejects with the reason if the address can't be bound. */
+async function tryBind({ host, port }: Address): Promise<void> {
+  const probe = createServer();
+  await new Promise<void>((resolve, reject) => {
+    probe.once("error", reject);
+    probe.listen({ host, port }, () => probe.close(() => resolve()));
+  });
+}
+
+function bindFailure(message: string, address: string): string {
+  if (message.includes("EADDRINUSE")) {
+    return `The gRPC address ${address} is in use; free it or choose another address.`;
+  }
+  if (message.includes("EACCES")) {
+    return `This user may not bind the gRPC address ${address}; choose port 1024 or higher.`;
+  }
+  if (message.includes("EADDRNOTAVAIL") || message.includes("ENOTFOUND")) {
+    return `The gRPC address ${address} isn't an address of this host.`;
+  }
+  return `The gRPC address ${address} can't be bound: ${message}.`;
+}

@@ -1,0 +1,502 @@
+/**
+ * The cluster as people and nodes use it: its members, how nodes join and leave, and who leads.
+ *
+ * Only the leader makes changes. Other nodes pass requests on to it. Before the leader adds a node,
+ * it connects to the node's address ("dials it back"). So a wrong address causes an error, instead
+ * of adding a member that never answers.
+ */
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import { assertNever } from "../../common/assert.js";
+import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
+import type { LeaderHint } from "../../common/errors.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Tags } from "../../common/tags.js";
+import type { ConfigurationChange, Member } from "../../raft/index.js";
+import { refusalError } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { Introduction, Transport } from "../../replica/transport.js";
+import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
+import type {
+  ClusterService,
+  ClusterStatus,
+  FormAnswer,
+  FormRequest,
+  JoinReceipt,
+  JoinRequest,
+  MembershipPage,
+  MembershipRange,
+  MemberStatus,
+  NodeIdentity,
+  Readiness,
+} from "../api.js";
+import { Departures } from "./departures.js";
+import type { ExplainingParts } from "../explain/gather.js";
+import { Explaining } from "../explain/gather.js";
+import type { Explanation } from "../explain/types.js";
+import { leaderHint, noLeaderError } from "../leader.js";
+import type { MembershipHistory } from "./membership-history.js";
+import { timeOf } from "./membership-history.js";
+import type { PeerCalls } from "../peer-calls.js";
+
+export interface ClusterParts {
+  readonly replica: Replica;
+  readonly peers: PeerCalls;
+  readonly transport: Transport;
+  readonly clock: Clock;
+  /** This node, with the addresses that it advertises. */
+  readonly self: Introduction;
+  readonly clusterId: () => string | null;
+  /** Answers another new node. Returns undefined unless this node may still form a cluster. */
+  readonly hearForming: (request: FormRequest) => Promise<FormAnswer> | undefined;
+  /** The minimum election timeout. A shorter silence is no sign of a failure. */
+  readonly electionTimeoutMs: number;
+  readonly explaining: ExplainingParts;
+  readonly history: MembershipHistory;
+}
+
+/** How long a change waits for an earlier change to be committed. */
+const changePatienceMs = 8000;
+const changeRetryMs = 50;
+/** A leader counts as ready if fewer committed entries than this wait to be applied. */
+const leaderBehindMax = 1000;
+/** A follower that is at most this many election timeouts behind its leader counts as ready. */
+const lagTimeouts = 5;
+
+export class Cluster implements ClusterService {
+  readonly #parts: ClusterParts;
+  readonly #explaining: Explaining;
+  readonly #departures: Departures;
+  /** The promotion of a learner that is under way because all voters are stopping. */
+  #keeping: Promise<void> | undefined;
+
+  constructor(parts: ClusterParts) {
+    this.#parts = parts;
+    const { replica, clock, peers } = parts;
+    this.#departures = new Departures(clock);
+    this.#explaining = new Explaining({
+      replica,
+      clock,
+      peers,
+      ...parts.explaining,
+      status: () => this.localStatus(),
+    });
+  }
+
+  identify(): NodeIdentity {
+    return { clusterId: this.#parts.clusterId(), member: this.#parts.self };
+  }
+
+  async form(request: FormRequest): Promise<FormAnswer> {
+    const { hearForming, self, clusterId } = this.#parts;
+    const none = { clusterId: null, isForming: false, member: self, view: [], pledge: null };
+    const answer = (clusterId() === null ? await hearForming(request) : undefined) ?? none;
+    // In the meantime, this node may have joined a cluster or founded one.
+    const own = clusterId();
+    return own === null ? answer : { ...answer, clusterId: own, isForming: false };
+  }
+
+  async status(): Promise<ClusterStatus> {
+    const leader = leaderHint(this.#parts.replica);
+    if (leader === undefined || this.#parts.replica.isLeader) return this.localStatus();
+    try {
+      const status = await this.#parts.peers.status(leader.rpcAddr);
+      // This node knows its own state better than the leader does.
+      const { node, appliedIndex, startOffset, endOffset } = this.localStatus();
+      // A leader of release 0.1.0 doesn't know any tags.
+      const members = status.members.map((member) => ({ tags: this.tagsOf(member.id), ...member }));
+      const own = { node, appliedIndex, startOffset, endOffset };
+      return { ...status, ...own, members, source: "leader" };
+    } catch {
+      return this.localStatus();
+    }
+  }
+
+  localStatus(): ClusterStatus {
+    const { replica, self } = this.#parts;
+    const raft = replica.status();
+    const { hasQuorum } = replica.contact();
+    const { startOffset, endOffset } = replica.commitLog;
+    return {
+      clusterId: this.#parts.clusterId(),
+      node: { id: self.id, name: self.name },
+      term: raft.term,
+      leader: leaderHint(replica) ?? null,
+      quorum: hasQuorum,
+      readOnly: !hasQuorum || (replica.isLeader && replica.isDiskLow),
+      commitIndex: raft.commitIndex,
+      appliedIndex: replica.appliedIndex,
+      startOffset,
+      endOffset,
+      source: replica.isLeader ? "leader" : "local",
+      members: this.#members(),
+    };
+  }
+
+  #members(): MemberStatus[] {
+    const { configuration } = this.#parts.replica.status();
+    const voters = configuration.voters.map((member) => this.#memberStatus(member, true));
+    const learners = configuration.learners.map((member) => this.#memberStatus(member, false));
+    return [...voters, ...learners];
+  }
+
+  #memberStatus(member: Member, voter: boolean): MemberStatus {
+    const { replica, transport, clock, self, electionTimeoutMs, history } = this.#parts;
+    const raft = replica.status();
+    const { id, name, rpcAddr, httpAddr } = replica.addresses.current(member);
+    const isSelf = id === self.id;
+    const heard = transport.lastContact(id);
+    const lastContactMs = isSelf ? 0 : heard === undefined ? null : clock.now() - heard;
+    const follower = raft.followers.find((candidate) => candidate.id === id);
+    const matchIndex = isSelf ? raft.durableIndex : (follower?.matchIndex ?? null);
+    const isLeader = raft.leaderId === id;
+    const since = history.since(id);
+    return {
+      id,
+      name,
+      rpcAddr,
+      httpAddr,
+      voter,
+      matchIndex,
+      role: isLeader ? "leader" : voter ? "follower" : "learner",
+      alive: isSelf || (lastContactMs !== null && lastContactMs <= 2 * electionTimeoutMs),
+      lag: matchIndex === null ? null : Math.max(0, raft.commitIndex - matchIndex),
+      lastContactMs: lastContactMs === null ? null : Math.round(lastContactMs),
+      roleSince: since === undefined ? null : timeOf(since.roleMs),
+      aliveSince: since?.aliveMs === undefined ? null : timeOf(since.aliveMs),
+      tags: this.tagsOf(id),
+    };
+  }
+
+  /** The tags of a member, which it announces when it connects. */
+  tagsOf(id: string): Tags {
+    const { self, replica } = this.#parts;
+    return (id === self.id ? self.tags : replica.addresses.heard(id)?.tags) ?? {};
+  }
+
+  readiness(): Readiness {
+    const { replica, clusterId, electionTimeoutMs } = this.#parts;
+    const { leaderId, commitIndex } = replica.status();
+    const { isLeader } = replica;
+    const behind = isLeader ? commitIndex - replica.appliedIndex : replica.lag.entries;
+    const isLevel = isLeader
+      ? behind < leaderBehindMax
+      : replica.lag.ms <= lagTimeouts * electionTimeoutMs;
+    const isCaughtUp = leaderId !== null && commitIndex > 0 && isLevel;
+    const leader = leaderId === null ? "the leader is not known" : "known";
+    const isTold = isCaughtUp || (leaderId !== null && behind > 0);
+    const lag = isTold ? `${String(behind)} entries behind` : "not known to have caught up";
+    const checks = [
+      { name: "cluster", ok: clusterId() !== null, detail: clusterId() ?? "not joined yet" },
+      { name: "leader", ok: leaderId !== null, detail: leader },
+      { name: "caught-up", ok: isCaughtUp, detail: lag },
+    ];
+    return { ready: checks.every((check) => check.ok), checks };
+  }
+
+  async explain(): Promise<Explanation> {
+    return this.#explaining.whole();
+  }
+
+  events(range: MembershipRange): MembershipPage {
+    return this.#parts.history.page(range);
+  }
+
+  async localExplanation(): Promise<Explanation> {
+    return this.#explaining.local();
+  }
+
+  async join(request: JoinRequest): Promise<JoinReceipt> {
+    const { replica } = this.#parts;
+    if (!replica.isLeader && leaderHint(replica) === undefined) await this.#findMoved(request);
+    const leader = this.#otherLeader();
+    if (leader !== undefined) return this.#parts.peers.join(leader.rpcAddr, request);
+    const clusterId = this.#ownCluster(request);
+    const known = this.#find(request.member.id);
+    this.#departures.cancel(request.member.id);
+    if (known === undefined) {
+      if (request.wasMember) await this.#refuseRemoved(request.member);
+      await this.#dialBack(request.member);
+      await this.#configure({ type: "addLearner", member: request.member }, () =>
+        this.#refuseOld(request.member),
+      );
+      // Tells the leader the node's tags before the node connects.
+      replica.hearAddress(request.member);
+    } else if (hasMoved(known, request.member)) {
+      await this.#refuseCopy(known, request.member);
+      await this.#dialBack(request.member);
+      await this.#configure({ type: "update", member: request.member });
+    } else {
+      // The member is back at its configured address, but this node may still be using another
+      // address that the member reported earlier.
+      if (hasMoved(replica.addresses.current(known), request.member)) {
+        await this.#dialBack(request.member);
+        replica.hearAddress(request.member);
+      }
+      // Answer only when the membership can't be undone. Otherwise the node could be told that it's
+      // a member, lose its membership, and then count as removed.
+      await this.#settle();
+      if (this.#find(request.member.id) === undefined) throw membersChanging();
+    }
+    const { configuration } = this.#parts.replica.status();
+    return { clusterId, members: [...configuration.voters, ...configuration.learners] };
+  }
+
+  /**
+   * A node that was a member and isn't one any more has been removed. Its id is never used again,
+   * because nobody knows what happened to its disk (rule R-M8). A node that gets this error stops.
+   * So the leader first confirms that it still leads, and that the configuration can't be undone.
+   *
+   * @throws ProglogError member-removed; cannot-confirm or unavailable if the removal isn't
+   *   certain.
+   */
+  async #refuseRemoved({ id, name }: Member): Promise<void> {
+    await this.#settle();
+    if (this.#find(id) !== undefined) throw membersChanging();
+    const what = `Node ${name} (${id}) was removed from cluster ${this.#parts.clusterId() ?? ""}`;
+    const remedy =
+      "To have it join as a new node, start it with an empty data directory and --join";
+    throw new ProglogError("member-removed", `${what}. ${remedy}.`);
+  }
+
+  /**
+   * Refuses a node of a release that doesn't know the cluster's disk format. The node would stop at
+   * the first entry that it doesn't know.
+   *
+   * @throws ProglogError unsafe-change
+   */
+  #refuseOld({ name, format = 1 }: Introduction): void {
+    const { replica } = this.#parts;
+    if (format < replica.format) {
+      const needed = `disk format ${String(replica.format)}, which this cluster uses`;
+      const detail = `Node ${name} runs a release without ${needed}. Upgrade it first.`;
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
+    // An entry of an earlier leader may still raise the format.
+    if (format < formatVersionMax && !replica.hasAppliedInTerm)
+      throw refusalError("no-commit-in-term");
+  }
+
+  /**
+   * If a member still runs at its old address, it hasn't moved. The node that claims to be this
+   * member was then started from a copy of the member's data directory. Two nodes that vote under
+   * the same id could elect a leader that lacks acknowledged records.
+   *
+   * @throws ProglogError member-removed, which makes the copy stop.
+   */
+  async #refuseCopy(known: Member, { id, name, rpcAddr }: Member): Promise<void> {
+    const found = await this.#parts.peers.identify(known.rpcAddr).catch(() => undefined);
+    // The same node may be reachable at both addresses. In that case, it advertises the new
+    // address.
+    if (found?.member.id !== id || found.member.rpcAddr === rpcAddr) return;
+    const what = `Node ${name} at ${rpcAddr} is a copy of ${known.name} (${id}), which runs at`;
+    const remedy =
+      "To have it join as a new node, start it with an empty data directory and --join";
+    throw new ProglogError("member-removed", `${what} ${known.rpcAddr}. ${remedy}.`);
+  }
+
+  /**
+   * Makes sure that this node has the latest configuration, and that this configuration can't be
+   * undone.
+   *
+   * @throws ProglogError cannot-confirm; unavailable while a change isn't committed.
+   */
+  async #settle(): Promise<void> {
+    const { replica } = this.#parts;
+    await replica.confirm();
+    const { configurationIndex, commitIndex } = replica.status();
+    if (configurationIndex > commitIndex) throw membersChanging();
+  }
+
+  /**
+   * Without a leader, a member's new address can't be recorded in the configuration. But this node
+   * can remember the address, and reach the member there. So members that have all moved can find
+   * each other and elect a leader.
+   */
+  async #findMoved(request: JoinRequest): Promise<void> {
+    const { replica, clusterId } = this.#parts;
+    const { member } = request;
+    const known = this.#find(member.id);
+    const isOurs = request.clusterId !== null && request.clusterId === clusterId();
+    if (!isOurs || known === undefined) return;
+    // If a node that runs on a copy of the member's data has already called this node, the copy's
+    // address counts as the member's current address. So the configured address is compared, too.
+    const places = [known, replica.addresses.current(known)];
+    if (!places.some((place) => hasMoved(place, member))) return;
+    // Refuse a copy. Otherwise it could cast a second vote in the member's name.
+    await Promise.all([this.#refuseCopy(known, member), this.#dialBack(member)]);
+    replica.hearAddress(member);
+  }
+
+  /** The leader; undefined if it's this node. @throws ProglogError if there is no leader. */
+  #otherLeader(): LeaderHint | undefined {
+    const { replica } = this.#parts;
+    if (replica.isLeader) return undefined;
+    const leader = leaderHint(replica);
+    if (leader === undefined) throw noLeaderError(replica);
+    return leader;
+  }
+
+  #ownCluster({ clusterId: theirs, member }: JoinRequest | NodeIdentity): string {
+    const ours = this.#parts.clusterId();
+    if (ours === null) throw noLeaderError(this.#parts.replica);
+    if (theirs === null || theirs === ours) return ours;
+    const ids = `Node ${member.name} belongs to cluster ${theirs}, but this is cluster ${ours}`;
+    const detail = `${ids}. Clusters never merge. Start it with an empty data directory.`;
+    throw new ProglogError("wrong-cluster", detail, { fields: { clusterId: ours } });
+  }
+
+  #find(id: string): Member | undefined {
+    const { voters, learners } = this.#parts.replica.status().configuration;
+    return [...voters, ...learners].find((member) => member.id === id);
+  }
+
+  /** Checks that the node answers at its address, and is who it claims to be (rule R-M8). */
+  async #dialBack(member: Member): Promise<void> {
+    const identity = await this.#identifyAt(member.rpcAddr);
+    this.#ownCluster(identity);
+    if (identity.member.id === member.id) return;
+    const found = `${identity.member.name} (${identity.member.id})`;
+    const wanted = `${member.name} (${member.id})`;
+    const who = `${found} answers at ${member.rpcAddr}, not ${wanted}`;
+    const detail = `${who}. Check --advertise-rpc-addr.`;
+    throw new ProglogError("member-unreachable", detail, { retryable: false });
+  }
+
+  async #identifyAt(rpcAddr: string): Promise<NodeIdentity> {
+    try {
+      return await this.#parts.peers.identify(rpcAddr);
+    } catch (error) {
+      const { code, message } = ProglogError.from(error);
+      const remedy = "Give it the access file and the authority of this cluster.";
+      const detail =
+        code === "unauthenticated"
+          ? `The node at ${rpcAddr} refuses the leader. ${message} ${remedy}`
+          : `No node answers at ${rpcAddr}. ${message} Check that the leader can reach it.`;
+      throw new ProglogError("member-unreachable", detail, { cause: error });
+    }
+  }
+
+  /**
+   * Makes one change at a time. Waits a little if an earlier change isn't committed yet.
+   *
+   * @param check Throws if the change isn't wanted any more.
+   */
+  async #configure(change: ConfigurationChange, check = (): void => undefined): Promise<void> {
+    const { replica, clock } = this.#parts;
+    const deadline = clock.now() + changePatienceMs;
+    for (;;) {
+      try {
+        check();
+        await replica.changeConfiguration(change);
+        return;
+      } catch (error) {
+        const { code, retryable } = ProglogError.from(error);
+        if (code !== "unsafe-change" || !retryable || clock.now() > deadline) throw error;
+      }
+      await sleep(clock, changeRetryMs);
+    }
+  }
+
+  async change(change: ClusterChange): Promise<ChangeAnswer> {
+    const leader = this.#otherLeader();
+    if (leader !== undefined) return this.#parts.peers.change(leader.rpcAddr, change);
+    switch (change.type) {
+      case "add":
+        return this.#add(change.rpcAddr);
+      case "remove":
+      case "promote":
+        await this.#configure(change);
+        return undefined;
+      case "demote":
+        await this.#configure({ ...change, isStandby: true });
+        return undefined;
+      case "leave":
+        await this.#letLeave(change.id);
+        return undefined;
+      case "transfer":
+        await this.#parts.replica.transfer(change.id);
+        return undefined;
+      default:
+        return assertNever(change, "the change of the cluster");
+    }
+  }
+
+  async #add(rpcAddr: string): Promise<Member> {
+    const { clusterId, member } = await this.#identifyAt(rpcAddr);
+    await this.join({ clusterId, member, wasMember: clusterId !== null });
+    return member;
+  }
+
+  async #letLeave(id: string): Promise<void> {
+    // A node that isn't a member can't leave, so nothing is remembered about it.
+    if (await this.#isOut(id)) return;
+    if (id !== this.#parts.self.id) return this.#departures.answer(this.#takeOut(id));
+    await this.#departures.announce(id);
+    await this.#departures.othersAnswered();
+    await this.#takeOut(id);
+  }
+
+  /**
+   * True if the node isn't a member, and this is final. A leaving node stops when it gets this
+   * answer, so its removal must be committed first. Otherwise the next leader might not know of the
+   * removal, and would still count the stopped node as a voter.
+   *
+   * @throws ProglogError unavailable, with the outcome `unknown`, while the removal can be undone.
+   */
+  async #isOut(id: string): Promise<boolean> {
+    if (this.#find(id) !== undefined) return false;
+    try {
+      await this.#settle();
+    } catch (cause) {
+      const detail = "The member is being removed. Ask again.";
+      const retryAfterMs = changeRetryMs;
+      throw new ProglogError("unavailable", detail, { outcome: "unknown", retryAfterMs, cause });
+    }
+    return this.#find(id) === undefined;
+  }
+
+  /** Removes a member that is stopping, once it's known which others are stopping too. */
+  async #takeOut(id: string): Promise<void> {
+    await this.#departures.announce(id);
+    if (!this.#parts.replica.isLeader) throw noLeaderError(this.#parts.replica);
+    if (await this.#isOut(id)) return;
+    if (this.#departures.isLeaving(id)) await this.#keepVoter();
+    await this.#configure({ type: "remove", id }, () => {
+      if (this.#departures.isLeaving(id)) return;
+      const detail = "The member has come back, so it stays.";
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    });
+  }
+
+  /** If all voters are stopping, promotes a learner that stays. */
+  async #keepVoter(): Promise<void> {
+    const stayers = this.#departures.stayers(this.#members());
+    if (stayers.some(({ voter }) => voter)) return;
+    const { learners } = this.#parts.replica.status().configuration;
+    const isStandby = ({ id }: MemberStatus): boolean =>
+      learners.some((learner) => learner.id === id && learner.isStandby === true);
+    const lagOf = ({ lag }: MemberStatus): number => lag ?? Infinity;
+    const heirs = stayers.filter((stayer) => !isStandby(stayer));
+    const [heir] = heirs.sort((one, other) => lagOf(one) - lagOf(other));
+    if (heir === undefined) {
+      const detail = "Only learners that were demoted by hand would stay, so no member leaves.";
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
+    this.#keeping ??= this.#configure({ type: "promote", id: heir.id }).finally(() => {
+      this.#keeping = undefined;
+    });
+    await this.#keeping;
+  }
+}
+
+function membersChanging(): ProglogError {
+  const detail = "The members are being changed. Ask again.";
+  return new ProglogError("unavailable", detail, { retryAfterMs: changeRetryMs });
+}
+
+function hasMoved(known: Member, now: Member): boolean {
+  return (
+    known.rpcAddr !== now.rpcAddr || known.httpAddr !== now.httpAddr || known.name !== now.name
+  );
+}

@@ -1,0 +1,372 @@
+/**
+ * The cursor service on top of this node's replica: the offsets that readers have reached, and who
+ * has claimed each cursor.
+ *
+ * A holder that doesn't renew its claim loses it. The leader notes when it last heard from each
+ * holder, but only in memory. To end a claim, the leader appends an entry. A new leader restarts
+ * the timeout of each claim, so a change of leader alone never ends a claim.
+ *
+ * Changes that come in the same turn of the event loop share an entry.
+ */
+import { present } from "../../common/assert.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
+import { cursorError } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { CursorRow } from "../../storage/checkpoint/checkpoint.js";
+import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
+import { leaderHint, noLeaderError, notApplied } from "../leader.js";
+import type { PeerCalls } from "../peer-calls.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { checkName } from "../logs/replicated-logs.js";
+import { waitForCall } from "../waiting.js";
+
+/** How long a claim lasts without a renewal. */
+export const claimMs = 30_000;
+const cursorCountMax = 10_000;
+/** How often a leader looks for holders that have fallen silent. */
+const lookMs = 1000;
+const waitMsMax = 300_000;
+const holderPattern = /^[^\p{Cc}\p{Cs}]{1,200}$/u;
+
+export interface CursorsParts {
+  readonly replica: Replica;
+  readonly logs: ReplicatedLogs;
+  readonly peers: Pick<PeerCalls, "changeCursor">;
+  readonly clock: Clock;
+  /** How long a claim lasts without a renewal; default 30 seconds. */
+  readonly claimMs?: number | undefined;
+  /** Maximum number of cursors in the cluster; default 10 000. */
+  readonly cursorsMax?: number | undefined;
+}
+
+interface Gathered {
+  readonly change: CursorChange;
+  readonly resolve: (answer: CursorAnswer) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+export class Cursors implements CursorsService {
+  readonly #parts: CursorsParts;
+  #gathered: Gathered[] = [];
+  /**
+   * By the number of a cursor: when its holder was last heard from, and the epoch of the claim.
+   * Only the leader fills this map.
+   */
+  readonly #heard = new Map<number, { readonly epoch: number; readonly ms: number }>();
+  /** By the number of a cursor: the callers that wait to claim it. The first one is next. */
+  readonly #lines = new Map<number, object[]>();
+  /** Creations that are proposed but not answered, by log and name. */
+  readonly #creating = new Map<string, Promise<CursorRow>>();
+  #leadsSinceMs: number | undefined;
+  #timer: Timer | undefined;
+  readonly #unsubscribe: () => void;
+
+  constructor(parts: CursorsParts) {
+    this.#parts = parts;
+    this.#unsubscribe = parts.replica.onChange(() => this.#watch());
+  }
+
+  /** Stops checking for expired claims. */
+  close(): void {
+    this.#unsubscribe();
+    this.#timer?.cancel();
+    this.#leadsSinceMs = undefined;
+  }
+
+  async list(log: string, logId?: number): Promise<readonly CursorDescription[]> {
+    const { replica, logs } = this.#parts;
+    // Without a leader, no cursor moves, and operators still want to see them.
+    if (leaderHint(replica) !== undefined) await logs.confirm();
+    const { id } = await logs.find(log, logId);
+    const rows = replica.cursors.rows().filter((row) => row.log === id);
+    return rows.map((row) => this.#describe(log, row));
+  }
+
+  async find(log: string, name: string, logId?: number): Promise<CursorDescription> {
+    const { replica, logs } = this.#parts;
+    checkName(log);
+    // Cursors move, and the name may belong to another log by now.
+    await logs.confirm();
+    const { id } = await logs.find(log, logId);
+    const row = replica.cursors.find(id, name);
+    if (row === undefined) throw cursorError({ row, fault: "unknown" });
+    return this.#describe(log, row);
+  }
+
+  #describe(log: string, row: CursorRow): CursorDescription {
+    const { logs } = this.#parts.replica;
+    const { name, offset, epoch, holder, movedMs } = row;
+    const exists = row.log === 0 || logs.has(row.log);
+    const { endOffset } = exists
+      ? logs.stateOf(row.log === 0 ? undefined : row.log)
+      : { endOffset: offset };
+    const lag = Math.max(0, endOffset - offset);
+    const movedAt = new Date(movedMs).toISOString();
+    return {
+      log,
+      name,
+      id: row.cursor,
+      offset,
+      lag,
+      holder: holder === "" ? null : holder,
+      epoch,
+      movedAt,
+    };
+  }
+
+  async change(request: CursorRequest, signal?: AbortSignal): Promise<CursorDescription> {
+    const { replica, peers, logs } = this.#parts;
+    if (request.type === "claim" && !holderPattern.test(request.holder)) {
+      const detail = "The holder must be a string of 1 to 200 characters without line breaks.";
+      throw new ProglogError("invalid-request", detail);
+    }
+    if (!replica.isLeader) {
+      const leader = leaderHint(replica);
+      if (leader === undefined) throw noLeaderError(replica);
+      return peers.changeCursor(leader, request, signal);
+    }
+    await logs.catchUp();
+    await logs.formats.raise();
+    return this.#describe(request.log, await this.#change(request, signal));
+  }
+
+  async #change(request: CursorRequest, signal: AbortSignal | undefined): Promise<CursorRow> {
+    const { log, known } = await this.#meant(request);
+    if (request.type === "put" && request.id === undefined) return this.#put(log, request, known);
+    if (known === undefined) throw cursorError({ row: known, fault: "unknown" });
+    const { cursor } = known;
+    switch (request.type) {
+      case "put":
+        return this.#put(log, request, known);
+      case "delete":
+        return this.#apply({ type: "delete", cursor });
+      case "release":
+        return this.#apply({ type: "release", cursor, epoch: request.epoch });
+      case "claim":
+        if (request.epoch === undefined) {
+          const held = await this.#claim(cursor, request, signal);
+          // If the caller has gone meanwhile, release the claim, because nobody would renew it.
+          if (signal?.aborted === true) await this.#release(held);
+          signal?.throwIfAborted();
+          return held;
+        }
+        return this.#renew(cursor, request.epoch);
+    }
+  }
+
+  /**
+   * The log that a request is about, and the cursor if it exists. If there is such a cursor, the
+   * request leads to an entry, or the leader confirms its answer later. Otherwise it's confirmed
+   * here.
+   */
+  async #meant(
+    request: CursorRequest,
+  ): Promise<{ readonly log: number; readonly known: CursorRow | undefined }> {
+    const { replica, logs } = this.#parts;
+    for (let isConfirmed = false; ; isConfirmed = true) {
+      const { id: log } = await logs.find(request.log, request.logId).catch(notApplied);
+      const row = replica.cursors.find(log, request.name);
+      const known = request.id === undefined || row?.cursor === request.id ? row : undefined;
+      if (known !== undefined || isConfirmed) return { log, known };
+      await logs.confirmLead();
+    }
+  }
+
+  /**
+   * A renewal has no entry. If a replaced leader granted it, the holder would go on while the new
+   * leader gives the cursor to somebody else.
+   */
+  async #renew(cursor: number, epoch: number): Promise<CursorRow> {
+    const { replica, logs } = this.#parts;
+    await logs.confirmLead();
+    const row = replica.cursors.row(cursor);
+    if (row === undefined) throw cursorError({ row, fault: "unknown" });
+    if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
+    this.#noteHeard(row);
+    return row;
+  }
+
+  async #put(
+    log: number,
+    request: CursorRequest & { readonly type: "put" },
+    known: CursorRow | undefined,
+  ): Promise<CursorRow> {
+    const { name, offset, epoch = 0, reset = false, from } = request;
+    const row = known ?? (await this.#create({ type: "create", log, name, offset }));
+    // Somebody else may have created the cursor at the same time, and claimed or moved it already.
+    if (known === undefined && (reset ? row.offset === offset : row.offset >= offset)) return row;
+    const { cursor } = row;
+    if (reset) return this.#apply({ type: "set", cursor, offset, epoch });
+    if (from === undefined || this.#parts.replica.appliedFormat >= 3) {
+      return this.#apply({ type: "move", cursor, offset, epoch, from });
+    }
+    // Older members would ignore `from`, so the leader checks it alone.
+    if (row.offset >= from) return this.#apply({ type: "move", cursor, offset, epoch });
+    await this.#parts.logs.confirmLead();
+    throw cursorError({ row, fault: "moved" });
+  }
+
+  async #create(change: CursorChange & { readonly type: "create" }): Promise<CursorRow> {
+    const { logs, replica, cursorsMax = cursorCountMax } = this.#parts;
+    checkName(change.name, "cursor");
+    logs.formats.requireLogs();
+    const key = `${String(change.log)}/${change.name}`;
+    const other = this.#creating.get(key);
+    if (other === undefined && replica.cursors.size + this.#creating.size >= cursorsMax) {
+      const detail = `The cluster has reached its limit of ${String(cursorsMax)} cursors.`;
+      const retryable = replica.cursors.size < cursorsMax;
+      throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });
+    }
+    const creating = this.#apply(change);
+    this.#creating.set(key, creating);
+    try {
+      return await creating;
+    } finally {
+      if (this.#creating.get(key) === creating) this.#creating.delete(key);
+    }
+  }
+
+  /** Claims a cursor as soon as nobody else holds it, in the order of the calls. */
+  async #claim(
+    cursor: number,
+    { holder, waitMs = 0 }: CursorRequest & { readonly type: "claim" },
+    signal: AbortSignal | undefined,
+  ): Promise<CursorRow> {
+    const { replica, clock } = this.#parts;
+    const deadline = clock.now() + Math.min(waitMs, waitMsMax);
+    const place = {};
+    const line = this.#lines.get(cursor) ?? [];
+    this.#lines.set(cursor, line);
+    line.push(place);
+    try {
+      for (;;) {
+        const row = replica.cursors.row(cursor);
+        if (row === undefined) throw cursorError({ row, fault: "unknown" });
+        if (row.holder === "" && line[0] === place) {
+          const claimed = await this.#tryApply({ type: "claim", cursor, holder, epoch: row.epoch });
+          if (claimed.fault === undefined) {
+            const held = present(claimed.row, "a claimed cursor exists");
+            this.#noteHeard(held);
+            return held;
+          }
+          continue;
+        }
+        this.#watch();
+        const timeoutMs = deadline - clock.now();
+        const isFree = (): boolean => {
+          const now = replica.cursors.row(cursor);
+          return now === undefined || (now.holder === "" && line[0] === place);
+        };
+        const subscribe = (listener: () => void): (() => void) => {
+          const ends = [
+            replica.onApplied(() => {
+              if (isFree()) listener();
+            }),
+            replica.onChange(() => {
+              if (!replica.isLeader) listener();
+            }),
+          ];
+          return () => {
+            for (const end of ends) end();
+          };
+        };
+        const end =
+          timeoutMs <= 0 ? "timeout" : await waitForCall(clock, subscribe, { timeoutMs, signal });
+        signal?.throwIfAborted();
+        if (!replica.isLeader) throw noLeaderError(replica);
+        if (end === "timeout") {
+          await this.#parts.logs.confirmLead();
+          if (isFree()) continue;
+          throw cursorError({ row: replica.cursors.row(cursor), fault: "taken" });
+        }
+      }
+    } finally {
+      line.splice(line.indexOf(place), 1);
+      if (line.length === 0) this.#lines.delete(cursor);
+    }
+  }
+
+  /** @throws ProglogError if the change has no effect. */
+  async #apply(change: CursorChange): Promise<CursorRow> {
+    const { row, fault } = await this.#tryApply(change);
+    if (row === undefined || fault !== undefined) throw cursorError({ row, fault });
+    return row;
+  }
+
+  async #tryApply(change: CursorChange): Promise<CursorAnswer> {
+    return new Promise((resolve, reject) => {
+      this.#gathered.push({ change, resolve, reject });
+      if (this.#gathered.length === 1) this.#parts.clock.defer(() => void this.#propose());
+    });
+  }
+
+  async #propose(): Promise<void> {
+    const gathered = this.#gathered;
+    this.#gathered = [];
+    try {
+      const answers = await this.#parts.replica.changeCursors(gathered.map(({ change }) => change));
+      for (const [at, { resolve }] of gathered.entries()) {
+        resolve(present(answers[at], "each change has an answer"));
+      }
+    } catch (error) {
+      for (const { reject } of gathered) reject(error);
+    }
+  }
+
+  #noteHeard({ cursor, epoch }: CursorRow): void {
+    this.#heard.set(cursor, { epoch, ms: this.#parts.clock.now() });
+    this.#watch();
+  }
+
+  /** While this node leads, watches the holders, if there are any. */
+  #watch(): void {
+    const { replica, clock } = this.#parts;
+    if (!replica.isLeader) {
+      this.#leadsSinceMs = undefined;
+      this.#heard.clear();
+      return;
+    }
+    this.#leadsSinceMs ??= clock.now();
+    if (this.#timer !== undefined || this.#held().length === 0) return;
+    this.#timer = clock.setTimer(lookMs, () => {
+      this.#timer = undefined;
+      this.#releaseSilent();
+      this.#watch();
+    });
+  }
+
+  #held(): CursorRow[] {
+    return this.#parts.replica.cursors.rows().filter(({ holder }) => holder !== "");
+  }
+
+  #releaseSilent(): void {
+    if (this.#leadsSinceMs === undefined) return;
+    const { cursors } = this.#parts.replica;
+    for (const cursor of this.#heard.keys()) {
+      if (cursors.row(cursor) === undefined) this.#heard.delete(cursor);
+    }
+    for (const row of this.#held()) {
+      if (!this.#isSilent(row)) continue;
+      // If the entry is lost in a change of leader, the next leader releases the claim.
+      void this.#release(row);
+    }
+  }
+
+  async #release({ cursor, epoch }: CursorRow): Promise<void> {
+    await this.#tryApply({ type: "release", cursor, epoch }).catch(() => undefined);
+  }
+
+  /** True if the holder has lost its claim, even if the entry that says so isn't applied yet. */
+  #isSilent({ cursor, epoch }: CursorRow): boolean {
+    const nowMs = this.#parts.clock.now();
+    const heard = this.#heard.get(cursor);
+    const heardMs = heard?.epoch === epoch ? heard.ms : (this.#leadsSinceMs ?? nowMs);
+    return nowMs - heardMs > (this.#parts.claimMs ?? claimMs);
+  }
+}
+
+function isHeldWith(epoch: number, row: CursorRow): boolean {
+  return row.holder !== "" && row.epoch === epoch;
+}

@@ -1,0 +1,450 @@
+/**
+ * Describes the state of the cluster in sentences, from what one node knows. The description is a
+ * pure function of `ExplainFacts`.
+ *
+ * This module must never guess. If only another node can know something, explaining.ts asks that
+ * node. Each finding says what is going on, which member it's about, and what to do.
+ */
+import { quorumCount } from "../../raft/index.js";
+import type { RaftStatus } from "../../raft/index.js";
+import type { ClusterStatus, MemberStatus } from "../api.js";
+import type { MemberAddress } from "./addresses.js";
+import { explainAddresses } from "./addresses.js";
+import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
+import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
+
+/** Why a learner isn't a voter; `soon` if nothing prevents it. */
+export type PromotionBlock =
+  "standby" | "enough-voters" | "not-caught-up" | "odd-number-kept" | "soon";
+
+/** A certificate that expires soon, or has expired. */
+export interface ExpiringCertificate {
+  /** RFC 3339. */
+  readonly expiresAt: string;
+  readonly hasExpired: boolean;
+}
+
+/** What a node knows. */
+export interface ExplainFacts {
+  readonly status: ClusterStatus;
+  readonly raft: RaftStatus;
+  readonly votersMax: number;
+  readonly isDiskLow: boolean;
+  /** Number of sealed segments that are known to be damaged. */
+  readonly damagedCount: number;
+  /** How far the newest record's timestamp is ahead of this leader's clock. */
+  readonly timestampsAheadMs: number;
+  readonly certificate?: ExpiringCertificate | undefined;
+  /**
+   * The last index of the log a moment ago. If entries up to this index still aren't committed,
+   * commits have stalled.
+   */
+  readonly waitingIndex: number;
+  readonly addresses: readonly MemberAddress[];
+  readonly refusals: readonly VoteRefusal[];
+  /** Only meaningful on the leader. */
+  readonly promotionBlock: (learnerId: string) => PromotionBlock;
+}
+
+/**
+ * A member that lacks this many entries counts as behind. So does a node that has this many entries
+ * left to apply.
+ */
+const behindCountMax = 1000;
+
+/** Explains what a node knows by itself. */
+export function explainLocally(facts: ExplainFacts): Explanation {
+  const { status, refusals } = facts;
+  const { clusterId, node, term, leader, source } = status;
+  const found = [
+    ...explainSelf(facts),
+    ...explainClock(facts),
+    ...explainCertificate(facts),
+    ...explainLeadership(facts),
+    ...explainCommit(facts),
+    ...status.members.flatMap((member) => explainMember(facts, member)),
+    ...explainAddresses(facts.addresses, node.id),
+    ...explainVoters(facts),
+  ];
+  const findings = bySeverity(found);
+  return {
+    clusterId,
+    node,
+    term,
+    leader,
+    source,
+    findings,
+    refusals,
+    summary: summaryOf({ leader, term, findings, members: status.members }),
+    ifStopped: status.members
+      .filter(({ alive }) => alive)
+      .map((member) => ifStopped(status, member)),
+    asked: [],
+  };
+}
+
+/** The most important facts of an explanation, in a few sentences. */
+export function summaryOf({
+  leader,
+  term,
+  findings,
+  members,
+}: Pick<Explanation, "leader" | "term" | "findings"> & {
+  readonly members: readonly Pick<MemberStatus, "voter" | "alive">[];
+}): string {
+  const voters = members.filter(({ voter }) => voter);
+  const live = voters.filter(({ alive }) => alive).length;
+  const who = leader === null ? "No leader" : `${leader.name} leads in term ${String(term)}`;
+  const contact = `${String(live)} of ${counted(voters.length, "voter")} in contact`;
+  const errors = findings.filter(({ severity }) => severity === "error");
+  const warnings = findings.filter(({ severity }) => severity === "warning");
+  const [gravest] = errors.length > 0 ? errors : warnings;
+  if (gravest === undefined) return `${who}, ${contact}. Nothing needs to be done.`;
+  const more = errors.length + warnings.length - 1;
+  const rest = more === 0 ? "" : ` ${counted(more, "more finding")} below.`;
+  return `${who}, ${contact}. ${gravest.detail}${rest}`;
+}
+
+/** Findings about this node itself. */
+function explainSelf(facts: ExplainFacts): Finding[] {
+  const { status, raft, isDiskLow, damagedCount } = facts;
+  const { node: member } = status;
+  const findings: Finding[] = [];
+  if (status.clusterId === null) {
+    findings.push({
+      code: "not-joined",
+      severity: "error",
+      member,
+      detail: `${member.name} doesn't belong to a cluster yet: no member has accepted it.`,
+      action:
+        "Check that --join names the rpc addresses of running members, and that they can reach " +
+        "--advertise-rpc-addr. The log event join-refused says why joining failed.",
+    });
+  } else if (status.members.length > 0 && !status.members.some(({ id }) => id === member.id)) {
+    findings.push({
+      code: "not-a-member",
+      severity: "warning",
+      member,
+      detail: `${member.name} isn't a member of cluster ${status.clusterId}, as far as it knows.`,
+      action:
+        "If it left because of --leave-on-terminate, it joins again by itself once the other " +
+        "members run. If it was removed, stop it; it can join again with an empty directory.",
+    });
+  }
+  if (isDiskLow) {
+    const isLeader = raft.role === "leader";
+    const effect = isLeader
+      ? "it is the leader, so writes are refused with disk-full"
+      : "it votes and serves reads, but would refuse writes as the leader";
+    findings.push({
+      code: "disk-low",
+      severity: isLeader ? "error" : "warning",
+      member,
+      detail: `The disk of ${member.name} is nearly full: ${effect}.`,
+      action: isLeader
+        ? "Free some space on it, or transfer leadership to a member that has space."
+        : "Free some space on it. The node notices by itself.",
+    });
+  }
+  if (damagedCount > 0) {
+    findings.push({
+      code: "data-damaged",
+      severity: "warning",
+      member,
+      detail: `${member.name} has ${counted(damagedCount, "damaged segment")}.`,
+      action:
+        "The node repairs them from other members. If it can't, segment-not-repaired in " +
+        "its log says why. If this happens again and again, its disk is failing.",
+    });
+  }
+  const behind = status.commitIndex - status.appliedIndex;
+  if (behind >= behindCountMax) {
+    findings.push({
+      code: "catching-up",
+      severity: "info",
+      member,
+      detail:
+        `${member.name} has ${counted(behind, "committed entry", "committed entries")} ` +
+        "left to apply.",
+      action: "Wait: it is catching up.",
+    });
+  }
+  return findings;
+}
+
+/** Reports that timestamps stand still, because this leader's clock is behind the newest record. */
+function explainClock({ status, timestampsAheadMs }: ExplainFacts): Finding[] {
+  if (timestampsAheadMs === 0) return [];
+  const { node: member } = status;
+  return [
+    {
+      code: "clock-behind",
+      severity: "warning",
+      member,
+      detail:
+        `The clock of ${member.name} is ${timeText(timestampsAheadMs)} behind the newest record. ` +
+        "Until it has caught up, all new records get that record's timestamp.",
+      action:
+        "Compare the clocks of all members. If this leader's clock is right, an earlier " +
+        "leader's clock was ahead: correct the clock of that member, and wait.",
+    },
+  ];
+}
+
+function explainCertificate({ status, certificate }: ExplainFacts): Finding[] {
+  if (certificate === undefined) return [];
+  const { node: member } = status;
+  const { expiresAt, hasExpired } = certificate;
+  const effect = hasExpired
+    ? `expired at ${expiresAt}, so others refuse new connections with it`
+    : `expires at ${expiresAt}`;
+  return [
+    {
+      code: "certificate-expires",
+      severity: hasExpired ? "error" : "warning",
+      member,
+      detail: `The certificate of ${member.name} ${effect}.`,
+      action: "Replace the files that --tls-cert and --tls-key name. The node notices by itself.",
+    },
+  ];
+}
+
+/** Who leads, or why there is no leader. */
+function explainLeadership({ status, raft }: ExplainFacts): Finding[] {
+  if (status.clusterId === null) return [];
+  if (status.leader !== null) {
+    if (raft.role !== "leader" || raft.isReady) return [];
+    return [
+      {
+        code: "leader-not-ready",
+        severity: "warning",
+        member: status.node,
+        detail: `${status.node.name} leads, but hasn't committed an entry of its term yet.`,
+        action: "Wait. If it lasts, the finding commit-stalled says which voters don't answer.",
+      },
+    ];
+  }
+  const voters = status.members.filter(({ voter }) => voter);
+  const live = voters.filter(({ alive }) => alive);
+  const needed = quorumCount(voters.length);
+  const silent = voters.filter(({ alive }) => !alive).map(({ name }) => name);
+  if (!status.quorum) {
+    const heard = `${status.node.name} is in contact with ${String(live.length)} of`;
+    const what = `${heard} ${counted(voters.length, "voter")} (including itself if it votes)`;
+    return [
+      {
+        code: "no-quorum",
+        severity: "error",
+        member: null,
+        detail:
+          `There is no leader: ${what}, and ${String(needed)} are needed. Silent: ` +
+          `${joined(silent)}. Writes are refused. Records that a node has can still be read.`,
+        action:
+          "Start the silent voters, or repair the network between them. If most of them are " +
+          "permanently lost, see proglog-node recover.",
+      },
+    ];
+  }
+  return [
+    {
+      code: "no-leader",
+      severity: "error",
+      member: null,
+      detail:
+        `There is no leader in term ${String(raft.term)}, although ` +
+        `${String(live.length)} of ${counted(voters.length, "voter")} are in contact: ` +
+        "an election is under way.",
+      action:
+        "Wait a second or two. If it lasts, look at the refused votes and their reasons, for " +
+        "disks that hang, and for members that reach each other in one direction only.",
+    },
+  ];
+}
+
+/** Why entries aren't committed. Only the leader knows. */
+function explainCommit({ raft, status, waitingIndex }: ExplainFacts): Finding[] {
+  if (raft.role !== "leader" || waitingIndex <= raft.commitIndex) return [];
+  const { voters } = raft.configuration;
+  const matchOf = (id: string): number =>
+    id === raft.id
+      ? raft.durableIndex
+      : (raft.followers.find((follower) => follower.id === id)?.matchIndex ?? 0);
+  const lacking = voters.filter(({ id }) => matchOf(id) <= raft.commitIndex);
+  const count = raft.lastIndex - raft.commitIndex;
+  const held = voters.length - lacking.length;
+  const need = `${String(quorumCount(voters.length))} of ${counted(voters.length, "voter")}`;
+  const who = joined(lacking.map(({ name }) => name));
+  return [
+    {
+      code: "commit-stalled",
+      severity: "error",
+      member: null,
+      detail:
+        `Not committed yet: ${countedEntries(count)} after index ${String(status.commitIndex)}. ` +
+        `${need} must have the next one on disk, and ${String(held)} ` +
+        `${held === 1 ? "does" : "do"}. It's missing on ${who}.`,
+      action:
+        "Look at the findings about these voters. Writes go on once a majority has the entry.",
+    },
+  ];
+}
+
+/** The state of a member, as far as this node can know it. */
+function explainMember(facts: ExplainFacts, member: MemberStatus): Finding[] {
+  const { status, raft } = facts;
+  const { id, name } = member;
+  const named: NamedMember = { id, name };
+  const isLeader = raft.role === "leader";
+  const findings: Finding[] = [];
+  // Without a leader, only voters talk to each other. With a leader, only the leader hears from
+  // every member.
+  const isJudged = isLeader || (status.leader === null && member.voter);
+  if (id !== status.node.id && isJudged && !member.alive) {
+    const { lastContactMs } = member;
+    const heard =
+      lastContactMs === null
+        ? "hasn't heard from it yet"
+        : `last heard from it ${timeText(lastContactMs)} ago`;
+    const kind = member.voter ? "voter" : "learner";
+    const removal =
+      status.leader === null
+        ? "Members can only be removed while there is a leader."
+        : `If it's permanently lost, remove it: proglog members remove ${name}.`;
+    findings.push({
+      code: "member-silent",
+      severity: "warning",
+      member: named,
+      detail: `${name}, a ${kind} at ${member.rpcAddr}, is silent: ${status.node.name} ${heard}.`,
+      action:
+        "Start it, or repair the network to it. If it runs, look for peer-refused in the log of " +
+        `${status.node.name}. ${removal}`,
+    });
+  }
+  if (!isLeader || id === status.node.id) return findings;
+  const follower = raft.followers.find((candidate) => candidate.id === id);
+  const lag = member.lag ?? 0;
+  if (member.alive && follower?.hasForgotten === true) {
+    findings.push({
+      code: "member-forgot",
+      severity: "error",
+      member: named,
+      detail:
+        `${name} lacks entries that it had confirmed: its data directory is an old copy, or its ` +
+        "disk lost writes. The leader sends it nothing more. It may also have forgotten a vote.",
+      action:
+        `Stop it, remove it (proglog members remove ${id}), and start it with an empty directory ` +
+        "and --join.",
+    });
+  } else if (member.alive && lag >= behindCountMax) {
+    const how =
+      follower?.state === "snapshot"
+        ? "is fetching a snapshot"
+        : "is receiving them from the leader";
+    findings.push({
+      code: "member-lags",
+      severity: "info",
+      member: named,
+      detail: `${name} is ${countedEntries(lag)} behind and ${how}.`,
+      action: "Wait. If it doesn't get closer, its disk or its network is slower than the writes.",
+    });
+  }
+  if (!member.voter) findings.push(explainLearner(facts, member));
+  return findings;
+}
+
+function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): Finding {
+  const { votersMax, raft, status } = facts;
+  const { length } = raft.configuration.voters;
+  const silent = status.members.find(({ voter, alive }) => voter && !alive);
+  const standIn =
+    silent &&
+    `If the silent voter ${silent.name} is permanently lost, remove it, and this learner takes ` +
+      `its place: proglog members remove ${silent.name}.`;
+  const sentences: Readonly<Record<PromotionBlock, readonly [detail: string, action: string]>> = {
+    standby: [
+      "it was demoted by hand, and stays a learner until someone promotes it",
+      `Nothing to do: it serves reads. proglog members promote ${name} makes it a voter again.`,
+    ],
+    "enough-voters": [
+      `there are ${counted(length, "voter")}, and --voters is ${String(votersMax)}`,
+      standIn ??
+        "Nothing to do: it serves reads. To make it a voter, set a higher --voters on all nodes.",
+    ],
+    "not-caught-up": [
+      `it hasn't caught up: it is ${countedEntries(lag ?? 0)} behind, or doesn't answer`,
+      "Wait, or look at the other findings about it.",
+    ],
+    "odd-number-kept": [
+      `${String(length + 1)} voters would survive no more failures than ${String(length)}`,
+      standIn ??
+        "Nothing to do: it serves reads. When a second learner has caught up, both become " +
+          `voters. To promote this one by hand, run proglog members promote ${name}.`,
+    ],
+    soon: ["it is about to be promoted", "Wait."],
+  };
+  const [why, action] = sentences[facts.promotionBlock(id)];
+  return {
+    code: "learner-not-promoted",
+    severity: "info",
+    member: { id, name },
+    action,
+    detail: `${name} is a learner and doesn't vote: ${why}.`,
+  };
+}
+
+/** How many more voters may stop. */
+function explainVoters({ status }: ExplainFacts): Finding[] {
+  const voters = status.members.filter(({ voter }) => voter);
+  if (status.leader === null || status.source !== "leader" || voters.length < 2) return [];
+  const findings: Finding[] = [];
+  const live = voters.filter(({ alive }) => alive).length;
+  if (live <= quorumCount(voters.length)) {
+    const of = counted(voters.length, "voter");
+    findings.push({
+      code: "no-spare-voter",
+      severity: "warning",
+      member: null,
+      detail:
+        `${String(live)} of ${of} are in contact, and all of them are needed: writes ` +
+        "stop if one more stops.",
+      action:
+        live < voters.length
+          ? "Start the silent voters, replace them, or add members."
+          : "Add a member, or promote a learner. With three voters, one may stop.",
+    });
+  }
+  if (voters.length % 2 === 0) {
+    findings.push({
+      code: "even-voters",
+      severity: "info",
+      member: null,
+      detail:
+        `${String(voters.length)} voters survive no more failures than ` +
+        `${String(voters.length - 1)} would.`,
+      action: "Add a member, or remove one.",
+    });
+  }
+  return findings;
+}
+
+/** What would happen if a member stopped now, as far as this node knows who is in contact. */
+function ifStopped(status: ClusterStatus, { id, name }: MemberStatus): IfStopped {
+  const member = { id, name };
+  const voters = status.members.filter(({ voter }) => voter);
+  const needed = quorumCount(voters.length);
+  const left = voters.filter((voter) => voter.alive && voter.id !== id).length;
+  if (left < needed) {
+    const have = `${String(left)} of ${counted(voters.length, "voter")} would be left`;
+    const isStopped = voters.filter(({ alive }) => alive).length < needed;
+    const what = isStopped ? "Writes would stay refused" : "Writes would stop";
+    const detail = `${what}: ${have}, ${String(needed)} ${needed === 1 ? "is" : "are"} needed.`;
+    return { member, writes: "stop", detail };
+  }
+  if (status.leader?.id === id) {
+    const detail = "Another voter would take over. Writes would pause for about a second.";
+    return { member, writes: "pause", detail };
+  }
+  const spare = left - needed;
+  const detail = `Writes would go on. After that, ${counted(spare, "more voter")} could stop.`;
+  return { member, writes: "go-on", detail };
+}

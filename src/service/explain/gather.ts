@@ -1,0 +1,308 @@
+/**
+ * Explains the cluster: combines what this node knows, what the leader knows, and what each member
+ * knows about itself.
+ *
+ * Only the leader knows how far each member has replicated the log. Only the member itself knows
+ * that it's low on disk space, or why it refused a vote. So every member is asked for its own view.
+ *
+ * Invariants: only one `local` and one `whole` explanation are in progress at a time, and callers
+ * that ask in the meantime share the result. At most `askedMax` members are asked, each once, with
+ * the usual deadline of a call.
+ */
+import type { Clock } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ClusterStatus } from "../api.js";
+import type { MemberAddress } from "./addresses.js";
+import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
+import { explainLocally, summaryOf } from "./findings.js";
+import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
+import { bySeverity } from "./types.js";
+import type { PeerCalls } from "../peer-calls.js";
+import type { VoteNotes } from "../cluster/vote-notes.js";
+
+/** An entry that isn't committed after this time is worth reporting. */
+const waitingMs = 250;
+/** Time limit for looking up the members' addresses. */
+const resolveMsMax = 1000;
+const askedMax = 32;
+
+/** The parts that only the node's setup code can provide. */
+export interface ExplainingParts {
+  readonly votes: VoteNotes;
+  readonly votersMax: number;
+  /** Number of sealed segments that are known to be damaged. */
+  readonly damagedCount: () => number;
+  readonly promotionBlock: (learnerId: string) => PromotionBlock;
+  /** This node's certificate, if it expires soon or has expired. */
+  readonly certificate?: (() => ExpiringCertificate | undefined) | undefined;
+  /** All addresses that a host name resolves to; empty if the name is unknown. */
+  readonly resolve: (address: string) => Promise<readonly string[]>;
+}
+
+export interface ExplainerParts extends ExplainingParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly peers: Pick<PeerCalls, "explain">;
+  readonly status: () => ClusterStatus;
+}
+
+export class Explaining {
+  readonly #parts: ExplainerParts;
+  #local: Promise<Explanation> | undefined;
+  #whole: Promise<Explanation> | undefined;
+
+  constructor(parts: ExplainerParts) {
+    this.#parts = parts;
+  }
+
+  /** What this node knows itself. */
+  async local(): Promise<Explanation> {
+    this.#local ??= this.#explain().finally(() => {
+      this.#local = undefined;
+    });
+    return this.#local;
+  }
+
+  /** What this node knows, combined with what the other members say. */
+  async whole(): Promise<Explanation> {
+    this.#whole ??= this.#gather().finally(() => {
+      this.#whole = undefined;
+    });
+    return this.#whole;
+  }
+
+  async #gather(): Promise<Explanation> {
+    const { peers, status } = this.#parts;
+    const { node, members } = status();
+    const others = members.filter(({ id }) => id !== node.id);
+    const own = this.local();
+    const answers = await askAll(others, (rpcAddr) => peers.explain(rpcAddr));
+    return combineExplanations(await own, answers);
+  }
+
+  async #explain(): Promise<Explanation> {
+    const { replica, clock, status, votersMax, promotionBlock, damagedCount } = this.#parts;
+    const { lastIndex: waitingIndex } = replica.status();
+    const [addresses] = await Promise.all([this.#addresses(), sleep(clock, waitingMs)]);
+    return explainLocally({
+      votersMax,
+      promotionBlock,
+      waitingIndex,
+      addresses,
+      status: status(),
+      raft: replica.status(),
+      isDiskLow: replica.isDiskLow,
+      damagedCount: damagedCount(),
+      certificate: this.#parts.certificate?.(),
+      timestampsAheadMs: replica.timestampsAheadMs,
+      refusals: this.#refusals(),
+    });
+  }
+
+  async #addresses(): Promise<MemberAddress[]> {
+    const { replica, clock, resolve } = this.#parts;
+    const { voters, learners } = replica.status().configuration;
+    const look = async (address: string): Promise<boolean | undefined> => {
+      const late = sleep(clock, resolveMsMax).then(() => undefined);
+      const found = resolve(address).then(
+        (all) => all.length > 0,
+        () => false,
+      );
+      return Promise.race([found, late]);
+    };
+    return Promise.all(
+      [...voters, ...learners].slice(0, askedMax).map(async (listed) => {
+        const current = replica.addresses.current(listed);
+        return { listed, current, isResolved: await look(current.rpcAddr) };
+      }),
+    );
+  }
+
+  #refusals(): VoteRefusal[] {
+    const { replica, clock, votes } = this.#parts;
+    const { voters, learners } = replica.status().configuration;
+    const members = [...voters, ...learners];
+    const named = (id: string): NamedMember => ({
+      id,
+      name: members.find((member) => member.id === id)?.name ?? id,
+    });
+    const nameIds = (reason: string): string =>
+      members.reduce((text, { id, name }) => text.replaceAll(id, name), reason);
+    return votes.refusals.map(({ candidateId, voterId, preVote, term, reason, count, atMs }) => ({
+      candidate: named(candidateId),
+      voter: named(voterId),
+      preVote,
+      term,
+      count,
+      reason: reason === undefined ? null : nameIds(reason),
+      agoMs: Math.round(clock.now() - atMs),
+    }));
+  }
+}
+
+/** What a member said, or undefined if it didn't answer. */
+export interface Answer {
+  readonly member: NamedMember & { readonly rpcAddr: string };
+  readonly explanation: Explanation | undefined;
+}
+
+/** Asks the members in parallel for their own explanations. */
+export async function askAll(
+  members: readonly Answer["member"][],
+  ask: (rpcAddr: string) => Promise<Explanation>,
+): Promise<Answer[]> {
+  const asked = members.slice(0, askedMax);
+  return Promise.all(
+    asked.map(async ({ id, name, rpcAddr }) => {
+      const explanation = await ask(rpcAddr).catch(() => undefined);
+      return { member: { id, name, rpcAddr }, explanation };
+    }),
+  );
+}
+
+/** Findings that a node can make only about itself. */
+const ownCodes: ReadonlySet<string> = new Set([
+  "not-joined",
+  "not-a-member",
+  "disk-low",
+  "data-damaged",
+  "clock-behind",
+  "certificate-expires",
+  "catching-up",
+]);
+
+/**
+ * Combines the answers: the leader's explanation, plus what each other node says about itself.
+ *
+ * @param own The explanation of the node that received the request.
+ */
+export function combineExplanations(own: Explanation, answers: readonly Answer[]): Explanation {
+  const strangers = answers.filter((answer) => isStranger(answer, own.clusterId));
+  const heard = answers.filter((answer) => !strangers.includes(answer));
+  const said = heard.flatMap(({ explanation }) => explanation ?? []);
+  const all = [own, ...said];
+  const [first, ...further] = all.filter(({ leader, node }) => leader?.id === node.id);
+  // A leader that was cut off may not know yet that it has been replaced.
+  const base = further.reduce((best, next) => (next.term > best.term ? next : best), first ?? own);
+  const hasLeader = first !== undefined;
+  const answered = new Set(said.map(({ node }) => node.id));
+  const findings = [
+    ...base.findings.filter(({ code, member }) => {
+      // A learner doesn't talk to this node while there is no leader. But the learner has answered,
+      // so it is running.
+      const isThere = member !== null && answered.has(member.id);
+      return !(code === "member-silent" && isThere && !hasLeader);
+    }),
+    ...all.filter((one) => one !== base).flatMap((one) => ownFindings(one)),
+    ...(hasLeader ? all.filter((one) => isCutOff(one, base)).map(cutOff) : []),
+    ...strangers.map(addressTaken),
+    ...heard.filter((answer) => isUnexpectedlyQuiet(answer, base)).map(unreachable),
+  ];
+  const asked: Asked[] = answers.map(({ member: { id, name }, explanation }) => ({
+    member: { id, name },
+    answered: explanation !== undefined,
+  }));
+  const sorted = bySeverity(findings);
+  const { leader, term } = base;
+  return {
+    ...base,
+    node: own.node,
+    source: hasLeader ? "leader" : "local",
+    findings: sorted,
+    refusals: combineRefusals(all),
+    summary: findings.length === base.findings.length ? base.summary : resummarized(base, sorted),
+    leader,
+    term,
+    asked,
+  };
+}
+
+/** Keeps the first sentence, and adds the most serious finding. */
+function resummarized(base: Explanation, findings: readonly Finding[]): string {
+  const [opening = ""] = base.summary.split(". ");
+  const rest = summaryOf({ leader: null, term: 0, findings, members: [] });
+  return `${opening}. ${rest.slice(rest.indexOf(". ") + 2)}`;
+}
+
+function ownFindings({ findings, node }: Explanation): Finding[] {
+  return findings.filter(({ code, member }) => ownCodes.has(code) && member?.id === node.id);
+}
+
+function isCutOff(one: Explanation, base: Explanation): boolean {
+  return one !== base && one.leader?.id !== base.leader?.id && one.clusterId !== null;
+}
+
+function cutOff({ node, leader }: Explanation): Finding {
+  const whom = leader === null ? "knows no leader" : `considers ${leader.name} the leader`;
+  return {
+    code: "cut-off",
+    severity: "warning",
+    member: { id: node.id, name: node.name },
+    detail: `${node.name} answers, but ${whom}: the leader's messages don't arrive in time.`,
+    action:
+      `Check the network from the leader to ${node.name}, in both directions, and whether ` +
+      "both have the same access file.",
+  };
+}
+
+/** True if another node, or a node of another cluster, answers at the member's address. */
+function isStranger({ member, explanation }: Answer, clusterId: string | null): boolean {
+  if (explanation === undefined) return false;
+  const isOther = explanation.clusterId !== null && explanation.clusterId !== clusterId;
+  return explanation.node.id !== member.id || (clusterId !== null && isOther);
+}
+
+function addressTaken({ member: { id, name, rpcAddr }, explanation }: Answer): Finding {
+  const node = explanation?.node;
+  const who = node === undefined ? "Another node" : `${node.name} (${node.id})`;
+  const clusterId = explanation?.clusterId ?? null;
+  const cluster = clusterId === null ? ", which has no cluster," : ` of cluster ${clusterId}`;
+  // Only a recovery puts a node into another cluster and keeps its id.
+  const wasRecovered = node?.id === id && clusterId !== null;
+  return {
+    code: "address-taken",
+    severity: "warning",
+    member: { id, name },
+    detail: `${who}${cluster} answers at ${rpcAddr}, which is the address of ${name}.`,
+    action: wasRecovered
+      ? "It was recovered into a new cluster that replaces this one. Stop the remaining nodes " +
+        "here, and start them with empty directories and --join."
+      : `If ${name} is gone, remove it by its id. Otherwise start it at that address again.`,
+  };
+}
+
+/** True if the member didn't answer this node, although no finding says that it's silent. */
+function isUnexpectedlyQuiet({ member, explanation }: Answer, base: Explanation): boolean {
+  if (explanation !== undefined || base.node.id === member.id) return false;
+  const isSilent = base.findings.some(
+    (finding) => finding.code === "member-silent" && finding.member?.id === member.id,
+  );
+  return !isSilent;
+}
+
+function unreachable({ member: { id, name, rpcAddr } }: Answer): Finding {
+  return {
+    code: "member-unreachable",
+    severity: "warning",
+    member: { id, name },
+    detail: `${name} at ${rpcAddr} didn't answer this question.`,
+    action:
+      "If it lasts, check whether it runs, whether the node that you asked can reach it, and " +
+      "whether both have the same access file.",
+  };
+}
+
+/** If both sides reported a refusal, keeps the voter's report, which has the reason. */
+function combineRefusals(all: readonly Explanation[]): VoteRefusal[] {
+  const byKey = new Map<string, VoteRefusal>();
+  for (const refusal of all.flatMap(({ refusals }) => refusals)) {
+    const { candidate, voter, preVote } = refusal;
+    const key = `${candidate.id} ${voter.id} ${String(preVote)}`;
+    const known = byKey.get(key);
+    if (known === undefined || (known.reason === null && refusal.reason !== null)) {
+      byKey.set(key, refusal);
+    }
+  }
+  return [...byKey.values()].sort((a, b) => a.agoMs - b.agoMs);
+}

@@ -1,0 +1,87 @@
+/**
+ * The types of an explanation of the cluster: findings in sentences for people, each with a code
+ * for programs.
+ *
+ * Codes are part of the contract: a code never changes its meaning.
+ */
+import type {
+  Explanation as ClientExplanation,
+  Finding as ClientFinding,
+} from "../../common/api/cluster-status.js";
+
+/** Each code and its meaning. docs/reference/http.md has the same table. */
+export const findingTable = {
+  "not-joined": "the node that you asked doesn't belong to a cluster yet",
+  "not-a-member": "a node is running but isn't a member of its cluster any more",
+  "no-quorum": "too few voters are in contact to elect a leader, so writes are refused",
+  "no-leader": "enough voters are in contact, but none of them is the leader",
+  "cut-off": "a member answers, but knows no leader or a different one",
+  "leader-not-ready": "the leader hasn't committed an entry of its term yet",
+  "commit-stalled": "entries are waiting for voters that don't have them",
+  "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
+  "data-damaged": "a node has damaged segments and is repairing them from other members",
+  "clock-behind": "the leader's clock is behind the newest record, so timestamps stand still",
+  "certificate-expires": "a node's certificate expires soon, or has expired",
+  "catching-up": "a node has many entries left to apply",
+  "member-silent": "a member hasn't been heard from recently",
+  "member-forgot": "a member lacks entries that it had confirmed: its disk is an old copy",
+  "member-lags": "a member is far behind the leader's log",
+  "member-unreachable": "a member didn't answer this question",
+  "address-taken": "another node, or another cluster, answers at a member's address",
+  "address-unresolved": "a member's address can't be looked up",
+  "address-doubtful": "a member's address can't be right, or differs from the configuration",
+  "learner-not-promoted": "a learner isn't a voter, and the finding says why",
+  "no-spare-voter": "writes stop if one more voter stops",
+  "even-voters": "the number of voters is even, so one of them adds no safety",
+} as const;
+
+export type FindingCode = keyof typeof findingTable;
+
+export type { NamedMember } from "../../common/api/cluster-status.js";
+
+/** The client's type for a finding, narrowed to the codes of this release. */
+export interface Finding extends ClientFinding {
+  readonly code: FindingCode;
+}
+
+/** The body of GET /cluster/explain. */
+export interface Explanation extends ClientExplanation {
+  readonly findings: readonly Finding[];
+}
+
+export type FindingSeverity = Finding["severity"];
+/** A vote or a pre-vote that a voter didn't grant. */
+export type VoteRefusal = Explanation["refusals"][number];
+/** What would happen if a member stopped now. */
+export type IfStopped = Explanation["ifStopped"][number];
+/** A member that was asked for this explanation. */
+export type Asked = Explanation["asked"][number];
+
+const ranks: Readonly<Record<FindingSeverity, number>> = { error: 0, warning: 1, info: 2 };
+
+/** Sorts the most serious first, and otherwise keeps the given order. */
+export function bySeverity(findings: readonly Finding[]): Finding[] {
+  return [...findings].sort((a, b) => ranks[a.severity] - ranks[b.severity]);
+}
+
+/** `1 voter`, `2 voters`. */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${String(count)} ${count === 1 ? one : many}`;
+}
+
+export function countedEntries(count: number): string {
+  return counted(count, "entry", "entries");
+}
+
+/** `a`, `a and b`, `a, b and c`. */
+export function joined(names: readonly string[]): string {
+  if (names.length < 2) return names.join("");
+  return `${names.slice(0, -1).join(", ")} and ${names.at(-1) ?? ""}`;
+}
+
+/** A duration for people. */
+export function timeText(ms: number): string {
+  if (ms < 1000) return `${String(Math.round(ms))} ms`;
+  if (ms < 120_000) return `${String(Math.round(ms / 1000))} s`;
+  return `${String(Math.round(ms / 60_000))} min`;
+}

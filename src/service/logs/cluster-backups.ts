@@ -1,0 +1,124 @@
+/**
+ * Backups of a whole cluster. Such a backup is a snapshot in the form of a backup file, so it has
+ * all state as of one entry, and shares the node's rate limit for snapshots.
+ *
+ * Invariant: while a backup is being sent, the node keeps the files of trimmed records and deleted
+ * logs. So the backup ends if its reader stops reading, or if the disk needs that space.
+ */
+import { unlessAborted } from "../../client/core/open-calls.js";
+import { assert, present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import type { Replica } from "../../replica/replica.js";
+import { decodeCheckpoint, encodeCheckpoint } from "../../replica/snapshot/snapshot-parts.js";
+import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
+import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
+import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { DamageError } from "../../storage/damage.js";
+
+/** Maximum number of backups that a node sends at the same time. */
+const backupCountMax = 2;
+/** Maximum bytes that are handed to the reader at once. */
+const pieceBytesMax = 1024 * 1024;
+/** How long the reader may take for one piece. */
+const stallMsMax = 5 * 60_000;
+
+export interface ClusterBackupsParts {
+  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow">;
+  readonly sending: Pick<SnapshotSending, "send">;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+export class ClusterBackups {
+  readonly #parts: ClusterBackupsParts;
+  #count = 0;
+
+  constructor(parts: ClusterBackupsParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Sends a backup with everything that was acknowledged before the call.
+   *
+   * @throws ProglogError; what the sink throws.
+   */
+  async send(sink: BackupSink): Promise<void> {
+    if (this.#count >= backupCountMax) {
+      throw new ProglogError("overloaded", "The node is sending too many backups.");
+    }
+    this.#count += 1;
+    const release = this.#parts.replica.logs.holdAll();
+    try {
+      await this.#write(async (bytes) => {
+        for (let at = 0; at < bytes.length; at += pieceBytesMax) {
+          await this.#hand(sink, bytes.subarray(at, at + pieceBytesMax));
+        }
+      });
+    } finally {
+      release();
+      this.#count -= 1;
+    }
+  }
+
+  async #write(sink: BackupSink): Promise<void> {
+    const { replica, sending, clock, random } = this.#parts;
+    const takenMs = clock.wallNow();
+    await replica.confirm();
+    let writer: BackupWriter | undefined;
+    for await (const part of sending.send({ indexMin: replica.appliedIndex, held: [] })) {
+      if (part.kind === "chunk") {
+        await present(writer, "the checkpoint comes first").addSegmentBytes(part.chunk.data);
+        continue;
+      }
+      const origin = { clusterId: part.checkpoint.clusterId, startOffset: 0, takenMs };
+      const checkpoint = encodeCheckpoint(part.checkpoint);
+      writer = new BackupWriter(sink, random, origin, { kind: "cluster", checkpoint });
+    }
+    await present(writer, "a snapshot has a checkpoint").finish();
+  }
+
+  async #hand(sink: BackupSink, piece: Buffer): Promise<void> {
+    const { replica, clock } = this.#parts;
+    if (replica.isDiskLow && replica.logs.hasTrimmed) {
+      const detail = "The node's disk is too full to keep deleted records for the backup.";
+      throw new ProglogError("disk-full", detail);
+    }
+    const stalled = new AbortController();
+    const timer = clock.setTimer(stallMsMax, () => {
+      stalled.abort(new ProglogError("unavailable", "The backup wasn't read for five minutes."));
+    });
+    try {
+      await unlessAborted(sink(piece), stalled.signal);
+    } finally {
+      timer.cancel();
+    }
+  }
+}
+
+/** The checkpoint in a backup of a cluster. @throws DamageError */
+export function checkpointIn({ contents, path }: BackupReader): Checkpoint {
+  assert(contents.kind === "cluster", "only a backup of a cluster has a checkpoint");
+  const checkpoint = decodeCheckpoint(contents.checkpoint);
+  if (checkpoint !== undefined) return checkpoint;
+  throw new DamageError(path, backupHeaderBytes, "the checkpoint can't be read");
+}
+
+/** How much a backup of a cluster holds. */
+export interface ClusterCounts {
+  /** Includes the default log. */
+  readonly logCount: number;
+  readonly cursorCount: number;
+  /** Records in all logs. */
+  readonly count: number;
+}
+
+/** Counts what a checkpoint holds. */
+export function countsOf(checkpoint: Checkpoint): ClusterCounts {
+  const { logs = [], cursors = [] } = checkpoint.named ?? {};
+  const states = [checkpoint, ...logs.map(({ state }) => state)];
+  const count = states.reduce((sum, state) => sum + state.endOffset - state.startOffset, 0);
+  return { logCount: states.length, cursorCount: cursors.length, count };
+}

@@ -1,0 +1,242 @@
+/**
+ * The logs of a cluster, on top of this node's replica: which logs exist, and how long they keep
+ * records.
+ *
+ * Only the leader makes changes. It may answer from its own state without an entry, for example if
+ * a log already has the wanted settings. Then it first confirms that it still leads.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { Retention } from "../../machine/log-table.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type {
+  LogDescription,
+  LogService,
+  LogSettings,
+  LogsPage,
+  LogsRequest,
+  LogsService,
+  PutLog,
+} from "../api.js";
+import { Formats } from "./formats.js";
+import { KeyGuard } from "../records/key-guard.js";
+import { confirmLead, leaderHint, noLeaderError, notApplied } from "../leader.js";
+import { ReplicatedLog } from "../records/replicated-log.js";
+import type { ReplicatedLogParts } from "../records/replicated-log.js";
+
+const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
+
+export interface ReplicatedLogsParts extends ReplicatedLogParts {
+  /** The retention of new logs, and of the default log until someone sets it. */
+  readonly retention: Retention;
+  /** Maximum number of named logs. */
+  readonly logsMax: number;
+}
+
+export class ReplicatedLogs implements LogsService {
+  readonly formats: Formats;
+  readonly #parts: ReplicatedLogsParts;
+  readonly #default: ReplicatedLog;
+  /** Creations that are proposed but not answered, by the log's name. */
+  readonly #creating = new Map<string, Promise<void>>();
+
+  constructor(parts: ReplicatedLogsParts) {
+    this.#parts = { guard: new KeyGuard(parts.replica, parts.clock), ...parts };
+    this.#default = new ReplicatedLog(this.#parts);
+    this.formats = new Formats(parts.replica);
+  }
+
+  /** The records of the default log. */
+  get default(): ReplicatedLog {
+    return this.#default;
+  }
+
+  records(id: number, name?: string): LogService {
+    return id === 0 ? this.#default : new ReplicatedLog(this.#parts, id, name);
+  }
+
+  async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
+    for (;;) {
+      const { logTable } = this.#parts.replica;
+      const named = Array.from(logTable.rows(), ({ name }) => name);
+      const wanted = [defaultLogName, ...named]
+        .filter((name) => name.startsWith(prefix) && name > after)
+        .sort((one, other) => (one < other ? -1 : 1));
+      const page = wanted.slice(0, limit);
+      const logs = page.flatMap((name) => this.#describe(name) ?? []);
+      if (logs.length === page.length) return { logs, hasMore: wanted.length > limit };
+      // A snapshot is being installed. Wait until the installation is complete.
+      await this.confirm();
+    }
+  }
+
+  /** The log as this node knows it. */
+  #describe(name: string): LogDescription | undefined {
+    const { replica, retention } = this.#parts;
+    const { logTable, logs } = replica;
+    const id = name === defaultLogName ? 0 : logTable.find(name);
+    // While a snapshot is being installed, the table still has the earlier logs.
+    if (id === undefined || (id !== 0 && !logs.has(id))) return undefined;
+    const { retentionBytes, retentionMs, keys } = logTable.row(id) ?? {
+      ...retention,
+      ...logTable.defaultRetention,
+    };
+    const { segments, startOffset, endOffset } = logs.stateOf(id === 0 ? undefined : id);
+    const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
+    const retained = { retentionBytes, retentionMs };
+    const indexed = keys === true ? { keys } : {};
+    return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed };
+  }
+
+  /** @param id If given, a log with this name and another id counts as unknown. */
+  async find(name: string, id?: number): Promise<LogDescription> {
+    const known = this.#describe(name);
+    if (known !== undefined && known.id === (id ?? known.id)) return known;
+    checkName(name);
+    await this.confirm();
+    const found = this.#describe(name);
+    if (found === undefined) throw unknownLog(`There is no log ${JSON.stringify(name)}.`);
+    if (found.id === (id ?? found.id)) return found;
+    throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(found.id)} now.`);
+  }
+
+  async put(name: string, settings: LogSettings): Promise<PutLog> {
+    checkName(name);
+    checkSettings(settings);
+    const { replica, peers } = this.#parts;
+    if (!replica.isLeader) return peers.putLog(this.#leader(), name, settings);
+    await this.catchUp();
+    const isFull = replica.logTable.size >= this.#parts.logsMax;
+    if (isFull || this.#has(name, settings)) await this.confirmLead();
+    if (!this.#has(name, settings)) await this.formats.raise();
+    const isNew = this.#describe(name) === undefined && (await this.#create(name, settings));
+    const log = this.#describe(name);
+    if (log === undefined) {
+      const detail = "The log was deleted right after it was created.";
+      throw new ProglogError("unknown-log", detail, { outcome: isNew ? "applied" : "not_applied" });
+    }
+    // Even a new log may have different settings from the requested ones, because somebody else may
+    // have created it at the same time.
+    if (!this.#has(name, settings)) {
+      this.formats.requireLogs();
+      await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
+    }
+    const changed = this.#describe(name);
+    return { log: changed?.id === log.id ? changed : log, isNew };
+  }
+
+  /**
+   * True if the log exists, and the cluster has stored these settings for it. A value that the
+   * default log only gets from this node's options doesn't count, because options can change.
+   */
+  #has(name: string, { keys, ...retention }: LogSettings): boolean {
+    const { logTable } = this.#parts.replica;
+    const stored =
+      name === defaultLogName ? logTable.defaultRetention : logTable.row(logTable.find(name) ?? 0);
+    if (stored === undefined || (keys !== undefined && keys !== (stored.keys ?? false)))
+      return false;
+    const { retentionBytes = stored.retentionBytes, retentionMs = stored.retentionMs } = retention;
+    return retentionBytes === stored.retentionBytes && retentionMs === stored.retentionMs;
+  }
+
+  /** @returns False if another call has created the log. */
+  async #create(name: string, settings: LogSettings): Promise<boolean> {
+    const { replica, retention, logsMax } = this.#parts;
+    const other = this.#creating.get(name);
+    if (other !== undefined) {
+      await other;
+      return false;
+    }
+    this.formats.requireLogs();
+    if (replica.logTable.size + this.#creating.size >= logsMax)
+      return this.#createLast(name, settings);
+    const creating = replica.changeLogs({ create: [{ name, ...retention, ...given(settings) }] });
+    this.#creating.set(name, creating);
+    try {
+      await creating;
+      return true;
+    } finally {
+      this.#creating.delete(name);
+    }
+  }
+
+  /** Creations that are under way may or may not fill the cluster, so wait for them. */
+  async #createLast(name: string, settings: LogSettings): Promise<boolean> {
+    if (this.#creating.size === 0) {
+      const { logsMax } = this.#parts;
+      const full = `The cluster has reached its limit of ${String(logsMax)} named logs.`;
+      throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
+    }
+    await Promise.allSettled(this.#creating.values());
+    return this.#describe(name) === undefined && this.#create(name, settings);
+  }
+
+  /** Waits until this node has everything that was acknowledged before the call. */
+  async confirm(): Promise<void> {
+    return this.#default.confirm();
+  }
+
+  async delete(name: string, wanted?: number): Promise<void> {
+    checkName(name);
+    if (name === defaultLogName) {
+      throw new ProglogError("invalid-request", "The default log can't be deleted.");
+    }
+    const { replica, peers } = this.#parts;
+    if (!replica.isLeader) return peers.deleteLog(this.#leader(), name, wanted);
+    await this.catchUp();
+    const { id } = await this.find(name, wanted).catch(notApplied);
+    await this.formats.raise();
+    // The entry names the log by its id, so it can't delete a later log with the same name.
+    return replica.changeLogs({ delete: [id] });
+  }
+
+  /**
+   * Waits until a new leader knows all changes that earlier leaders acknowledged. Until then, the
+   * leader may still see an old claim of a cursor, or a deleted log instead of a newer log of the
+   * same name.
+   *
+   * @throws ProglogError as `confirmLead` does.
+   */
+  async catchUp(): Promise<void> {
+    if (!this.#parts.replica.hasAppliedInTerm) await this.confirmLead();
+  }
+
+  /** Confirms that this node still leads. @throws ProglogError `unavailable`, `no-leader` */
+  async confirmLead(): Promise<void> {
+    return confirmLead(this.#parts.replica, this.confirm());
+  }
+
+  #leader(): ReturnType<typeof leaderHint> & object {
+    const { replica } = this.#parts;
+    const leader = leaderHint(replica);
+    if (leader === undefined) throw noLeaderError(replica);
+    return leader;
+  }
+}
+
+/** The settings that have a value. */
+function given({ retentionBytes, retentionMs, keys }: LogSettings): Partial<Retention> {
+  return {
+    ...(retentionBytes === undefined ? {} : { retentionBytes }),
+    ...(retentionMs === undefined ? {} : { retentionMs }),
+    ...(keys === undefined ? {} : { keys }),
+  };
+}
+
+/** Checks the name of a log or a cursor. @throws ProglogError `invalid-request` */
+export function checkName(name: string, what = "log"): void {
+  if (namePattern.test(name) && name !== "." && name !== "..") return;
+  const detail = `A ${what}'s name has 1 to 249 characters: letters, digits, dots, hyphens and _.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
+function checkSettings(settings: LogSettings): void {
+  const { keys, ...retention } = settings;
+  if (keys !== undefined && typeof keys !== "boolean") {
+    throw new ProglogError("invalid-request", "keys must be true or false.");
+  }
+  for (const [name, value] of Object.entries(retention)) {
+    if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) continue;
+    throw new ProglogError("invalid-request", `${name} must be an integer from 0 to 2^53-1.`);
+  }
+}

@@ -1,0 +1,315 @@
+/**
+ * Decides, on the leader, whether the keys of an append are unchanged.
+ *
+ * The leader decides when it proposes the append, and the decision stays true. Even if leadership
+ * is lost, the append's entry can only be committed after exactly the entries that come before it
+ * in this leader's log.
+ *
+ * So the leader proposes an append with conditions only when it knows the last record of each key
+ * in the conditions, and no other append with one of these keys is under way. So that the leader
+ * knows what is under way, every append to a log with an index by key passes through this guard.
+ * Appends from before the log had an index, or from an earlier leader, must be applied first.
+ *
+ * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
+ * and checks that the append isn't a repeat whose own first try has changed the key.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { KeyCondition } from "../../common/api/keys.js";
+import { keyConditionsMax } from "../../common/api/keys.js";
+import { eachKey, rawKeyOf } from "../../common/record.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+import type { AppendDone } from "../../replica/proposals.js";
+import { repeatAnswer } from "../../replica/proposals.js";
+import { refusalError, unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+import { proposeVoid } from "./outcome.js";
+import { waitFor, waitForCall } from "../waiting.js";
+
+export interface GuardedAppend {
+  /** Number of the log; undefined for the default log. */
+  readonly log: number | undefined;
+  readonly records: Buffer;
+  readonly producer: ProducerSequence | undefined;
+  readonly ifUnchanged: readonly KeyCondition[] | undefined;
+  /** Monotonic milliseconds. */
+  readonly deadline: number;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** Something to wait for: a function that subscribes a listener, or a promise. */
+type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
+
+type Settings = Replica["logTable"]["defaultRetention"];
+
+/** A waiting append is checked again after this time, because leadership may have been lost. */
+const lookMs = 200;
+const trackMs = 10_000;
+const keyBytesMax = 0xffff;
+
+/** For one key: the appends that have this key and may still be applied. */
+interface Underway {
+  count: number;
+  readonly listeners: Set<() => void>;
+}
+
+export class KeyGuard {
+  readonly #replica: Replica;
+  readonly #clock: Clock;
+  /** By log and key, for appends that were proposed in `#term`. */
+  #underway = new Map<string, Underway>();
+  /**
+   * The settings of each tracked log, by the log's number. A log is tracked if `#underway` has all
+   * of its appends that may still be applied. If a log's current settings differ from those stored
+   * here, the log may have had no index for a while. Some of its appends may then be missing from
+   * `#underway`.
+   */
+  #tracked = new Map<number, Settings>();
+  /** The calls of `#track` that are under way, by log. Appends to the same log share a call. */
+  readonly #tracking = new Map<number, Promise<void>>();
+  #term = 0;
+
+  constructor(replica: Replica, clock: Clock) {
+    this.#replica = replica;
+    this.#clock = clock;
+  }
+
+  /**
+   * Proposes an append to a log with an index by key. If the append has conditions, first waits
+   * until it's certain whether they are met.
+   *
+   * @param propose Called at most once, and not for a repeat. It must propose the append at once,
+   *   with the `done` that it is given.
+   * @throws ProglogError key-changed, unavailable, no-leader. In these cases, the append wasn't
+   *   proposed.
+   */
+  async propose(
+    append: GuardedAppend,
+    done: AppendDone,
+    propose: (done: AppendDone) => void,
+  ): Promise<void> {
+    const { ifUnchanged = [], log, producer } = append;
+    const conditions = ifUnchanged.map(({ key, lastOffset }) => ({
+      ...{ key, lastOffset },
+      rawKey: rawKeyOf(key),
+    }));
+    const confirmation = new Confirmation(this.#replica);
+    while (conditions.length > 0) {
+      const repeat = producer === undefined ? undefined : this.#replica.repeatOf(producer, log);
+      if (repeat !== undefined) {
+        done(repeatAnswer(repeat));
+        return;
+      }
+      const verdict = this.#decide(log, conditions);
+      if (verdict === undefined) break;
+      if (!(verdict instanceof ProglogError)) {
+        await this.#waitFor(verdict, append);
+        continue;
+      }
+      if (confirmation.isDone) throw verdict;
+      await this.#waitFor(confirmation.asked(), append);
+    }
+    propose(this.#follow(append, done));
+  }
+
+  /**
+   * @returns undefined if all conditions are met; `key-changed` if one isn't; otherwise what to
+   *   wait for before deciding.
+   */
+  #decide(
+    log: number | undefined,
+    conditions: readonly (KeyCondition & { readonly rawKey: string })[],
+  ): Blocker | ProglogError | undefined {
+    const replica = this.#replica;
+    if (!replica.isLeader) throw refusalError("not-leader");
+    if (log !== undefined && !replica.logs.has(log)) throw unknownLog("The log was deleted.");
+    // Without an index, other appends with these keys don't come through here.
+    requireKeys(replica, log);
+    const table = this.#table();
+    const settings = settingsOf(replica, log);
+    if (this.#tracked.get(log ?? 0) !== settings) {
+      const tracking = this.#tracking.get(log ?? 0) ?? this.#track(log, settings);
+      this.#tracking.set(log ?? 0, tracking);
+      return tracking;
+    }
+    const index = replica.keys.find(log ?? 0);
+    if (index === undefined) return replica.keys.open(log ?? 0);
+    if (index.to < replica.logs.at(log).endOffset) return index.follow();
+    const unknown: string[] = [];
+    for (const { rawKey, key, lastOffset } of conditions) {
+      const last = index.lastOffset(rawKey);
+      if (last === undefined) unknown.push(rawKey);
+      else if (last !== lastOffset) return keyChanged(key, last);
+    }
+    // All at once, because each decision looks at every condition again.
+    if (unknown.length > 0) return learnAll(index, unknown);
+    for (const { rawKey } of conditions) {
+      const underway = table.get(nameOf(log, rawKey));
+      if (underway === undefined) continue;
+      return (listener) => {
+        underway.listeners.add(listener);
+        return () => underway.listeners.delete(listener);
+      };
+    }
+    return undefined;
+  }
+
+  async #waitFor(blocker: Blocker, { deadline, signal }: GuardedAppend): Promise<void> {
+    const leftMs = deadline - this.#clock.now();
+    if (leftMs <= 0 || signal?.aborted === true) {
+      const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
+      throw new ProglogError("unavailable", detail);
+    }
+    const limits = { timeoutMs: Math.min(leftMs, lookMs), signal };
+    if (typeof blocker === "function") {
+      await waitForCall(this.#clock, blocker, limits);
+      return;
+    }
+    try {
+      await waitFor(this.#clock, blocker, limits);
+    } catch (cause) {
+      if (cause instanceof ProglogError && cause.outcome === "not_applied") throw cause;
+      const detail = "The append's keys can't be checked on this node. It wasn't applied. Retry.";
+      throw new ProglogError("unavailable", detail, { cause });
+    }
+  }
+
+  /**
+   * Some appends may have reached the log without passing this guard. This method waits until they
+   * are all applied. To do so, it proposes an append without records, which is applied after them.
+   *
+   * @throws ProglogError if that append fails.
+   */
+  async #track(log: number | undefined, settings: Settings | undefined): Promise<void> {
+    const tracked = this.#tracked;
+    const result = await proposeVoid(this.#replica, { log }, trackMs);
+    this.#tracking.delete(log ?? 0);
+    if (result instanceof ProglogError) throw result;
+    if (settings !== undefined) tracked.set(log ?? 0, settings);
+  }
+
+  #table(): Map<string, Underway> {
+    const { term } = this.#replica;
+    if (term !== this.#term) {
+      this.#term = term;
+      this.#underway = new Map();
+      this.#tracked = new Map();
+    }
+    return this.#underway;
+  }
+
+  /** Keeps an append's keys in `#underway` until it's certain whether the append is applied. */
+  #follow({ log, records }: GuardedAppend, done: AppendDone): AppendDone {
+    const table = this.#table();
+    const names = new Set<string>();
+    eachKey(records, (rawKey) => names.add(nameOf(log, rawKey)));
+    for (const name of names) {
+      const underway = table.get(name) ?? { count: 0, listeners: new Set() };
+      underway.count += 1;
+      table.set(name, underway);
+    }
+    const settle = (): void => {
+      for (const name of names) {
+        const underway = table.get(name);
+        if (underway === undefined) continue;
+        underway.count -= 1;
+        if (underway.count === 0) table.delete(name);
+        for (const listener of [...underway.listeners]) listener();
+      }
+    };
+    return (result, times) => {
+      const isUncertain = result instanceof ProglogError && result.outcome === "unknown";
+      if (isUncertain) this.#whenApplied(settle);
+      else settle();
+      done(result, times);
+    };
+  }
+
+  /**
+   * Calls back once everything that is in the log now is applied, or once the term has changed. In
+   * a new term, `#underway` starts empty.
+   */
+  #whenApplied(settle: () => void): void {
+    const replica = this.#replica;
+    const { lastIndex, term } = replica.status();
+    const stop = replica.onApplied(() => {
+      if (replica.appliedIndex < lastIndex && replica.term === term) return;
+      stop();
+      settle();
+    });
+  }
+}
+
+/** One confirmation that the leader still leads, which an append may wait for several times. */
+class Confirmation {
+  isDone = false;
+  readonly #replica: Replica;
+  #asked: Promise<void> | undefined;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  asked(): Promise<void> {
+    if (this.#asked !== undefined) return this.#asked;
+    this.#asked = this.#replica.confirm().then(() => {
+      this.isDone = true;
+    });
+    // The append may have run out of time, so that nobody waits.
+    this.#asked.catch(() => undefined);
+    return this.#asked;
+  }
+}
+
+async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<void> {
+  for (const rawKey of rawKeys) {
+    if (index.lastOffset(rawKey) === undefined) await index.learnLast(rawKey);
+  }
+}
+
+function nameOf(log: number | undefined, rawKey: string): string {
+  return `${String(log ?? 0)}/${rawKey}`;
+}
+
+function keyChanged(key: string, lastOffset: number | null): ProglogError {
+  const name = JSON.stringify(key);
+  const detail =
+    lastOffset === null
+      ? `There is no record with the key ${name}.`
+      : `The last record with the key ${name} is at offset ${String(lastOffset)}.`;
+  return new ProglogError("key-changed", detail, { fields: { key, lastOffset } });
+}
+
+/** @throws ProglogError `keys-not-kept` */
+export function requireKeys(replica: Replica, log: number | undefined): void {
+  if (!keepsKeys(replica, log)) throw keysNotKept();
+}
+
+export function keysNotKept(): ProglogError {
+  const detail = "The log keeps no index by key. Its setting `keys` turns it on.";
+  return new ProglogError("keys-not-kept", detail);
+}
+
+export function keepsKeys(replica: Replica, log: number | undefined): boolean {
+  return settingsOf(replica, log)?.keys === true;
+}
+
+/** The log's settings. A change makes a new object, so it's enough to compare the objects. */
+function settingsOf({ logTable }: Replica, log: number | undefined): Settings | undefined {
+  return log === undefined ? logTable.defaultRetention : logTable.row(log);
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkConditions(conditions: readonly KeyCondition[]): void {
+  if (conditions.length > keyConditionsMax) {
+    const limit = String(keyConditionsMax);
+    throw new ProglogError("invalid-request", `An append may have at most ${limit} keys to check.`);
+  }
+  for (const { key, lastOffset } of conditions) {
+    const isOffset = lastOffset === null || (Number.isSafeInteger(lastOffset) && lastOffset >= 0);
+    if (isOffset && Buffer.byteLength(key) <= keyBytesMax) continue;
+    const detail = "ifUnchanged needs keys of at most 65535 bytes, each with an offset or null.";
+    throw new ProglogError("invalid-request", detail);
+  }
+}

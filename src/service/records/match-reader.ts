@@ -1,0 +1,155 @@
+/**
+ * Reads the records that match a key or a prefix, with the help of the index by key.
+ *
+ * The index says where to look. But the reader scans every record of a range if the index doesn't
+ * cover the range, or if so many records match that a scan is faster.
+ *
+ * Invariant: the reader passes an offset only if it has seen the record, or if the index covers the
+ * offset and doesn't name it. So it never passes a matching record that has been trimmed.
+ */
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordBatch } from "../../common/record.js";
+import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
+import type { Turns } from "../../common/read-budget.js";
+import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
+
+export interface MatchReaderParts {
+  readonly match: KeyMatch;
+  readonly index: () => Promise<Pick<KeyIndex, "find" | "to">>;
+  /** Reads the batches from an offset on; undefined if the offset has been trimmed. */
+  readonly read: (offset: number, bytesMax: number) => Promise<RecordBatch[] | undefined>;
+  /** Shared by all readers of a node. */
+  readonly turns: Pick<Turns, "take">;
+}
+
+/** If more than 1 / `denseShare` of the records match, the whole range is read. */
+const denseShare = 8;
+/** Number of records to read at the same time. */
+const readsMax = 8;
+/** Number of records after which a call returns, even in the middle of a batch. */
+const scanCount = 1024;
+/** The cost of a look-up in the index, and of looking at a record, in the units of `Turns`. */
+const findWork = 50;
+const recordWork = 1 / 8;
+const nothing = Buffer.alloc(0);
+
+/** Batches that hold every match from some offset up to `to`. */
+interface Candidates {
+  readonly batches: readonly RecordBatch[];
+  readonly to: number;
+}
+
+export class MatchReader {
+  readonly #parts: MatchReaderParts;
+  readonly #isWanted: (rawKey: string) => boolean;
+  /** What the index has found from an offset on. */
+  #found: (KeyMatches & { readonly from: number }) | undefined;
+  /** What the last call has read, but not looked at yet. */
+  #rest: Candidates | undefined;
+
+  constructor(parts: MatchReaderParts) {
+    this.#parts = parts;
+    this.#isWanted = matcherOf(parts.match);
+  }
+
+  /**
+   * Reads matching records from an offset on. The offset must be below the end of the log.
+   *
+   * @returns Batches of matching records, followed by an empty batch that says where to continue;
+   *   undefined if the next match has been trimmed, or may have been.
+   */
+  async next(offset: number, bytesMax: number): Promise<RecordBatch[] | undefined> {
+    const isContinued = this.#rest?.batches[0]?.offset === offset;
+    const candidates = isContinued ? this.#rest : await this.#read(offset, bytesMax);
+    if (candidates === undefined) return undefined;
+    const { batches, to } = candidates;
+    let [taken, count] = [0, 0];
+    for (; taken < batches.length && count < scanCount; taken += 1) {
+      count += batches[taken]?.count ?? 0;
+    }
+    await this.#parts.turns.take(1 + count * recordWork);
+    const rest = batches.slice(taken);
+    this.#rest = { batches: rest, to };
+    const matches = batches.slice(0, taken).flatMap((batch) => matchesIn(batch, this.#isWanted));
+    return [...matches, progressTo(rest[0]?.offset ?? to)];
+  }
+
+  async #read(offset: number, bytesMax: number): Promise<Candidates | undefined> {
+    const { offsets, to } = await this.#find(offset);
+    const isDense = offsets === undefined || offsets.length * denseShare > to - offset;
+    if (to > offset && !isDense) return this.#readAt(offsets, to);
+    const from = offsets?.[0] ?? offset;
+    const batches = await this.#parts.read(from, bytesMax);
+    return batches === undefined ? undefined : candidatesOf(batches, from);
+  }
+
+  async #find(offset: number): Promise<KeyMatches> {
+    const { match, index: indexOf, turns } = this.#parts;
+    const known = this.#found;
+    if (known !== undefined && known.from <= offset && offset < known.to) {
+      return { ...known, offsets: known.offsets?.filter((found) => found >= offset) };
+    }
+    await turns.take("key" in match ? 1 : findWork);
+    const index = await indexOf();
+    if (offset >= index.to) return { offsets: undefined, to: offset };
+    this.#found = { ...(await index.find(match, offset)), from: offset };
+    return this.#found;
+  }
+
+  /** Reads the batches of the first few offsets, each from that offset to its end. */
+  async #readAt(offsets: readonly number[], to: number): Promise<Candidates | undefined> {
+    const wanted = offsets.slice(0, readsMax);
+    const read = await Promise.all(wanted.map(async (offset) => this.#parts.read(offset, 1)));
+    const batches: RecordBatch[] = [];
+    for (const [ordinal, offset] of wanted.entries()) {
+      if (offset < endOf(batches)) continue;
+      const [batch] = read[ordinal] ?? [];
+      if (batch === undefined) return ordinal === 0 ? undefined : candidatesOf(batches, offset);
+      batches.push(batch);
+    }
+    return candidatesOf(batches, offsets[readsMax] ?? to);
+  }
+}
+
+function candidatesOf(batches: readonly RecordBatch[], to: number): Candidates {
+  const slices = batches.flatMap((batch) => [...slicesOf(batch, scanCount)]);
+  return { batches: slices, to: Math.max(to, endOf(batches)) };
+}
+
+function endOf(batches: readonly RecordBatch[]): number {
+  const last = batches.at(-1);
+  return last === undefined ? 0 : last.offset + last.count;
+}
+
+/** The matching records of a batch, in as few batches as possible. */
+export function matchesIn(
+  { offset, timestampMs, records }: RecordBatch,
+  isWanted: (rawKey: string) => boolean,
+): RecordBatch[] {
+  const spans: { ordinal: number; count: number; start: number; end: number }[] = [];
+  eachKey(records, (key, ordinal, start) => {
+    if (!isWanted(key)) return;
+    const end = nextRecordPosition(records, start);
+    const last = spans.at(-1);
+    if (last?.end === start) [last.count, last.end] = [last.count + 1, end];
+    else spans.push({ ordinal, count: 1, start, end });
+  });
+  return spans.map(({ ordinal, count, start, end }) => {
+    return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
+  });
+}
+
+/** Returns a function that says whether a raw key is wanted. */
+export function matcherOf(match: KeyMatch): (rawKey: string) => boolean {
+  if ("key" in match) {
+    const wanted = rawKeyOf(match.key);
+    return (key) => key === wanted;
+  }
+  const prefix = rawKeyOf(match.keyPrefix);
+  return (key) => key.startsWith(prefix);
+}
+
+/** A batch without records: there are no further matches before the offset. */
+export function progressTo(offset: number): RecordBatch {
+  return { offset, count: 0, timestampMs: 0, records: nothing };
+}

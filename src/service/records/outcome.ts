@@ -1,0 +1,102 @@
+/**
+ * What became of an append whose answer was lost: it was applied at an offset, or it never will be.
+ *
+ * While the outcome is undecided, a copy of the append may still be on its way. So before the
+ * leader answers "never", it uses up the sequence with a void append, which has no records. An
+ * append that arrives later with this sequence adds no records.
+ *
+ * If the cluster may have forgotten the producer, "never" could be wrong. In that case, the leader
+ * first applies all entries that were in its log when it was asked. If the outcome is still
+ * undecided then, the answer is "unknown". An outcome that follows from applied entries is final,
+ * so any node may report it.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { ProducerSequence, Settlement } from "../../machine/producers.js";
+import type { Appended } from "../../replica/proposals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { AppendOutcome } from "../api.js";
+
+const noRecords = Buffer.alloc(0);
+
+/** The outcome as far as this node knows it; undefined if the leader has to be asked. */
+export function knownOutcome(
+  replica: Replica,
+  producer: ProducerSequence,
+  log: number | undefined,
+): AppendOutcome | undefined {
+  return outcomeOf(replica.settlementOf(producer, log));
+}
+
+/**
+ * Decides the outcome, on the leader.
+ *
+ * @throws ProglogError no-leader, cannot-confirm, overloaded, disk-full, unavailable.
+ */
+export async function decidedOutcome(
+  replica: Replica,
+  producer: ProducerSequence,
+  { timeoutMs, log }: { readonly timeoutMs: number; readonly log: number | undefined },
+): Promise<AppendOutcome> {
+  // If many appends are unapplied, the append in question may be one of them. It could then be
+  // applied and forgotten before the void append is applied. So everything that is already in the
+  // log is applied first.
+  if (replica.mayForgetUnapplied) {
+    const waited = await proposeVoid(replica, { log }, timeoutMs);
+    if (waited instanceof ProglogError) {
+      throw waited.outcome === "unknown" ? undecidedError(waited) : waited;
+    }
+  }
+  const known = knownOutcome(replica, producer, log);
+  if (known !== undefined) return known;
+  const isCertain = replica.settlementOf(producer, log) !== "uncertain";
+  if (isCertain && replica.mayForgetUnapplied) {
+    throw new ProglogError(
+      "overloaded",
+      "Too many appends are waiting to be committed. Ask again.",
+    );
+  }
+  const result = await proposeVoid(replica, isCertain ? { producer, log } : { log }, timeoutMs);
+  if (!(result instanceof ProglogError)) {
+    if (!isCertain) return knownOutcome(replica, producer, log) ?? { type: "unknown" };
+    return result.count === 0 ? { type: "never" } : { type: "applied", ...placeOf(result) };
+  }
+  // The producer may have used a later sequence in the meantime, which decides the outcome.
+  const decided = knownOutcome(replica, producer, log);
+  if (decided !== undefined) return decided;
+  throw result.outcome === "unknown" ? undecidedError(result) : result;
+}
+
+/** Proposes a void append. Once it is applied, everything that came before it is applied, too. */
+export async function proposeVoid(
+  replica: Replica,
+  taking: { readonly producer?: ProducerSequence; readonly log: number | undefined },
+  timeoutMs: number,
+): Promise<Appended | ProglogError> {
+  return new Promise((resolve) => {
+    replica.propose({ records: noRecords, count: 0, ...taking }, timeoutMs, resolve);
+  });
+}
+
+/** The error if the void append wasn't committed in time. */
+function undecidedError(cause: unknown): ProglogError {
+  const detail = "The leader couldn't find out in time what became of the append. Ask again.";
+  return new ProglogError("cannot-confirm", detail, { cause });
+}
+
+function outcomeOf(settlement: Settlement): AppendOutcome | undefined {
+  switch (settlement) {
+    case "open":
+    case "uncertain":
+      return undefined;
+    case "never":
+      return { type: "never" };
+    case "forgotten":
+      return { type: "unknown" };
+    default:
+      return { type: "applied", ...placeOf(settlement) };
+  }
+}
+
+function placeOf({ offset, count, timestampMs }: Appended): Omit<Appended, "isDuplicate"> {
+  return { offset, count, timestampMs };
+}

@@ -1,0 +1,73 @@
+/**
+ * How clients name producers: by a producer id with sequences, or by an idempotency key, which
+ * stands for a single append. An id and a key can't clash in the log, because each kind has its own
+ * prefix there.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { producerIdBytesMax } from "../../machine/command.js";
+import { keyPrefix } from "../../machine/producers.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+
+export type { ProducerSequence } from "../../machine/producers.js";
+
+const namePrefix = "p/";
+const prefixBytes = 2;
+/**
+ * Control characters, halves of a surrogate pair, and the replacement character (for invalid
+ * UTF-8).
+ */
+const unwritable = /[\p{Cc}\p{Cs}\ufffd]/u;
+/** Maximum length of an id or key, in bytes of UTF-8. */
+export const producerNameBytesMax = producerIdBytesMax - prefixBytes;
+
+/** A producer with an id. @throws ProglogError invalid-request */
+export function namedProducer(id: string, sequence: number): ProducerSequence {
+  checkSequence(sequence);
+  checkName("producerId", id);
+  return { id: namePrefix + id, sequence };
+}
+
+/**
+ * The producer of the single append that has this idempotency key.
+ *
+ * @throws ProglogError invalid-request
+ */
+export function keyedProducer(key: string): ProducerSequence {
+  checkName("Idempotency-Key", key);
+  return { id: keyPrefix + key, sequence: 0 };
+}
+
+/**
+ * A producer that another node relays for a client. Its id already has a prefix.
+ *
+ * @throws ProglogError invalid-request unless `namedProducer` or `keyedProducer` could have
+ *   returned this producer.
+ */
+export function relayedProducer(id: string, sequence: number): ProducerSequence {
+  checkSequence(sequence);
+  const isKey = id.startsWith(keyPrefix);
+  const isKnown = isKey ? sequence === 0 : id.startsWith(namePrefix);
+  if (!isKnown) {
+    throw new ProglogError("invalid-request", "A relayed producer's id must have its prefix.");
+  }
+  checkName("A relayed producer's name", id.slice(prefixBytes));
+  return { id, sequence };
+}
+
+function checkSequence(sequence: number): void {
+  if (Number.isSafeInteger(sequence) && sequence >= 0) return;
+  throw new ProglogError("invalid-request", "A sequence must be an integer from 0 to 2^53-1.");
+}
+
+function checkName(what: string, name: string): void {
+  if (unwritable.test(name)) {
+    throw new ProglogError(
+      "invalid-request",
+      `${what} must be a string without control characters.`,
+    );
+  }
+  const bytes = Buffer.byteLength(name);
+  if (bytes >= 1 && bytes <= producerNameBytesMax) return;
+  const limit = String(producerNameBytesMax);
+  throw new ProglogError("invalid-request", `${what} must be a string of 1 to ${limit} bytes.`);
+}

@@ -1,0 +1,54 @@
+/**
+ * Refuses an append if its idempotency key or sequence was already used for other records.
+ *
+ * A repeated append gets the offset of the first one. To detect a different append with the same
+ * key or sequence, the new records are compared with those of the first append, which are still in
+ * the log. Only the answer depends on this comparison. Whether the records are equal or not, the
+ * state machine adds nothing. If the records of the first append were trimmed, or can't be read on
+ * this node, they count as equal to the new records.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { recordPosition } from "../../common/record.js";
+import type { Append } from "../../machine/command.js";
+import { keyPrefix } from "../../machine/producers.js";
+import type { Appended } from "../../replica/proposals.js";
+import type { CommitLog } from "../../storage/commit-log/commit-log.js";
+
+/** @throws ProglogError `sequence-reused` if the log has other records under this sequence. */
+export async function checkRepeated(
+  commitLog: Pick<CommitLog, "read">,
+  { records, producer }: Append,
+  { offset, count, isDuplicate }: Appended,
+): Promise<void> {
+  if (isDuplicate !== true || producer === undefined) return;
+  const known = await recordsAt(commitLog, offset, count).catch(() => undefined);
+  if (known === undefined || known.equals(records)) return;
+  const { id, sequence } = producer;
+  const isKey = id.startsWith(keyPrefix);
+  const name = isKey
+    ? `the key ${JSON.stringify(id.slice(keyPrefix.length))}`
+    : `sequence ${String(sequence)} of this producer`;
+  const detail = `Another message with ${name} is at offset ${String(offset)}.`;
+  const remedy = `Use another ${isKey ? "key" : "sequence"}.`;
+  throw new ProglogError("sequence-reused", `${detail} ${remedy}`, { fields: { offset } });
+}
+
+/** The encoded records from an offset on. */
+async function recordsAt(
+  commitLog: Pick<CommitLog, "read">,
+  offset: number,
+  count: number,
+): Promise<Buffer> {
+  const found: Buffer[] = [];
+  for (let left = count; left > 0;) {
+    const [batch] = await commitLog.read(offset + count - left, 1);
+    if (batch === undefined) throw new Error("an applied record is in the log");
+    const taken = Math.min(left, batch.count);
+    const isWhole = taken === batch.count;
+    found.push(
+      isWhole ? batch.records : batch.records.subarray(0, recordPosition(batch.records, taken)),
+    );
+    left -= taken;
+  }
+  return Buffer.concat(found);
+}

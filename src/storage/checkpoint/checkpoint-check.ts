@@ -1,0 +1,58 @@
+/**
+ * Checks that a node's Raft log and its checkpoint fit together. They are written separately, and a
+ * crash may happen in between.
+ *
+ * The log may start before the end of the checkpoint, start right after it, or be empty. It may
+ * also be void, because a snapshot replaced it. Anything else is damage: entries that the node has
+ * acknowledged are gone.
+ */
+import type { Checkpoint } from "./checkpoint.js";
+import { DamageError } from "../damage.js";
+import type { EntryPlaces } from "../raft-log/entry-places.js";
+
+type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
+
+/**
+ * Checks that the hard state's term isn't lower than that of the checkpoint's last entry. A node
+ * makes a term durable before it checkpoints an entry of that term. So if the hard state's term is
+ * lower, the hard state is lost.
+ *
+ * @throws DamageError
+ */
+export function checkTerm(term: number, { appliedTerm }: Applied): void {
+  if (term >= appliedTerm) return;
+  const what = `the hard state is lost: the checkpoint is of term ${String(appliedTerm)}`;
+  throw new DamageError("raft", 0, what);
+}
+
+/**
+ * Checks that the checkpoint isn't older than the last snapshot that replaced the log. Usually an
+ * older checkpoint will do, as long as the log reaches back to it. But after a snapshot, the log
+ * may be empty. A node that started from an older checkpoint would then forget entries that it has
+ * acknowledged.
+ *
+ * @param coveredIndex Index of the last entry that this snapshot covers, or 0 if there was no
+ *   snapshot.
+ * @throws DamageError
+ */
+export function checkCovered(coveredIndex: number, { appliedIndex }: Applied): void {
+  if (coveredIndex <= appliedIndex) return;
+  const wanted = `the one that covers entry ${String(coveredIndex)} is lost`;
+  throw new DamageError("checkpoint", 0, `it ends at entry ${String(appliedIndex)}; ${wanted}`);
+}
+
+/** Checks that no entry is missing between the checkpoint and the log. @throws DamageError */
+export function checkFollows(places: EntryPlaces, { appliedIndex }: Applied): void {
+  if (places.isEmpty || places.firstIndex <= appliedIndex + 1) return;
+  const missing = `entries ${String(appliedIndex + 1)} to ${String(places.firstIndex - 1)}`;
+  throw new DamageError("raft", 0, `${missing} are neither in the log nor in the checkpoint`);
+}
+
+/**
+ * True if a snapshot replaced this log just before a crash. Then the log ends before the
+ * checkpoint, or has a different entry at the checkpoint's index, and its entries are void.
+ */
+export function isOvertaken(places: EntryPlaces, { appliedIndex, appliedTerm }: Applied): boolean {
+  if (places.isEmpty || places.firstIndex > appliedIndex) return false;
+  return places.at(appliedIndex)?.term !== appliedTerm;
+}

@@ -1,0 +1,196 @@
+/**
+ * The checkpoint port: the state machine's state at an index, saved in one atomic step.
+ *
+ * A checkpoint says how much of the commit log is durable, and after which entry the Raft log must
+ * be replayed. Losing the newest checkpoint is harmless if the Raft log reaches back to the
+ * previous checkpoint. The node checks this when it starts.
+ */
+import type { SegmentRef } from "../commit-log/segment.js";
+
+/** The newest disk format that this release knows. */
+export const formatVersionMax = 3;
+/** The first disk format that has named logs and cursors. */
+export const formatWithLogs = 2;
+
+/** A named log's description. Never changed in place. */
+export interface LogRow {
+  /** Its number, which is never used again. */
+  readonly log: number;
+  readonly name: string;
+  /** Minimum bytes of records to keep; 0 keeps everything. */
+  readonly retentionBytes: number;
+  /** Minimum time to keep records; 0 keeps everything. */
+  readonly retentionMs: number;
+  /** True if the log keeps an index by key. */
+  readonly keys?: boolean;
+}
+
+/** Those settings of the default log that an entry has set. */
+export type DefaultRetention = Partial<Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">>;
+
+/** A log's segments, and its start and end offsets. Never changed in place. */
+export interface LogState {
+  /** Oldest first. The last one is active, so its file may be longer than `bytes`. */
+  readonly segments: readonly SegmentRef[];
+  /** First offset in the log. This offset is in the first segment, or equals `endOffset`. */
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
+/** A cursor (machine/cursor-table.ts). Never changed in place. */
+export interface CursorRow {
+  /** Its number, which is never used again. */
+  readonly cursor: number;
+  /** Number of the log; 0 is the default log. */
+  readonly log: number;
+  readonly name: string;
+  /** The next offset to read. */
+  readonly offset: number;
+  /** Rises with each claim and release. */
+  readonly epoch: number;
+  /** Who has claimed the cursor; empty if nobody has. */
+  readonly holder: string;
+  /** When the cursor was last moved. */
+  readonly movedMs: number;
+}
+
+/** Everything about named logs and cursors. */
+export interface NamedLogs {
+  /** The number that the next log gets. */
+  readonly nextLog: number;
+  /** Number of records ever appended to all logs, which is the position of the next record. */
+  readonly position: number;
+  readonly defaultRetention: DefaultRetention;
+  /** By rising number. */
+  readonly logs: readonly { readonly row: LogRow; readonly state: LogState }[];
+  /** The number that the next cursor gets. */
+  readonly nextCursor: number;
+  /** By rising number. */
+  readonly cursors: readonly CursorRow[];
+}
+
+/** What the state machine remembers about a producer (machine/producers.ts). */
+export interface ProducerRow {
+  readonly id: string;
+  /**
+   * Position of the producer's newest append among the records of all logs. Missing if there was
+   * only the default log, in which case the position equals the offset.
+   */
+  readonly position?: number | undefined;
+  /** Oldest first. */
+  readonly appends: readonly {
+    readonly sequence: number;
+    readonly offset: number;
+    readonly count: number;
+    readonly timestampMs: number;
+  }[];
+}
+
+/** The position of a producer's newest append among the records of all logs. */
+export function positionOf({ position, appends }: ProducerRow): number {
+  return position ?? appends.at(-1)?.offset ?? 0;
+}
+
+/**
+ * Orders producers by the position of their newest append. An append without records (a void
+ * append, machine/producers.ts) has the position at which the previous append ended. So several
+ * producers can have the same position. Such producers are ordered by id, so that the order is the
+ * same on every node.
+ */
+export function compareProducers(one: ProducerRow, other: ProducerRow): number {
+  const apart = positionOf(one) - positionOf(other);
+  if (apart !== 0) return apart;
+  return one.id < other.id ? -1 : Number(one.id > other.id);
+}
+
+/** What format 3 adds to the state. */
+export interface Floors {
+  /** Every new claim of a cursor gets a higher epoch than this. */
+  readonly epoch: number;
+  /** Producers whose newest append is below this position may have been forgotten. */
+  readonly position: number;
+}
+
+export interface Checkpoint {
+  /** The last entry that was applied. */
+  readonly appliedIndex: number;
+  readonly appliedTerm: number;
+  /** The configuration in force at that entry: its index and JSON text. Index 0 means none. */
+  readonly configurationIndex: number;
+  readonly configuration: string;
+  /** First offset in the log. Records below it have been trimmed. */
+  readonly startOffset: number;
+  /** Offset after the last record. */
+  readonly endOffset: number;
+  /** Timestamp of the last record, or 0. Later records never have a lower timestamp. */
+  readonly timestampMs: number;
+  /** The cluster's segment size, or 0 before the settings entry. */
+  readonly segmentBytes: number;
+  /** Id of the cluster that this state belongs to, or empty before the settings entry. */
+  readonly clusterId: string;
+  /**
+   * The cluster that this state belonged to before a recovery. The recovery takes effect with this
+   * checkpoint. If the node's identity still names the former cluster, the node updates its
+   * identity at the next start.
+   */
+  readonly formerClusterId?: string;
+  /**
+   * Sequence of the file in this node's Raft log that held the last applied entry.
+   *
+   * At startup, the node checks that the Raft log's newest file has at least this sequence.
+   * Otherwise, a log that has lost its end could look like a log that a snapshot replaced. A
+   * checkpoint that is sent to a peer doesn't have this field.
+   */
+  readonly raftFile?: number | undefined;
+  /** In any order, because the state machine sorts them. A row is never changed in place. */
+  readonly producers: readonly ProducerRow[];
+  /** Oldest first. The last one is active, so its file may be longer than `bytes`. */
+  readonly segments: readonly SegmentRef[];
+  /** Missing until the first change of logs or cursors, or of the default log's settings. */
+  readonly named?: NamedLogs | undefined;
+  /** Missing until the cluster has format 3. */
+  readonly floors?: Floors | undefined;
+}
+
+/** The disk format that a node must know to go on from this state. */
+export function formatOf({ named, floors }: Pick<Checkpoint, "named" | "floors">): number {
+  if (floors !== undefined) return 3;
+  return named === undefined ? 1 : formatWithLogs;
+}
+
+/** The segments of all logs. */
+export function allSegments({ segments, named }: Checkpoint): readonly SegmentRef[] {
+  if (named === undefined) return segments;
+  return [...segments, ...named.logs.flatMap(({ state }) => state.segments)];
+}
+
+export const emptyCheckpoint: Checkpoint = Object.freeze({
+  appliedIndex: 0,
+  appliedTerm: 0,
+  configurationIndex: 0,
+  configuration: "",
+  startOffset: 0,
+  endOffset: 0,
+  timestampMs: 0,
+  segmentBytes: 0,
+  clusterId: "",
+  producers: [],
+  segments: [],
+});
+
+/** A stored checkpoint. Old versions, which couldn't trim, stored no `startOffset`. */
+export type StoredCheckpoint = Omit<Checkpoint, "startOffset"> & { readonly startOffset?: number };
+
+/** Adds a missing `startOffset`: such a log starts with its first segment. */
+export function withStart(stored: StoredCheckpoint): Checkpoint {
+  const startOffset = stored.startOffset ?? stored.segments[0]?.baseOffset ?? 0;
+  return { ...stored, startOffset };
+}
+
+export interface CheckpointStore {
+  /** @throws DamageError if a checkpoint exists but can't be read. */
+  load(): Promise<Checkpoint | undefined>;
+  /** Durable when it resolves. After a crash, this checkpoint or the previous one is complete. */
+  save(checkpoint: Checkpoint): Promise<void>;
+  close(): Promise<void>;
+}

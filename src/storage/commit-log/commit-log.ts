@@ -1,0 +1,750 @@
+/**
+ * A commit log: committed records by offset, in append-only segments. A node has one for the
+ * default log and one for each named log that is in use (commit-logs.ts).
+ *
+ * An append returns at once and is written in the background. `sync` makes appends durable, for a
+ * checkpoint. The Raft log still has everything that a crash loses here: at startup, the node cuts
+ * the commit log back to its checkpoint, and the state machine applies the later entries again. So
+ * the end of the commit log is cut only at startup, and readers never see an uncommitted byte.
+ *
+ * A trim raises the start of the log, and readers see the new start at once. On disk, only whole
+ * segments are removed, once a durable checkpoint no longer names them (`removeTrimmed`).
+ *
+ * Invariants: offsets have no gaps. A frame is never split between segments. Where a segment ends
+ * depends only on the frames and the cluster's segment size, so segments are the same on every
+ * node.
+ *
+ * A full disk delays writing (`isFull`). Any other fault is final (`onFailed`).
+ */
+import { crc32 } from "node:zlib";
+
+import { assert } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { LogState } from "../checkpoint/checkpoint.js";
+import { DamageError, isRepairable } from "../damage.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
+import { removeIfThere } from "../disk/disk.js";
+import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
+import { OpenSegments } from "./open-segments.js";
+import { restoreSegments } from "./restore-segments.js";
+import type { SegmentRef } from "./segment.js";
+import { Segment, filesOf, logDirectory, namedDirectory, storeName } from "./segment.js";
+import { SegmentReader, trimStart } from "./segment-reader.js";
+import { SegmentReplacer } from "./segment-replacement.js";
+import type { SegmentWriter } from "./segment-replacement.js";
+import { SparseIndex } from "./sparse-index.js";
+import { TailCache, TailLimit } from "./tail-cache.js";
+import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.js";
+import { WriteBehind, WriteLoad } from "./write-behind.js";
+import type { WriteBehindOptions } from "./write-behind.js";
+
+export interface CommitLogOptions extends WriteBehindOptions {
+  /** Number of a named log; undefined for the default log. */
+  readonly log?: number | undefined;
+  readonly tailCacheBytes: number;
+  /** If more than this many bytes are unwritten, `isBehind` tells the state machine to wait. */
+  readonly unwrittenBytesMax: number;
+  /** Maximum number of segment files that stay open for reading. */
+  readonly openFilesMax: number;
+  /** If true, the log opens even with damaged or missing segments, because peers have copies. */
+  readonly isRepairable: boolean;
+}
+
+export const commitLogDefaults: Omit<CommitLogOptions, "tailCacheBytes"> = Object.freeze({
+  directory: logDirectory(undefined),
+  writeBytesMax: 1024 * 1024,
+  writeBytesMin: 256 * 1024,
+  writeDelayMs: 10,
+  syncBytes: 1024 * 1024,
+  unwrittenBytesMax: 32 * 1024 * 1024,
+  fullRetryMs: 500,
+  openFilesMax: 32,
+  isRepairable: false,
+});
+
+/** Records to append, which the state machine took from an entry. */
+export interface CommitLogAppend {
+  readonly count: number;
+  readonly term: number;
+  readonly timestampMs: number;
+  readonly records: Buffer;
+  /** CRC-32 of `records`. */
+  readonly recordsCrc: number;
+  /** In a named log: the first record's number among the records of all logs. */
+  readonly position?: number | undefined;
+}
+
+/** The log's segments, and its start and end offsets, as a checkpoint stores them. */
+export type CommitLogState = LogState;
+
+export const emptyCommitLog: CommitLogState = { segments: [], startOffset: 0, endOffset: 0 };
+
+/** What the commit logs of a node share: limits, and what has to be synced for all of them. */
+export class CommitLogShares {
+  readonly tail: TailLimit;
+  readonly open: OpenSegments;
+  readonly load = new WriteLoad();
+  /** True if directories of named logs were created since `namedDirectory` was synced. */
+  hasNewDirectories = false;
+
+  constructor(options: Pick<CommitLogOptions, "tailCacheBytes" | "openFilesMax">) {
+    this.tail = new TailLimit(options.tailCacheBytes);
+    this.open = new OpenSegments(options.openFilesMax);
+  }
+}
+
+/** The parts of a node that its commit logs use. */
+export interface CommitLogParts {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly options: CommitLogOptions;
+  readonly shares: CommitLogShares;
+  readonly onFailed: (error: Error) => void;
+}
+
+/** Called for damage in a segment. */
+export type SegmentDamageListener = (baseOffset: number, damage: DamageError) => void;
+
+const padding = Buffer.alloc(8);
+
+export class CommitLog {
+  readonly #disk: Disk;
+  readonly #options: CommitLogOptions;
+  readonly #shares: CommitLogShares;
+  readonly #load: WriteLoad;
+  readonly #open: OpenSegments;
+  readonly #tail: TailCache;
+  readonly #writes: WriteBehind;
+  readonly #reader: SegmentReader;
+  readonly #replacer: SegmentReplacer;
+  /** The last result of `state`, until something changes. */
+  #state: CommitLogState | undefined;
+  #segments: Segment[] = [];
+  /** Segments below the start whose files still exist, because a checkpoint may name them. */
+  #trimmed: Segment[] = [];
+  #startOffset = 0;
+  #endOffset = 0;
+  #isClosed = false;
+  #closed: Promise<void> | undefined;
+  /** True once a named log's directory is known to exist. */
+  #hasDirectory = false;
+  #onDamage: SegmentDamageListener = () => undefined;
+  /**
+   * Damage that was found when the log was opened, by base offset. Kept until a listener is set.
+   */
+  readonly #damaged = new Map<number, DamageError>();
+  #isInstalling = false;
+
+  /**
+   * Opens the log as it was at a checkpoint. Later records are cut off, to be applied again.
+   *
+   * @throws DamageError if a part that the checkpoint names is missing or damaged, and other
+   *   members can't repair it.
+   */
+  static async open(
+    disk: Disk,
+    clock: Clock,
+    state: CommitLogState,
+    options: CommitLogOptions,
+    onFailed: (error: Error) => void,
+    shares = new CommitLogShares(options),
+  ): Promise<CommitLog> {
+    const log = new CommitLog({ disk, clock, options, shares, onFailed });
+    await disk.makeDirectory(options.directory);
+    await disk.syncDirectory("");
+    await log.#restore(state);
+    return log;
+  }
+
+  /**
+   * Opens a named log without reading the disk. What a crash has left in its directory is removed
+   * before the first write.
+   */
+  static resume(parts: CommitLogParts, state: CommitLogState): CommitLog {
+    const log = new CommitLog(parts);
+    const { segments } = state;
+    log.#segments = segments.map((ref, at) => log.#unread(ref, at === segments.length - 1));
+    log.#startOffset = state.startOffset;
+    log.#endOffset = state.endOffset;
+    log.#writes.startAt(state.endOffset);
+    log.#state = state;
+    return log;
+  }
+
+  private constructor({ disk, clock, options, shares, onFailed }: CommitLogParts) {
+    this.#disk = disk;
+    this.#options = options;
+    this.#shares = shares;
+    this.#load = shares.load;
+    this.#open = shares.open;
+    this.#tail = new TailCache(shares.tail);
+    const openFile = async (segment: Segment): Promise<void> => this.#openFile(segment);
+    this.#writes = new WriteBehind({ disk, clock, options, load: this.#load, openFile, onFailed });
+    this.#reader = new SegmentReader({
+      log: this,
+      segments: () => this.#segments,
+      noteDamage: (segment, damage) => {
+        this.#noteDamage(segment, damage);
+      },
+      searchBytes: options.writeBytesMax,
+    });
+    this.#replacer = new SegmentReplacer(disk, options.directory, (error) => {
+      this.#writes.fail(error);
+    });
+  }
+
+  /** A segment as `ref` describes it. Its file hasn't been opened yet. */
+  #unread(ref: SegmentRef, isActive: boolean): Segment {
+    const segment = new Segment(this.#disk, this.#options, ref.baseOffset).sealAs(ref);
+    segment.isSealed = !isActive;
+    segment.isSettled = !isActive;
+    segment.isUnchecked = isActive;
+    return segment;
+  }
+
+  /** First offset in the log. */
+  get startOffset(): number {
+    return this.#startOffset;
+  }
+
+  /** Offset after the last record, also called the high watermark. */
+  get endOffset(): number {
+    return this.#endOffset;
+  }
+
+  /**
+   * True if so much is waiting to be written, in all logs together, that no more entries should be
+   * applied.
+   */
+  get isBehind(): boolean {
+    return this.#load.unwrittenBytes > this.#options.unwrittenBytesMax;
+  }
+
+  /** True while the disk is full. */
+  get isFull(): boolean {
+    return this.#writes.isFull;
+  }
+
+  /** What a checkpoint would store now. The same object as last time if nothing has changed. */
+  state(): CommitLogState {
+    this.#state ??= {
+      segments: this.#segments.map((segment) => segment.ref),
+      startOffset: this.#startOffset,
+      endOffset: this.#endOffset,
+    };
+    return this.#state;
+  }
+
+  /**
+   * Closes all files if the log is at rest: everything is durable, and no read is in progress. This
+   * object can then be dropped, and the log can be resumed from the returned state.
+   *
+   * @returns undefined if the log isn't at rest.
+   */
+  rest(): CommitLogState | undefined {
+    const isBusy = this.#replacer.segment !== undefined || this.#trimmed.length > 0;
+    const isInUse =
+      this.#reader.isSearching || this.#segments.some((segment) => segment.isBeingRead);
+    if (isBusy || isInUse || !this.#writes.isAtRest) return undefined;
+    const state = this.state();
+    for (const segment of this.#segments) {
+      this.#open.forget(segment);
+      segment.release();
+    }
+    this.#tail.clear();
+    return state;
+  }
+
+  /** @param kept Files that stay even though the checkpoint doesn't name them. */
+  async #restore(state: CommitLogState, kept: readonly string[] = []): Promise<void> {
+    const endOffset = state.segments.at(-1)?.endOffset ?? 0;
+    assert(endOffset === state.endOffset, "a log ends where its last segment ends");
+    const firstOffset = state.segments[0]?.baseOffset ?? 0;
+    assert(firstOffset <= state.startOffset, "the first segment holds the start");
+    assert(state.startOffset <= endOffset, "a log starts before it ends");
+    const accept = (baseOffset: number, error: unknown): void => {
+      if (!this.#options.isRepairable || !isRepairable(error)) throw error;
+      if (!this.#damaged.has(baseOffset)) this.#damaged.set(baseOffset, error);
+    };
+    const parts = { disk: this.#disk, place: this.#options, accept };
+    this.#segments = await restoreSegments(parts, state.segments, kept);
+    this.#startOffset = state.startOffset;
+    this.#endOffset = state.endOffset;
+    this.#state = undefined;
+    this.#writes.startAt(state.endOffset);
+  }
+
+  /**
+   * Appends records. Readers see them at once, and the disk gets them soon after.
+   *
+   * @param segmentBytes The cluster's segment size. A frame that would exceed it starts a new
+   *   segment.
+   * @returns Offset of the first record.
+   */
+  append(append: CommitLogAppend, segmentBytes: number): number {
+    const { count, term, timestampMs, records } = append;
+    assert(count > 0, "an append holds records");
+    assert(!this.#isClosed, "a closed log takes no appends");
+    const offset = this.#endOffset;
+    const bytes = frameBytes(0, records.length);
+    const segment = this.#segmentFor(bytes, segmentBytes);
+    const header = Buffer.allocUnsafeSlow(frameHeaderBytes);
+    sealHeader(
+      header,
+      {
+        kind: frameKinds.records,
+        preambleBytes: 0,
+        bodyBytes: records.length,
+        key: offset,
+        term,
+        fileId: segment.baseOffset,
+        barrier: append.position ?? 0,
+        timestampMs,
+        count,
+        log: this.#options.log ?? 0,
+      },
+      append.recordsCrc,
+    );
+    const pad = bytes - frameHeaderBytes - records.length;
+    const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
+    const position = segment.bytes;
+    for (const buffer of buffers) segment.checksum = crc32(buffer, segment.checksum);
+    segment.noteFrame(offset, position);
+    segment.bytes += bytes;
+    segment.endOffset = offset + count;
+    this.#endOffset = offset + count;
+    this.#state = undefined;
+    const cached = this.#tail.add({ offset, count, timestampMs, records });
+    const written = (): void => {
+      this.#tail.written(cached);
+    };
+    this.#writes.add({ segment, buffers, bytes, endOffset: this.#endOffset, written });
+    return offset;
+  }
+
+  #segmentFor(bytes: number, segmentBytes: number): Segment {
+    const active = this.#segments.at(-1);
+    const fits =
+      active !== undefined && (active.bytes === 0 || active.bytes + bytes <= segmentBytes);
+    if (fits) return active;
+    if (active !== undefined) active.isSealed = true;
+    const segment = new Segment(this.#disk, this.#options, this.#endOffset, new SparseIndex());
+    this.#segments.push(segment);
+    return segment;
+  }
+
+  /**
+   * Opens or creates the file of the segment that the next write goes to. Creating the file is the
+   * last step. So if a full disk interrupts this method, the next call repeats all steps.
+   */
+  async #openFile(segment: Segment): Promise<void> {
+    if (segment.writtenBytes > 0) {
+      await this.#openAgain(segment);
+      return;
+    }
+    await this.#settleBefore(segment);
+    const { directory, log } = this.#options;
+    if (log !== undefined && !this.#hasDirectory) {
+      await this.#disk.makeDirectory(directory);
+      this.#shares.hasNewDirectories = true;
+      this.#hasDirectory = true;
+    }
+    await segment.create();
+  }
+
+  /**
+   * Opens the file of a segment that already has records. The first time, this method cuts off what
+   * a crash left after the checkpoint, and deletes files that don't belong to the log. Damage is
+   * reported, and repaired while writing goes on.
+   */
+  async #openAgain(segment: Segment): Promise<void> {
+    const { directory } = this.#options;
+    if (segment.isUnchecked) {
+      const names = await this.#disk.list(directory);
+      const known = new Set([...this.#trimmed, ...this.#segments].flatMap(filesOf));
+      for (const name of names) {
+        const isDraft = this.#replacer.segment !== undefined && /\.(?:repair|tmp)$/.test(name);
+        if (!known.has(name) && !isDraft) await removeIfThere(this.#disk, `${directory}/${name}`);
+      }
+      if (!names.includes(storeName(segment.baseOffset))) {
+        this.#report(segment, new DamageError(segment.path, 0, "the file is missing"));
+        await this.#restoreDirectory();
+        await (await this.#disk.create(segment.path)).close();
+        await this.#disk.syncDirectory(directory);
+      }
+    }
+    const file = await segment.file();
+    if (!segment.isUnchecked) return;
+    const bytes = await file.size();
+    if (bytes < segment.writtenBytes) {
+      const what = "the file is shorter than its checkpoint says";
+      this.#report(segment, new DamageError(segment.path, bytes, what));
+    }
+    await file.truncate(segment.writtenBytes);
+    segment.isUnchecked = false;
+  }
+
+  /** A named log may have lost its whole directory. Makes it again, durably. */
+  async #restoreDirectory(): Promise<void> {
+    const { directory } = this.#options;
+    if ((await this.#disk.list(directory)).length > 0) return;
+    await this.#disk.makeDirectory(directory);
+    await this.#disk.syncDirectory(namedDirectory);
+    await this.#disk.syncDirectory("");
+  }
+
+  /** Reports damage that other members can repair. @throws The damage, if they can't. */
+  #report(segment: Segment, damage: DamageError): void {
+    if (!this.#options.isRepairable) throw damage;
+    this.#noteDamage(segment, damage);
+  }
+
+  /** When a segment starts, the one before it is complete, so its index can be saved. */
+  async #settleBefore(segment: Segment): Promise<void> {
+    const sealed = this.#segments[this.#segments.indexOf(segment) - 1];
+    if (sealed === undefined) return;
+    try {
+      await sealed.saveIndex();
+    } catch (error) {
+      // The index can't be rebuilt until the segment is repaired. But a repair needs `isSettled`,
+      // so continue without the index.
+      if (!(error instanceof DamageError)) throw error;
+      this.#noteDamage(sealed, error);
+    }
+    sealed.isSettled = true;
+    this.#open.use(sealed);
+  }
+
+  /**
+   * Drops all records below an offset. Readers get `offset-trimmed` for them from now on. Segments
+   * that have no records left leave the log, but the default log keeps its active segment.
+   *
+   * @param startOffset An offset below the current start has no effect. An offset beyond the end
+   *   counts as the end.
+   */
+  trim(startOffset: number): void {
+    assert(Number.isSafeInteger(startOffset), "an offset is an integer");
+    this.#startOffset = Math.max(this.#startOffset, Math.min(startOffset, this.#endOffset));
+    this.#state = undefined;
+    const kept = this.#segments.findIndex((segment) => segment.endOffset > this.#startOffset);
+    const all = this.#segments.length - (this.#options.log === undefined ? 1 : 0);
+    const count = kept >= 0 ? kept : all;
+    if (count <= 0) return;
+    // The next append starts a new segment.
+    if (count === this.#segments.length)
+      for (const segment of this.#segments) segment.isSealed = true;
+    // `#segments` gets a new array, so that a running loop over the old array can finish.
+    this.#trimmed.push(...this.#segments.slice(0, count));
+    this.#segments = this.#segments.slice(count);
+    this.#tail.trim(this.#startOffset);
+    if (this.#replacesTrimmed) this.#replacer.stop(segmentTrimmed());
+  }
+
+  get #replacesTrimmed(): boolean {
+    return (this.#replacer.segment?.endOffset ?? Infinity) <= this.#startOffset;
+  }
+
+  /** True if files of segments that have left the log still exist. */
+  get hasTrimmed(): boolean {
+    return this.#trimmed.length > 0;
+  }
+
+  /** True if a segment with this base offset existed and was trimmed. */
+  isTrimmed(baseOffset: number): boolean {
+    return baseOffset < this.#startOffset && this.#segmentAt(baseOffset) === undefined;
+  }
+
+  /**
+   * Deletes the files of trimmed segments. If this is interrupted, or a power cut undoes it, the
+   * node deletes the remaining files at the next startup, because no checkpoint names them.
+   *
+   * @param startOffset The start of the log in a durable checkpoint. After this call, no older
+   *   checkpoint can be used.
+   * @throws DiskError; the call can be repeated for the remaining files.
+   */
+  async removeTrimmed(startOffset: number): Promise<void> {
+    const { directory } = this.#options;
+    const leaving = this.#trimmed.filter((segment) => segment.endOffset <= startOffset);
+    if (leaving.length === 0) return;
+    // A running replacement could still rename its draft to a deleted name, so it must end first.
+    if (this.#replacesTrimmed) await this.#replacer.ended();
+    const names = new Set(await this.#disk.list(directory));
+    for (const segment of leaving) {
+      this.#open.forget(segment);
+      segment.retire();
+      for (const name of filesOf(segment)) {
+        if (names.has(name)) await this.#disk.remove(`${directory}/${name}`);
+      }
+      this.#trimmed = this.#trimmed.filter((other) => other !== segment);
+    }
+  }
+
+  /**
+   * Writes everything that was appended so far to the files, without a sync.
+   *
+   * @returns False if there was nothing to write.
+   */
+  async write(): Promise<boolean> {
+    return this.#writes.flush();
+  }
+
+  /** Closes the active segment's file, unless it is in use. The next write opens it again. */
+  closeNewest(): void {
+    if (!this.#writes.isBusy) this.#segments.at(-1)?.pause();
+  }
+
+  /** Makes everything that was appended so far durable. */
+  async sync(): Promise<void> {
+    await this.#writes.sync(this.#endOffset);
+  }
+
+  /**
+   * Reads batches from an offset on. The first batch starts exactly at that offset.
+   *
+   * @param bytesMax Stops after this many bytes, but returns at least one batch.
+   * @returns An empty array if the offset is at or past the end.
+   * @throws DamageError if the records are damaged; ProglogError `offset-trimmed`.
+   */
+  async read(offset: number, bytesMax: number): Promise<RecordBatch[]> {
+    if (offset < this.#startOffset) throw offsetTrimmed(offset, this.#startOffset);
+    if (offset >= this.#endOffset) return [];
+    const cached = this.#tail.read(offset, bytesMax);
+    if (cached !== undefined) return trimStart(cached, offset);
+    const segment = this.#reader.segmentOf(offset);
+    this.#use(segment);
+    return this.#reader.read(segment, offset, bytesMax);
+  }
+
+  /** Counts a file that a read opens. There may be too many named logs to keep each one's open. */
+  #use(segment: Segment): void {
+    if (segment.isSealed || this.#options.log === undefined) {
+      this.#open.use(segment);
+      return;
+    }
+    this.#open.use(segment, () => {
+      // Otherwise the file is open for writing, which has its own limit (commit-logs.ts).
+      if (this.#writes.isAtRest) segment.pause();
+    });
+  }
+
+  /** The first offset whose timestamp is at or after `timestampMs`, or else the end of the log. */
+  async offsetAt(timestampMs: number): Promise<number> {
+    return this.#reader.offsetAt(timestampMs);
+  }
+
+  /**
+   * Sets the listener for damage that any kind of read finds. The listener is also called for
+   * damage that was found when the log was opened.
+   */
+  onDamage(listener: SegmentDamageListener): void {
+    this.#onDamage = listener;
+    for (const [baseOffset, damage] of this.#damaged) listener(baseOffset, damage);
+    this.#damaged.clear();
+  }
+
+  /**
+   * Reports damage, unless it's in a file that has been replaced. A reader may still have had such
+   * a file open.
+   */
+  #noteDamage(segment: Segment, damage: DamageError): void {
+    const isHeld = this.#segments.includes(segment);
+    if (isHeld && !this.#isClosed) this.#onDamage(segment.baseOffset, damage);
+  }
+
+  /** Reads bytes of a segment as they are in its file, for a peer that needs them. */
+  async readRaw(baseOffset: number, position: number, bytes: number): Promise<Buffer> {
+    // A snapshot or a backup may still need a segment that has been trimmed (`CommitLogs.hold`).
+    const segment =
+      this.#segmentAt(baseOffset) ?? this.#trimmed.find((other) => other.baseOffset === baseOffset);
+    if (segment === undefined || position + bytes > segment.writtenBytes) {
+      if (this.isTrimmed(baseOffset)) throw segmentTrimmed();
+      throw new ProglogError("unavailable", "This node doesn't have that part of the segment.");
+    }
+    this.#use(segment);
+    try {
+      return await this.#reader.watched(segment, async () => segment.readRaw(position, bytes));
+    } catch (error) {
+      throw isTrimmedError(error) ? segmentTrimmed() : error;
+    }
+  }
+
+  #segmentAt(baseOffset: number): Segment | undefined {
+    return this.#segments.find((segment) => segment.baseOffset === baseOffset);
+  }
+
+  /** Sealed segments that are completely written, oldest first. */
+  sealedSegments(): readonly SegmentRef[] {
+    return this.#segments.filter((segment) => segment.isSettled).map((segment) => segment.ref);
+  }
+
+  /** The active segment, and how much of it is written. */
+  activeSegment(): { readonly baseOffset: number; readonly writtenBytes: number } | undefined {
+    return this.#segments.at(-1);
+  }
+
+  /** The sealed segment with this base offset, if it is completely written. */
+  sealedSegment(baseOffset: number): SegmentRef | undefined {
+    const segment = this.#segmentAt(baseOffset);
+    return segment?.isSettled === true ? segment.ref : undefined;
+  }
+
+  /**
+   * Overwrites the newest segment with the bytes that should be there, and syncs it. Appends
+   * continue in the meantime.
+   *
+   * @param write Gets a `ref` that covers everything that has been appended so far.
+   * @returns False if another segment is the newest one.
+   */
+  async rewriteActive(
+    baseOffset: number,
+    write: (ref: SegmentRef, draft: Pick<DiskFile, "write">) => Promise<void>,
+  ): Promise<boolean> {
+    const segment = this.#segments.at(-1);
+    if (segment?.baseOffset !== baseOffset) return false;
+    const { ref } = segment;
+    await this.sync();
+    await write(ref, {
+      write: (position, buffers, done) => {
+        this.#writes.rewrite({ segment, position, buffers, done });
+      },
+    });
+    await this.sync();
+    return true;
+  }
+
+  /** Reads a whole sealed segment to find damage, which also goes to the `onDamage` listener. */
+  async findDamage(baseOffset: number): Promise<DamageError | undefined> {
+    const segment = this.#segmentAt(baseOffset);
+    return segment?.isSettled === true ? this.#reader.findDamage(segment) : undefined;
+  }
+
+  /**
+   * Replaces the file of a sealed segment. Readers that have the old file open continue with it,
+   * and all others get the new one. A crash leaves either the old file or the new one.
+   *
+   * @param ref Describes the copy that `write` makes. `write` must reject if its copy doesn't
+   *   match.
+   * @param write Gets a signal that aborts when the log closes, trims the segment, or is about to
+   *   install a snapshot.
+   * @throws The writer's error, DiskError, or ProglogError if the segment can't be replaced now.
+   */
+  async replaceSegment(ref: SegmentRef, write: SegmentWriter): Promise<void> {
+    // Syncs a segment that isn't durable yet, so that no later sync goes to the replaced file.
+    if (this.#segmentAt(ref.baseOffset)?.isAtRest !== true) await this.sync();
+    if (this.#options.log !== undefined) await this.#restoreDirectory();
+    const segment = this.#segmentAt(ref.baseOffset);
+    const canReplace = !this.#isClosed && !this.#writes.hasFailed && !this.#isInstalling;
+    if (this.isTrimmed(ref.baseOffset)) throw segmentTrimmed();
+    if (segment?.isAtRest !== true || !canReplace) {
+      throw new ProglogError("unavailable", "The segment can't be replaced now.");
+    }
+    const swap = (): Segment | undefined => {
+      // If the segment was trimmed in the meantime, `removeTrimmed` deletes the file by its name.
+      const ordinal = this.#segments.indexOf(segment);
+      if (ordinal < 0) return undefined;
+      const fresh = new Segment(this.#disk, this.#options, ref.baseOffset).sealAs(ref);
+      this.#segments[ordinal] = fresh;
+      this.#state = undefined;
+      this.#open.forget(segment);
+      segment.retire();
+      return fresh;
+    };
+    await this.#replacer.replace({ segment, write, swap });
+  }
+
+  async #stopReplacing(): Promise<void> {
+    const detail = "The log is closing or installing a snapshot.";
+    this.#replacer.stop(new ProglogError("unavailable", detail));
+    await this.#replacer.ended();
+  }
+
+  /**
+   * Replaces the log's segments with those of a snapshot, which are durable in another directory.
+   *
+   * If this is interrupted, everything that the older checkpoint names is still there. If the
+   * snapshot replaces the file of a segment, the new file starts with the bytes of the old one. A
+   * segment below the snapshot's start stays until `removeTrimmed` learns that the snapshot's
+   * checkpoint is durable.
+   */
+  async install(
+    state: CommitLogState,
+    incoming: string,
+    fetched: ReadonlySet<number>,
+  ): Promise<void> {
+    this.#isInstalling = true;
+    try {
+      await this.#stopReplacing();
+      await this.#install(state, incoming, fetched);
+    } finally {
+      this.#isInstalling = false;
+    }
+  }
+
+  async #install(
+    state: CommitLogState,
+    incoming: string,
+    fetched: ReadonlySet<number>,
+  ): Promise<void> {
+    await this.sync();
+    assert(state.startOffset >= this.#startOffset, "the start of a log never falls");
+    // Readers continue in the meantime. The old segments open their files again by name. If a file
+    // has been replaced by then, the new file starts with the same bytes.
+    const old = this.#segments;
+    const named = new Set(state.segments.map((ref) => ref.baseOffset));
+    const trimmed = [...this.#trimmed, ...old].filter(
+      ({ baseOffset, endOffset }) => endOffset <= state.startOffset && !named.has(baseOffset),
+    );
+    for (const segment of old) await segment.close();
+    const { directory } = this.#options;
+    for (const { baseOffset } of state.segments) {
+      const name = storeName(baseOffset);
+      if (fetched.has(baseOffset))
+        await this.#disk.rename(`${incoming}/${name}`, `${directory}/${name}`);
+    }
+    await this.#disk.syncDirectory(directory);
+    await this.#restore(state, trimmed.flatMap(filesOf));
+    for (const segment of trimmed) segment.isSealed = true;
+    this.#trimmed = trimmed;
+    this.#tail.clear();
+    for (const segment of old) {
+      this.#open.forget(segment);
+      await segment.close();
+    }
+  }
+
+  /** Makes everything durable, and then ends the use of this object. Readers can finish. */
+  async retire(): Promise<void> {
+    await this.sync();
+    this.#isClosed = true;
+    this.#writes.close();
+    await this.#stopReplacing();
+    for (const segment of [...this.#trimmed, ...this.#segments]) {
+      this.#open.forget(segment);
+      segment.retire();
+    }
+    this.#tail.clear();
+  }
+
+  /**
+   * Writes the remaining appends if the disk allows it, and closes. Appends that can't be written
+   * are still in the Raft log.
+   */
+  async close(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  async #close(): Promise<void> {
+    if (!this.#writes.hasFailed && !this.isFull) await this.sync().catch(() => undefined);
+    this.#isClosed = true;
+    this.#writes.close();
+    await this.#stopReplacing();
+    for (const segment of [...this.#trimmed, ...this.#segments]) {
+      this.#open.forget(segment);
+      await segment.close();
+    }
+    this.#tail.clear();
+  }
+}

@@ -1,0 +1,560 @@
+/**
+ * All commit logs of a node: the default log, and one for each named log.
+ *
+ * A named log has a directory of its own. Most logs are unused most of the time: they "rest". A
+ * resting log has no open file and no object of its own, only the state from which it continues
+ * (`CommitLog.resume`).
+ *
+ * Named logs are written together when enough data has accumulated, and synced together at a
+ * checkpoint. A write for each append of each log would be slow. All logs share the same memory
+ * limits.
+ *
+ * Invariants: a log's number is never used again. The files of a deleted log stay until a durable
+ * checkpoint no longer names them.
+ */
+import { assert, present } from "../../common/assert.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Checkpoint, LogState, NamedLogs } from "../checkpoint/checkpoint.js";
+import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
+import type { CommitLogOptions } from "./commit-log.js";
+import { DamageError, isRepairable } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import { DiskError, removeIfThere } from "../disk/disk.js";
+import { checkAtStart, checkFrames } from "./segment-check.js";
+import type { SegmentId } from "./segment.js";
+import { incomingName, logDirectory, namedDirectory, segmentPath } from "./segment.js";
+
+/** Called for damage in a segment. */
+export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
+
+/** Maximum number of named logs that keep their newest file open for the next write. */
+const openLogsMax = 1000;
+/** How long a log must be unused before it rests. */
+const restMs = 60_000;
+/** Maximum time that `hold` keeps files that only snapshots still need. */
+const holdMsMax = 10 * 60_000;
+
+interface Ports {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  readonly options: CommitLogOptions;
+  readonly onFailed: (error: Error) => void;
+}
+
+export class CommitLogs {
+  readonly default: CommitLog;
+  readonly #ports: Ports;
+  readonly #shares: CommitLogShares;
+  /** The states of the named logs that are resting. */
+  readonly #resting = new Map<number, LogState>();
+  /** The named logs that aren't resting. */
+  readonly #awake = new Map<number, CommitLog>();
+  /** Logs that were used since the last time that logs were put to rest. */
+  readonly #used = new Set<number>();
+  /** Logs with records that may not be durable. */
+  #unsynced = new Set<number>();
+  /** Logs with files of trimmed segments. */
+  readonly #trimmed = new Set<number>();
+  /** Deleted logs whose directories still exist. */
+  readonly #deleted = new Map<number, CommitLog>();
+  /** Number of snapshots that are being sent. Each needs the files that its checkpoint names. */
+  #holdCount = 0;
+  /** When `#holdCount` last rose from 0. */
+  #heldSinceMs = 0;
+  /** Number of backups that are being sent. */
+  #backupCount = 0;
+  #onDamage: DamageListener = () => undefined;
+  /** Damage in named logs that was found at the start. Kept until a listener is set. */
+  #damaged: [SegmentId, DamageError][] = [];
+  #onRecords: ((log: number | undefined, batch: RecordBatch) => void) | undefined;
+  #syncing: Promise<void> | undefined;
+  /**
+   * True if there may be leftover files that no log needs: after a start, and after a snapshot has
+   * replaced the logs.
+   */
+  #hasLeftovers = false;
+  #restTimer: Timer | undefined;
+  #isWriting = false;
+  /** True if something was appended since the writing began. */
+  #hasMore = false;
+  #retryTimer: Timer | undefined;
+  #isClosed = false;
+
+  /**
+   * Opens the logs as they were at a checkpoint.
+   *
+   * @throws DamageError if a log is damaged and other members can't repair it.
+   */
+  static async open(
+    disk: Disk,
+    clock: Clock,
+    checkpoint: Checkpoint,
+    options: CommitLogOptions,
+    onFailed: (error: Error) => void,
+  ): Promise<CommitLogs> {
+    const shares = new CommitLogShares(options);
+    const { segments, startOffset, endOffset, named } = checkpoint;
+    const state = { segments, startOffset, endOffset };
+    const damaged: [SegmentId, DamageError][] = [];
+    const refs = (named?.logs ?? []).map((log) => log.state.segments);
+    await checkAtStart(disk, refs, (ref, error) => {
+      if (!options.isRepairable || !isRepairable(error)) throw error;
+      damaged.push([{ log: ref.log, baseOffset: ref.baseOffset }, error]);
+    });
+    const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
+    const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares);
+    logs.#damaged = damaged;
+    await logs.#follow(named);
+    return logs;
+  }
+
+  private constructor(ports: Ports, first: CommitLog, shares: CommitLogShares) {
+    this.#ports = ports;
+    this.default = first;
+    this.#shares = shares;
+  }
+
+  /** Adopts the states of a checkpoint's named logs, and deletes the directories of other logs. */
+  async #follow(named: NamedLogs | undefined): Promise<void> {
+    for (const { row, state } of named?.logs ?? []) this.#resting.set(row.log, state);
+    await this.#removeUnknown();
+    // A crash may have prevented the removal of trimmed segments.
+    this.#hasLeftovers = this.#resting.size > 0;
+  }
+
+  async #removeUnknown(): Promise<void> {
+    const { disk } = this.#ports;
+    for (const name of await disk.list(namedDirectory)) {
+      // Look the log up only now, because it may have been created since this call started.
+      const log = Number(name);
+      const isKnown = this.has(log) || this.#deleted.has(log);
+      if (!isKnown) await disk.removeTree(`${namedDirectory}/${name}`);
+    }
+  }
+
+  /**
+   * Deletes segments that still exist below the start of their log, for example after a crash.
+   * `named` must come from a durable checkpoint.
+   */
+  async #removeOlder(named: NamedLogs | undefined): Promise<void> {
+    const { disk } = this.#ports;
+    for (const { row, state } of named?.logs ?? []) {
+      const directory = logDirectory(row.log);
+      const first = state.segments[0]?.baseOffset ?? state.endOffset;
+      for (const name of await disk.list(directory)) {
+        const isOlder = Number.parseInt(name, 10) < first;
+        if (isOlder && this.has(row.log)) await removeIfThere(disk, `${directory}/${name}`);
+      }
+    }
+  }
+
+  /** Numbers of the named logs. */
+  numbers(): number[] {
+    return [...this.#resting.keys(), ...this.#awake.keys()].sort((one, other) => one - other);
+  }
+
+  /** All logs: undefined for the default log, then the numbers of the others. */
+  all(): (number | undefined)[] {
+    return [undefined, ...this.numbers()];
+  }
+
+  has(log: number): boolean {
+    return this.#awake.has(log) || this.#resting.has(log);
+  }
+
+  /** The log with this number; undefined means the default log. The log must exist. */
+  at(log: number | undefined): CommitLog {
+    if (log === undefined) return this.default;
+    this.#used.add(log);
+    return this.#awake.get(log) ?? this.#wake(log);
+  }
+
+  /** A log's segments, and its start and end offsets. Doesn't wake the log. */
+  stateOf(log: number | undefined): LogState {
+    if (log === undefined) return this.default.state();
+    const state = this.#awake.get(log)?.state() ?? this.#resting.get(log);
+    return present(state, "the log exists");
+  }
+
+  #wake(log: number): CommitLog {
+    const awake = this.#resume(log);
+    this.#resting.delete(log);
+    this.#awake.set(log, awake);
+    this.#restLater();
+    return awake;
+  }
+
+  #resume(log: number): CommitLog {
+    const { disk, clock, options: common, onFailed } = this.#ports;
+    const state = present(this.#resting.get(log), "the log exists");
+    const directory = logDirectory(log);
+    const options = { ...common, log, directory, writeDelayMs: Infinity };
+    const parts = { disk, clock, options, shares: this.#shares, onFailed };
+    const resumed = CommitLog.resume(parts, state);
+    resumed.onDamage((baseOffset, damage) => {
+      this.#onDamage({ log, baseOffset }, damage);
+    });
+    return resumed;
+  }
+
+  #restLater(): void {
+    this.#restTimer ??= this.#ports.clock.setTimer(restMs, () => {
+      this.#restTimer = undefined;
+      void this.#restUnused();
+    });
+  }
+
+  /** Puts unused logs to rest. */
+  async #restUnused(): Promise<void> {
+    // Ignore an error of the sync. If the disk is full, try again later. After any other failure,
+    // the node stops anyway.
+    const isSynced = await this.sync().then(
+      () => true,
+      () => false,
+    );
+    if (this.#isClosed) return;
+    if (!isSynced) {
+      this.#restLater();
+      return;
+    }
+    for (const [log, awake] of this.#awake) {
+      const state = this.#used.has(log) ? undefined : awake.rest();
+      if (state === undefined) continue;
+      this.#awake.delete(log);
+      this.#resting.set(log, state);
+    }
+    this.#used.clear();
+    if (this.#awake.size > 0) this.#restLater();
+  }
+
+  /** A new log, without records. */
+  create(log: number): void {
+    assert(!this.has(log), "a log's number is never used again");
+    this.#resting.set(log, emptyCommitLog);
+  }
+
+  /**
+   * Deletes a log. Its files are removed once a checkpoint without the log is durable
+   * (`removeTrimmed`).
+   */
+  delete(log: number): void {
+    assert(this.has(log), "the log exists");
+    this.#deleted.set(log, this.#awake.get(log) ?? this.#resume(log));
+    this.#awake.delete(log);
+    this.#resting.delete(log);
+  }
+
+  /** Sets the function that is called with all records that are appended to any log. */
+  onRecords(listener: (log: number | undefined, batch: RecordBatch) => void): void {
+    this.#onRecords = listener;
+  }
+
+  /** Called with the records of each append, after they were added. */
+  recorded(log: number | undefined, batch: RecordBatch): void {
+    this.#onRecords?.(log, batch);
+  }
+
+  /** Called after each append to a named log. Writes all named logs once enough data is waiting. */
+  appended(log: number): void {
+    this.#unsynced.add(log);
+    this.#writeLoad();
+  }
+
+  /**
+   * Writes the named logs again and again until little is left to be written. This method doesn't
+   * sync them, because syncing would take much longer than the appends do.
+   */
+  #writeLoad(): void {
+    const isLow = this.#shares.load.unwrittenBytes < this.#ports.options.unwrittenBytesMax / 2;
+    this.#hasMore = true;
+    if (isLow || this.#isWriting || this.#isClosed || this.#unsynced.size === 0) return;
+    this.#isWriting = true;
+    this.#hasMore = false;
+    this.#writeNamed().then(
+      (hasWritten) => {
+        this.#isWriting = false;
+        // If the named logs had nothing to write, the unwritten bytes belong to the default log,
+        // which writes them by itself.
+        if (hasWritten || this.#hasMore) this.#writeLoad();
+      },
+      // The log whose write failed reports the error itself. If the disk was full, the remaining
+      // writes are retried.
+      () => {
+        if (this.#isClosed) return;
+        this.#retryTimer = this.#ports.clock.setTimer(this.#ports.options.fullRetryMs, () => {
+          this.#isWriting = false;
+          this.#writeLoad();
+        });
+      },
+    );
+  }
+
+  async #writeNamed(): Promise<boolean> {
+    // With very many logs in use, their files can't all stay open. A file is synced before it is
+    // closed. Otherwise disk errors could be missed.
+    if (this.#awake.size > openLogsMax) {
+      await this.sync();
+      return true;
+    }
+    let hasWritten = false;
+    for (const log of [...this.#unsynced]) {
+      if (this.#isClosed) return false;
+      if ((await this.#writable(log)?.write()) === true) hasWritten = true;
+    }
+    return hasWritten;
+  }
+
+  /**
+   * Returns the log even if it has just been deleted, because a checkpoint that is being saved may
+   * still name it.
+   */
+  #writable(log: number): CommitLog | undefined {
+    return this.#awake.get(log) ?? this.#deleted.get(log);
+  }
+
+  /** Writes what a log has in memory to its files. */
+  async write(log: number | undefined): Promise<void> {
+    const commitLog = this.at(log);
+    if (this.#awake.size <= openLogsMax) {
+      await commitLog.write();
+      return;
+    }
+    await commitLog.sync();
+    commitLog.closeNewest();
+  }
+
+  /** Drops the records of a log below an offset. */
+  trim(log: number | undefined, startOffset: number): void {
+    const commitLog = this.at(log);
+    commitLog.trim(startOffset);
+    if (log !== undefined && commitLog.hasTrimmed) this.#trimmed.add(log);
+  }
+
+  /** True if so much is waiting to be written that no more entries should be applied. */
+  get isBehind(): boolean {
+    return this.default.isBehind;
+  }
+
+  /** True while the disk is full. */
+  get isFull(): boolean {
+    return this.#shares.load.fullCount > 0;
+  }
+
+  /** Size of the segments of all logs, including bytes that aren't written yet. */
+  get bytes(): number {
+    let bytes = 0;
+    for (const log of this.all()) {
+      for (const segment of this.stateOf(log).segments) bytes += segment.bytes;
+    }
+    return bytes;
+  }
+
+  /** Number of named logs with records that may not be durable. */
+  get unsyncedCount(): number {
+    return this.#unsynced.size;
+  }
+
+  /** True if files exist that no log needs any more. */
+  get hasTrimmed(): boolean {
+    const hasTrimmed = this.default.hasTrimmed || this.#trimmed.size > 0;
+    return hasTrimmed || this.#deleted.size > 0 || this.#hasLeftovers;
+  }
+
+  /** Makes everything that was appended so far durable. */
+  async sync(): Promise<void> {
+    await this.default.sync();
+    const isDurable = this.#unsynced.size === 0 && !this.#shares.hasNewDirectories;
+    if (this.#syncing === undefined && isDurable) return;
+    const before = this.#syncing;
+    const syncing = (before ?? Promise.resolve())
+      .catch(() => undefined)
+      .then(async () => this.#syncNamed());
+    this.#syncing = syncing;
+    try {
+      await syncing;
+    } finally {
+      if (this.#syncing === syncing) this.#syncing = undefined;
+    }
+  }
+
+  async #syncNamed(): Promise<void> {
+    await this.#syncFiles();
+    if (!this.#shares.hasNewDirectories) return;
+    this.#shares.hasNewDirectories = false;
+    try {
+      await this.#ports.disk.syncDirectory(namedDirectory);
+      await this.#ports.disk.syncDirectory("");
+    } catch (error) {
+      this.#shares.hasNewDirectories = true;
+      // After a failed sync, nobody knows what isn't durable (ADR-0004).
+      if (!(error instanceof DiskError) || error.fault !== "full")
+        this.#ports.onFailed(error as Error);
+      throw error;
+    }
+  }
+
+  /**
+   * Syncs one log after the other, so that a sync of the Raft log never has to wait for many syncs.
+   */
+  async #syncFiles(): Promise<void> {
+    const waiting = this.#unsynced;
+    this.#unsynced = new Set();
+    for (const log of waiting) {
+      waiting.delete(log);
+      try {
+        await this.#writable(log)?.sync();
+        if (this.#awake.size > openLogsMax) this.#writable(log)?.closeNewest();
+      } catch (error) {
+        for (const left of [log, ...waiting]) this.#unsynced.add(left);
+        this.#writeLoad();
+        throw error;
+      }
+    }
+  }
+
+  /**
+   * While a snapshot is being sent, keeps the named logs' files that the newest checkpoint lists.
+   * Otherwise, no snapshot of many logs would ever be complete, because something is always being
+   * trimmed.
+   *
+   * @returns A function that releases the hold.
+   */
+  hold(): () => void {
+    if (this.#holdCount === 0) this.#heldSinceMs = this.#ports.clock.now();
+    this.#holdCount += 1;
+    return () => {
+      this.#holdCount -= 1;
+    };
+  }
+
+  /**
+   * Like `hold`, for a backup, which can't continue from a newer checkpoint. It also keeps the
+   * files of the default log, and has no time limit.
+   */
+  holdAll(): () => void {
+    this.#backupCount += 1;
+    return () => {
+      this.#backupCount -= 1;
+    };
+  }
+
+  /** Reads bytes of a segment as they are in its file, even if its log was deleted just now. */
+  async readRaw({ log, baseOffset }: SegmentId, position: number, bytes: number): Promise<Buffer> {
+    const deleted = log === undefined ? undefined : this.#deleted.get(log);
+    return (deleted ?? this.at(log)).readRaw(baseOffset, position, bytes);
+  }
+
+  /**
+   * Deletes files that no log needs any more.
+   *
+   * @param checkpoint A durable checkpoint. After this call, no older one can be used.
+   * @throws DiskError; the call can be repeated for the remaining files.
+   */
+  async removeTrimmed({ startOffset, named }: Checkpoint): Promise<void> {
+    if (this.#backupCount > 0) return;
+    await this.default.removeTrimmed(startOffset);
+    if (this.#hasLeftovers) {
+      await this.#removeUnknown();
+      await this.#removeOlder(named);
+    }
+    this.#hasLeftovers = false;
+    const isHeld = this.#holdCount > 0 && this.#ports.clock.now() - this.#heldSinceMs < holdMsMax;
+    if (isHeld || (this.#trimmed.size === 0 && this.#deleted.size === 0)) return;
+    const states = new Map(named?.logs.map(({ row, state }) => [row.log, state]));
+    for (const [log, deleted] of this.#deleted) {
+      if (states.has(log)) continue;
+      await deleted.retire();
+      await this.#ports.disk.removeTree(logDirectory(log));
+      this.#deleted.delete(log);
+      this.#trimmed.delete(log);
+    }
+    for (const log of this.#trimmed) {
+      const awake = this.#awake.get(log);
+      await awake?.removeTrimmed(states.get(log)?.startOffset ?? 0);
+      if (awake?.hasTrimmed !== true) this.#trimmed.delete(log);
+    }
+  }
+
+  /** Sets the listener for damage in any log. */
+  onDamage(listener: DamageListener): void {
+    this.#onDamage = listener;
+    this.default.onDamage((baseOffset, damage) => {
+      listener({ baseOffset }, damage);
+    });
+    for (const [segment, damage] of this.#damaged.splice(0)) listener(segment, damage);
+  }
+
+  /**
+   * Checks what has been written of a log's newest segment, without waking the log. Damage goes to
+   * the listener.
+   *
+   * @throws DiskError; what `pace` throws.
+   */
+  async checkNewest(
+    log: number | undefined,
+    pace: (bytes: number) => Promise<void>,
+  ): Promise<void> {
+    const ref = this.stateOf(log).segments.at(-1);
+    if (ref === undefined) return;
+    const awake = log === undefined ? this.default : this.#awake.get(log);
+    const writtenBytes = awake?.activeSegment()?.writtenBytes ?? ref.bytes;
+    try {
+      await checkFrames(this.#ports.disk, ref, { writtenBytes, pace });
+    } catch (error) {
+      if (!(error instanceof DamageError)) throw error;
+      // The segment may have been trimmed in the meantime, or its log deleted.
+      const { baseOffset } = ref;
+      const segments = log === undefined || this.has(log) ? this.stateOf(log).segments : [];
+      const isHeld = segments.some((held) => held.baseOffset === baseOffset);
+      if (isHeld && !this.#isClosed) this.#onDamage({ log, baseOffset }, error);
+    }
+  }
+
+  /**
+   * Replaces all logs with those of a snapshot, whose new segments are durable in another
+   * directory. If this is interrupted, everything that the older checkpoint names is still there.
+   */
+  async install(
+    { segments, startOffset, endOffset, named }: Checkpoint,
+    incoming: string,
+    fetched: ReadonlySet<string>,
+  ): Promise<void> {
+    const { disk } = this.#ports;
+    const own = new Set(segments.map(({ baseOffset }) => baseOffset));
+    const fetchedOwn = new Set(
+      [...own].filter((baseOffset) => fetched.has(incomingName({ baseOffset }))),
+    );
+    await this.default.install({ segments, startOffset, endOffset }, incoming, fetchedOwn);
+    for (const awake of this.#awake.values()) await awake.retire();
+    this.#awake.clear();
+    this.#resting.clear();
+    for (const { row, state } of named?.logs ?? []) {
+      const directory = logDirectory(row.log);
+      const arrived = state.segments.filter((ref) => fetched.has(incomingName(ref)));
+      if (arrived.length > 0) {
+        await disk.makeDirectory(directory);
+        for (const ref of arrived) {
+          await disk.rename(`${incoming}/${incomingName(ref)}`, segmentPath(ref));
+        }
+        await disk.syncDirectory(directory);
+      }
+      this.#resting.set(row.log, state);
+    }
+    if (this.#resting.size > 0) {
+      await disk.makeDirectory(namedDirectory);
+      await disk.syncDirectory(namedDirectory);
+      await disk.syncDirectory("");
+    }
+    this.#hasLeftovers = true;
+  }
+
+  /** Writes the remaining appends if the disk allows it, and closes all logs. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#restTimer?.cancel();
+    this.#retryTimer?.cancel();
+    await this.default.close();
+    for (const log of [...this.#awake.values(), ...this.#deleted.values()]) await log.close();
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * Opens the segments of a commit log as a checkpoint describes them: at a start, and when a
+ * snapshot replaces the log.
+ *
+ * This code checks everything that the checkpoint names before it changes anything. Then it cuts
+ * off the records after the checkpoint and removes files that the checkpoint doesn't name.
+ */
+import { crc32 } from "node:zlib";
+
+import { assert } from "../../common/assert.js";
+import { DamageError, IntactDataError } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import { syncFile } from "../disk/disk.js";
+import type { SegmentPlace, SegmentRef } from "./segment.js";
+import { Segment, filesOf, storeName } from "./segment.js";
+import { SparseIndex } from "./sparse-index.js";
+
+export interface RestoreParts {
+  readonly disk: Disk;
+  readonly place: SegmentPlace;
+  /**
+   * Called for a fault in a segment. Throws the error if other members can't repair the segment.
+   */
+  readonly accept: (baseOffset: number, error: unknown) => void;
+}
+
+/**
+ * @param kept Files that stay even though the checkpoint doesn't name them.
+ * @throws DamageError if a part that the checkpoint names is missing or damaged.
+ */
+export async function restoreSegments(
+  parts: RestoreParts,
+  refs: readonly SegmentRef[],
+  kept: readonly string[],
+): Promise<Segment[]> {
+  const { disk, place } = parts;
+  const { directory } = place;
+  const names = await disk.list(directory);
+  const segments: Segment[] = [];
+  for (const [ordinal, ref] of refs.entries()) {
+    const segment = await restoreSegment(parts, ref, names, ordinal === refs.length - 1);
+    assert(
+      segment.baseOffset === (segments.at(-1)?.endOffset ?? segment.baseOffset),
+      "there is no gap between segments",
+    );
+    segments.push(segment);
+  }
+  const known = new Set([...refs.flatMap(filesOf), ...kept]);
+  for (const name of names) {
+    if (!known.has(name)) await disk.remove(`${directory}/${name}`);
+  }
+  const active = await segments.at(-1)?.file();
+  await active?.truncate(segments.at(-1)?.bytes ?? 0);
+  if (active !== undefined) await syncFile(active);
+  await disk.syncDirectory(directory);
+  return segments;
+}
+
+async function restoreSegment(
+  parts: RestoreParts,
+  ref: SegmentRef,
+  names: readonly string[],
+  isActive: boolean,
+): Promise<Segment> {
+  const { disk, place, accept } = parts;
+  const segment = new Segment(disk, place, ref.baseOffset);
+  if (!names.includes(storeName(ref.baseOffset))) {
+    // If there are no files at all, perhaps a volume isn't mounted. Then the data must not be
+    // replaced.
+    const Fault = names.length === 0 ? IntactDataError : DamageError;
+    accept(ref.baseOffset, new Fault(segment.path, 0, "the file is missing"));
+    if (!isActive) return segment.sealAs(ref);
+    await (await disk.create(segment.path)).close();
+  }
+  const bytes = await (await segment.file()).size();
+  await segment.close();
+  if (bytes < ref.bytes) {
+    const what = "the file is shorter than its checkpoint says";
+    accept(ref.baseOffset, new DamageError(segment.path, bytes, what));
+  }
+  // Sealed segments aren't read here. Each later read checks the frames that it touches.
+  return isActive ? readActive(parts, ref) : segment.sealAs(ref);
+}
+
+/** Reads the active segment up to the checkpoint, to check it and to build its index. */
+async function readActive(
+  { disk, place, accept }: RestoreParts,
+  ref: SegmentRef,
+): Promise<Segment> {
+  const segment = new Segment(disk, place, ref.baseOffset, new SparseIndex());
+  segment.writtenBytes = ref.bytes;
+  try {
+    for await (const { header, position, bytes } of segment.frames(0)) {
+      segment.noteFrame(header.key, position);
+      segment.checksum = crc32(bytes, segment.checksum);
+      segment.endOffset = header.key + header.count;
+    }
+    if (segment.checksum !== ref.checksum || segment.endOffset !== ref.endOffset) {
+      throw new DamageError(segment.path, 0, "the segment doesn't match its checkpoint");
+    }
+  } catch (error) {
+    accept(ref.baseOffset, error);
+  }
+  segment.bytes = ref.bytes;
+  segment.syncedBytes = ref.bytes;
+  segment.checksum = ref.checksum;
+  segment.endOffset = ref.endOffset;
+  return segment;
+}

@@ -1,0 +1,105 @@
+/**
+ * Checks the files of a log without opening the log, and without changing anything. So named logs
+ * can rest while they are checked: at a start, and by the scrub.
+ */
+import { crc32 } from "node:zlib";
+
+import { DamageError } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import type { SegmentRef } from "./segment.js";
+import { Segment, logDirectory, segmentPath } from "./segment.js";
+
+function segmentOf(disk: Disk, ref: SegmentRef): Segment {
+  const { log } = ref;
+  return new Segment(disk, { directory: logDirectory(log), log }, ref.baseOffset).sealAs(ref);
+}
+
+/** Checks that a segment's file exists and is long enough. @throws DamageError, DiskError */
+export async function checkLength(disk: Disk, ref: SegmentRef): Promise<void> {
+  const segment = segmentOf(disk, ref);
+  try {
+    const bytes = await (await segment.file()).size();
+    if (bytes >= ref.bytes) return;
+    throw new DamageError(segmentPath(ref), bytes, "the file is shorter than its checkpoint says");
+  } finally {
+    await segment.close();
+  }
+}
+
+export interface FramesCheck {
+  /** How much of the segment has reached its file. */
+  readonly writtenBytes: number;
+  /** Awaited after each frame, to limit the rate. */
+  readonly pace?: (bytes: number) => Promise<void>;
+}
+
+/**
+ * Checks the written frames of a segment. If all are written, checks the segment's checksum too.
+ *
+ * @throws DamageError, DiskError
+ */
+export async function checkFrames(
+  disk: Disk,
+  ref: SegmentRef,
+  { writtenBytes, pace }: FramesCheck,
+): Promise<void> {
+  if (writtenBytes === 0) return;
+  const segment = segmentOf(disk, { ...ref, bytes: writtenBytes });
+  let checksum = 0;
+  let expected = ref.baseOffset;
+  try {
+    for await (const { header, position, bytes } of segment.frames(0)) {
+      if (header.key !== expected) {
+        throw new DamageError(segment.path, position, `offset ${String(expected)} is missing`);
+      }
+      expected += header.count;
+      checksum = crc32(bytes, checksum);
+      if (pace !== undefined) await pace(bytes.length);
+    }
+  } finally {
+    await segment.close();
+  }
+  if (writtenBytes < ref.bytes || checksum === ref.checksum) return;
+  throw new DamageError(segment.path, 0, "the segment's checksum is wrong");
+}
+
+/**
+ * A start reads the newest segments of named logs up to this many bytes in all, so that it stays
+ * quick. The scrub reads the rest.
+ */
+const startBytesMax = 512 * 1024 * 1024;
+/** Number of files that a start checks at the same time. */
+const startFilesMax = 8;
+
+/**
+ * Checks named logs at a start, as `restoreSegments` checks the default log: all files must exist
+ * and be long enough, and the newest segment of each log must be intact.
+ *
+ * @param accept Called for each damaged segment. If it throws, the check ends with that error.
+ */
+export async function checkAtStart(
+  disk: Disk,
+  logs: readonly (readonly SegmentRef[])[],
+  accept: (ref: SegmentRef, error: unknown) => void,
+): Promise<void> {
+  let leftBytes = startBytesMax;
+  const checks = logs.flatMap((refs) =>
+    refs.map((ref, at) => {
+      const isRead = at === refs.length - 1 && ref.bytes <= leftBytes;
+      if (isRead) leftBytes -= ref.bytes;
+      return { ref, isRead };
+    }),
+  );
+  for (let from = 0; from < checks.length; from += startFilesMax) {
+    const some = checks.slice(from, from + startFilesMax);
+    const results = await Promise.allSettled(
+      some.map(async ({ ref, isRead }) =>
+        isRead ? checkFrames(disk, ref, { writtenBytes: ref.bytes }) : checkLength(disk, ref),
+      ),
+    );
+    for (const [at, { ref }] of some.entries()) {
+      const result = results[at];
+      if (result?.status === "rejected") accept(ref, result.reason);
+    }
+  }
+}

@@ -1,0 +1,193 @@
+/**
+ * Reads records of a commit log from its segments, by offset and by time.
+ *
+ * The log may be trimmed during a read. The segment's file can then be missing, and the reader gets
+ * `offset-trimmed`. Any other fault in a segment is reported as damage.
+ */
+import { crc32 } from "node:zlib";
+
+import { present } from "../../common/assert.js";
+import type { RecordBatch } from "../../common/record.js";
+import { recordPosition } from "../../common/record.js";
+import { DamageError } from "../damage.js";
+import { frameBody } from "../frame.js";
+import type { LocatedFrame, Segment } from "./segment.js";
+import { isTrimmedError, offsetTrimmed } from "./trimmed.js";
+
+export interface ReaderParts {
+  readonly log: {
+    readonly startOffset: number;
+    readonly endOffset: number;
+    /** Reads from memory if it can. */
+    read(offset: number, bytesMax: number): Promise<RecordBatch[]>;
+  };
+  /** The log's segments at this moment. */
+  readonly segments: () => readonly Segment[];
+  /** Called for damage that a read has found. */
+  readonly noteDamage: (segment: Segment, damage: DamageError) => void;
+  /** Bytes to read at once in a search by time. */
+  readonly searchBytes: number;
+}
+
+export class SegmentReader {
+  readonly #parts: ReaderParts;
+  #searchCount = 0;
+
+  constructor(parts: ReaderParts) {
+    this.#parts = parts;
+  }
+
+  /** True during a search by time, which may read more than one segment. */
+  get isSearching(): boolean {
+    return this.#searchCount > 0;
+  }
+
+  /** Reads batches, starting at `offset`. The offset must be in the segment. */
+  async read(segment: Segment, offset: number, bytesMax: number): Promise<RecordBatch[]> {
+    return this.watched(segment, async () => readFrom(segment, offset, bytesMax), offset);
+  }
+
+  /** Runs a read of a segment, and reports damage that it finds. */
+  async watched<T>(
+    segment: Segment,
+    read: () => Promise<T>,
+    offset = segment.baseOffset,
+  ): Promise<T> {
+    try {
+      return await read();
+    } catch (error) {
+      // If the segment was trimmed during the read, a missing file isn't damage.
+      const { log, noteDamage } = this.#parts;
+      const { startOffset } = log;
+      if (segment.endOffset <= startOffset) throw offsetTrimmed(offset, startOffset);
+      if (error instanceof DamageError) noteDamage(segment, error);
+      throw error;
+    }
+  }
+
+  /** Reads a whole segment. @returns The damage in it, if there is any. */
+  async findDamage(segment: Segment): Promise<DamageError | undefined> {
+    try {
+      await this.watched(segment, async () => readThrough(segment));
+    } catch (error) {
+      if (error instanceof DamageError) return error;
+      if (!isTrimmedError(error)) throw error;
+    }
+    return undefined;
+  }
+
+  segmentOf(offset: number): Segment {
+    const segments = this.#parts.segments();
+    let low = 0;
+    let high = segments.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (present(segments[middle], "middle is a segment").baseOffset <= offset) low = middle;
+      else high = middle - 1;
+    }
+    return present(segments[low], "an offset in the log is in a segment");
+  }
+
+  /** The first offset whose record isn't older than `timestampMs`, or the end of the log. */
+  async offsetAt(timestampMs: number): Promise<number> {
+    const { log } = this.#parts;
+    const { startOffset } = log;
+    this.#searchCount += 1;
+    try {
+      return Math.max(await this.#offsetAt(timestampMs), log.startOffset);
+    } catch (error) {
+      // If the segment was trimmed during the search, search again in the rest of the log.
+      if (startOffset === log.startOffset || !isTrimmedError(error)) throw error;
+      return await this.offsetAt(timestampMs);
+    } finally {
+      this.#searchCount -= 1;
+    }
+  }
+
+  async #offsetAt(timestampMs: number): Promise<number> {
+    const { log, segments } = this.#parts;
+    for (const segment of [...segments()].reverse()) {
+      const [first] = await log.read(Math.max(segment.baseOffset, log.startOffset), 1);
+      if (first === undefined || first.timestampMs >= timestampMs) continue;
+      return this.watched(segment, async () => this.#offsetIn(segment, timestampMs));
+    }
+    return log.startOffset;
+  }
+
+  /** Searches a segment that starts before `timestampMs`: first its file, then memory. */
+  async #offsetIn(segment: Segment, timestampMs: number): Promise<number> {
+    const { log, searchBytes } = this.#parts;
+    let offset = Math.max(segment.baseOffset, log.startOffset);
+    if (segment.writtenBytes > 0) {
+      for await (const { header } of segment.frames(await segment.positionBefore(timestampMs))) {
+        if (header.timestampMs >= timestampMs) return header.key;
+        // After a trim, the log may start after this frame. The offset must not fall below that
+        // start.
+        offset = Math.max(offset, header.key + header.count);
+      }
+    }
+    while (offset < log.endOffset) {
+      for (const batch of await log.read(offset, searchBytes)) {
+        if (batch.timestampMs >= timestampMs) return batch.offset;
+        offset = batch.offset + batch.count;
+      }
+    }
+    return log.endOffset;
+  }
+}
+
+async function readFrom(
+  segment: Segment,
+  offset: number,
+  bytesMax: number,
+): Promise<RecordBatch[]> {
+  const batches: RecordBatch[] = [];
+  let bytes = 0;
+  let expected = offset;
+  for await (const frame of segment.framesFrom(offset)) {
+    const batch = batchOf(frame);
+    if (batches.length > 0 && bytes + batch.records.length > bytesMax) break;
+    // The first frame may start before the offset. The others follow without gaps or repeats.
+    if (batches.length > 0 ? batch.offset !== expected : batch.offset > expected) {
+      throw new DamageError(segment.path, frame.position, `offset ${String(expected)} is missing`);
+    }
+    batches.push(batch);
+    bytes += batch.records.length;
+    expected = batch.offset + batch.count;
+    if (bytes >= bytesMax) break;
+  }
+  if (batches.length === 0) {
+    throw new DamageError(segment.path, segment.bytes, `offset ${String(offset)} is missing`);
+  }
+  return trimStart(batches, offset);
+}
+
+/** Checks every frame, and the checksum of the whole segment. @throws DamageError */
+async function readThrough(segment: Segment): Promise<void> {
+  let checksum = 0;
+  let expected = segment.baseOffset;
+  for await (const { header, position, bytes } of segment.frames(0)) {
+    if (header.key !== expected) {
+      throw new DamageError(segment.path, position, `offset ${String(expected)} is missing`);
+    }
+    expected += header.count;
+    checksum = crc32(bytes, checksum);
+  }
+  if (checksum === segment.checksum && expected === segment.endOffset) return;
+  throw new DamageError(segment.path, 0, "the segment's checksum is wrong");
+}
+
+function batchOf({ header, bytes }: LocatedFrame): RecordBatch {
+  const { key: offset, count, timestampMs } = header;
+  return { offset, count, timestampMs, records: frameBody(bytes, 0, header) };
+}
+
+/** Removes the records before the offset from the first batch. */
+export function trimStart(batches: RecordBatch[], offset: number): RecordBatch[] {
+  const first = batches[0];
+  if (first === undefined || first.offset === offset) return batches;
+  const skip = offset - first.offset;
+  const records = first.records.subarray(recordPosition(first.records, skip));
+  const trimmed = { ...first, offset, count: first.count - skip, records };
+  return [trimmed, ...batches.slice(1)];
+}

@@ -1,0 +1,184 @@
+/**
+ * Rebuilds a segment, frame by frame, from several copies that may each be damaged.
+ *
+ * A sealed segment has the same bytes on every node. So a valid frame at the expected position and
+ * offset is correct, whichever copy it comes from. Valid frames of the local copy are used first,
+ * and only the rest comes from other nodes. The result is accepted only if it has the checksum that
+ * the segment must have. Nothing but the draft is written.
+ */
+import { crc32 } from "node:zlib";
+
+import { DamageError } from "../damage.js";
+import type { DiskFile } from "../disk/disk.js";
+import { writeAll } from "../disk/disk.js";
+import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.js";
+import type { SegmentRef } from "./segment.js";
+import { isFrameOf, segmentPath } from "./segment.js";
+import { SparseIndex } from "./sparse-index.js";
+
+/** A copy of the segment, which may be damaged. */
+export interface SegmentCopy {
+  /** Name of the node that has the copy, for errors and log events. */
+  readonly name: string;
+  /** Bytes to read at once. */
+  readonly readBytes: number;
+  /**
+   * Reads bytes at a position.
+   *
+   * @returns Fewer bytes, or none, if the copy ends there or can't be read. If `read` throws, the
+   *   copy isn't read again.
+   */
+  read(position: number, bytes: number): Promise<Buffer>;
+}
+
+export interface RebuildParts {
+  /** Describes the segment to rebuild. */
+  readonly ref: SegmentRef;
+  readonly draft: Pick<DiskFile, "write">;
+  /** Each frame comes from the first of these copies in which it is valid. */
+  readonly copies: readonly SegmentCopy[];
+  /** Called with the number of bytes written, and awaited, to limit the rate. */
+  readonly pace: (bytes: number) => Promise<void>;
+  readonly signal: AbortSignal;
+}
+
+export interface Rebuilt {
+  readonly index: SparseIndex;
+  /** Bytes of frames from each copy, by its name. */
+  readonly bytesOf: ReadonlyMap<string, number>;
+}
+
+/** Every frame is valid, but together they don't have the segment's checksum or end offset. */
+export class SegmentDiffersError extends Error {
+  override readonly name = "SegmentDiffersError";
+}
+
+/** Bytes to write at once. */
+const writeBytes = 256 * 1024;
+
+interface FoundFrame {
+  readonly bytes: Buffer;
+  readonly count: number;
+  readonly from: string;
+}
+
+/**
+ * Writes the segment into the draft. The caller must sync the draft.
+ *
+ * @throws DamageError if no copy has a valid frame for some offset; SegmentDiffersError; DiskError.
+ */
+export async function rebuildSegment(parts: RebuildParts): Promise<Rebuilt> {
+  const { ref, draft, pace, signal } = parts;
+  const windows = parts.copies.map((copy) => new Window(copy, ref));
+  const index = new SparseIndex();
+  const bytesOf = new Map<string, number>();
+  let [position, offset, checksum] = [0, ref.baseOffset, 0];
+  let pending: Buffer[] = [];
+  let pendingBytes = 0;
+  const flush = async (): Promise<void> => {
+    signal.throwIfAborted();
+    if (pendingBytes === 0) return;
+    await writeAll(draft, position - pendingBytes, Buffer.concat(pending, pendingBytes));
+    await pace(pendingBytes);
+    pending = [];
+    pendingBytes = 0;
+  };
+  while (position < ref.bytes) {
+    const frame = await findFrame(windows, ref, { position, offset });
+    index.add(offset - ref.baseOffset, position);
+    checksum = crc32(frame.bytes, checksum);
+    bytesOf.set(frame.from, (bytesOf.get(frame.from) ?? 0) + frame.bytes.length);
+    pending.push(frame.bytes);
+    pendingBytes += frame.bytes.length;
+    position += frame.bytes.length;
+    offset += frame.count;
+    if (pendingBytes >= writeBytes) await flush();
+  }
+  await flush();
+  if (checksum !== ref.checksum || offset !== ref.endOffset) {
+    const what = "all its frames are valid, but they aren't the ones that were written";
+    throw new SegmentDiffersError(`${segmentPath(ref)}: ${what}`);
+  }
+  return { index, bytesOf };
+}
+
+interface Place {
+  readonly position: number;
+  readonly offset: number;
+}
+
+async function findFrame(
+  windows: readonly Window[],
+  ref: SegmentRef,
+  place: Place,
+): Promise<FoundFrame> {
+  for (const window of windows) {
+    const frame = await window.frame(place);
+    if (frame !== undefined) return frame;
+  }
+  const faults = windows.flatMap(({ name, fault }) =>
+    fault === undefined ? [] : [`${name}: ${fault}`],
+  );
+  const why = faults.length === 0 ? "" : `; unreadable copies: ${faults.join(", ")}`;
+  const what = `no copy of offset ${String(place.offset)} is valid${why}`;
+  throw new DamageError(segmentPath(ref), place.position, what);
+}
+
+/** A part of a copy in memory, because frames are small and reading each by itself is slow. */
+class Window {
+  /** Why the copy isn't read any more. */
+  fault: string | undefined;
+  readonly #copy: SegmentCopy;
+  readonly #ref: SegmentRef;
+  #position = 0;
+  #bytes: Buffer = Buffer.alloc(0);
+  /** Reads below this position are skipped, because the last read found nothing there. */
+  #emptyTo = 0;
+
+  constructor(copy: SegmentCopy, ref: SegmentRef) {
+    this.#copy = copy;
+    this.#ref = ref;
+  }
+
+  get name(): string {
+    return this.#copy.name;
+  }
+
+  /** The frame at a place, if this copy has a valid one that belongs there. */
+  async frame({ position, offset }: Place): Promise<FoundFrame | undefined> {
+    const { bytes, endOffset } = this.#ref;
+    const header = readHeader(await this.#read(position, frameHeaderBytes), 0);
+    if (header === undefined || !isFrameOf(this.#ref, header)) return undefined;
+    const { key, count } = header;
+    const length = frameBytesOf(header);
+    const fits = position + length <= bytes && offset + count <= endOffset;
+    if (key !== offset || count === 0 || !fits) return undefined;
+    const frame = await this.#read(position, length);
+    if (!isBodyValid(frame, 0, header)) return undefined;
+    return { bytes: frame, count, from: this.name };
+  }
+
+  /** Bytes at a position, or fewer if the copy ends there. */
+  async #read(position: number, bytes: number): Promise<Buffer> {
+    const at = position - this.#position;
+    const isThere = at >= 0 && at + bytes <= this.#bytes.length;
+    if (!isThere && this.fault === undefined && position >= this.#emptyTo) {
+      await this.#fill(position, Math.max(bytes, this.#copy.readBytes));
+    }
+    const from = position - this.#position;
+    if (from < 0 || from > this.#bytes.length) return Buffer.alloc(0);
+    return this.#bytes.subarray(from, from + bytes);
+  }
+
+  async #fill(position: number, bytes: number): Promise<void> {
+    const wanted = Math.min(bytes, this.#ref.bytes - position);
+    this.#position = position;
+    try {
+      this.#bytes = wanted <= 0 ? Buffer.alloc(0) : await this.#copy.read(position, wanted);
+    } catch (error) {
+      this.fault = (error as Error).message;
+      this.#bytes = Buffer.alloc(0);
+    }
+    if (this.#bytes.length === 0) this.#emptyTo = position + wanted;
+  }
+}

@@ -1,0 +1,444 @@
+/**
+ * A segment of the commit log: a store, which is a file of record frames, and its index.
+ *
+ * Only the last segment of a log, the active one, grows. The others are sealed and never change.
+ * Nothing in a frame differs between nodes. So sealed segments are the same bytes on every node,
+ * and can be compared by checksum and copied.
+ *
+ * A frame names its log and its segment. So a block that was written to the wrong file isn't
+ * served.
+ */
+import { assert } from "../../common/assert.js";
+import { DamageError, IntactDataError } from "../damage.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
+import { DiskError, readWholeFile, replaceFile } from "../disk/disk.js";
+import type { FrameHeader } from "../frame.js";
+import {
+  frameBytesOf,
+  frameHeaderBytes,
+  frameKinds,
+  isBodyValid,
+  isOfNewerVersion,
+  readHeader,
+} from "../frame.js";
+import { SparseIndex } from "./sparse-index.js";
+
+/** Identifies a segment among those of all logs. */
+export interface SegmentId {
+  /** Number of its log; undefined for the default log. */
+  readonly log?: number | undefined;
+  readonly baseOffset: number;
+}
+
+/** Describes a segment in a checkpoint or snapshot. */
+export interface SegmentRef extends SegmentId {
+  /** Offset after its last record. */
+  readonly endOffset: number;
+  readonly bytes: number;
+  /** CRC-32 of its bytes. */
+  readonly checksum: number;
+}
+
+/** A frame found in a segment. */
+export interface LocatedFrame {
+  readonly header: FrameHeader;
+  readonly position: number;
+  /** The whole frame. */
+  readonly bytes: Buffer;
+}
+
+/** Bytes to read at once. */
+const readBytes = 256 * 1024;
+
+/** The name is `00000000000000000042.log` for base offset 42. */
+export function storeName(baseOffset: number): string {
+  return `${String(baseOffset).padStart(20, "0")}.log`;
+}
+
+export function indexName(baseOffset: number): string {
+  return `${String(baseOffset).padStart(20, "0")}.index`;
+}
+
+/** Names of a segment's store and index. */
+export function filesOf({ baseOffset }: Pick<SegmentId, "baseOffset">): string[] {
+  return [storeName(baseOffset), indexName(baseOffset)];
+}
+
+/** Where a log keeps its segments. */
+export interface SegmentPlace {
+  readonly directory: string;
+  /** Number of the log; undefined for the default log. */
+  readonly log?: number | undefined;
+}
+
+/** The directory of the named logs' directories. */
+export const namedDirectory = "logs";
+
+/** Directory of a log's segments: `logs/0000000007` for log 7. */
+export function logDirectory(log: number | undefined): string {
+  return log === undefined ? "log" : `${namedDirectory}/${String(log).padStart(10, "0")}`;
+}
+
+/** File name of a segment that is being received from another node. */
+export function incomingName({ log, baseOffset }: SegmentId): string {
+  const name = storeName(baseOffset);
+  return log === undefined ? name : `${String(log).padStart(10, "0")}-${name}`;
+}
+
+/** The segment that a name from `incomingName` stands for, or undefined for any other name. */
+export function incomingSegment(name: string): SegmentId | undefined {
+  const match = /^(?:(\d{10})-)?(\d{20})\.log$/.exec(name);
+  if (match === null) return undefined;
+  const [, log, baseOffset] = match;
+  return { ...(log === undefined ? {} : { log: Number(log) }), baseOffset: Number(baseOffset) };
+}
+
+/** Path of a segment's store in the data directory. */
+export function segmentPath({ log, baseOffset }: SegmentId): string {
+  return `${logDirectory(log)}/${storeName(baseOffset)}`;
+}
+
+/** A segment's name in log events. It contains the directory only if the log is a named one. */
+export function segmentName(id: SegmentId): string {
+  return id.log === undefined ? storeName(id.baseOffset) : segmentPath(id);
+}
+
+/** The base offset in a store's name, or undefined for any other name. */
+export function baseOffsetOf(name: string): number | undefined {
+  const match = /^(\d{20})\.log$/.exec(name);
+  return match === null ? undefined : Number(match[1]);
+}
+
+export class Segment {
+  readonly baseOffset: number;
+  endOffset: number;
+  /** Bytes added to the segment, written or not. */
+  bytes = 0;
+  /** Bytes that have reached the file. */
+  writtenBytes = 0;
+  /** CRC-32 of everything that was added to the segment. */
+  checksum = 0;
+  isSealed = false;
+  /** Bytes that are durable. */
+  syncedBytes = 0;
+  /** True if the segment is sealed, and its store and its index are completely written. */
+  isSettled = false;
+  /** True if the file may not match the fields of this object, because it hasn't been checked. */
+  isUnchecked = false;
+  #isRetired = false;
+  #readerCount = 0;
+  readonly #disk: Disk;
+  readonly #place: SegmentPlace;
+  #index: SparseIndex | undefined;
+  #file: DiskFile | undefined;
+  #opening: Promise<DiskFile> | undefined;
+
+  constructor(disk: Disk, place: SegmentPlace, baseOffset: number, index?: SparseIndex) {
+    this.#disk = disk;
+    this.#place = place;
+    this.baseOffset = baseOffset;
+    this.endOffset = baseOffset;
+    this.#index = index;
+  }
+
+  /** Marks the segment as sealed and durable, as `ref` describes it. */
+  sealAs(ref: SegmentRef): this {
+    this.endOffset = ref.endOffset;
+    this.bytes = ref.bytes;
+    this.writtenBytes = ref.bytes;
+    this.syncedBytes = ref.bytes;
+    this.checksum = ref.checksum;
+    this.isSealed = true;
+    this.isSettled = true;
+    return this;
+  }
+
+  get path(): string {
+    return `${this.#directory}/${storeName(this.baseOffset)}`;
+  }
+
+  get #directory(): string {
+    return this.#place.directory;
+  }
+
+  get ref(): SegmentRef {
+    const { baseOffset, endOffset, bytes, checksum } = this;
+    const { log } = this.#place;
+    const ref = { baseOffset, endOffset, bytes, checksum };
+    return log === undefined ? ref : { log, ...ref };
+  }
+
+  /** The store, if it is open. */
+  get openFile(): DiskFile | undefined {
+    return this.#file;
+  }
+
+  /** Adds the newest frame of an active segment to the index. */
+  noteFrame(offset: number, position: number): void {
+    this.#index?.add(offset - this.baseOffset, position);
+  }
+
+  /**
+   * Creates the store of a new segment. Starts again if a full disk interrupted an earlier call.
+   */
+  async create(): Promise<DiskFile> {
+    assert(this.writtenBytes === 0, "a store with records is never created again");
+    const names = await this.#disk.list(this.#directory);
+    if (names.includes(storeName(this.baseOffset))) await this.#disk.remove(this.path);
+    this.#file = await this.#disk.create(this.path);
+    return this.#file;
+  }
+
+  async file(): Promise<DiskFile> {
+    if (this.#file !== undefined) return this.#file;
+    this.#opening ??= this.#open();
+    return this.#opening;
+  }
+
+  async #open(): Promise<DiskFile> {
+    try {
+      const file = await this.#disk.open(this.path);
+      this.#file = file;
+      return file;
+    } catch (error) {
+      if (!(error instanceof DiskError) || error.fault !== "not-found") throw error;
+      throw new DamageError(this.path, 0, "the file is missing", error);
+    } finally {
+      this.#opening = undefined;
+    }
+  }
+
+  /** True while someone reads from the segment, so its file must stay open. */
+  get isBeingRead(): boolean {
+    return this.#readerCount > 0 || this.#opening !== undefined;
+  }
+
+  /** Closes the file of a segment at rest. The next read or write opens it again. */
+  release(): void {
+    const isAtRest = this.isSealed || this.syncedBytes === this.bytes;
+    assert(isAtRest && !this.isBeingRead, "only a segment at rest is released");
+    const file = this.#file;
+    this.#file = undefined;
+    this.#index = undefined;
+    void file?.close();
+  }
+
+  /** Closes the file until the next read or write, unless somebody is reading it. */
+  pause(): void {
+    if (this.isBeingRead) return;
+    const file = this.#file;
+    this.#file = undefined;
+    void file?.close();
+  }
+
+  /**
+   * Called when this segment's file was replaced or is about to be deleted, or when its log is no
+   * longer in use. The file is closed after its last reader.
+   */
+  retire(): void {
+    this.#isRetired = true;
+    this.#closeIfRetired();
+  }
+
+  #closeIfRetired(): void {
+    if (this.#isRetired && !this.isBeingRead) this.release();
+  }
+
+  /** True if the file was replaced or deleted, or its log is no longer in use. */
+  get isRetired(): boolean {
+    return this.#isRetired;
+  }
+
+  /** True if the segment is settled and durable. */
+  get isAtRest(): boolean {
+    return this.isSettled && this.syncedBytes === this.bytes;
+  }
+
+  async close(): Promise<void> {
+    if (this.isSealed) this.#index = undefined;
+    await this.#opening?.catch(() => undefined);
+    const file = this.#file;
+    this.#file = undefined;
+    await file?.close();
+  }
+
+  /** Writes the index of a sealed segment. A lost index is rebuilt from the frames. */
+  async saveIndex(): Promise<void> {
+    await this.saveIndexAs(await this.#usableIndex());
+  }
+
+  async saveIndexAs(index: SparseIndex): Promise<void> {
+    const path = `${this.#directory}/${indexName(this.baseOffset)}`;
+    await replaceFile(this.#disk, path, index.encode(this));
+    // The index can be read back from its file.
+    this.#index = undefined;
+  }
+
+  /** The index: from memory, from its file, or rebuilt from the frames. */
+  async #usableIndex(): Promise<SparseIndex> {
+    this.#index ??= (await this.#loadIndex()) ?? (await this.#rebuildIndex());
+    return this.#index;
+  }
+
+  async #loadIndex(): Promise<SparseIndex | undefined> {
+    const names = await this.#disk.list(this.#directory);
+    if (!names.includes(indexName(this.baseOffset))) return undefined;
+    const bytes = await readWholeFile(
+      this.#disk,
+      `${this.#directory}/${indexName(this.baseOffset)}`,
+    );
+    return SparseIndex.decode(bytes, this);
+  }
+
+  async #rebuildIndex(): Promise<SparseIndex> {
+    const index = new SparseIndex();
+    for await (const { header, position } of this.frames(0)) {
+      index.add(header.key - this.baseOffset, position);
+    }
+    return index;
+  }
+
+  /**
+   * Reads frames, starting with the one that contains the offset.
+   *
+   * @throws DamageError at the first frame that isn't what was written.
+   */
+  async *framesFrom(offset: number): AsyncGenerator<LocatedFrame, void, undefined> {
+    this.#readerCount += 1;
+    try {
+      const index = await this.#usableIndex();
+      for await (const frame of this.frames(index.floor(offset - this.baseOffset))) {
+        if (frame.header.key + frame.header.count > offset) yield frame;
+      }
+    } finally {
+      this.#readerCount -= 1;
+      this.#closeIfRetired();
+    }
+  }
+
+  /** Position of the last indexed frame with a timestamp before `timestampMs`. */
+  async positionBefore(timestampMs: number): Promise<number> {
+    return this.#reading(async (file) => this.#positionBefore(file, timestampMs));
+  }
+
+  /** Reads bytes as they are in the store. @throws DamageError if the file is too short */
+  async readRaw(position: number, bytes: number): Promise<Buffer> {
+    return this.#reading(async (file) => {
+      const data = await this.#read(file, position, bytes);
+      if (data.length < bytes) throw this.#tooShort(position + data.length);
+      return data;
+    });
+  }
+
+  async #reading<T>(read: (file: DiskFile) => Promise<T>): Promise<T> {
+    this.#readerCount += 1;
+    try {
+      return await read(await this.file());
+    } finally {
+      this.#readerCount -= 1;
+      this.#closeIfRetired();
+    }
+  }
+
+  #tooShort(bytes: number): DamageError {
+    return new DamageError(this.path, bytes, "the file is shorter than what was written");
+  }
+
+  /** Bytes that the disk can't read count as damaged. */
+  async #read(file: DiskFile, position: number, bytes: number): Promise<Buffer> {
+    try {
+      return await file.read(position, bytes);
+    } catch (error) {
+      // If the file was closed during the read, the disk isn't at fault.
+      const isFault = error instanceof DiskError && error.fault === "io" && this.#file === file;
+      if (!isFault) throw error;
+      throw new DamageError(this.path, position, "the disk can't read this part", error);
+    }
+  }
+
+  async #positionBefore(file: DiskFile, timestampMs: number): Promise<number> {
+    const index = await this.#usableIndex();
+    let low = 0;
+    let high = index.countBelow(this.writtenBytes);
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      const position = index.positionAt(middle);
+      const header = readHeader(await this.#read(file, position, frameHeaderBytes + 0xffff), 0);
+      if (header === undefined) throw new DamageError(this.path, position, "a frame is damaged");
+      if (header.timestampMs < timestampMs) low = middle + 1;
+      else high = middle;
+    }
+    return low === 0 ? 0 : index.positionAt(low - 1);
+  }
+
+  /** Reads frames up to the end of the written bytes. A frame must start at the position. */
+  async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
+    this.#readerCount += 1;
+    try {
+      yield* this.#frames(await this.file(), from);
+    } finally {
+      this.#readerCount -= 1;
+      this.#closeIfRetired();
+    }
+  }
+
+  async *#frames(file: DiskFile, from: number): AsyncGenerator<LocatedFrame, void, undefined> {
+    let chunk: Buffer = Buffer.alloc(0);
+    let chunkPosition = from;
+    let position = from;
+    while (position < this.writtenBytes) {
+      const at = position - chunkPosition;
+      const located = locate(chunk, at, position);
+      if (located !== undefined && this.#isOurs(located.header, chunk, at)) {
+        yield located;
+        position += located.bytes.length;
+        continue;
+      }
+      const wanted = this.#wanted(chunk, at);
+      if (
+        located !== undefined ||
+        chunk.length - at >= Math.min(wanted, this.writtenBytes - position)
+      ) {
+        if (!isOfNewerVersion(chunk, at)) {
+          throw new DamageError(this.path, position, "a frame is damaged");
+        }
+        const what = "a frame was written by a newer version of proglog";
+        throw new IntactDataError(this.path, position, what);
+      }
+      // Stored in a variable, because the segment may grow during the read.
+      const readable = Math.min(wanted, this.writtenBytes - position);
+      chunk = await this.#read(file, position, readable);
+      chunkPosition = position;
+      if (chunk.length < readable) throw this.#tooShort(position + chunk.length);
+    }
+  }
+
+  /** Bytes to read for the frame at `at`: at least the whole frame, if its header is known. */
+  #wanted(chunk: Buffer, at: number): number {
+    const header = readHeader(chunk, at);
+    return header === undefined ? readBytes : Math.max(readBytes, frameBytesOf(header));
+  }
+
+  #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {
+    return (
+      header.key >= this.baseOffset &&
+      isFrameOf({ baseOffset: this.baseOffset, log: this.#place.log }, header) &&
+      isBodyValid(chunk, at, header)
+    );
+  }
+}
+
+/** True if this is the header of a records frame in this segment. */
+export function isFrameOf({ log = 0, baseOffset }: SegmentId, header: FrameHeader): boolean {
+  const isOurs = header.fileId === baseOffset && header.log === log;
+  return isOurs && header.kind === frameKinds.records;
+}
+
+/** The frame that starts at `at` in the chunk, if the chunk contains the whole frame. */
+function locate(chunk: Buffer, at: number, position: number): LocatedFrame | undefined {
+  const header = readHeader(chunk, at);
+  if (header === undefined) return undefined;
+  const end = at + frameBytesOf(header);
+  if (end > chunk.length) return undefined;
+  return { header, position, bytes: chunk.subarray(at, end) };
+}

@@ -1,0 +1,143 @@
+/**
+ * Checks the segments of a stopped node against its checkpoint, without changing anything
+ * (inspect.ts).
+ */
+import { crc32 } from "node:zlib";
+
+import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
+import { DamageError } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import { DiskError, readWholeFile } from "../disk/disk.js";
+import type { Report } from "./inspect-report.js";
+import type { SegmentPlace, SegmentRef } from "../commit-log/segment.js";
+import {
+  Segment,
+  baseOffsetOf,
+  indexName,
+  logDirectory,
+  namedDirectory,
+  storeName,
+} from "../commit-log/segment.js";
+import { SparseIndex } from "../commit-log/sparse-index.js";
+
+/** Checks the segments of all logs. */
+export async function inspectLogs(
+  disk: Disk,
+  report: Report,
+  checkpoint: Checkpoint = emptyCheckpoint,
+): Promise<void> {
+  await inspectLog(disk, report, undefined, checkpoint);
+  const named = checkpoint.named?.logs ?? [];
+  for (const { row, state } of named) {
+    const { startOffset, endOffset } = state;
+    const span = `start offset ${String(startOffset)}, end offset ${String(endOffset)}`;
+    report.say(`${logDirectory(row.log)}: log ${row.name}, ${span}`);
+    await inspectLog(disk, report, row.log, state);
+  }
+  const known = new Set(named.map(({ row }) => logDirectory(row.log)));
+  for (const name of await disk.list(namedDirectory)) {
+    const directory = `${namedDirectory}/${name}`;
+    if (known.has(directory)) continue;
+    report.say(`${directory}: not in the checkpoint, and removed at the next start`);
+  }
+}
+
+async function inspectLog(
+  disk: Disk,
+  report: Report,
+  log: number | undefined,
+  { segments, startOffset }: LogState,
+): Promise<void> {
+  const directory = logDirectory(log);
+  const names = await disk.list(directory);
+  const named = new Set<number>();
+  let expected = segments[0]?.baseOffset ?? startOffset;
+  if (expected > startOffset) {
+    const path = `${directory}/${storeName(expected)}`;
+    report.fault(
+      path,
+      0,
+      `the log starts at offset ${String(startOffset)}, before its first segment`,
+    );
+  }
+  for (const ref of segments) {
+    named.add(ref.baseOffset);
+    const path = `${directory}/${storeName(ref.baseOffset)}`;
+    if (ref.baseOffset !== expected) {
+      report.fault(path, 0, `its first offset should be ${String(expected)}`);
+    }
+    expected = ref.endOffset;
+    if (names.includes(storeName(ref.baseOffset)))
+      await inspectSegment(disk, report, { directory, log }, ref);
+    else report.fault(path, 0, "the file is missing");
+  }
+  for (const name of names) {
+    const baseOffset = baseOffsetOf(name);
+    if (baseOffset === undefined || named.has(baseOffset)) continue;
+    const isTrimmed = baseOffset < startOffset;
+    const fate = isTrimmed
+      ? "trimmed, and removed at the next start"
+      : "not in the checkpoint, and written again from the Raft log";
+    report.say(`${directory}/${name}: ${fate}`);
+  }
+}
+
+async function inspectSegment(
+  disk: Disk,
+  report: Report,
+  place: SegmentPlace,
+  ref: SegmentRef,
+): Promise<void> {
+  const path = `${place.directory}/${storeName(ref.baseOffset)}`;
+  const segment = new Segment(disk, place, ref.baseOffset);
+  segment.writtenBytes = ref.bytes;
+  try {
+    const size = await (await segment.file()).size();
+    if (size < ref.bytes) report.fault(path, size, "the file is shorter than its checkpoint says");
+    const summary = await report.attempt(() => readThrough(segment, path, ref));
+    const after =
+      size > ref.bytes ? `, ${String(size - ref.bytes)} bytes after the checkpoint` : "";
+    const held = summary ?? "damaged";
+    report.say(
+      `${path}: ${String(ref.bytes)} bytes, ${held}${after}${await indexNote(disk, place, ref)}`,
+    );
+  } finally {
+    await segment.close();
+  }
+}
+
+/** @throws DamageError */
+async function readThrough(segment: Segment, path: string, ref: SegmentRef): Promise<string> {
+  let checksum = 0;
+  let frameCount = 0;
+  let offset = ref.baseOffset;
+  for await (const { header, position, bytes } of segment.frames(0)) {
+    if (header.key !== offset) {
+      throw new DamageError(path, position, `offset ${String(offset)} is missing`);
+    }
+    checksum = crc32(bytes, checksum);
+    frameCount += 1;
+    offset = header.key + header.count;
+  }
+  if (offset !== ref.endOffset || checksum !== ref.checksum) {
+    throw new DamageError(path, 0, "the segment doesn't match its checkpoint");
+  }
+  return `${String(frameCount)} frames, offsets ${String(ref.baseOffset)} to ${String(offset - 1)}`;
+}
+
+/** An index can be rebuilt, so a problem with it is mentioned but isn't a fault. */
+async function indexNote(
+  disk: Disk,
+  { directory }: SegmentPlace,
+  ref: SegmentRef,
+): Promise<string> {
+  try {
+    const bytes = await readWholeFile(disk, `${directory}/${indexName(ref.baseOffset)}`);
+    const isUsable = SparseIndex.decode(bytes, ref) !== undefined;
+    return isUsable ? ", index" : ", index unusable (rebuilt when needed)";
+  } catch (error) {
+    if (error instanceof DiskError && error.fault === "not-found") return "";
+    throw error;
+  }
+}

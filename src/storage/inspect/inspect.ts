@@ -1,0 +1,286 @@
+/**
+ * Checks every checksum in the data directory of a stopped node, without changing anything.
+ *
+ * The report says what each file contains, and lists faults by file and position. A torn tail, a
+ * missing index or a segment that no checkpoint names isn't a fault, because a start takes care of
+ * it.
+ *
+ * This code must never write into the directory. LevelDB writes when it opens a database, so the
+ * checkpoint is copied to a directory for temporary files and opened there. The lock is a LevelDB
+ * database too, so this code doesn't try to take the lock. While a node is running, the files
+ * change during the inspection, and the report is unreliable.
+ */
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import type { Checkpoint } from "../checkpoint/checkpoint.js";
+import { allSegments } from "../checkpoint/checkpoint.js";
+import { DamageError } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";
+import { frameBody, frameKinds } from "../frame.js";
+import { identityFaults, readIdentity, refuseLostIdentity } from "../identity.js";
+import type { Identity } from "../identity.js";
+import type { HeldState, Inspection } from "./inspect-report.js";
+import { Report } from "./inspect-report.js";
+import { inspectLogs } from "./inspect-logs.js";
+import { LevelCheckpointStore } from "../checkpoint/level-checkpoint.js";
+import { NodeDisk } from "../disk/node-disk.js";
+import type { ScannedFile } from "../raft-log/raft-file.js";
+import { readRaftFileHeader, scanRaftFile, sequenceOf } from "../raft-log/raft-file.js";
+import { raftLogDefaults } from "../raft-log/raft-log.js";
+import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
+import type { FoundLog } from "../raft-log/raft-log-recovery.js";
+import { checkReaches, findRaftLog } from "../raft-log/raft-log-recovery.js";
+
+const checkpointDirectory = "checkpoint";
+const raftDirectory = raftLogDefaults.directory;
+
+/**
+ * Inspects a data directory.
+ *
+ * @param directory The data directory of a stopped node.
+ * @throws DiskError if a file can't be read at all.
+ */
+export async function inspectDirectory(directory: string): Promise<Inspection> {
+  const disk = new NodeDisk(directory, "read");
+  const report = new Report();
+  const names = await disk.list("");
+  if (names.length === 0) {
+    report.say("The directory is empty or doesn't exist.");
+    return report;
+  }
+  for (const { file, position, what } of await identityFaults(disk)) {
+    report.fault(file, position, what);
+  }
+  const identity = await report.attempt(() => readIdentity(disk));
+  sayIdentity(report, identity);
+  await report.attempt(() => refuseLostIdentity(disk));
+  const checkpoint = await inspectCheckpoint(disk, report);
+  const raft = await inspectRaftLog(disk, report);
+  report.held = { identity, checkpoint, raft };
+  await checkFit(report, report.held);
+  await inspectLogs(disk, report, checkpoint);
+  if (names.includes("incoming")) {
+    const count = (await disk.list("incoming")).length;
+    report.say(`incoming: ${String(count)} files of an incomplete snapshot`);
+  }
+  return report;
+}
+
+function sayIdentity(report: Report, identity: Identity | undefined): void {
+  if (identity === undefined) {
+    report.say("identity: none");
+    return;
+  }
+  const cluster = identity.clusterId ?? "none yet";
+  report.say(`identity: node ${identity.nodeId}, cluster ${cluster}`);
+}
+
+async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint | undefined> {
+  const names = (await disk.list(checkpointDirectory)).filter((name) => name !== "LOCK");
+  if (names.length === 0) {
+    report.say("checkpoint: none");
+    return undefined;
+  }
+  if (!names.includes("CURRENT")) {
+    report.fault(`${checkpointDirectory}/CURRENT`, 0, "the file is missing");
+    return undefined;
+  }
+  const loaded = await loadCopy(disk, names);
+  if (loaded instanceof Error) {
+    report.fault(checkpointDirectory, 0, loaded.message);
+    return undefined;
+  }
+  if (loaded === undefined) {
+    report.say("checkpoint: empty");
+    return undefined;
+  }
+  const { appliedIndex, appliedTerm, startOffset, endOffset, segments } = loaded;
+  const { clusterId, segmentBytes } = loaded;
+  report.say(
+    `checkpoint: applied up to index ${String(appliedIndex)} of term ${String(appliedTerm)}, ` +
+      `start offset ${String(startOffset)}, end offset ${String(endOffset)}, ` +
+      `${String(segments.length)} segments, ` +
+      `segment size ${String(segmentBytes)}, cluster ${clusterId === "" ? "none yet" : clusterId}`,
+  );
+  const { logs = [], cursors = [] } = loaded.named ?? {};
+  report.say(
+    `checkpoint: ${String(logs.length)} named logs, ` +
+      `${String(allSegments(loaded).length)} segments in all logs, ` +
+      `${String(cursors.length)} cursors`,
+  );
+  if (loaded.configurationIndex > 0) {
+    const { configurationIndex, configuration } = loaded;
+    report.say(
+      `checkpoint: configuration of index ${String(configurationIndex)}: ${configuration}`,
+    );
+  }
+  return loaded;
+}
+
+/** Number of copies made by this process, so that concurrent inspections use separate copies. */
+let copyCount = 0;
+
+/** Loads the checkpoint from a copy of its database, or returns an Error with the reason. */
+async function loadCopy(
+  disk: Disk,
+  names: readonly string[],
+): Promise<Checkpoint | Error | undefined> {
+  copyCount += 1;
+  const copy = `proglog-inspect-${String(process.pid)}-${String(copyCount)}`;
+  const scratch = await scratchWith(copy);
+  try {
+    for (const name of names) {
+      const bytes = await readWholeFile(disk, `${checkpointDirectory}/${name}`);
+      const file = await scratch.create(`${copy}/${name}`);
+      await writeAll(file, 0, bytes);
+      await file.close();
+    }
+    return await loadFrom(join(scratch.rootDirectory, copy));
+  } finally {
+    await scratch.removeTree(copy);
+  }
+}
+
+/** Creates the directory `copy` in a place where temporary files can be written. */
+async function scratchWith(copy: string): Promise<NodeDisk> {
+  // In a container with a read-only root, often only shared memory can be written to.
+  for (const place of [tmpdir(), "/dev/shm"]) {
+    const scratch = new NodeDisk(place);
+    try {
+      // An earlier process with the same id may have been killed and left its copy.
+      await scratch.removeTree(copy);
+      await scratch.makeDirectory(copy);
+      return scratch;
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+    }
+  }
+  throw new Error(`Can't write to ${tmpdir()}. Set TMPDIR to a directory for temporary files.`);
+}
+
+async function loadFrom(path: string): Promise<Checkpoint | Error | undefined> {
+  let store: LevelCheckpointStore;
+  try {
+    store = await LevelCheckpointStore.open(path);
+  } catch (error) {
+    const cause = error instanceof Error ? (error.cause ?? error) : error;
+    return new Error(`the database can't be opened: ${reasonOf(cause).replaceAll(path, "")}`);
+  }
+  try {
+    return await store.load();
+  } catch (error) {
+    if (error instanceof DamageError) return new Error(error.what);
+    throw error;
+  } finally {
+    await store.close();
+  }
+}
+
+function reasonOf(cause: unknown): string {
+  if (cause instanceof DamageError) return cause.what;
+  return cause instanceof Error ? cause.message : String(cause);
+}
+
+/** Checks each file by itself, and then reads all of them as a start would. */
+async function inspectRaftLog(disk: Disk, report: Report): Promise<FoundLog | undefined> {
+  const names = await disk.list(raftDirectory);
+  for (const name of names) {
+    const sequence = sequenceOf(name);
+    const path = `${raftDirectory}/${name}`;
+    if (sequence === undefined) report.say(`${path}: not part of the Raft log`);
+    else await inspectRaftFile(disk, report, path, sequence);
+  }
+  const found = await report.attempt(() => findRaftLog(disk, raftDirectory));
+  if (found === undefined) return undefined;
+  const { places, hardState, tornBytes, configurations } = found;
+  const { term, vote } = hardState;
+  const held = places.isEmpty
+    ? "no entries"
+    : `entries ${String(places.firstIndex)} to ${String(places.lastIndex)}`;
+  const voted = vote === "" ? "no vote" : `vote for ${vote}`;
+  report.say(`Raft log: ${held}, term ${String(term)}, ${voted}`);
+  for (const { index, body } of configurations) {
+    report.say(`Raft log: configuration at index ${String(index)}: ${body.toString()}`);
+  }
+  if (tornBytes > 0) {
+    report.say("Raft log: a torn tail from a crash, which the next start zeroes");
+  }
+  return found;
+}
+
+async function inspectRaftFile(
+  disk: Disk,
+  report: Report,
+  path: string,
+  sequence: number,
+): Promise<void> {
+  const bytes = await readWholeFile(disk, path);
+  const scanned = await report.attempt(() => {
+    const { salt } = readRaftFileHeader(path, bytes, sequence);
+    return scanRaftFile(path, bytes, salt);
+  });
+  if (scanned === undefined) {
+    report.say(`${path}: ${String(bytes.length)} bytes, damaged`);
+    return;
+  }
+  const remains = scanned.hasRemains ? ", frames after the end" : "";
+  report.say(
+    `${path}: ${String(bytes.length)} bytes, ${summaryOf(scanned, bytes)}, ` +
+      `ends at ${String(scanned.end)}${remains}`,
+  );
+}
+
+const kindNames = new Map<number, string>(
+  Object.entries(frameKinds).map(([name, kind]) => [kind, name]),
+);
+
+/** Counts the frames of each kind, and adds the ranges of entries and terms, and the last vote. */
+function summaryOf({ frames }: ScannedFile, bytes: Buffer): string {
+  if (frames.length === 0) return "no frames";
+  const counts = new Map<string, number>();
+  let indexMin = Infinity;
+  let indexMax = 0;
+  let termMin = Infinity;
+  let termMax = 0;
+  let vote = "";
+  for (const { header, position } of frames) {
+    const kind = kindNames.get(header.kind) ?? "";
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+    if (header.kind === frameKinds.hardState) {
+      vote = frameBody(bytes, position, header).toString();
+      termMin = Math.min(termMin, header.term);
+      termMax = Math.max(termMax, header.term);
+    } else if (header.kind < frameKinds.hardState) {
+      indexMin = Math.min(indexMin, header.key);
+      indexMax = Math.max(indexMax, header.key);
+    }
+  }
+  const kinds = [...counts].map(([kind, count]) => `${String(count)} ${kind}`).join(", ");
+  const entries = indexMax === 0 ? "" : `, entries ${String(indexMin)} to ${String(indexMax)}`;
+  const voted = vote === "" ? "no vote" : `vote for ${vote}`;
+  const span = `${String(termMin)} to ${String(termMax)}`;
+  const terms = `hard states of terms ${span}, ${voted} at the end`;
+  return `${String(frames.length)} frames (${kinds})${entries}, ${terms}`;
+}
+
+/** Checks that the parts fit together, as a start does. */
+async function checkFit(report: Report, { identity, checkpoint, raft }: HeldState): Promise<void> {
+  if (raft === undefined) return;
+  const isBare = raft.files.length === 0 && raft.unused.length === 0;
+  if (identity?.hasLog === true && isBare) {
+    report.fault(raftDirectory, 0, "the files of the Raft log are missing");
+  }
+  if (identity?.hasCheckpoint === true && checkpoint === undefined) {
+    report.fault("checkpoint", 0, "the checkpoint is missing");
+  }
+  if (checkpoint === undefined) return;
+  const checks = [
+    () => checkReaches(raft, checkpoint.raftFile ?? 0),
+    () => checkTerm(raft.hardState.term, checkpoint),
+    () => checkFollows(raft.places, checkpoint),
+    () => checkCovered(raft.coveredIndex, checkpoint),
+  ];
+  for (const check of checks) await report.attempt(check);
+}

@@ -1,0 +1,422 @@
+/**
+ * One log's index by key, which maps each key to the offsets of its records.
+ *
+ * The keys of the newest records are in memory. When there are enough keys, they are written to a
+ * sorted file, called a run. Runs of similar size are merged, so that there are never many runs.
+ * The index is derived from the log: whatever is missing or damaged is read from the log again.
+ *
+ * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordBatch } from "../../common/record.js";
+import { rawKeyOf, slicesOf } from "../../common/record.js";
+import type { Turns } from "../../common/read-budget.js";
+import { DamageError } from "../damage.js";
+import type { Disk } from "../disk/disk.js";
+import { DiskError, removeIfThere } from "../disk/disk.js";
+import type { KeyRow, KeyRows, MarkedRange } from "./key-run.js";
+import { indexedKey, KeyRun, keyStartBytes } from "./key-run.js";
+import type { IndexedLog } from "./key-runs.js";
+import { mergeable, mergedRows, nextSequence, openRuns, runName } from "./key-runs.js";
+import { RecentKeys } from "./recent-keys.js";
+
+export interface KeyIndexParts {
+  readonly disk: Disk;
+  readonly directory: string;
+  readonly log: IndexedLog;
+  /** Called for damage and failed writes. These faults only cost time: no data is lost. */
+  readonly onFault: (error: Error) => void;
+  /** Maximum number of records whose keys are in memory only. */
+  readonly recentMax: number;
+  /** Shared by all indexes of a node. */
+  readonly turns: Pick<Turns, "take" | "takeNow">;
+}
+
+/** Matching records in a range of offsets. */
+export interface KeyMatches {
+  /**
+   * Ascending, including offsets that have been trimmed. Undefined if the whole range must be read:
+   * because that is faster, or because the index has dropped the range after a trim.
+   */
+  readonly offsets: readonly number[] | undefined;
+  /** Everything before this offset was looked at. */
+  readonly to: number;
+}
+
+/**
+ * Even if few records have keys, the keys in memory are written once they cover
+ * `sparseFactor * recentMax` records.
+ */
+const sparseFactor = 32;
+const readBytes = 256 * 1024;
+/** Maximum number of keys whose last offset is cached after a look-up on disk. */
+const learntMax = 16 * 1024;
+/** Maximum number of offsets that `find` returns. */
+const matchesMax = 4096;
+/** Maximum number of records that are indexed at once. */
+const sliceCount = 4096;
+/** The cost of adding, sorting or writing a row, in the units of `Turns`. */
+const rowWork = 1 / 8;
+/** Reading a record from the log costs about as much as comparing this many keys in memory. */
+const keysPerRecord = 64;
+
+export class KeyIndex {
+  readonly #parts: KeyIndexParts;
+  /** Oldest first. Never changed in place. */
+  #runs: readonly KeyRun[];
+  #sequence: number;
+  /** Keys that are being written as a run. */
+  #leaving: RecentKeys | undefined;
+  #recent: RecentKeys;
+  /** The last offset of each key that `learnLast` has looked up on disk. */
+  readonly #learnt = new Map<string, number | null>();
+  #writing: Promise<void> | undefined;
+  #merging: Promise<void> | undefined;
+  #following: Promise<void> | undefined;
+  #isClosed = false;
+
+  /**
+   * Opens the index, or starts a new one. `follow` then adds the records that aren't indexed yet.
+   *
+   * @throws DiskError; DamageError if the log is damaged where a run ends.
+   */
+  static async open(parts: KeyIndexParts): Promise<KeyIndex> {
+    return new KeyIndex(parts, await openRuns(parts.disk, parts.directory, parts.log));
+  }
+
+  private constructor(parts: KeyIndexParts, runs: readonly KeyRun[]) {
+    this.#parts = parts;
+    this.#runs = runs;
+    this.#sequence = nextSequence(runs);
+    this.#recent = new RecentKeys(runs.at(-1)?.to ?? parts.log.startOffset);
+  }
+
+  /** All records before this offset are indexed. */
+  get to(): number {
+    return this.#recent.to;
+  }
+
+  /** Number of keys in memory. */
+  get memoryCount(): number {
+    return this.#recent.rowCount + (this.#leaving?.rowCount ?? 0) + this.#learnt.size;
+  }
+
+  /** Frees most of the memory. @throws DiskError */
+  async shrink(): Promise<void> {
+    this.#learnt.clear();
+    await this.write();
+  }
+
+  /**
+   * Adds records that were appended just now. If earlier records are missing, or if the work would
+   * make this turn of the event loop too long, it adds nothing, and `follow` adds them all.
+   */
+  add(batch: RecordBatch): void {
+    const isNext = batch.offset === this.to && batch.count <= sliceCount;
+    if (isNext && this.#parts.turns.takeNow(batch.count * rowWork)) this.#add(batch);
+  }
+
+  #add(batch: RecordBatch): void {
+    if (batch.offset !== this.to || this.#isFull) return;
+    this.#recent.add(batch);
+    if (this.#isFull) this.write().catch(this.#parts.onFault);
+  }
+
+  get #isFull(): boolean {
+    const { from, to, rowCount } = this.#recent;
+    const { recentMax } = this.#parts;
+    return rowCount >= recentMax || to - from >= sparseFactor * recentMax;
+  }
+
+  /** Indexes everything up to the end of the log. @throws DiskError, DamageError */
+  async follow(): Promise<void> {
+    this.#following ??= this.#follow().finally(() => {
+      this.#following = undefined;
+    });
+    await this.#following;
+  }
+
+  async #follow(): Promise<void> {
+    const { log } = this.#parts;
+    while (this.to < log.endOffset) {
+      this.#refuseClosed();
+      if (this.to < log.startOffset) await this.#startAgain(log.startOffset);
+      else if (this.#isFull) await this.write();
+      else for (const batch of await log.read(this.to, readBytes)) await this.#addInTurns(batch);
+    }
+  }
+
+  async #addInTurns(batch: RecordBatch): Promise<void> {
+    for (const slice of slicesOf(batch, sliceCount)) {
+      const turn = this.#parts.turns.take(slice.count * rowWork);
+      if (turn !== undefined) await turn;
+      this.#refuseClosed();
+      if (this.#isFull) await this.write();
+      this.#add(slice);
+    }
+  }
+
+  #refuseClosed(): void {
+    if (this.#isClosed) throw new ProglogError("unavailable", "The index by key is closed.");
+  }
+
+  /** Passes rows on, a few in each turn. @param sortedCount Rows to sort before the first part. */
+  async *#inTurns(rows: KeyRows, sortedCount: number): AsyncGenerator<readonly KeyRow[]> {
+    const { turns } = this.#parts;
+    await turns.take(sortedCount * rowWork);
+    for await (const part of rows) {
+      await turns.take(part.length * rowWork);
+      yield part;
+    }
+  }
+
+  /** Drops what is indexed from an offset on. */
+  async #startAgain(from: number): Promise<void> {
+    await this.#writing?.catch(() => undefined);
+    const { startOffset } = this.#parts.log;
+    const kept = this.#runs.filter(({ to }) => to <= from && from > startOffset);
+    const dropped = this.#runs.filter((run) => !kept.includes(run));
+    this.#runs = kept;
+    this.#leaving = undefined;
+    this.#recent = new RecentKeys(kept.at(-1)?.to ?? startOffset);
+    await this.#remove(dropped);
+  }
+
+  async #remove(runs: readonly KeyRun[]): Promise<void> {
+    for (const run of runs) {
+      await run.close();
+      await removeIfThere(this.#parts.disk, run.path);
+    }
+  }
+
+  /** Writes the keys in memory as a run. @throws DiskError */
+  async write(): Promise<void> {
+    this.#writing ??= this.#write().finally(() => {
+      this.#writing = undefined;
+    });
+    await this.#writing;
+  }
+
+  async #write(): Promise<void> {
+    if (this.#leaving === undefined) {
+      if (this.#recent.to === this.#recent.from) return;
+      this.#leaving = this.#recent;
+      this.#recent = new RecentKeys(this.#leaving.to);
+    }
+    const rows = this.#inTurns(this.#leaving.rows(), this.#leaving.rowCount);
+    const run = await this.#makeRun(this.#leaving, rows, 0);
+    const { startOffset } = this.#parts.log;
+    const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
+    for (const key of this.#learnt.keys()) {
+      const last = this.#leaving.offsetsOf(key).at(-1);
+      if (last !== undefined) this.#learnt.set(key, last);
+    }
+    this.#runs = [...this.#runs.slice(trimmed.length), run];
+    this.#leaving = undefined;
+    await this.#remove(trimmed);
+    this.#merging ??= this.#merge()
+      .catch(this.#parts.onFault)
+      .finally(() => {
+        this.#merging = undefined;
+      });
+  }
+
+  async #makeRun(range: MarkedRange, rows: KeyRows, bytes: number): Promise<KeyRun> {
+    const { disk, directory } = this.#parts;
+    await disk.makeDirectory(directory);
+    const path = `${directory}/${runName(this.#sequence)}`;
+    this.#sequence += 1;
+    try {
+      const run = await KeyRun.write(disk, path, range, rows, bytes);
+      await disk.syncDirectory(directory);
+      return run;
+    } catch (error) {
+      await removeIfThere(disk, path);
+      throw error;
+    }
+  }
+
+  /**
+   * Merges runs, as long as there are enough of the same size. New runs can be written meanwhile.
+   */
+  async #merge(): Promise<void> {
+    for (;;) {
+      const old = mergeable(this.#runs);
+      const [first] = old;
+      const last = old.at(-1);
+      if (first === undefined || last === undefined || this.#isClosed) return;
+      const bytes = old.reduce((sum, run) => sum + run.bytes, 0);
+      const merged = await this.#makeRun(
+        { from: first.from, to: last.to, mark: last.mark },
+        this.#inTurns(mergedRows(old), 0),
+        bytes,
+      );
+      // Some of the old runs may have been dropped meanwhile.
+      const isStillUsed = old.every((run) => this.#runs.includes(run));
+      if (isStillUsed) {
+        this.#runs = this.#runs.flatMap((run) =>
+          run === first ? [merged] : old.includes(run) ? [] : [run],
+        );
+      }
+      await this.#remove(isStillUsed ? old : [merged]);
+    }
+  }
+
+  /**
+   * Finds matching records from the offset `from` on. `from` must be below `to`. For a long prefix,
+   * the result may include records that don't match.
+   *
+   * @throws DiskError
+   */
+  async find(match: KeyMatch, from: number): Promise<KeyMatches> {
+    const found = await this.#reading(async (runs) => {
+      // The index can't say that a range has no matches if it no longer covers the range.
+      const start = (runs[0] ?? this.#leaving ?? this.#recent).from;
+      if (from < start) return { offsets: undefined, to: start };
+      return "key" in match
+        ? this.#withKey(indexedKey(rawKeyOf(match.key)), from, runs)
+        : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, keyStartBytes), from, runs);
+    });
+    return found ?? { offsets: [], to: from };
+  }
+
+  async #withKey(key: string, from: number, runs: readonly KeyRun[]): Promise<KeyMatches> {
+    const to = this.to;
+    const inMemory = [this.#leaving, this.#recent].flatMap((keys) => {
+      const all = keys?.offsetsOf(key) ?? [];
+      const first = all.findLastIndex((offset) => offset < from) + 1;
+      return all.slice(first, first + matchesMax + 1);
+    });
+    const onDisk = await Promise.all(
+      runs.filter((run) => run.to > from).map(async (run) => offsetsIn(run, key, from)),
+    );
+    const offsets = [...onDisk.flat(), ...inMemory];
+    return offsets.length <= matchesMax
+      ? { offsets, to }
+      : { offsets: offsets.slice(0, matchesMax), to: offsets[matchesMax] ?? to };
+  }
+
+  /**
+   * Searches only the part of the index that covers `from`. That part is sorted by key, so all its
+   * matches must be read before they can be sorted by offset.
+   */
+  async #withPrefix(prefix: string, from: number, runs: readonly KeyRun[]): Promise<KeyMatches> {
+    const run = runs.find(({ to }) => to > from);
+    if (run === undefined) return this.#withPrefixInMemory(prefix, from);
+    const offsets: number[] = [];
+    for await (const rows of run.rowsFrom({ key: prefix, offset: 0 })) {
+      for (const { key, offset } of rows) if (key.startsWith(prefix)) offsets.push(offset);
+      if (offsets.length > matchesMax) return { offsets: undefined, to: run.to };
+      const last = rows.at(-1)?.key ?? "";
+      if (last > prefix && !last.startsWith(prefix)) break;
+    }
+    return { offsets: rising(offsets, from), to: run.to };
+  }
+
+  #withPrefixInMemory(prefix: string, from: number): KeyMatches {
+    const { to } = this;
+    // A reader that follows the log asks after every append, so it must not pay for all keys.
+    const isShort = (to - from) * keysPerRecord < this.memoryCount;
+    if (isShort && from >= this.#parts.log.startOffset) return { offsets: undefined, to };
+    const offsets = [this.#leaving, this.#recent]
+      .flatMap((keys) => keys?.offsetsWith(prefix) ?? [])
+      .filter((offset) => offset >= from);
+    return { offsets: offsets.length > matchesMax ? undefined : rising(offsets, from), to };
+  }
+
+  /**
+   * The offset of the newest record with the key, among those before `to`. null if there is none;
+   * undefined if `learnLast` has to be called first.
+   */
+  lastOffset(rawKey: string): number | null | undefined {
+    const key = indexedKey(rawKey);
+    const inMemory = this.#recent.offsetsOf(key).at(-1) ?? this.#leaving?.offsetsOf(key).at(-1);
+    const last = inMemory ?? this.#learnt.get(key);
+    return typeof last === "number" && last < this.#parts.log.startOffset ? null : last;
+  }
+
+  /**
+   * Looks up the key's last offset on disk, and caches it for `lastOffset`. If the index turns out
+   * to be damaged, `to` is lowered, and `lastOffset` may still return undefined.
+   *
+   * @throws DiskError
+   */
+  async learnLast(rawKey: string): Promise<void> {
+    const key = indexedKey(rawKey);
+    for (;;) {
+      const last = await this.#reading(async (runs) => {
+        const all = await Promise.all(runs.map(async (run) => lastIn(run, key)));
+        return { runs, offset: all.findLast((offset) => offset !== undefined) ?? null };
+      });
+      if (last === undefined) return;
+      // Newer records may have been written to another run meanwhile.
+      if (last.runs !== this.#runs) continue;
+      this.#learnt.delete(key);
+      this.#learnt.set(key, last.offset);
+      const [oldest] = this.#learnt.keys();
+      if (this.#learnt.size > learntMax && oldest !== undefined) this.#learnt.delete(oldest);
+      return;
+    }
+  }
+
+  /**
+   * Reads from the runs. If their files disappear meanwhile, because runs are merged or removed,
+   * the read starts again.
+   *
+   * @returns undefined if a run was damaged. That run and all later runs are dropped, which lowers
+   *   `to`.
+   */
+  async #reading<T>(read: (runs: readonly KeyRun[]) => Promise<T>): Promise<T | undefined> {
+    for (;;) {
+      const runs = this.#runs;
+      try {
+        return await read(runs);
+      } catch (error) {
+        const file = fileOf(error);
+        const run = runs.find(({ path }) => path === file);
+        if (run === undefined) throw error;
+        if (!this.#runs.includes(run)) continue;
+        this.#parts.onFault(error as Error);
+        await this.#startAgain(run.from);
+        return undefined;
+      }
+    }
+  }
+
+  /** Stops all work. What is only in memory is read from the log again after the next start. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#following?.catch(() => undefined);
+    await this.#writing?.catch(() => undefined);
+    await this.#merging;
+    for (const run of this.#runs) await run.close();
+  }
+}
+
+/** Offsets of records with the key, at or after `from`. Stops once `find` needs no more of them. */
+async function offsetsIn(run: KeyRun, key: string, from: number): Promise<number[]> {
+  const offsets: number[] = [];
+  for await (const rows of run.rowsFrom({ key, offset: from })) {
+    for (const row of rows) if (row.key === key && row.offset >= from) offsets.push(row.offset);
+    if (offsets.length > matchesMax || (rows.at(-1)?.key ?? "") > key) break;
+  }
+  return offsets;
+}
+
+async function lastIn(run: KeyRun, key: string): Promise<number | undefined> {
+  for await (const rows of run.rowsFrom({ key, offset: Number.MAX_SAFE_INTEGER })) {
+    return rows.findLast((row) => row.key === key)?.offset;
+  }
+  return undefined;
+}
+
+/** The file that an error is about. */
+function fileOf(error: unknown): string | undefined {
+  if (error instanceof DamageError) return error.file;
+  return error instanceof DiskError ? error.path : undefined;
+}
+
+function rising(offsets: readonly number[], from: number): number[] {
+  return offsets.filter((offset) => offset >= from).sort((one, other) => one - other);
+}

@@ -1,0 +1,174 @@
+/**
+ * Streams of appends over the simulated network, for clients and between nodes. They replace only
+ * the gRPC call. The client's producers and the nodes' relay are production code.
+ *
+ * A node handles a message as its gRPC service does, with the same conversions, so the caller gets
+ * the same error codes and outcomes.
+ */
+import { EventEmitter } from "node:events";
+
+import type { NodeCore } from "../../agent/node-core.js";
+import type { ProduceBatchCall } from "../../client/grpc/node-calls.js";
+import { ProglogError } from "../../common/errors.js";
+import { produceErrorFrom } from "../../rpc/server/grpc-errors.js";
+import { batchAppendFrom, concernFrom } from "../../rpc/log/log-messages.js";
+import type { RelayLimits } from "../../rpc/peer/relay-stream.js";
+import { RelayStream } from "../../rpc/peer/relay-stream.js";
+import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import { isPatient } from "../../service/api.js";
+import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
+import { separate } from "../../wire/log-codec.js";
+import { hostOf } from "./network.js";
+import { SimulatedStream } from "./stream.js";
+import type { StreamParts } from "./stream.js";
+
+const limits: RelayLimits = {
+  relayCountMax: 16_384,
+  relayBytesMax: 64 * 1024 * 1024,
+  relayConnectMsMax: 1000,
+  relayTimeoutMs: 2000,
+  messageBytesMax: 8 * 1024 * 1024,
+};
+/** Maximum number of messages that a connection takes at once. More have to wait for `drain`. */
+const bufferedMax = 4;
+
+/** The streams over which a node relays appends, to current and former leaders. */
+export class SimulatedRelays {
+  readonly #parts: StreamParts;
+  readonly #streams = new Map<string, RelayStream>();
+
+  constructor(parts: StreamParts) {
+    this.#parts = parts;
+  }
+
+  async produce(
+    rpcAddr: string,
+    request: AppendRequest,
+    signal: AbortSignal | undefined,
+  ): Promise<AppendAnswer> {
+    // Appends that wait for copies have a stream of their own, as between real nodes.
+    const key = `${rpcAddr} ${String(isPatient(request.writeConcern))}`;
+    const stream = this.#streams.get(key) ?? this.#open(rpcAddr);
+    this.#streams.set(key, stream);
+    return stream.produce(request, signal);
+  }
+
+  #open(rpcAddr: string): RelayStream {
+    const link = () => ({
+      address: rpcAddr,
+      produceBatch: () => new SimulatedAppends(this.#parts, rpcAddr, { isForwarded: true }),
+      drop: async () => Promise.resolve(),
+    });
+    return new RelayStream(link, { clock: this.#parts.process, limits });
+  }
+}
+
+interface AppendTerms {
+  /** True if a node relays the appends. */
+  readonly isForwarded?: boolean;
+}
+
+export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
+  /** Always true, because answers are emitted at once and never buffered. */
+  readonly readableEnded = true;
+  readonly #parts: StreamParts;
+  readonly #stream: SimulatedStream;
+  readonly #isForwarded: boolean;
+  /**
+   * The open requests, by id, that may have to wait for more copies after their commit. Aborting a
+   * request's controller ends that wait.
+   */
+  readonly #patient = new Map<BatchId, AbortController>();
+  #buffered = 0;
+  #isOver = false;
+
+  constructor(parts: StreamParts, rpcAddr: string, terms: AppendTerms) {
+    super();
+    this.#parts = parts;
+    this.#stream = new SimulatedStream(parts, hostOf(rpcAddr));
+    this.#isForwarded = terms.isForwarded === true;
+    void this.#follow(
+      this.#stream.ask(async () => Promise.resolve()),
+      "metadata",
+    );
+  }
+
+  write(message: BatchRequest | Together<BatchRequest>): boolean {
+    return separate(message)
+      .map((request) => this.#write(request))
+      .every(Boolean);
+  }
+
+  #write(request: BatchRequest): boolean {
+    const { id } = request;
+    if (request.isWithdrawn === true) {
+      this.#withdraw([id]);
+      return true;
+    }
+    const copy = { ...request, records: Buffer.from(request.records) };
+    const wait = new AbortController();
+    if (isPatient(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
+    const answer = this.#stream.ask(async (core) => this.#append(core, copy, wait.signal));
+    void this.#follow(
+      answer.finally(() => this.#patient.delete(id)),
+      "data",
+    );
+    this.#buffered += 1;
+    if (this.#buffered < bufferedMax) return true;
+    if (this.#buffered === bufferedMax) {
+      this.#parts.process.setTimer(1, () => {
+        this.#buffered = 0;
+        if (!this.#isOver) this.emit("drain");
+      });
+    }
+    return false;
+  }
+
+  /** Handles an append at the node, as rpc/log/produce-batch.ts does. */
+  async #append(
+    { logs }: NodeCore,
+    request: BatchRequest,
+    signal: AbortSignal,
+  ): Promise<BatchResponse> {
+    const isForwarded = this.#isForwarded;
+    const { id } = request;
+    try {
+      const log = logs.records(request.log ?? 0, request.logName);
+      const append = batchAppendFrom(request, isForwarded);
+      const answer = await log.produce(append, { relay: !isForwarded, signal });
+      return { id, ...answer };
+    } catch (error) {
+      return { id, error: produceErrorFrom(ProglogError.from(error)) };
+    }
+  }
+
+  /** Tells the node that the caller has given up on these requests. */
+  #withdraw(ids: readonly BatchId[]): void {
+    const waits = ids.map((id) => this.#patient.get(id));
+    this.#stream.tell(() => {
+      for (const wait of waits) wait?.abort();
+    });
+  }
+
+  async #follow(asked: Promise<unknown>, event: string): Promise<void> {
+    try {
+      const answer = await asked;
+      if (!this.#isOver) this.emit(event, answer);
+    } catch (cause) {
+      if (this.#isOver) return;
+      this.#isOver = true;
+      const { message } = ProglogError.from(cause);
+      // The requests may have been applied.
+      this.emit("error", new ProglogError("outcome-unknown", message, { cause }));
+      this.emit("status");
+    }
+  }
+
+  cancel(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    // A real node notices when a stream ends, and stops waiting for copies of that stream's
+    // appends.
+    if (this.#patient.size > 0) this.#withdraw([...this.#patient.keys()]);
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * A process in virtual time. The code that runs in the process uses this object as its clock. The
+ * clock can run fast or slow. The process can be paused, and it can end. While it is paused, its
+ * events are held back. After the process has ended, its events never run.
+ */
+import type { Clock, Timer } from "../../common/clock.js";
+import type { EventOwner, SimulatedEvent, Simulation } from "../simulation.js";
+
+/** Wall-clock time at the start of every simulation. */
+const epochMs = Date.UTC(2026, 0, 1);
+
+export class SimulatedProcess implements Clock, EventOwner {
+  readonly #simulation: Simulation;
+  #rate: number;
+  #anchorMs: number;
+  #localMs: number;
+  #wallStepMs: number;
+  #isGone = false;
+  #isPaused = false;
+  #withheld: SimulatedEvent[] = [];
+  readonly #atEnd = new Set<() => void>();
+
+  constructor(simulation: Simulation, rate = 1, wallStepMs = 0) {
+    this.#simulation = simulation;
+    this.#rate = rate;
+    this.#anchorMs = simulation.nowMs;
+    // The monotonic clocks of two machines don't agree, so the clocks of processes with different
+    // speeds start at different values.
+    this.#localMs = 1000 * (1 + rate);
+    this.#wallStepMs = wallStepMs;
+  }
+
+  get isGone(): boolean {
+    return this.#isGone;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  now(): number {
+    return this.#localMs + (this.#simulation.nowMs - this.#anchorMs) * this.#rate;
+  }
+
+  wallNow(): number {
+    return Math.floor(epochMs + this.#simulation.nowMs + this.#wallStepMs);
+  }
+
+  setTimer(delayMs: number, fire: () => void): Timer {
+    const event = this.#simulation.schedule(Math.max(0, delayMs) / this.#rate, fire, this);
+    return {
+      cancel: () => {
+        event.isCancelled = true;
+      },
+    };
+  }
+
+  defer(run: () => void): void {
+    this.#simulation.schedule(0, run, this);
+  }
+
+  /** Moves the wall clock, but not the monotonic clock. */
+  stepWall(byMs: number): void {
+    this.#wallStepMs += byMs;
+  }
+
+  /** Changes the speed of the monotonic clock. Timers that are already set keep their time. */
+  setRate(rate: number): void {
+    this.#localMs = this.now();
+    this.#anchorMs = this.#simulation.nowMs;
+    this.#rate = rate;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  /** Runs all events that have become due in the meantime, in order. */
+  resume(): void {
+    this.#isPaused = false;
+    for (const event of this.#withheld.splice(0)) this.#simulation.release(event);
+  }
+
+  withhold(event: SimulatedEvent): void {
+    this.#withheld.push(event);
+  }
+
+  /**
+   * Calls the function when the process ends for any reason.
+   *
+   * @returns A function that removes the callback.
+   */
+  onEnd(run: () => void): () => void {
+    this.#atEnd.add(run);
+    return () => this.#atEnd.delete(run);
+  }
+
+  end(): void {
+    if (this.#isGone) return;
+    this.#isGone = true;
+    this.#withheld = [];
+    for (const run of this.#atEnd) run();
+    this.#atEnd.clear();
+  }
+}

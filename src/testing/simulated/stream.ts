@@ -1,0 +1,124 @@
+/**
+ * A client's connection to one process of a node, over the simulated network.
+ *
+ * It provides what TCP and keepalive provide for gRPC: lost messages are sent again, requests run
+ * once and in order, and the connection breaks after some seconds of silence. A restarted node is a
+ * new process, so it never gets requests that were meant for the old process.
+ */
+import type { NodeCore } from "../../agent/node-core.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { CallEndpoint } from "./call-endpoint.js";
+import type { Endpoint, SimulatedNetwork } from "./network.js";
+import type { SimulatedProcess } from "./process.js";
+
+const resendMs = { least: 500, most: 2000 };
+/** The connection breaks after this much silence. */
+const silenceMsMax = 4000;
+
+export interface StreamParts {
+  readonly network: SimulatedNetwork;
+  /** The client's host. */
+  readonly host: string;
+  readonly process: SimulatedProcess;
+}
+
+/** Marks a request or an answer that was lost. */
+const lost = new ProglogError("unavailable", "There was no answer.");
+
+/** The reason with which a node aborts a call that its caller has cancelled. */
+export function callerGone(): ProglogError {
+  return new ProglogError("unavailable", "The client has disconnected.");
+}
+
+export class SimulatedStream {
+  readonly #parts: StreamParts;
+  readonly #to: string;
+  #served: Endpoint | undefined;
+  #resendMs = resendMs.least;
+  /** Resolves when all earlier requests have started at the node. */
+  #begun: Promise<void> = Promise.resolve();
+
+  /** @param to The node's host. */
+  constructor(parts: StreamParts, to: string) {
+    this.#parts = parts;
+    this.#to = to;
+  }
+
+  /**
+   * Runs a function at the node after all earlier requests have started. The function runs only
+   * once, even if the request is sent again.
+   *
+   * @param work Must not reject. If it fails at the node, it must return the error as its answer.
+   * @throws ProglogError `unavailable` if the connection is broken. The function may still have
+   *   run. The error's `cause` has the reason.
+   */
+  async ask<T>(work: (core: NodeCore) => Promise<T>): Promise<T> {
+    const { network, host, process } = this.#parts;
+    const before = this.#begun;
+    let begin: () => void = () => undefined;
+    this.#begun = new Promise((resolve) => {
+      begin = resolve;
+    });
+    let answer: Promise<T> | undefined;
+    for (let silentMs = 0; ;) {
+      const timeoutMs = this.#resendMs;
+      const caller = { host, process, timeoutMs, lost: () => lost };
+      try {
+        const heard = await network.call(caller, this.#to, async (at) => {
+          this.#served ??= at;
+          if (this.#served !== at) throw new ProglogError("unavailable", "The node has restarted.");
+          answer ??= before.then(() => {
+            begin();
+            return work((at as CallEndpoint).core());
+          });
+          return within(at.process, answer, timeoutMs / 2);
+        });
+        silentMs = 0;
+        if (heard !== undefined) return heard.answer;
+      } catch (error) {
+        if (error !== lost) throw this.#broken(error);
+        silentMs += timeoutMs;
+        if (silentMs >= silenceMsMax) throw this.#broken(error);
+        this.#resendMs = Math.min(2 * timeoutMs, resendMs.most);
+      }
+    }
+  }
+
+  /** Runs a function at the node after all earlier requests have started, unless that fails. */
+  tell(work: () => void): void {
+    // If the message is lost, the node's work goes on until its own time limit.
+    this.ask(async () => {
+      work();
+      return Promise.resolve();
+    }).catch(() => undefined);
+  }
+
+  #broken(cause: unknown): ProglogError {
+    const why = ProglogError.from(cause).message;
+    return new ProglogError("unavailable", `The node at ${this.#to} did not answer: ${why}`, {
+      outcome: null,
+      cause,
+    });
+  }
+}
+
+/**
+ * Returns the answer, or undefined if it takes longer than `patienceMs`. Undefined still tells the
+ * client that the node is alive, and the client then asks again.
+ */
+async function within<T>(
+  clock: Clock,
+  answer: Promise<T>,
+  patienceMs: number,
+): Promise<{ readonly answer: T } | undefined> {
+  return new Promise((resolve) => {
+    const timer = clock.setTimer(patienceMs, () => {
+      resolve(undefined);
+    });
+    void answer.then((value) => {
+      timer.cancel();
+      resolve({ answer: value });
+    });
+  });
+}

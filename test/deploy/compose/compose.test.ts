@@ -1,0 +1,365 @@
+/**
+ * The shipped image and compose file on a real Docker engine: the commands that a person types,
+ * what a client on the host sees, and what the containers are allowed to do.
+ */
+import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { parse } from "yaml";
+
+import { skipWithout } from "../../support/needs.js";
+import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.js";
+import type { Status } from "../../support/cluster/http-client.js";
+import { until } from "../../support/cluster/poll.js";
+import { TestAuthority } from "../../support/security/certificates.js";
+import type { TlsParts } from "../../support/security/certificates.js";
+import { Engine, whyNoEngine } from "./engine.js";
+import { buildImage } from "./images.js";
+import { Project } from "./project.js";
+import type { Container } from "./project.js";
+import { Tunnel, dial } from "./tunnel.js";
+
+let engine: Engine | undefined;
+let project: Project;
+let gatewayUrl = "";
+const acknowledged = new Map<number, string>();
+
+const reason = whyNoEngine();
+
+beforeAll(async () => {
+  if (reason !== undefined) return;
+  engine = await Engine.start();
+  await buildImage(engine);
+  project = new Project(engine, "log");
+});
+
+beforeEach((context) => {
+  skipWithout(context, "docker", reason);
+});
+
+afterEach(async ({ task }) => {
+  if (task.result?.state !== "fail" || project === undefined) return;
+  process.stderr.write(`${await project.logs()}\n`);
+});
+
+afterAll(async () => {
+  await engine?.close();
+});
+
+function running(): Engine {
+  if (engine === undefined) throw new Error("there is no engine");
+  return engine;
+}
+
+/** Appends this many records through the gateway, and retries each until it's acknowledged. */
+async function append(count: number, label: string, writers = 1): Promise<void> {
+  let next = 0;
+  const write = async (): Promise<void> => {
+    while (next < count) {
+      const message = `${label} ${next}`;
+      next += 1;
+      await until("an append", async () => {
+        const result = await produce(gatewayUrl, message, 5_000);
+        if (result.kind !== "acknowledged") throw new Error(result.why);
+        acknowledged.set(result.offset, message);
+        return true;
+      });
+    }
+  };
+  await Promise.all(Array.from({ length: writers }, write));
+}
+
+/** Appends records, one after another, while `work` runs. */
+async function underLoad(work: () => Promise<void>): Promise<void> {
+  let isOver = false;
+  const load = (async () => {
+    for (let round = 0; !isOver; round += 1) await append(20, `load ${round}`);
+  })();
+  try {
+    await work();
+  } finally {
+    isOver = true;
+    await load;
+  }
+}
+
+/** Milliseconds until a write that starts now is acknowledged. */
+async function untilWritten(message: string): Promise<number> {
+  const start = performance.now();
+  const tries: Promise<void>[] = [];
+  let tookMs: number | undefined;
+  // Each try is a new request, so that one that waits for the killed node doesn't delay the others.
+  for (let at = 0; tookMs === undefined && at < 150; at += 1) {
+    tries.push(
+      produce(gatewayUrl, `${message} ${at}`, 10_000).then((result) => {
+        if (result.kind !== "acknowledged") return;
+        acknowledged.set(result.offset, `${message} ${at}`);
+        tookMs ??= performance.now() - start;
+      }),
+    );
+    await new Promise((resolve) => setTimeout(resolve, 200));
+  }
+  await Promise.all(tries);
+  return tookMs ?? Number.POSITIVE_INFINITY;
+}
+
+/** Waits until the cluster has this many members and voters, a leader and a quorum. */
+async function untilMembers(memberCount: number, voterCount: number): Promise<Status> {
+  return until(
+    `${memberCount} members, ${voterCount} voters`,
+    async () => {
+      const status = await clusterStatus(gatewayUrl);
+      const { members, leader, quorum } = status;
+      const voters = members.filter(({ voter }) => voter);
+      const isSo =
+        members.length === memberCount && voters.length === voterCount && leader !== null && quorum;
+      if (!isSo) throw new Error(JSON.stringify(status));
+      return status;
+    },
+    { timeoutMs: 90_000, everyMs: 200 },
+  );
+}
+
+/** Waits until every node's own copy has every acknowledged record. */
+async function untilAllHoldAll(): Promise<void> {
+  for (const node of await project.nodes()) {
+    const url = await running().reach(node.address, 5000);
+    await until(`${node.hostname} to hold every record`, async () => {
+      const page = await ask(`${url}/Data?from=latest&consistency=local`);
+      const { endOffset } = page.body as { endOffset: number };
+      return endOffset > Math.max(...acknowledged.keys()) ? true : undefined;
+    });
+    const held = new Map((await readAll(url)).map((record) => [record.offset, record.message]));
+    for (const [offset, message] of acknowledged) expect(held.get(offset)).toBe(message);
+  }
+}
+
+async function leadingContainer(): Promise<Container> {
+  return until("the leader's container", async () => {
+    const { leader } = await clusterStatus(gatewayUrl);
+    return (await project.nodes()).find(({ hostname }) => hostname === leader?.name);
+  });
+}
+
+describe("the image", () => {
+  test("contains the package and its production dependencies, and nothing else", async () => {
+    const list =
+      "const { readdirSync: ls } = require('fs'); console.log(JSON.stringify([ls('/app'), ls('/app/node_modules')]))";
+    const output = await running().docker([
+      "run",
+      "--rm",
+      "--entrypoint",
+      "node",
+      "proglog",
+      "-e",
+      list,
+    ]);
+    const [files, modules] = JSON.parse(output) as [string[], string[]];
+    expect(files.sort()).toEqual(
+      ["LICENSE", "bin", "dist", "healthy.js", "node_modules", "package.json", "proto"].sort(),
+    );
+    expect(modules).toContain("level");
+    for (const tool of ["typescript", "vitest", "eslint", "tsx"])
+      expect(modules).not.toContain(tool);
+  });
+
+  test("runs as an unprivileged user on a read-only root file system", async () => {
+    const look =
+      "const fs = require('fs'); const may = (path) => { try { fs.writeFileSync(path + '/x', ''); return true; } catch { return false; } };" +
+      "console.log(JSON.stringify([process.getuid(), may('/app'), may('/tmp'), may('/data')]))";
+    const words = ["run", "--rm", "--read-only", "--cap-drop", "ALL", "--entrypoint", "node"];
+    const output = await running().docker([...words, "proglog", "-e", look]);
+    expect(JSON.parse(output)).toEqual([1000, false, false, true]);
+  });
+
+  test("runs a single node, which stops when asked to", async () => {
+    const id = await running().docker(["run", "--detach", "--read-only", "proglog"]);
+    const address = await running().docker([
+      ...["inspect", "--format", "{{.NetworkSettings.IPAddress}}", id],
+    ]);
+    const url = await running().reach(address, 5000);
+    await until("an append", async () =>
+      (await post(url, { message: 1 }, { timeoutMs: 2_000 })).status === 201 ? true : undefined,
+    );
+    await running().docker(["stop", "--time", "30", id]);
+    const code = await running().docker(["inspect", "--format", "{{.State.ExitCode}}", id]);
+    expect(code).toBe("0");
+    await running().docker(["rm", "--volumes", id]);
+  });
+});
+
+describe("docker-compose", () => {
+  test("builds the image once for all services", async () => {
+    const { services } = parse(await project.compose("config")) as {
+      services: Record<string, { readonly image: string; readonly build?: object }>;
+    };
+    const all = Object.values(services);
+    expect(new Set(all.map(({ image }) => image))).toEqual(new Set(["proglog"]));
+    expect(all.filter(({ build }) => build !== undefined)).toHaveLength(1);
+  });
+
+  test("starts three nodes and a gateway that accepts writes from the host", async () => {
+    await project.scale(3);
+    gatewayUrl = await running().reach("127.0.0.1", 5000);
+    await untilMembers(3, 3);
+    await append(5000, "first", 16);
+    await project.untilHealthy();
+    await untilAllHoldAll();
+  });
+
+  test("scales up under load, and new nodes serve every record", async () => {
+    await underLoad(async () => {
+      await project.scale(5);
+      await untilMembers(5, 5);
+    });
+    await untilAllHoldAll();
+  });
+
+  test("keeps accepting writes after the leader's container is killed, and takes the container back", async () => {
+    const leader = await leadingContainer();
+    await running().docker(["kill", leader.id]);
+    expect(await untilWritten("after the kill")).toBeLessThan(5_000);
+    await append(50, "without the leader");
+    await running().docker(["start", leader.id]);
+    await untilMembers(5, 5);
+    await untilAllHoldAll();
+  });
+
+  test("keeps accepting writes while a container is paused", async () => {
+    const leader = await leadingContainer();
+    await running().docker(["pause", leader.id]);
+    try {
+      await append(50, "while paused");
+    } finally {
+      await running().docker(["unpause", leader.id]);
+    }
+    await untilAllHoldAll();
+  });
+
+  test("brings a container that was disconnected up to date", async () => {
+    const [first] = (await project.nodes()).filter(({ service }) => service === "proglog-node");
+    const id = first?.id ?? "";
+    await running().docker(["network", "disconnect", "log_default", id]);
+    await append(50, "while disconnected");
+    await running().docker(["network", "connect", "--alias", "proglog-node", "log_default", id]);
+    await untilAllHoldAll();
+  });
+
+  test("scales down under load, and the remaining nodes are the whole cluster", async () => {
+    await underLoad(async () => {
+      await project.scale(3);
+      await untilMembers(3, 3);
+    });
+    await untilAllHoldAll();
+    // Two nodes are a quorum of the current members, but not of the earlier ones.
+    const [first] = (await project.nodes()).filter(({ service }) => service === "proglog-node");
+    await running().docker(["pause", first?.id ?? ""]);
+    try {
+      await append(20, "with two of three");
+    } finally {
+      await running().docker(["unpause", first?.id ?? ""]);
+    }
+    await untilAllHoldAll();
+  });
+
+  test("has the same cluster and log after all containers are stopped and started", async () => {
+    const before = await clusterStatus(gatewayUrl);
+    await project.compose("stop");
+    const codes = await Promise.all(
+      (await project.containers()).map(async ({ id }) =>
+        running().docker(["inspect", "--format", "{{.State.ExitCode}}", id]),
+      ),
+    );
+    expect(codes).toEqual(codes.map(() => "0"));
+    await project.compose("start");
+    const after = await untilMembers(3, 3);
+    expect(after.clusterId).toBe(before.clusterId);
+    expect(after.members.map(({ id }) => id).sort()).toEqual(
+      before.members.map(({ id }) => id).sort(),
+    );
+    await append(20, "after the start");
+    await untilAllHoldAll();
+  });
+
+  test.each([1, 7])("forms one cluster of %i nodes at its first start", async (count) => {
+    await project.compose("down", "--volumes", "--timeout", "20");
+    acknowledged.clear();
+    await project.scale(count);
+    await untilMembers(count, Math.min(count, 5));
+    await append(50, `of ${count}`);
+    await untilAllHoldAll();
+    const clusters: (string | null)[] = [];
+    for (const { address } of await project.nodes()) {
+      clusters.push((await clusterStatus(await running().reach(address, 5000))).clusterId);
+    }
+    expect(new Set(clusters).size).toBe(1);
+  });
+
+  test("scales down from seven to one without losing a record", async () => {
+    await underLoad(async () => {
+      await project.scale(1);
+      await untilMembers(1, 1);
+    });
+    await untilAllHoldAll();
+  });
+});
+
+describe("docker-compose with TLS, as docs/operate/start.md shows it", () => {
+  const repository = join(import.meta.dirname, "../../..");
+  let directory = "";
+  let client: TlsParts;
+  let secured: Project;
+  let tunnel: Tunnel | undefined;
+
+  beforeAll(async () => {
+    if (reason !== undefined) return;
+    directory = mkdtempSync(join(tmpdir(), "proglog-compose-"));
+    const authority = await TestAuthority.make();
+    client = await authority.client();
+    const { ca, cert, key } = await authority.node();
+    const files = { "ca.pem": ca, "localhost.pem": cert, "localhost-key.pem": key };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+    chmodSync(directory, 0o755);
+    const page = readFileSync(join(repository, "docs/operate/start.md"), "utf8");
+    const [, shown = ""] = /```yaml\n( *x-tls: [^]*?)```/.exec(page) ?? [];
+    const override = join(directory, "override.yml");
+    writeFileSync(override, shown.replace("./tls:", `${directory}:`));
+    secured = new Project(running(), "log", override);
+  });
+
+  afterAll(() => {
+    tunnel?.close();
+    if (directory !== "") rmSync(directory, { recursive: true, force: true });
+  });
+
+  test("turns TLS on in a running cluster, whose containers stay healthy", async () => {
+    await project.compose("down", "--volumes", "--timeout", "20");
+    acknowledged.clear();
+    await project.scale(3);
+    gatewayUrl = await running().reach("127.0.0.1", 5000);
+    const before = await untilMembers(3, 3);
+    await append(50, "in plain text");
+
+    project = secured;
+    await project.compose("up", "-d", "--no-build", "--scale", "proglog-node=3");
+    const url = await running().reach("127.0.0.1", 5000);
+    tunnel = await Tunnel.open(() => dial(url, client));
+    gatewayUrl = tunnel.url;
+    const { clusterId, members } = await untilMembers(3, 3);
+    expect(clusterId).toBe(before.clusterId);
+    expect(members.map(({ id }) => id).sort()).toEqual(before.members.map(({ id }) => id).sort());
+    await project.untilHealthy();
+    expect((await ask(`${url}/Data?offset=0`)).status).toBe(401);
+    await append(50, "with TLS");
+    const held = new Map((await readAll(gatewayUrl)).map((record) => [record.offset, record]));
+    for (const [offset, message] of acknowledged) expect(held.get(offset)?.message).toBe(message);
+  });
+
+  test("runs proglog in a container with the node's certificate", async () => {
+    const command = ["node", "/app/bin/proglog.js", "status"];
+    const output = await project.compose("exec", "-T", "proglog-node", ...command);
+    expect(output).toContain("100 records");
+  });
+});

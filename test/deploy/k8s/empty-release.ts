@@ -1,0 +1,62 @@
+/** A release on the shared API server, in whose pods nothing runs. It ends with the test. */
+import { onTestFinished } from "vitest";
+
+import { until } from "../../support/cluster/poll.js";
+import { Kubelet, isReportedReady } from "./kubelet.js";
+import type { RunningPod } from "./kubelet.js";
+import type { StoredPod } from "./manifests.js";
+import { Namespace, setName } from "./namespace.js";
+
+export class EmptyRelease {
+  readonly namespace: Namespace;
+  readonly kubelet: Kubelet<RunningPod>;
+  /** Ids of the pods that aren't ready. */
+  readonly #down = new Set<string>();
+
+  private constructor(namespace: Namespace) {
+    this.namespace = namespace;
+    this.kubelet = new Kubelet(namespace, async (pod) => this.#start(pod));
+  }
+
+  /** Nothing is installed yet. */
+  static async prepare(): Promise<EmptyRelease> {
+    const release = new EmptyRelease(await Namespace.create());
+    onTestFinished(async () => {
+      await release.kubelet.close();
+      release.namespace.close();
+    });
+    return release;
+  }
+
+  /** Lets these pods fail their readiness probes. Their successors are ready again. */
+  async fail(...ordinals: readonly number[]): Promise<void> {
+    for (const ordinal of ordinals) {
+      const path = `pods/${setName}-${ordinal}`;
+      this.#down.add((await this.namespace.get(path)).metadata.uid);
+      await until(`${path} not to be ready`, async () =>
+        isReportedReady(await this.namespace.call("GET", path)) ? undefined : true,
+      );
+    }
+  }
+
+  /** The ids of the nodes' pods, by ordinal. */
+  async ids(): Promise<string[]> {
+    const pods = await this.namespace.list("pods?labelSelector=app.kubernetes.io/component=node");
+    return pods.map(({ metadata }) => metadata.uid);
+  }
+
+  /** Pods have long been ready, so nobody waits for minReadySeconds. Hooks succeed. */
+  #start({ metadata, spec }: StoredPod): RunningPod {
+    const down = this.#down;
+    const end = async (): Promise<void> => undefined;
+    return {
+      phase: spec.restartPolicy === "Never" ? "Succeeded" : "Running",
+      get isReady() {
+        return !down.has(metadata.uid);
+      },
+      readySince: new Date("2000-01-01"),
+      delete: end,
+      lose: end,
+    };
+  }
+}

@@ -1,0 +1,177 @@
+/**
+ * The alert rules, tested with `promtool test rules`: which alerts fire in which situation. Nothing
+ * else may fire.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { beforeEach, expect, test } from "vitest";
+
+import { skipWithout } from "../../support/needs.js";
+import { alertRules, rulesPath } from "./alerts.js";
+import { promtool, whyNoPrometheus } from "./promtool.js";
+
+/** The situation lasts this long. Every alert must have fired by then. */
+const minutes = 90;
+const nodes = ["n1", "n2", "n3"] as const;
+
+/**
+ * The values of each series on the three nodes, in promtool's notation: `start+step`, once a
+ * minute. `_` is no value.
+ */
+type Series = Readonly<Record<string, readonly [string, string, string]>>;
+
+function everywhere(values: string): readonly [string, string, string] {
+  return [values, values, values];
+}
+
+const appends = (outcome: string): string => `proglog_append_seconds_count{outcome="${outcome}"}`;
+const syncs = (le: string): string => `proglog_raft_log_sync_seconds_bucket{le="${le}"}`;
+
+/** Three nodes that take appends and lack nothing. The first one leads. */
+const atRest: Series = {
+  up: everywhere("1+0"),
+  process_start_time_seconds: everywhere("1000+0"),
+  proglog_raft_term: everywhere("3+0"),
+  proglog_raft_has_leader: everywhere("1+0"),
+  proglog_members: everywhere("3+0"),
+  proglog_members_alive: everywhere("3+0"),
+  proglog_lag_seconds: ["0+0", "0.2+0", "0+0"],
+  proglog_disk_is_low: everywhere("0+0"),
+  proglog_segments_unrepaired: everywhere("0+0"),
+  // Without TLS.
+  proglog_certificate_expiry_timestamp_seconds: everywhere("0+0"),
+  [appends("applied")]: ["0+6000", "0+0", "0+0"],
+  [appends("expected-offset-mismatch")]: ["0+3000", "0+0", "0+0"],
+  [appends("overloaded")]: ["0+6", "0+0", "0+0"],
+  [syncs("0.01")]: everywhere("0+600"),
+  [syncs("0.25")]: everywhere("0+600"),
+  [syncs("+Inf")]: everywhere("0+600"),
+};
+
+const silent = everywhere("_");
+
+/** Each situation: what differs from the state at rest, and how often each alert fires. */
+const situations: Readonly<
+  Record<string, { readonly differs: Series; readonly fires: Readonly<Record<string, number>> }>
+> = {
+  "nothing is wrong": { differs: {}, fires: {} },
+  "every node has stopped after a while": {
+    differs: {
+      ...Object.fromEntries(Object.keys(atRest).map((name) => [name, silent])),
+      up: everywhere("0+0"),
+      proglog_raft_term: everywhere("3 _"),
+    },
+    fires: { ProglogDown: 1 },
+  },
+  "all pods are gone, so that Prometheus has no targets": {
+    differs: Object.fromEntries(Object.keys(atRest).map((name) => [name, everywhere("1 1 stale")])),
+    fires: { ProglogDown: 1 },
+  },
+  "two of three nodes have stopped": {
+    differs: {
+      ...Object.fromEntries(
+        Object.entries(atRest).map(([name, [values]]) => [name, [values, "_", "_"]]),
+      ),
+      up: ["1+0", "0+0", "0+0"],
+      proglog_raft_has_leader: ["0+0", "_", "_"],
+      proglog_members_alive: ["1+0", "_", "_"],
+    },
+    fires: { ProglogNoLeader: 1, ProglogMemberDown: 1 },
+  },
+  "one node doesn't hear the leader": {
+    differs: {
+      proglog_raft_has_leader: ["1+0", "1+0", "0+0"],
+      proglog_members_alive: ["2+0", "2+0", "3+0"],
+    },
+    fires: { ProglogMemberDown: 1 },
+  },
+  "a node falls behind": {
+    differs: { proglog_lag_seconds: ["0+0", "0+0", "0+60"] },
+    fires: { ProglogMemberBehind: 1 },
+  },
+  "a node has never caught up": {
+    differs: { proglog_lag_seconds: ["0+0", "0+0", "Inf+0"] },
+    fires: { ProglogMemberBehind: 1 },
+  },
+  "a disk is nearly full": {
+    differs: { proglog_disk_is_low: ["0+0", "1+0", "0+0"] },
+    fires: { ProglogDiskLow: 1 },
+  },
+  "a damaged segment isn't repaired": {
+    differs: { proglog_segments_unrepaired: ["0+0", "0+0", "1+0"] },
+    fires: { ProglogDamage: 1 },
+  },
+  "members have different data": {
+    differs: { proglog_scrub_mismatches_total: ["0+0", "0+0", "1+0"] },
+    fires: { ProglogMembersDiffer: 1 },
+  },
+  "certificates expire within a week": {
+    differs: { proglog_certificate_expiry_timestamp_seconds: everywhere("500000+0") },
+    fires: { ProglogCertificateExpires: 3 },
+  },
+  "certificates expire later": {
+    differs: { proglog_certificate_expiry_timestamp_seconds: everywhere("5000000+0") },
+    fires: {},
+  },
+  "the leader can't take all appends": {
+    differs: { [appends("overloaded")]: ["0+600", "0+0", "0+0"] },
+    fires: { ProglogAppendsFail: 1 },
+  },
+  "a disk syncs slowly": {
+    differs: { [syncs("0.01")]: ["0+600", "0+300", "0+600"] },
+    fires: { ProglogSlowSyncs: 1 },
+  },
+  "a node restarts every few minutes": {
+    differs: { process_start_time_seconds: ["1000+0", "1000+0", "1000+60"] },
+    fires: { ProglogRestarts: 1 },
+  },
+};
+
+function inputSeries(series: Series): object[] {
+  return Object.entries(series).flatMap(([name, values]) =>
+    values.map((each, at) => {
+      const labels = `job="log",instance="${nodes[at] ?? ""}"`;
+      const withLabels = name.endsWith("}")
+        ? name.replace("}", `,${labels}}`)
+        : `${name}{${labels}}`;
+      const isRepeated = /^\S+\+\S+$/.test(each);
+      return { series: withLabels, values: isRepeated ? `${each}x${minutes}` : each };
+    }),
+  );
+}
+
+beforeEach((context) => {
+  skipWithout(context, "prometheus", whyNoPrometheus());
+});
+
+test.each(Object.entries(situations))("if %s, exactly its alerts fire", (_, situation) => {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-alerts-"));
+  const file = join(directory, "test.json");
+  const firing = {
+    expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
+    eval_time: `${minutes}m`,
+    exp_samples: Object.entries(situation.fires).map(([alertname, value]) => ({
+      labels: `{alertname="${alertname}"}`,
+      value,
+    })),
+  };
+  const input = inputSeries({ ...atRest, ...situation.differs });
+  const group = { interval: "1m", input_series: input, promql_expr_test: [firing] };
+  try {
+    // JSON is valid YAML.
+    writeFileSync(file, JSON.stringify({ rule_files: [rulesPath], tests: [group] }));
+    expect(promtool(["test", "rules", file])).toEqual({
+      code: 0,
+      output: expect.stringContaining("SUCCESS") as string,
+    });
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+});
+
+test("each alert fires in one of the situations above", () => {
+  const fired = Object.values(situations).flatMap(({ fires }) => Object.keys(fires));
+  expect([...new Set(fired)].sort()).toEqual(alertRules.map(({ alert }) => alert).sort());
+});

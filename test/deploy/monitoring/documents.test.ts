@@ -1,0 +1,28 @@
+/** The configuration of Prometheus in docs/operate/monitoring.md, as Prometheus reads it. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, test } from "vitest";
+
+import { skipWithout } from "../../support/needs.js";
+import { read } from "../../repo/tidy/tree.js";
+import { promtool, whyNoPrometheus } from "./promtool.js";
+
+test("promtool accepts the configuration, with and without the lines for TLS", (context) => {
+  skipWithout(context, "prometheus", whyNoPrometheus());
+  const blocks = [...read("docs/operate/monitoring.md").matchAll(/^```yaml\n([^]*?)^```$/gm)];
+  const [plain = "", secure = ""] = blocks.map(([, text = ""]) => text);
+  expect(secure).toContain("tls_config");
+  const directory = mkdtempSync(join(tmpdir(), "proglog-prometheus-"));
+  try {
+    for (const text of [plain, plain + secure]) {
+      const file = join(directory, "prometheus.yml");
+      writeFileSync(file, text);
+      const { code, output } = promtool(["check", "config", "--syntax-only", file]);
+      expect([code, output]).toEqual([0, expect.stringContaining("SUCCESS")]);
+    }
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+});

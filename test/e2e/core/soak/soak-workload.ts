@@ -1,0 +1,147 @@
+/**
+ * Writers and readers of a soak test, over HTTP and gRPC, each with random choices from its own
+ * seed.
+ *
+ * A writer sends one new message at a time to a random node. It never sends a message twice, so
+ * that each has one outcome for the checker.
+ */
+import { performance } from "node:perf_hooks";
+
+import { HistoryRecorder } from "../../../simulation/history/history.js";
+import { Chance } from "../../../simulation/history/random.js";
+import type { NodeProcess } from "../../../support/cluster/harness.js";
+import { produce } from "../../../support/cluster/http-client.js";
+import { briefly, until } from "../../../support/cluster/poll.js";
+import { LogStub } from "./log-stub.js";
+import { messageOf } from "./messages.js";
+import { followLog, readOffsets } from "./readers.js";
+import type { ReaderParts } from "./readers.js";
+
+const timeoutMs = 3_000;
+const tailTypes = ["ndjson", "grpc", "sse", "grpc", "ndjson"] as const;
+
+export interface SoakCounts {
+  readonly writers: number;
+  readonly tails: number;
+  readonly readers: number;
+}
+
+export class SoakWorkload {
+  readonly recorder = new HistoryRecorder();
+  /** When each acknowledgement arrived. */
+  readonly ackTimesMs: number[] = [];
+  /** Why writes weren't acknowledged and reads weren't answered. */
+  readonly refusals = new Map<string, number>();
+  readonly readFailures = new Map<string, number>();
+  readonly #nodes: readonly NodeProcess[];
+  readonly #seed: number;
+  readonly #stubs = new Map<NodeProcess, LogStub>();
+  /** The next offset of each client that follows the log. */
+  readonly #nextOffsets = new Map<string, number>();
+  readonly #over = new AbortController();
+  #loops: Promise<void>[] = [];
+  #clientCount = 0;
+
+  constructor(nodes: readonly NodeProcess[], seed: number) {
+    this.#nodes = nodes;
+    this.#seed = seed;
+  }
+
+  start({ writers, tails, readers }: SoakCounts): void {
+    for (let at = 0; at < writers; at += 1) {
+      this.#loops.push(this.#write(`writer-${at}`, at % 2 === 0 ? "http" : "grpc"));
+    }
+    for (let at = 0; at < tails; at += 1) {
+      const type = tailTypes[at % tailTypes.length] ?? "ndjson";
+      const client = `tail-${at}`;
+      const onNext = (offset: number): void => {
+        this.#nextOffsets.set(client, offset);
+      };
+      onNext(0);
+      this.#loops.push(followLog(type, this.#reader(client), onNext));
+    }
+    for (let at = 0; at < readers; at += 1) {
+      this.#loops.push(readOffsets(this.#reader(`reader-${at}`)));
+    }
+  }
+
+  /**
+   * Waits until all clients that follow the log have received everything that is acknowledged so
+   * far.
+   */
+  async untilFollowed(): Promise<void> {
+    let end = 0;
+    for (const { outcome } of this.recorder.appends) {
+      if (outcome.type === "ok") end = Math.max(end, outcome.offset + 1);
+    }
+    await until(`all tails to reach ${end}`, async () => {
+      const next = [...this.#nextOffsets.values()];
+      if (next.every((offset) => offset >= end)) return true;
+      throw new Error(`they are at ${next.join(", ")}`);
+    });
+  }
+
+  /** Lets all clients finish their current requests. */
+  async end(): Promise<void> {
+    this.#over.abort();
+    const loops = this.#loops;
+    this.#loops = [];
+    await Promise.all(loops);
+    for (const stub of this.#stubs.values()) stub.close();
+    this.#stubs.clear();
+  }
+
+  #stubOf(node: NodeProcess): LogStub {
+    const stub = this.#stubs.get(node) ?? new LogStub(node.rpcAddr);
+    this.#stubs.set(node, stub);
+    return stub;
+  }
+
+  #chance(): Chance {
+    this.#clientCount += 1;
+    return new Chance(this.#seed + 1_000 * this.#clientCount);
+  }
+
+  #reader(client: string): ReaderParts {
+    return {
+      client,
+      nodes: this.#nodes,
+      recorder: this.recorder,
+      timeoutMs,
+      stubOf: (node) => this.#stubOf(node),
+      chance: this.#chance(),
+      signal: this.#over.signal,
+      onFailure: (why) => {
+        count(this.readFailures, why);
+      },
+    };
+  }
+
+  async #write(client: string, over: "http" | "grpc"): Promise<void> {
+    const chance = this.#chance();
+    for (let at = 0; !this.#over.signal.aborted; at += 1) {
+      const node = chance.of(this.#nodes);
+      const name = `${client}:${at}`;
+      const message = messageOf(name);
+      const request = { client, values: [name], invokedAt: performance.now() };
+      const attempt = this.recorder.beginAppend(request);
+      const result = await (over === "http"
+        ? produce(node.httpUrl, message, timeoutMs)
+        : this.#stubOf(node).produce(message, timeoutMs));
+      const returnedAt = performance.now();
+      if (result.kind === "acknowledged") {
+        const outcome = { type: "ok", offset: result.offset } as const;
+        this.recorder.endAppend(attempt, { returnedAt, outcome });
+        this.ackTimesMs.push(returnedAt);
+      } else {
+        this.recorder.endAppend(attempt, { returnedAt, outcome: { type: result.kind } });
+        count(this.refusals, `${over} ${result.why}`);
+      }
+      await briefly(chance.between(5, 40));
+    }
+  }
+}
+
+function count(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}

@@ -1,0 +1,301 @@
+/**
+ * Checks the client's pages against the code. Their snippets run as printed against real nodes,
+ * with only addresses replaced. Their tables must name every option and method. The table of what
+ * each call does without a quorum is tried row by row.
+ */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+
+import { ClientLog } from "../../../src/client/grpc/client-log.js";
+import { HttpClient } from "../../../src/client/http.js";
+import * as proglog from "../../../src/index.js";
+import { filesUnder, read } from "../../repo/tidy/tree.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+
+let cluster: TestCluster;
+let directory: string;
+
+beforeAll(async () => {
+  cluster = await TestCluster.start({ nodeCount: 3 });
+  directory = mkdtempSync(join(tmpdir(), "proglog-client-docs-"));
+});
+
+afterAll(async () => {
+  await cluster.close();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+showLogsOnFailure(() => cluster);
+
+const rpcAddresses = (): string[] => cluster.nodes.map((node) => node.rpcAddr);
+const httpUrls = (): string[] => cluster.nodes.map((node) => node.httpUrl);
+
+const pages = filesUnder("docs").filter((path) => /^docs\/client(-\w+)?\.md$/.test(path));
+
+/** The names in the first column of all tables of a page, such as `cluster.status`. */
+function namedIn(page: string): string[] {
+  const cells = [...read(page).matchAll(/^\| (`.*?) +\|/gm)].map(([, cell]) => cell ?? "");
+  return cells.flatMap((cell) => [...cell.matchAll(/`([\w.]+)/g)].map(([, name]) => name ?? ""));
+}
+
+describe("the snippets of the client's pages", () => {
+  const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
+    ...parts: string[]
+  ) => (...values: unknown[]) => Promise<void>;
+
+  const blocks = pages.flatMap((page) =>
+    [...read(page).matchAll(/^```js\n([\s\S]*?)^```$/gm)].map((found) => ({
+      text: found[1] ?? "",
+      opening: (found[1] ?? "").split("\n").find((line) => !/^(import|$)/.test(line)) ?? "",
+    })),
+  );
+
+  test("exist", () => {
+    expect(blocks.length).toBeGreaterThanOrEqual(10);
+  });
+
+  test.each(blocks)("$opening", async ({ text }) => {
+    const lines: unknown[][] = [];
+    const quiet = { log: (...line: unknown[]) => lines.push(line), error: expect.unreachable };
+    const list = (addresses: readonly string[]): string => JSON.stringify(addresses).slice(1, -1);
+    const place = { dataDir: join(directory, "node"), httpAddr: "127.0.0.1:0" };
+    const body = text
+      .replace(/^import .*$/gm, "")
+      .replace(/"127\.0\.0\.1:840\d"(, "127\.0\.0\.1:840\d")*/g, list(rpcAddresses()))
+      .replace(/"http:\/\/127\.0\.0\.1:500\d"(, "http:\/\/127\.0\.0\.1:500\d")*/g, list(httpUrls()))
+      .replace('dataDir: "./my-log"', `...${JSON.stringify({ ...place, rpcAddr: "127.0.0.1:0" })}`);
+    // The test must never reach nodes that it hasn't started.
+    expect(body).not.toMatch(/:(500|840)\d\b/);
+    const makesClient = body.includes("const client =");
+    await using client = new proglog.Client({ servers: rpcAddresses() });
+    await client.produce("there is a record");
+    const given = { ...proglog, HttpClient, console: quiet, ...(makesClient ? {} : { client }) };
+    await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+    if (body.includes("console.log(")) expect(lines.length).toBeGreaterThan(0);
+    if (body.includes("again.duplicate")) expect(lines).toEqual([[true]]);
+  });
+});
+
+describe("the tables of the client's pages", () => {
+  /** The options of a client, from the error that lists them. */
+  function optionsOf(make: () => unknown): string[] {
+    try {
+      make();
+    } catch (error) {
+      const [, names = ""] = /(?:are|:) ((?:\w+, )+(?:and |or )?\w+)\.?$/.exec(String(error)) ?? [];
+      // `clock` and `random` are for simulations, and not documented.
+      return names.split(/\W+/).filter((name) => !["clock", "random", "and", "or"].includes(name));
+    }
+    return [];
+  }
+
+  test("name every option of both clients", () => {
+    const servers = ["http://127.0.0.1:1"];
+    const unknown = { servers, unknown: true };
+    const both = [
+      { page: "docs/guide/client.md", options: optionsOf(() => new proglog.Client(unknown)) },
+      { page: "docs/guide/client-http.md", options: optionsOf(() => new HttpClient(unknown)) },
+    ];
+    for (const { page, options } of both) {
+      expect(options.length).toBeGreaterThanOrEqual(5);
+      expect(options.filter((name) => !namedIn(page).includes(name))).toEqual([]);
+    }
+  });
+
+  test("name every method", async () => {
+    await using client = new proglog.Client({ servers: rpcAddresses() });
+    const methodsOf = (prototype: object): string[] =>
+      Object.getOwnPropertyNames(prototype).filter((name) => name !== "constructor");
+    const named = ["docs/guide/client.md", "docs/guide/client-cluster.md"].flatMap(namedIn);
+    const admin = methodsOf(Object.getPrototypeOf(client.cluster) as object);
+    // `close` has a paragraph of its own.
+    const own = methodsOf(proglog.Client.prototype).filter((name) => name !== "close");
+    const methods = [...own, ...methodsOf(ClientLog.prototype)];
+    expect(methods.filter((name) => !named.includes(name))).toEqual([]);
+    expect(admin.filter((name) => !named.includes(`cluster.${name}`))).toEqual([]);
+    const http = methodsOf(HttpClient.prototype);
+    expect(http.filter((name) => !namedIn("docs/guide/client-http.md").includes(name))).toEqual([]);
+  });
+});
+
+describe("what each call does without a quorum", () => {
+  const timeoutMs = 2_000;
+  const patienceMs = 8_000;
+  const recordCount = 20;
+  let few: TestCluster;
+  let client: proglog.Client;
+  let http: HttpClient;
+
+  beforeAll(async () => {
+    few = await TestCluster.start({ nodeCount: 3 });
+    const limits = { deliveryTimeoutMs: timeoutMs, readTimeoutMs: timeoutMs };
+    client = new proglog.Client({ servers: few.nodes.map(({ rpcAddr }) => rpcAddr), ...limits });
+    http = new HttpClient({ servers: few.nodes.map(({ httpUrl }) => httpUrl), ...limits });
+    await client.produceBatch(Array.from({ length: recordCount }, (_, nth) => `record ${nth}`));
+    await few.untilLevel();
+    const [survivor, ...others] = few.nodes;
+    await Promise.all(others.map(async (node) => node.kill9()));
+    await until("the survivor to notice", async () => {
+      const { quorum } = (await survivor?.status()) ?? {};
+      return quorum === false ? true : undefined;
+    });
+  });
+
+  afterAll(async () => {
+    await client.close();
+    http.close();
+    await few.close();
+  });
+
+  async function countOf(records: AsyncIterable<unknown>): Promise<number> {
+    let count = 0;
+    for await (const _record of records) count += 1;
+    return count;
+  }
+
+  type Calls = Readonly<Record<string, readonly (() => Promise<unknown>)[]>>;
+
+  /** The calls of each row, by its first cell. */
+  const ofClient: Calls = {
+    "`produce`, `produceBatch`, and those of a `producer`": [
+      async () => client.produce("late"),
+      async () => client.produceBatch(["late"]),
+      async () => client.produce("late", { w: "all" }),
+      async () => client.producer().produce("late"),
+      async () => client.producer({ id: "late" }).produce("late", { sequence: 1 }),
+    ],
+    "`consume({ follow: true })`": [async () => countOf(client.consume({ follow: true }))],
+    "`consume()`": [async () => countOf(client.consume())],
+    "`consume` from `latest`, `-n` or a `Date`": [
+      async () => countOf(client.consume({ from: "latest" })),
+      async () => countOf(client.consume({ from: -5 })),
+      async () => countOf(client.consume({ from: new Date(0) })),
+    ],
+    "the same with `follow: true`": [
+      async () => countOf(client.consume({ from: "latest", follow: true })),
+      async () => countOf(client.consume({ from: new Date(0), follow: true })),
+    ],
+    "`read` of a record that is there": [async () => client.read(3)],
+    "`read` of a record that isn't there": [async () => client.read(1_000)],
+    "`endOffset()`": [async () => client.endOffset()],
+    "`status()`": [async () => client.status()],
+    "`cluster.status()`": [
+      async () => {
+        expect(await client.cluster.status()).toMatchObject({ leader: null, quorum: false });
+      },
+    ],
+    "`cluster.explain()`": [
+      async () => {
+        expect(await client.cluster.explain()).toMatchObject({ leader: null, source: "local" });
+      },
+    ],
+    "`logs()`": [
+      async () => {
+        expect(await client.logs()).toMatchObject([{ name: "default", endOffset: recordCount }]);
+      },
+    ],
+    "`createLog`, `deleteLog`, other calls of `cluster`": [
+      async () => client.createLog("late"),
+      async () => client.deleteLog("late"),
+      async () => client.cluster.addMember(few.node(0).rpcAddr),
+      async () => client.cluster.removeMember("nobody"),
+      async () => client.cluster.promoteMember("nobody"),
+      async () => client.cluster.demoteMember("nobody"),
+      async () => client.cluster.transferLeader(undefined),
+    ],
+  };
+  const ofHttpClient: Calls = {
+    "`produce`": [
+      async () => http.produce("late"),
+      async () => {
+        const servers = [few.node(0).httpUrl];
+        await new HttpClient({ servers, deliveryTimeoutMs: timeoutMs }).produce("late");
+      },
+    ],
+    "`consume({ follow: true })`": [async () => countOf(http.consume({ follow: true }))],
+    "`consume()`": [async () => countOf(http.consume())],
+    "`consume` from `latest`, `-n` or a `Date`": [
+      async () => countOf(http.consume({ from: "latest", follow: true })),
+      async () => countOf(http.consume({ from: -5 })),
+    ],
+    "`read` of a record that is there": [async () => http.read(3)],
+    "`read` of a record that isn't there": [async () => http.read(1_000)],
+    "`status()`": [async () => http.status()],
+  };
+
+  /** The rows of a table: the call, how long it waits, and what happens then. */
+  function rowsBelow(head: string): string[][] {
+    const [, table = ""] = read("docs/guide/client-errors.md").split(`| call of ${head} `);
+    const lines = (table.split("\n\n")[0] ?? "").split("\n").slice(2);
+    return lines.map((line) =>
+      line
+        .split("|")
+        .slice(1, 4)
+        .map((cell) => cell.trim()),
+    );
+  }
+
+  /** Makes a call, and describes what happens in the words of the table. */
+  async function resultOf(
+    call: () => Promise<unknown>,
+  ): Promise<{ waits: string; says: string[] }> {
+    const start = performance.now();
+    const waiting = new Promise<"waiting">((resolve) => {
+      setTimeout(resolve, patienceMs, "waiting").unref();
+    });
+    try {
+      const result = await Promise.race([call(), waiting]);
+      return { waits: result === "waiting" ? "until there is a quorum" : "no", says: [] };
+    } catch (error) {
+      if (!(error instanceof proglog.ProglogError)) throw error;
+      expect(performance.now() - start).toBeGreaterThan(timeoutMs - 100);
+      const outcome = error.outcome === "not_applied" ? ["`not_applied`"] : [];
+      return { waits: "TimeoutMs", says: [`\`${error.code}\``, ...outcome] };
+    }
+  }
+
+  test.each([
+    { head: "`Client`", calls: ofClient },
+    { head: "`HttpClient`", calls: ofHttpClient },
+  ])("matches the table of $head", async ({ head, calls }) => {
+    const rows = rowsBelow(head);
+    expect(rows.map(([name]) => name)).toEqual(Object.keys(calls));
+    const wrong = rows.flatMap(([name = "", waits = "", then = ""]) =>
+      (calls[name] ?? []).map(async (call, nth) => {
+        const result = await resultOf(call);
+        const isRight =
+          waits.includes(result.waits) && result.says.every((word) => then.includes(word));
+        return isRight ? [] : [{ name, nth, ...result }];
+      }),
+    );
+    expect((await Promise.all(wrong)).flat()).toEqual([]);
+  });
+
+  test("local reads don't wait", async () => {
+    const consistency = "local";
+    expect(await client.endOffset({ consistency })).toBe(recordCount);
+    expect(await countOf(client.consume({ consistency }))).toBe(recordCount);
+    expect(await countOf(client.consume({ consistency, from: -5 }))).toBe(5);
+    expect(await countOf(http.consume({ consistency }))).toBe(recordCount);
+    expect(await countOf(http.consume({ consistency, from: -5 }))).toBe(5);
+    await expect(client.read(1_000, { consistency })).rejects.toThrow("1000");
+  });
+
+  test("both clients still read the records that are there", async () => {
+    for (const follow of [false, true]) {
+      for (const records of [client.consume({ follow }), http.consume({ follow })]) {
+        const offsets: number[] = [];
+        for await (const { offset } of records) {
+          offsets.push(offset);
+          if (offset === recordCount - 1) break;
+        }
+        expect(offsets).toHaveLength(recordCount);
+      }
+    }
+  });
+});

@@ -1,0 +1,478 @@
+/**
+ * Runs the programs in docs/examples against real nodes. Those of the recipes are started with the
+ * commands that the recipes print; only addresses and directories are replaced.
+ */
+import { execFile, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+
+import { Client, json } from "../../../src/index.js";
+import type { ClientLog, ConsumedRecord, ConsumeOptions } from "../../../src/index.js";
+import { skipWithout } from "../../support/needs.js";
+import { filesUnder, read, root } from "../../repo/tidy/tree.js";
+import { BrowserPage, chromium } from "../monitoring/browser.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+
+let cluster: TestCluster;
+let other: TestCluster;
+let client: Client;
+let directory: string;
+
+beforeAll(async () => {
+  cluster = await TestCluster.start({ nodeCount: 3 });
+  other = await TestCluster.start({ nodeCount: 1 });
+  client = new Client({ servers: addresses(cluster) });
+  directory = mkdtempSync(join(tmpdir(), "proglog-examples-"));
+});
+
+afterAll(async () => {
+  await client.close();
+  await cluster.close();
+  await other.close();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+showLogsOnFailure(() => cluster);
+
+function addresses(of: TestCluster): string[] {
+  return of.nodes.map((node) => node.rpcAddr);
+}
+
+async function recordsOf(from: ClientLog, options: ConsumeOptions = {}): Promise<ConsumedRecord[]> {
+  const records: ConsumedRecord[] = [];
+  for await (const record of from.consume(options)) records.push(record);
+  return records;
+}
+
+const ran = new Set<string>();
+
+/** Runs a program to its end and returns the lines that it printed. */
+async function run(name: string, args: readonly string[]): Promise<string[]> {
+  ran.add(name);
+  const path = join(root, "docs", "examples", name);
+  return new Promise((resolve, reject) => {
+    execFile(process.execPath, [path, ...args], { timeout: 60_000 }, (error, output, errors) => {
+      if (error === null && errors === "") resolve(output.trim().split("\n"));
+      else reject(new Error(`${name}: ${error?.message ?? ""}\n${output}\n${errors}`));
+    });
+  });
+}
+
+/** The commands with which a recipe starts its program, with the addresses of this cluster. */
+function commandsOf(page: string): string[] {
+  const commands = read(page).match(/^(PORT=\d+ )?node docs\/examples\/.*$/gm) ?? [];
+  return commands.map((command) =>
+    command
+      .replace(/PORT=\d+/, "PORT=0")
+      .replace(/\.\/(keys|outbox|customers\.json)/, join(directory, "$1"))
+      .replace("127.0.0.1:8400", addresses(cluster).join(" ")),
+  );
+}
+
+/** A program that runs until it is killed. */
+class Program {
+  readonly #child: ChildProcess;
+  readonly #exit: Promise<number | null>;
+  #output = "";
+  #errors = "";
+
+  constructor(command: string) {
+    ran.add(/docs\/examples\/(\S+)/.exec(command)?.[1] ?? "");
+    this.#child = spawn("sh", ["-c", `exec env ${command}`], {
+      cwd: root,
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    this.#child.stdout?.on("data", (text: Buffer) => (this.#output += text.toString()));
+    this.#child.stderr?.on("data", (text: Buffer) => (this.#errors += text.toString()));
+    this.#exit = new Promise((resolve) => this.#child.once("exit", resolve));
+    programs.push(this);
+  }
+
+  /** The lines that it has printed so far. */
+  get lines(): string[] {
+    return this.#output.split("\n").slice(0, -1);
+  }
+
+  /** Waits until it prints its URL. */
+  async url(): Promise<string> {
+    return until("the program to listen", async () => {
+      if (this.#child.exitCode !== null) throw new Error(this.#errors);
+      return /http:\/\/\S+/.exec(this.#output)?.[0];
+    });
+  }
+
+  signal(name: NodeJS.Signals): void {
+    this.#child.kill(name);
+  }
+
+  /** Waits until it ends. Returns its exit code, or null if a signal has ended it. */
+  async exit(): Promise<number | null> {
+    return this.#exit;
+  }
+
+  async kill(): Promise<void> {
+    this.signal("SIGKILL");
+    await this.exit();
+  }
+}
+
+const programs: Program[] = [];
+
+afterEach(async () => {
+  await Promise.all(programs.splice(0).map(async (program) => program.kill()));
+});
+
+test("produce-and-consume.mjs reads what it appended", async () => {
+  const lines = await run("produce-and-consume.mjs", addresses(cluster));
+  expect(lines[0]).toMatch(/^"hello" is at offset \d+$/);
+  expect(lines.slice(2, 5).map((line) => line.split(" ").slice(1).join(" "))).toEqual([
+    'order-1 {"order":1}',
+    'order-2 {"order":2}',
+    'order-3 {"order":3}',
+  ]);
+  expect(lines.at(-1)).toBe("followed: one more");
+});
+
+test("event-sourcing.mjs never overdraws the account, even if it runs twice at once", async () => {
+  const servers = addresses(cluster);
+  const alone = await run("event-sourcing.mjs", servers);
+  expect(alone).toEqual(["3 withdrawals of 30 were paid; 10 is left"]);
+  const printed = await Promise.all([1, 2].map(async () => run("event-sourcing.mjs", servers)));
+  const paid = printed.map(([line]) => Number.parseInt(line ?? "", 10));
+  // Both runs share a balance of 210, which is enough for seven withdrawals of 30.
+  expect(paid.reduce((sum, count) => sum + count, 0)).toBe(7);
+
+  const events = await recordsOf(client.log("accounts"), { key: "account-7" });
+  let balance = 0;
+  for (const event of events) {
+    balance += (event.json() as { readonly amount: number }).amount;
+    expect(balance).toBeGreaterThanOrEqual(0);
+  }
+  expect([events.length, balance]).toEqual([3 + 3 + 7, 0]);
+});
+
+test("emmett-event-store.mjs refuses an append to another version of the stream", async () => {
+  expect(await run("emmett-event-store.mjs", addresses(cluster))).toEqual([
+    "the stream has version 2, not 1",
+    "version 2 has apple and pear",
+  ]);
+});
+
+test("exactly-once-pipe.mjs copies each record once, even if it runs twice at once", async () => {
+  const pipe = [addresses(cluster).join(","), addresses(other).join(",")];
+  await using target = new Client({ servers: addresses(other) });
+  await run("exactly-once-pipe.mjs", pipe);
+  expect(await target.endOffset()).toBe(await client.endOffset());
+  expect(await run("exactly-once-pipe.mjs", pipe)).toEqual(["copied 0 records"]);
+  await Promise.all(Array.from({ length: 50 }, async (_, nth) => client.produce(`more ${nth}`)));
+  await Promise.all([1, 2].map(async () => run("exactly-once-pipe.mjs", pipe)));
+  const texts = async (of: Client): Promise<string[]> =>
+    (await recordsOf(of)).map((record) => `${record.isJson} ${record.text()}`);
+  expect(await texts(target)).toEqual(await texts(client));
+});
+
+test("embedding.mjs keeps its log from run to run", async () => {
+  const dataDir = join(directory, "embedded");
+  const [first] = await run("embedding.mjs", [dataDir]);
+  expect(first).toBe("this is run 1; the earlier ones:");
+  const again = await run("embedding.mjs", [dataDir]);
+  expect(again).toHaveLength(2);
+  expect(again[0]).toBe("this is run 2; the earlier ones:");
+});
+
+test("testing-with-faults.mjs passes its own tests", async () => {
+  const lines = await run("testing-with-faults.mjs", []);
+  expect(lines.filter((line) => /^(# |ℹ )(pass|fail) /.test(line)).map((line) => line.slice(2)))
+    // Node's own runner counts them.
+    .toEqual(["pass 4", "fail 0"]);
+});
+
+describe("order-service.mjs", () => {
+  const page = "docs/recipes/order-service.md";
+
+  /** Starts two copies, as the recipe does, and returns their URLs. */
+  async function startCopies(): Promise<string[]> {
+    const copies = commandsOf(page).map((command) => new Program(command));
+    expect(copies).toHaveLength(2);
+    return Promise.all(copies.map(async (copy) => copy.url()));
+  }
+
+  /** Sends a request, and sends it again if the service asks for that. */
+  async function send(url: string, method = "GET"): Promise<Response> {
+    return until(`an answer to ${method} ${url}`, async () => {
+      const response = await fetch(url, { method });
+      return response.status === 503 ? undefined : response;
+    });
+  }
+
+  test("answers the requests of its recipe as printed", async () => {
+    const urls = await startCopies();
+    const text = read(page);
+    const printed: unknown = JSON.parse(/```json\n([\s\S]*?)```/.exec(text)?.[1] ?? "");
+    const requests = [...text.matchAll(/^curl -s (?:-X (\w+) )?'?http:.*?:300(\d)([^'\s]+)/gm)];
+    expect(requests).toHaveLength(2);
+    for (const [, method, copy, path] of requests) {
+      const response = await send(`${urls[Number(copy)]}${path}`, method);
+      expect(await response.json()).toEqual(printed);
+    }
+  });
+
+  test("two copies never sell more than there is", async () => {
+    const urls = await startCopies();
+    const ids = Array.from({ length: 12 }, (_, nth) => `order-at-once-${nth}`);
+    // Each order reaches both copies, and one of them twice, as if its sender had tried again.
+    const sent = ids.flatMap((id, nth) =>
+      [...urls, urls[nth % 2]].map(async (url) => {
+        const { status } = await send(`${url}/orders/${id}?tickets=2`, "PUT");
+        return `${id} ${status}`;
+      }),
+    );
+    // All three answers to an order are the same.
+    const answers = [...new Set(await Promise.all(sent))];
+    expect(answers).toHaveLength(ids.length);
+    // The recipe sells ten tickets, and two of them are gone.
+    const sold = answers.filter((answer) => answer.endsWith(" 200"));
+    expect(sold).toHaveLength(4);
+
+    const orders = await recordsOf(client.log("tickets"), { key: "concert-7" });
+    const placed = orders.map((order) => (order.json() as { readonly id: string }).id);
+    expect(
+      placed
+        .slice(1)
+        .map((id) => `${id} 200`)
+        .sort(),
+    ).toEqual(sold.sort());
+  });
+});
+
+test("standby-worker.mjs takes over from a worker that is stopped, killed or paused", async () => {
+  const [command = ""] = commandsOf("docs/recipes/standby-worker.md");
+  const from = await client.endOffset();
+  await client.setCursor("worker", from);
+  const workers = [1, 2, 3, 4].map(() => new Program(command));
+  const offsetsOf = (worker: Program): number[] =>
+    worker.lines.map((line) => Number.parseInt(line, 10));
+
+  /** Appends records, and returns the worker that handles them as soon as it has begun. */
+  const busyWorker = async (): Promise<Program> => {
+    const { offset } = await client.produceBatch(Array.from({ length: 20 }, () => "work"));
+    return until("a worker to take over", async () =>
+      workers.find((worker) => offsetsOf(worker).some((handled) => handled >= offset)),
+    );
+  };
+  /** Does what the cluster does after 30 seconds without a sign of life. */
+  const endClaim = async (): Promise<void> => {
+    const { epoch } = await client.cursor("worker");
+    const url = `${cluster.node(0).httpUrl}/logs/default/cursors/worker/claim?epoch=${epoch}`;
+    expect((await fetch(url, { method: "DELETE" })).ok).toBe(true);
+  };
+
+  const stopped = await busyWorker();
+  stopped.signal("SIGTERM");
+  expect(await stopped.exit()).toBe(0);
+  const killed = await busyWorker();
+  await killed.kill();
+  await endClaim();
+  const paused = await busyWorker();
+  paused.signal("SIGSTOP");
+  await endClaim();
+  const last = await busyWorker();
+  paused.signal("SIGCONT");
+  expect(await paused.exit()).toBe(1);
+  const end = await client.endOffset();
+  await until("all records", async () => offsetsOf(last).includes(end - 1) || undefined);
+
+  const inTurn = [stopped, killed, paused, last];
+  expect(new Set(inTurn).size).toBe(4);
+  const handled = inTurn.flatMap(offsetsOf);
+  const all = Array.from({ length: end - from }, (_, nth) => from + nth);
+  expect([...new Set(handled)].sort((one, next) => one - next)).toEqual(all);
+  // The killed worker and the paused one each leave at most one record that is handled again.
+  expect(handled.length - all.length).toBeLessThanOrEqual(2);
+  const epochs = inTurn.map(({ lines }) => Number(/epoch (\d+)/.exec(lines[0] ?? "")?.[1]));
+  expect(epochs).toEqual([...new Set(epochs)].sort((one, next) => one - next));
+});
+
+test("invoice-pipeline.mjs writes each invoice once, however often it is killed", async () => {
+  const [command = ""] = commandsOf("docs/recipes/invoice-pipeline.md");
+  const orders = client.log("orders", { create: true });
+  const invoices = client.log("invoices", { create: true });
+  const customers = Array.from({ length: 100 }, (_, nth) => `customer ${nth}`);
+  await orders.produceBatch(customers.map((customer) => json({ customer, cents: 100 })));
+
+  for (let kills = 0; kills < 3; kills += 1) {
+    const pipeline = new Program(command);
+    await until("some invoices", async () => pipeline.lines.length > 10 || undefined);
+    await pipeline.kill();
+  }
+  const copies = [new Program(command), new Program(command)];
+  await until("all invoices", async () => (await invoices.endOffset()) >= 100 || undefined);
+  // A copy that is behind would write an invoice twice now.
+  await orders.produce(json({ customer: "last", cents: 100 }));
+  await until("the last one", async () => (await invoices.endOffset()) > 100 || undefined);
+  await Promise.all(copies.map(async (copy) => copy.kill()));
+
+  const written = (await recordsOf(invoices)).map((invoice) => invoice.json());
+  const expected = [...customers, "last"].map((customer, order) => ({
+    order,
+    customer,
+    cents: 100,
+  }));
+  expect(written).toEqual(expected);
+});
+
+test("publish-changes.mjs and copy-table.mjs lose and repeat nothing when they are killed", async () => {
+  const [publish = "", copy = ""] = commandsOf("docs/recipes/change-data-capture.md");
+  const changes = Array.from({ length: 120 }, (_, nth) => ({
+    key: `${nth % 7}`,
+    row: nth % 5 === 4 ? null : { nth },
+  }));
+  const text = changes.map((change) => `${JSON.stringify(change)}\n`).join("");
+  const table = join(directory, "outbox", "customers");
+  const saved = join(directory, "customers.json");
+  mkdirSync(join(directory, "outbox"));
+  let written = 0;
+  /** Writes up to this share of all changes. That may be the middle of a line. */
+  const write = (share: number): void => {
+    const end = Math.floor(text.length * share);
+    appendFileSync(table, text.slice(written, end));
+    written = end;
+  };
+  const untilPublished = async (count: number): Promise<void> => {
+    await until(`${count} changes in the log`, async () => {
+      const end = await client.log("tables.customers").endOffset();
+      return end >= count || undefined;
+    });
+  };
+
+  write(0.3);
+  const publishers = [new Program(publish), new Program(publish)];
+  await untilPublished(10);
+  await publishers[0]?.kill();
+  const killed = new Program(copy);
+  write(0.7);
+  await untilPublished(50);
+  await publishers[1]?.kill();
+  await until("a first copy", async () => existsSync(saved) || undefined);
+  await killed.kill();
+  new Program(publish);
+  new Program(copy);
+  write(1);
+
+  const copied = await until("a complete copy", async () => {
+    const { next, rows } = JSON.parse(readFileSync(saved, "utf8")) as {
+      readonly next: number;
+      readonly rows: [string, unknown][];
+    };
+    return next >= changes.length ? rows : undefined;
+  });
+  const published = await recordsOf(client.log("tables.customers"));
+  expect(published.map((record) => ({ key: record.key, row: record.json() }))).toEqual(changes);
+  const rows = new Map(changes.map(({ key, row }) => [key, row]));
+  expect(new Map(copied)).toEqual(new Map([...rows].filter(([, row]) => row !== null)));
+});
+
+describe("audit-page.mjs", () => {
+  const start = async (): Promise<string> => {
+    const [command = ""] = commandsOf("docs/recipes/audit-page.md");
+    return new Program(command).url();
+  };
+
+  /** Follows the events until one has this value; returns the offsets of all. */
+  async function eventsUntil(url: string, value: string, lastId?: number): Promise<number[]> {
+    const headers = lastId === undefined ? undefined : { "last-event-id": String(lastId) };
+    const { body } = await fetch(`${url}/events`, {
+      ...(headers === undefined ? {} : { headers }),
+    });
+    let text = "";
+    for await (const chunk of body as unknown as AsyncIterable<Uint8Array>) {
+      text += Buffer.from(chunk).toString();
+      if (text.includes(`"value":${JSON.stringify(value)}}\n\n`)) break;
+    }
+    return [...text.matchAll(/^id: (\d+)$/gm)].map(([, id]) => Number(id));
+  }
+
+  test("sends the newest records and then new ones, and continues where it was after a break", async () => {
+    const url = await start();
+    const following = eventsUntil(url, "new");
+    const { offset } = await client.produce("new");
+    const first = await following;
+    expect(first.at(-1)).toBe(offset);
+    expect(first).toEqual(first.map((_, nth) => (first[0] ?? 0) + nth));
+    await client.produceBatch(["one", "two"]);
+    expect(await eventsUntil(url, "two", offset)).toEqual([offset + 1, offset + 2]);
+  });
+
+  test("shows records in a browser as text", async (context) => {
+    skipWithout(context, "browser", chromium === undefined ? "no Chromium on the PATH" : undefined);
+    const page = await BrowserPage.open(chromium ?? "");
+    try {
+      await page.goto(`${await start()}/`);
+      await client.produce("<b>bold</b>", { key: "markup" });
+      await page.until(`document.querySelector("td:last-child")?.textContent === "<b>bold</b>"`);
+      expect(await page.text("tbody tr")).toMatch(/\tmarkup\t<b>bold<\/b>$/);
+      expect(await page.text("#state")).toBe("Live");
+    } finally {
+      await page.close();
+    }
+  });
+});
+
+test("erasing-data.mjs erases a person, even if a backup brings the key back", async () => {
+  const page = "docs/recipes/erasing-data.md";
+  const [command = ""] = commandsOf(page);
+  const [, name = "", ...args] = command.split(" ");
+  const [keys = ""] = args;
+  const from = await client.endOffset();
+  const withoutOffsets = (lines: readonly string[]): string[] =>
+    lines.map((line) => line.replace(/^\d+/, ""));
+  const printed = /```text\n([\s\S]*?)\n```/.exec(read(page))?.[1]?.split("\n") ?? [];
+  const lines = await run(name.replace("docs/examples/", ""), args);
+  expect(withoutOffsets(lines)).toEqual(withoutOffsets(printed));
+
+  const records = await recordsOf(client, { from });
+  expect(records.filter((record) => record.text().includes("Street"))).toEqual([]);
+  const erased = records.find(({ headers }) => headers["erased"] === "true")?.key ?? "";
+  expect(readdirSync(keys)).toHaveLength(1);
+  writeFileSync(join(keys, `${erased}.key`), "from a backup");
+  await run(name.replace("docs/examples/", ""), args);
+  expect(readdirSync(keys)).toHaveLength(2);
+  expect(readdirSync(keys)).not.toContain(`${erased}.key`);
+});
+
+test("all programs are run, and docs/guide/client.md names them", () => {
+  const programs = filesUnder("docs/examples").map((path) => path.split("/").at(-1) ?? "");
+  expect([...ran].sort()).toEqual(programs.sort());
+  const page = read("docs/guide/client.md");
+  expect(programs.filter((name) => !page.includes(`(examples/${name})`))).toEqual([]);
+});
+
+test.each(filesUnder("docs/recipes"))("%s shows its program as it is", (path) => {
+  const text = read(path);
+  const started = [...text.matchAll(/node (docs\/examples\/\S+)/g)].map(
+    ([, program = ""]) => program,
+  );
+  const program = [...new Set(started)].map(read).join("\n");
+  const withoutIndent = (code: string): string => code.replace(/^ +/gm, "");
+  const blocks = [...text.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code]) => code ?? "");
+  for (const code of blocks) expect(withoutIndent(program)).toContain(withoutIndent(code));
+  // Each command is the one that the program's own comment gives.
+  const commands = text.match(/node docs\/examples\/.*$/gm) ?? [];
+  expect(commands.length).toBeGreaterThan(0);
+  for (const command of commands) expect(program).toContain(` ${command}\n`);
+});

@@ -1,0 +1,136 @@
+/**
+ * Debian's Prometheus collects the metrics of a real cluster. Every query of the dashboard returns
+ * data, and a dead node causes exactly the alert that docs/troubleshooting.md names.
+ */
+import { spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+
+import { TestCluster } from "../../support/cluster/harness.js";
+import { ask } from "../../support/cluster/http-client.js";
+import { until } from "../../support/cluster/poll.js";
+import { freePort } from "../../support/cluster/ports.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { rulesPath } from "../../deploy/monitoring/alerts.js";
+import { whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
+import { skipWithout } from "../../support/needs.js";
+import { read } from "../../repo/tidy/tree.js";
+
+const reason = whyNoPrometheus();
+let cluster: TestCluster;
+let prometheus: ChildProcess;
+let address: string;
+showLogsOnFailure(() => cluster);
+
+beforeEach((context) => {
+  skipWithout(context, "prometheus", reason);
+});
+
+beforeAll(async () => {
+  if (reason !== undefined) return;
+  cluster = await TestCluster.start();
+  await cluster.untilLevel();
+  const directory = join(cluster.directory, "prometheus");
+  mkdirSync(directory);
+  const interval = "500ms";
+  const targets = cluster.nodes.map(({ httpAddr }) => httpAddr);
+  const configuration = {
+    global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: interval },
+    rule_files: ["alerts.yaml"],
+    scrape_configs: [{ job_name: "log", static_configs: [{ targets }] }],
+  };
+  // JSON is valid YAML.
+  writeFileSync(join(directory, "prometheus.yml"), JSON.stringify(configuration));
+  const rules = readFileSync(rulesPath, "utf8")
+    .replaceAll(/for: \d+[mh]/g, "for: 1s")
+    // The disk of a busy test machine may really be slow.
+    .replace(/(sync_seconds_bucket.*) > 0\.1$/m, "$1 > 10");
+  writeFileSync(join(directory, "alerts.yaml"), rules);
+  address = `127.0.0.1:${await freePort()}`;
+  const flags = [
+    `--config.file=${join(directory, "prometheus.yml")}`,
+    `--storage.tsdb.path=${join(directory, "data")}`,
+    `--web.listen-address=${address}`,
+  ];
+  prometheus = spawn("prometheus", flags, { stdio: "ignore" });
+  process.once("exit", stopPrometheus);
+});
+
+afterAll(async () => {
+  stopPrometheus();
+  await cluster?.close();
+});
+
+function stopPrometheus(): void {
+  prometheus?.kill("SIGKILL");
+}
+
+interface Sample {
+  readonly metric: Readonly<Record<string, string>>;
+  readonly value: readonly [number, string];
+}
+
+async function query(expression: string): Promise<readonly Sample[]> {
+  const url = `http://${address}/api/v1/query?query=${encodeURIComponent(expression)}`;
+  const { status, body } = await ask(url);
+  expect([status, body]).toEqual([200, expect.objectContaining({ status: "success" })]);
+  return (body as { readonly data: { readonly result: readonly Sample[] } }).data.result;
+}
+
+/** Waits until exactly these alerts fire, and no other one is about to. */
+async function untilAlerts(...expected: readonly string[]): Promise<void> {
+  await until(`exactly these alerts: ${expected.join(", ")}`, async () => {
+    const alerts = (await query("ALERTS")).map(({ metric }) => {
+      return `${metric["alertname"] ?? ""} ${metric["alertstate"] ?? ""}`;
+    });
+    expect(alerts).toEqual(expected.map((name) => `${name} firing`));
+    return true;
+  });
+}
+
+async function append(): Promise<void> {
+  const { httpUrl } = await cluster.leader();
+  const headers = { "content-type": "text/plain" };
+  const { status } = await ask(`${httpUrl}/Data`, { method: "POST", headers, body: "hello" });
+  expect(status).toBe(201);
+}
+
+interface Dashboard {
+  readonly panels: readonly {
+    readonly title: string;
+    readonly targets?: readonly { readonly expr: string }[];
+  }[];
+}
+
+test("every query of the dashboard returns data", async () => {
+  const { panels } = JSON.parse(read("deploy/grafana/proglog.json")) as Dashboard;
+  const queries = panels.flatMap(({ title, targets = [] }) =>
+    targets.map(({ expr }) => ({ title, expr })),
+  );
+  expect(queries.length).toBeGreaterThan(20);
+  await until("data for every panel", async () => {
+    await append();
+    const answers = queries.map(async ({ title, expr }) => {
+      const filled = expr
+        .replaceAll("$job", "log")
+        .replaceAll("$namespace", "")
+        .replaceAll("$instance", ".*")
+        .replaceAll("$__rate_interval", "10s");
+      const samples = await query(filled);
+      return samples.some(({ value }) => Number.isFinite(Number(value[1]))) ? [] : [title];
+    });
+    const empty = (await Promise.all(answers)).flat();
+    if (empty.length > 0) throw new Error(`no data for ${empty.join(", ")}`);
+    return true;
+  });
+});
+
+test("nothing fires until a node is killed, and then only ProglogMemberDown", async () => {
+  await untilAlerts();
+  const [follower] = await cluster.followers();
+  await follower?.kill9();
+  await untilAlerts("ProglogMemberDown");
+});

@@ -1,0 +1,51 @@
+/** docs/reference/log-events.md lists every event that a node or a gateway can log, and no others. */
+import { beforeAll, expect, test } from "vitest";
+
+import { findLogEvents } from "./log-calls.js";
+import type { LogEvent } from "./log-calls.js";
+import { tablesOf } from "./tables.js";
+
+/** Compiling src takes some seconds, and longer on a busy machine. */
+const compileMsMax = 120_000;
+
+/** Returns the names that a cell has in backticks, such as `node-started`, `gateway-started`. */
+function namesIn(cell: string | undefined): string[] {
+  return [...(cell ?? "").matchAll(/`([^`]+)`/g)].map(([, name = ""]) => name);
+}
+
+const listed = tablesOf("docs/reference/log-events.md")
+  .filter(({ header }) => header.join() === "event,level,fields,meaning")
+  .flatMap(({ rows }) => rows)
+  .flatMap(([events, levels = "", fields]) =>
+    namesIn(events).map((name) => ({ name, levels, fields: namesIn(fields) })),
+  );
+
+let logged: ReadonlyMap<string, LogEvent>;
+
+beforeAll(() => {
+  logged = findLogEvents();
+}, compileMsMax);
+
+test("every event is listed once, and every listed event exists", () => {
+  expect(listed.map(({ name }) => name).sort()).toEqual([...logged.keys()].sort());
+});
+
+test("each event has the level that is listed", () => {
+  const levels = [...logged].map(([name, event]) => [name, [...event.levels].sort().join(", ")]);
+  expect(Object.fromEntries(listed.map((event) => [event.name, event.levels]))).toEqual(
+    Object.fromEntries(levels),
+  );
+});
+
+test("each event has the fields that are listed", () => {
+  const missing = listed.flatMap(({ name, fields }) => {
+    const known = logged.get(name)?.fields;
+    if (known === undefined) return [];
+    return fields.filter((field) => !known.has(field)).map((field) => `${name}: ${field}`);
+  });
+  expect(missing).toEqual([]);
+});
+
+test("names are in kebab-case", () => {
+  expect([...logged.keys()].filter((name) => !/^[a-z]+(-[a-z]+)*$/.test(name))).toEqual([]);
+});

@@ -1,0 +1,69 @@
+/** Tests that src keeps to its layers, and that the check finds violations. */
+import { describe, expect, test } from "vitest";
+
+import { codeIn, rowsUnder } from "../docs/tables.js";
+import { findForbiddenImports, findCycles, layers } from "./layers.js";
+import { filesUnder, read } from "./tree.js";
+
+const files = filesUnder("src")
+  .filter((path) => path.endsWith(".ts"))
+  .map((path) => ({ path, text: read(path) }));
+
+describe("src", () => {
+  test("imports only lower layers", () => {
+    expect(findForbiddenImports(files)).toEqual([]);
+  });
+
+  test("has no import cycles", () => {
+    expect(findCycles(files)).toEqual([]);
+  });
+});
+
+test("docs/internals/architecture.md lists each module with its layer", () => {
+  const rows = rowsUnder("docs/internals/architecture.md", "Layer", "Module", "Purpose");
+  const listed = rows.map(([layer, module]) => [codeIn(module), Number(layer)]);
+  expect(Object.fromEntries(listed)).toEqual(layers);
+});
+
+describe("the check", () => {
+  test.each([
+    ["a higher layer", "src/raft/a.ts", 'import { x } from "../replica/x.js";'],
+    ["the same layer", "src/http/a.ts", 'import { x } from "../rpc/x.js";'],
+    ["a type of the same layer", "src/raft/a.ts", 'import type { X } from "../storage/x.js";'],
+    ["a re-export", "src/common/a.ts", 'export * from "../raft/x.js";'],
+    ["an import()", "src/common/a.ts", 'const x = await import("../raft/x.js");'],
+    ["an import() type", "src/common/a.ts", 'let x: import("../raft/x.js").X;'],
+    ["a module outside the allowed ones", "src/client/a.ts", 'import "../service/api.js";'],
+    ["a Node module in the core", "src/raft/a.ts", 'import { Buffer } from "node:buffer";'],
+    ["gRPC in a service", "src/service/a.ts", 'import "@grpc/grpc-js";'],
+    ["a package in the state machine", "src/machine/a.ts", 'import "fast-check";'],
+    ["node:fs outside the disk port", "src/http/a.ts", 'import "node:fs/promises";'],
+    ["node:fs elsewhere in storage", "src/storage/a.ts", 'import "node:fs";'],
+    ["the real clock", "src/replica/a.ts", 'import "../common/system.js";'],
+    ["a file outside src", "src/cli/a.ts", 'import "../../test/x.js";'],
+  ])("reports %s", (_what, path, text) => {
+    expect(findForbiddenImports([{ path, text }])).toHaveLength(1);
+  });
+
+  test.each([
+    ["a lower layer", "src/replica/a.ts", 'import { x } from "../raft/x.js";'],
+    ["the same module", "src/raft/a.ts", 'import { x } from "./x.js";'],
+    ["the disk port's own file system", "src/storage/disk/node-disk.ts", 'import "node:fs";'],
+    ["a file directly under src", "src/index.ts", 'export { x } from "./agent/x.js";'],
+  ])("allows %s", (_what, path, text) => {
+    expect(findForbiddenImports([{ path, text }])).toEqual([]);
+  });
+
+  test("rejects a module without a layer", () => {
+    const file = { path: "src/cli/a.ts", text: 'import "../unknown/x.js";' };
+    expect(() => findForbiddenImports([file])).toThrow("has no layer");
+  });
+
+  test("reports a cycle made of type imports", () => {
+    const cycle = [
+      { path: "src/raft/a.ts", text: 'import type { B } from "./b.js";' },
+      { path: "src/raft/b.ts", text: 'import type { A } from "./a.js";' },
+    ];
+    expect(findCycles(cycle)).toEqual(["src/raft/a.ts -> src/raft/b.ts -> src/raft/a.ts"]);
+  });
+});

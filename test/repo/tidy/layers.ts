@@ -1,0 +1,213 @@
+/**
+ * The layers of src: which module may import which. No side effects: it takes files and returns
+ * findings.
+ *
+ * A module is a directory under src. It may import only modules of lower layers, not those of its
+ * own. Type imports count too. Some modules of Node and some packages are restricted as well. That
+ * keeps the core pure, and the disk, the network and the clock are each used in one place.
+ */
+import { posix } from "node:path";
+
+import ts from "typescript";
+
+/** The layer of each module. Files directly under src are above all layers. */
+export const layers: Readonly<Record<string, number>> = {
+  gen: 0,
+  common: 0,
+  raft: 1,
+  storage: 1,
+  security: 1,
+  wire: 1,
+  observability: 1,
+  client: 2,
+  machine: 2,
+  replica: 3,
+  service: 4,
+  gateway: 5,
+  membership: 5,
+  http: 5,
+  rpc: 5,
+  agent: 6,
+  cli: 7,
+  testing: 7,
+};
+
+const top = "src";
+
+/** Modules that may import only these modules, whatever their layers. */
+const allowedOnly: Readonly<Record<string, readonly string[]>> = {
+  client: ["gen", "wire", "common"],
+};
+
+/** An import that only some files may have. */
+interface Restriction {
+  readonly imports: RegExp;
+  readonly allowedIn: (path: string) => boolean;
+  readonly reason: string;
+}
+
+function within(...prefixes: readonly string[]): (path: string) => boolean {
+  return (path) => prefixes.some((prefix) => path.startsWith(prefix));
+}
+
+const restrictions: readonly Restriction[] = [
+  {
+    imports: /^[^.]/,
+    allowedIn: (path) => !within("src/raft/")(path),
+    reason: "the core imports nothing from outside src",
+  },
+  {
+    // zlib's crc32 is a pure function, so the state machine may import it.
+    imports: /^(?!node:zlib$)[^.]/,
+    allowedIn: (path) => !within("src/machine/")(path),
+    reason: "the state machine imports only node:zlib's checksum from outside src",
+  },
+  {
+    imports: /^node:fs(\/|$)/,
+    allowedIn: within(
+      "src/storage/disk/node-disk.ts",
+      "src/wire/tls-files.ts",
+      "src/cli/",
+      "src/agent/",
+    ),
+    reason: "files are accessed only through the disk port",
+  },
+  {
+    imports: /^node:(net|tls|http|https|http2|dgram)$/,
+    allowedIn: within(
+      "src/wire/",
+      "src/http/",
+      "src/rpc/",
+      "src/client/",
+      "src/agent/",
+      "src/cli/",
+    ),
+    reason: "only modules that speak a protocol open sockets",
+  },
+  {
+    // The client starts no workers. It only marks its buffers, so that a program can't transfer
+    // them to a worker.
+    imports: /^node:(child_process|worker_threads|cluster|vm)$/,
+    allowedIn: within("src/cli/", "src/client/grpc/consume/consumed-batch.ts"),
+    reason: "only a command starts processes",
+  },
+  {
+    imports: /^@grpc\//,
+    allowedIn: within("src/rpc/", "src/client/", "src/wire/", "src/cli/"),
+    reason: "gRPC is used only where messages enter and leave",
+  },
+  {
+    imports: /^@bufbuild\//,
+    allowedIn: within("src/rpc/", "src/client/"),
+    reason: "protobuf is used only where messages enter and leave",
+  },
+  { imports: /^level$/, allowedIn: within("src/storage/"), reason: "only storage uses level" },
+  {
+    imports: /^pino(-pretty)?$/,
+    allowedIn: within("src/observability/"),
+    reason: "only observability writes logs",
+  },
+  { imports: /^yargs(\/|$)/, allowedIn: within("src/cli/"), reason: "only commands read flags" },
+  {
+    imports: /^@opentelemetry\//,
+    allowedIn: within("src/observability/otlp-tracer.ts"),
+    reason: "all other code uses the port for traces",
+  },
+  {
+    imports: /(^|\/)common\/system\.js$/,
+    allowedIn: (path) =>
+      within("src/agent/", "src/cli/", "src/client/", "src/testing/test-cluster.ts")(path) ||
+      moduleOf(path) === top,
+    reason: "the clock and the random source are passed in",
+  },
+];
+
+/** A file with its text. */
+export interface SourceFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Returns the module of a file under src. */
+export function moduleOf(path: string): string {
+  const parts = path.split("/");
+  return parts.length > 2 ? (parts[1] ?? top) : top;
+}
+
+/** Returns everything that a file imports, including type imports, re-exports and import(). */
+export function importsOf(file: SourceFile): string[] {
+  return ts.preProcessFile(file.text, true, true).importedFiles.map((found) => found.fileName);
+}
+
+function targetOf(path: string, specifier: string): string {
+  return posix.join(posix.dirname(path), specifier).replace(/\.js$/, ".ts");
+}
+
+function layerOf(module: string): number {
+  if (module === top) return Number.POSITIVE_INFINITY;
+  const layer = layers[module];
+  if (layer === undefined)
+    throw new Error(`src/${module} has no layer. Add it to test/repo/tidy/layers.ts`);
+  return layer;
+}
+
+function checkLayers(path: string, specifier: string): string[] {
+  const target = targetOf(path, specifier);
+  if (!target.startsWith("src/")) return [`${path} imports ${specifier}, which is not in src`];
+  const from = moduleOf(path);
+  const to = moduleOf(target);
+  if (from === to) return [];
+  if (layerOf(to) >= layerOf(from)) {
+    return [`${path} imports ${specifier}: ${from} is not in a higher layer than ${to}`];
+  }
+  if (allowedOnly[from]?.includes(to) === false) {
+    return [`${path} imports ${specifier}: ${from} imports only ${allowedOnly[from].join(", ")}`];
+  }
+  return [];
+}
+
+/** Returns a sentence for each import that breaks a rule. */
+export function findForbiddenImports(files: readonly SourceFile[]): string[] {
+  const findings: string[] = [];
+  for (const file of files) {
+    if (file.path.startsWith("src/gen/")) continue;
+    for (const specifier of importsOf(file)) {
+      if (specifier.startsWith(".")) findings.push(...checkLayers(file.path, specifier));
+      for (const { imports, allowedIn, reason } of restrictions) {
+        if (imports.test(specifier) && !allowedIn(file.path)) {
+          findings.push(`${file.path} imports ${specifier}: ${reason}`);
+        }
+      }
+    }
+  }
+  return findings;
+}
+
+/** Returns every import cycle between files as `a -> b -> a`. Type imports count too. */
+export function findCycles(files: readonly SourceFile[]): string[] {
+  const edges = new Map(
+    files.map((file) => [
+      file.path,
+      importsOf(file)
+        .filter((specifier) => specifier.startsWith("."))
+        .map((specifier) => targetOf(file.path, specifier)),
+    ]),
+  );
+  const cycles: string[] = [];
+  const done = new Set<string>();
+  const trail: string[] = [];
+  const visit = (path: string): void => {
+    const start = trail.indexOf(path);
+    if (start >= 0) {
+      cycles.push([...trail.slice(start), path].join(" -> "));
+      return;
+    }
+    if (done.has(path)) return;
+    trail.push(path);
+    for (const target of edges.get(path) ?? []) visit(target);
+    trail.pop();
+    done.add(path);
+  };
+  for (const path of edges.keys()) visit(path);
+  return cycles;
+}

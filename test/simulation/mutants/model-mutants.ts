@@ -1,0 +1,89 @@
+/**
+ * Planted bugs that show only if features are used together, or at their limits. Release 0.2.0 had
+ * each of them. The seeds of the simulator's model find them.
+ */
+import type { Mutant } from "./mutant.js";
+
+export const modelMutants: readonly Mutant[] = [
+  {
+    name: "epochs-of-a-deleted-cursor-forgotten",
+    rule: "R-L3",
+    why: "after a cursor is deleted, a new holder gets a lower epoch than an old one",
+    file: "src/machine/cursor-table.ts",
+    find: "const next = Math.max(epoch, this.epochFloor ?? 0) + 1;",
+    replace: "const next = epoch + 1;",
+  },
+  {
+    name: "old-handle-moves-new-cursors",
+    rule: "R-L1",
+    why: "a program that has the handle of a deleted log changes the cursors of a new log",
+    file: "src/service/logs/replicated-logs.ts",
+    find: "if (known !== undefined && known.id === (id ?? known.id)) return known;",
+    replace: "if (known !== undefined) return known;",
+  },
+  {
+    name: "commit-undoes-a-reset",
+    rule: "R-L3",
+    why: "a running loop moves its cursor past records that an operator wanted read again",
+    file: "src/machine/cursor-table.ts",
+    find: 'if (change.type === "move" && row.offset < (change.from ?? 0))',
+    replace: 'if (change.type === "move" && row.offset < 0)',
+  },
+  {
+    name: "forgotten-client-taken-for-a-new-one",
+    rule: "R-C6",
+    why: "if many clients append while an answer is lost, the retry appends the records again",
+    file: "src/machine/producers.ts",
+    find: "return !kind.has(id) && since < this.#forgottenBelow(kind);",
+    replace: "return false;",
+  },
+  {
+    name: "repeat-refused-under-load",
+    rule: "R-L4",
+    why: "a repeat is refused because its own first try changed the key, so update appends twice",
+    file: "src/service/records/key-guard.ts",
+    find: "const repeat = producer === undefined ? undefined :",
+    replace:
+      "const repeat = producer === undefined || this.#replica.mayForgetUnapplied ? undefined :",
+    also: [
+      {
+        file: "src/service/records/replicated-log.ts",
+        find: "if (producer === undefined || this.#isOther) return undefined;",
+        replace:
+          "if (producer === undefined || this.#isOther || this.#replica.mayForgetUnapplied) return undefined;",
+      },
+    ],
+  },
+  {
+    name: "deposed-leader-judges-keys",
+    rule: "R-L4",
+    why: "a leader that was paused refuses an append because of keys as they once were",
+    file: "src/service/records/key-guard.ts",
+    find: "if (confirmation.isDone) throw verdict;",
+    replace: "throw verdict;",
+  },
+  {
+    name: "index-finds-nothing-where-it-was-trimmed",
+    rule: "R-L4",
+    why: "a slow loop by key skips trimmed records without an error",
+    file: "src/storage/keys/key-index.ts",
+    find: "if (from < start) return { offsets: undefined, to: start };",
+    replace: "",
+  },
+  {
+    name: "all-members-asked-for-each-log",
+    rule: "R-L1",
+    why: "after a restart with one node down, nobody can create a log or a cursor",
+    file: "src/service/logs/formats.ts",
+    find: "if (replica.format >= formatWithLogs) return;",
+    replace: "",
+  },
+  {
+    name: "heartbeats-keep-the-lead",
+    rule: "R-E13",
+    why: "a leader whose entries don't arrive stays, and nothing commits",
+    file: "src/raft/election.ts",
+    find: "else checkEntries(state);",
+    replace: "",
+  },
+];

@@ -1,0 +1,41 @@
+/**
+ * A planted bug: an edit of the production code that breaks one rule of docs/internals/testing.md.
+ *
+ * `find` must occur exactly once in its file, so that an edit never lands in the wrong place.
+ * mutants.test.ts checks this.
+ */
+
+/** A place in the code, and its replacement. */
+export interface Edit {
+  /** Path from the root of the project. */
+  readonly file: string;
+  /** The exact text, which must occur once. */
+  readonly find: string;
+  readonly replace: string;
+}
+
+export interface Mutant extends Edit {
+  /** Unique, in kebab case. */
+  readonly name: string;
+  /** The rule that the bug breaks, as listed in docs/internals/testing.md. */
+  readonly rule: string;
+  /** The effect on a cluster. */
+  readonly why: string;
+  /**
+   * The test file that finds the bug, if no seed of the simulator does. Tests of one module are
+   * enough for bugs that need rare states.
+   */
+  readonly killer?: string;
+  /** More edits, if one alone would have no effect or would trip an assertion. */
+  readonly also?: readonly Edit[];
+  /**
+   * Other limits, just as correct as the released ones, under which the bug shows sooner. With
+   * these limits, the unchanged code must pass the seed that found the bug.
+   */
+  readonly tuning?: readonly Edit[];
+}
+
+/** Returns all edits of a mutant, including its tuning. */
+export function editsOf(mutant: Mutant): readonly Edit[] {
+  return [mutant, ...(mutant.also ?? []), ...(mutant.tuning ?? [])];
+}

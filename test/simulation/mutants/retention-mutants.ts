@@ -1,0 +1,62 @@
+/**
+ * Planted bugs in the trimming of old records: who decides it, and when their bytes leave the disk.
+ */
+import type { Mutant } from "./mutant.js";
+
+export const retentionMutants: readonly Mutant[] = [
+  {
+    name: "each-node-trims-for-itself",
+    rule: "R-S9",
+    why: "one node still serves records that another has trimmed, and their checkpoints differ",
+    file: "src/replica/retention/retention.ts",
+    find:
+      "      if (startOffset !== undefined && isCurrent) {\n" +
+      "        await replica.trim(startOffset);\n",
+    replace:
+      "      if (startOffset !== undefined) {\n" +
+      "        this.#parts.commitLog.trim(startOffset);\n",
+    also: [
+      {
+        file: "src/replica/retention/retention.ts",
+        find: "    if (!replica.isLeader) return;\n",
+        replace: "",
+      },
+    ],
+  },
+  {
+    name: "leader-trims-what-is-not-committed",
+    rule: "R-S9",
+    why: "a deposed leader has dropped records that all others keep",
+    file: "src/replica/replica.ts",
+    find: "    await this.#command(encodeTrim(",
+    replace: "    this.commitLog.trim(startOffset);\n    await this.#command(encodeTrim(",
+  },
+  {
+    name: "trimmed-bytes-gone-before-the-checkpoint",
+    rule: "R-S10",
+    why: "after a crash, the checkpoint in force names segments that are gone",
+    file: "src/replica/checkpointer.ts",
+    find: "    await checkpoints.save({ ...checkpoint, raftFile });\n",
+    replace:
+      "    await commitLog.removeTrimmed(checkpoint.startOffset);\n" +
+      "    await checkpoints.save({ ...checkpoint, raftFile });\n",
+  },
+  {
+    name: "install-drops-what-the-old-checkpoint-names",
+    rule: "R-S10",
+    why: "a crash during an install leaves neither the old log nor the new one",
+    file: "src/storage/commit-log/commit-log.ts",
+    find: "await this.#restore(state, trimmed.flatMap(filesOf));",
+    replace: "await this.#restore(state);",
+  },
+  {
+    name: "trimmed-segments-left-in-the-checkpoint",
+    killer: "test/unit/storage/commit-log/commit-log-trim.test.ts",
+    rule: "R-S10",
+    why: "segments are deleted although the newest checkpoint still names them",
+    file: "src/storage/commit-log/commit-log.ts",
+    find: "      segments: this.#segments.map((segment) => segment.ref),\n",
+    replace:
+      "      segments: [...this.#trimmed, ...this.#segments].map((segment) => segment.ref),\n",
+  },
+];

@@ -1,0 +1,16 @@
+/** An access file with a token for each right, for tests of what it protects. */
+import { rights } from "../../../src/security/access.js";
+import type { Right } from "../../../src/security/access.js";
+
+export function tokenOf(right: Right): string {
+  return `${right}-token-for-tests`;
+}
+
+export const accessContent = {
+  tokens: rights.map((right) => ({ name: `${right}s`, right, token: tokenOf(right) })),
+};
+
+/** The header with the token of a right. */
+export function bearer(right: Right): { readonly authorization: string } {
+  return { authorization: `Bearer ${tokenOf(right)}` };
+}

@@ -1,0 +1,181 @@
+/** `proglog produce`: what it says, and its exit code, if some records fail. */
+import { PassThrough, Readable } from "node:stream";
+
+import { expect, test } from "vitest";
+
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
+import { JsonValue } from "../../../../src/client/grpc/record.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { runWith } from "./run-with.js";
+
+/** What happens to a record with each of these values. */
+const failures: Readonly<Record<string, ProglogError>> = {
+  refused: new ProglogError("disk-full", "The disk is full."),
+  unknown: new ProglogError("outcome-unknown", "No answer came."),
+  moved: new ProglogError("expected-offset-mismatch", "The log has moved on."),
+};
+
+function clientFor(): object {
+  let next = 7;
+  return {
+    ready: async () => Promise.resolve(),
+    endOffset: async () => Promise.resolve(next),
+    produce: async (value: string | Buffer) => {
+      // The answers come after all records have been sent.
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      const failure = failures[value.toString()];
+      if (failure !== undefined) throw failure;
+      next += 1;
+      return { offset: next - 1, timestampMs: 0, duplicate: false };
+    },
+  };
+}
+
+const { done, couldNot, outcomeUnknown, offsetDiffers } = exitCodes;
+
+test.each([
+  ["ok", done, []],
+  ["ok ok", done, []],
+  ["refused", couldNot, [/^The disk is full \(disk-full\)/]],
+  ["unknown", outcomeUnknown, [/^No answer came \(outcome-unknown\)/]],
+  ["moved", offsetDiffers, [/^The log has moved on/]],
+  ["refused refused", couldNot, [/No record was acknowledged; 2 aren't in the log \(values 1-2\)/]],
+  ["refused unknown", outcomeUnknown, [/^Value 1: The disk is full.* 1 may be in .* \(value 2\)/]],
+  ["unknown refused", outcomeUnknown, [/1 may be in the log \(value 1\); 1 isn't in .*value 2\)/]],
+  ["moved unknown", outcomeUnknown, [/1 may be in the log \(value 2\); 1 isn't in .*value 1\)/]],
+  ["moved refused", offsetDiffers, [/2 aren't in the log \(values 1-2\)/]],
+  [
+    "ok refused ok",
+    couldNot,
+    [/^Value 2: .* 2 records are in the log, at offsets 7 to 8; 1 isn't/],
+  ],
+  ["ok unknown refused", outcomeUnknown, [/1 record is in the log, at offset 7; 1 may be/]],
+])("%s: the exit code is %d", async (values, code, complaints) => {
+  const fromArguments = await runWith(clientFor(), ["produce", ...values.split(" ")]);
+  const told = complaints.map((line) => expect.stringMatching(line) as string);
+  expect(fromArguments).toMatchObject({ code, complaints: told });
+  const count = values.split(" ").filter((value) => value === "ok").length;
+  expect(fromArguments.printed).toBe(["7\n", "8\n"].slice(0, count).join(""));
+  const stdin = Readable.from([Buffer.from(values.replaceAll(" ", "\n"))]);
+  const fromInput = await runWith(clientFor(), ["produce"], { stdin });
+  expect(fromInput.code).toBe(code);
+});
+
+interface Asked {
+  readonly log: string;
+  readonly value: unknown;
+  readonly options: object;
+}
+
+/** A client that notes what it appends, and answers when `answer` resolves. */
+function clientNoting(asked: Asked[], answer: () => Promise<void> = async () => undefined): object {
+  return {
+    log: (log: string) => ({
+      ready: async () => Promise.resolve(),
+      endOffset: async () => Promise.resolve(0),
+      produce: async (value: unknown, options: object) => {
+        asked.push({ log, value, options });
+        await answer();
+        return { offset: asked.length, timestampMs: 0, duplicate: false };
+      },
+    }),
+  };
+}
+
+test("each record has the flags' key, headers and log, and its own expected offset", async () => {
+  const asked: Asked[] = [];
+  const flags = ["--key", "k", "--header", "a=1", "--log", "orders", "--expected-offset", "41"];
+  await runWith(clientNoting(asked), ["produce", ...flags, "x", "y"]);
+  const shared = { key: "k", headers: { a: "1" } };
+  expect(asked).toEqual([
+    { log: "orders", value: "x", options: { ...shared, expectedOffset: 41 } },
+    { log: "orders", value: "y", options: { ...shared, expectedOffset: 42 } },
+  ]);
+});
+
+test("values are stored as JSON only if asked to, whether they are arguments or lines", async () => {
+  const asked: Asked[] = [];
+  const stdin = (): Readable => Readable.from([Buffer.from('{"n": 7}\n')]);
+  await runWith(clientNoting(asked), ["produce", '{"n": 7}']);
+  await runWith(clientNoting(asked), ["produce", "--value-json", '{"n": 7}']);
+  await runWith(clientNoting(asked), ["produce"], { stdin: stdin() });
+  await runWith(clientNoting(asked), ["produce", "--value-json"], { stdin: stdin() });
+  const json = new JsonValue('{"n": 7}');
+  expect(asked.map(({ value }) => value)).toEqual([
+    '{"n": 7}',
+    json,
+    Buffer.from('{"n": 7}'),
+    json,
+  ]);
+});
+
+test("a line that isn't JSON ends the command, after the lines before it", async () => {
+  const asked: Asked[] = [];
+  const stdin = Readable.from([Buffer.from("1\n{\n")]);
+  const ended = await runWith(clientNoting(asked), ["produce", "--value-json"], { stdin });
+  expect(asked.map(({ value }) => value)).toEqual([new JsonValue("1")]);
+  expect(ended.code).toBe(exitCodes.couldNot);
+  expect(ended.complaints).toEqual([expect.stringMatching(/^Line 2: The value isn't JSON/)]);
+});
+
+test.each([
+  [[], 16_384],
+  [["--expected-offset", "0"], 1],
+])("with %j, at most %i lines wait for an answer", async (flags, countMax) => {
+  const asked: Asked[] = [];
+  let answer = (): void => undefined;
+  const answered = new Promise<void>((resolve) => (answer = resolve));
+  const stdin = Readable.from([Buffer.from("x\n".repeat(countMax + 10))]);
+  const client = clientNoting(asked, async () => answered);
+  const ending = runWith(client, ["produce", ...flags], { stdin });
+  await expect.poll(() => asked.length).toBe(countMax);
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(asked).toHaveLength(countMax);
+  answer();
+  expect((await ending).code).toBe(exitCodes.done);
+  expect(asked).toHaveLength(countMax + 10);
+});
+
+test("after a signal, the command still waits for the answers to what it has sent", async () => {
+  const asked: Asked[] = [];
+  let answer = (): void => undefined;
+  const answered = new Promise<void>((resolve) => (answer = resolve));
+  let stop = (_name: string): void => undefined;
+  const stopped = new Promise<string>((resolve) => (stop = resolve));
+  const forced = new Promise<never>(() => undefined);
+  const stdin = new PassThrough();
+  stdin.write("x\ny\n");
+  const client = clientNoting(asked, async () => answered);
+  let hasEnded = false;
+  const ending = runWith(client, ["produce"], {
+    stdin,
+    listenForStop: () => ({ asked: stopped, forced }),
+  }).finally(() => (hasEnded = true));
+  await expect.poll(() => asked.length).toBe(2);
+  stop("SIGINT");
+  await new Promise((resolve) => setTimeout(resolve, 10));
+  expect(hasEnded).toBe(false);
+  answer();
+  const { code, complaints } = await ending;
+  expect(code).toBe(exitCodes.interrupted);
+  expect(complaints).toEqual([expect.stringContaining("2 records are in the log")]);
+});
+
+test.each(["", "later\n"])(
+  "after a line that fails, the command ends at once and sends nothing more (then comes %j)",
+  async (later) => {
+    const asked: Asked[] = [];
+    const full = new ProglogError("disk-full", "");
+    const client = clientNoting(asked, async () => Promise.reject(full));
+    const stdin = new PassThrough();
+    stdin.write("refused\n");
+    const ending = runWith(client, ["produce"], { stdin });
+    await expect.poll(() => asked.length).toBe(1);
+    // The input stays open, like a terminal.
+    stdin.write(later);
+    const { code, complaints } = await ending;
+    expect(asked).toHaveLength(1);
+    expect(code).toBe(exitCodes.couldNot);
+    expect(complaints).toEqual([expect.stringContaining("nothing after line 1 was sent")]);
+  },
+);

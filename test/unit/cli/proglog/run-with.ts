@@ -1,0 +1,59 @@
+/** Runs a command line of `proglog` in this process, with a fake client. */
+import { PassThrough, Readable } from "node:stream";
+
+import { expect } from "vitest";
+
+import type { Client } from "../../../../src/client/client.js";
+import { runProglog } from "../../../../src/cli/proglog/command-line.js";
+import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import { systemClock, systemRandom } from "../../../../src/common/system.js";
+
+export interface Ended {
+  readonly code: number;
+  readonly complaints: readonly string[];
+  /** What the command wrote to standard output, unless `parts` replace it. */
+  readonly printed: string;
+}
+
+/** @param client What the command calls; `log` returns the same object for every log. */
+export async function runWith(
+  client: object,
+  args: readonly string[],
+  parts: Partial<ProglogSurroundings> = {},
+): Promise<Ended> {
+  const complaints: string[] = [];
+  const whole = {
+    status: async () => ({}),
+    close: async () => undefined,
+    log: (): object => whole,
+    ...client,
+  };
+  const stdout = new PassThrough();
+  const usual = surroundingsOf(whole as unknown as Client, complaints, stdout);
+  const code = await runProglog(args, { ...usual, ...parts });
+  return { code, complaints, printed: String(stdout.read() ?? "") };
+}
+
+/** The surroundings of a command that is never stopped, reads nothing and uses this client. */
+export function surroundingsOf(
+  client: Client,
+  complaints: string[],
+  stdout: PassThrough,
+): ProglogSurroundings {
+  const never = new Promise<never>(() => undefined);
+  return {
+    env: {},
+    version: "0",
+    hostname: "here",
+    clock: systemClock,
+    random: systemRandom,
+    stdin: Readable.from([]),
+    stdout,
+    terminals: { stdin: false, stderr: false },
+    complain: (line) => void complaints.push(line),
+    writeError: () => expect.unreachable(),
+    listenForStop: () => ({ asked: never, forced: never }),
+    exit: () => expect.unreachable(),
+    connect: async () => client,
+  };
+}

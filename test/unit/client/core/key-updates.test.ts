@@ -1,0 +1,127 @@
+/** What the stream of a key asks of its log, and the options about keys. */
+import { getEventListeners } from "node:events";
+
+import { expect, test } from "vitest";
+
+import { conditionsOf, matchOf } from "../../../../src/client/core/key-options.js";
+import type { IfUnchanged } from "../../../../src/client/core/key-options.js";
+import { KeyStream } from "../../../../src/client/core/key-stream.js";
+import type { KeyUpdateOptions } from "../../../../src/client/core/key-stream.js";
+import { KeyTurns } from "../../../../src/client/core/key-lock.js";
+import { linkedAbort } from "../../../../src/client/core/linked-abort.js";
+import { sleep } from "../../../../src/common/clock.js";
+import { keyConditionsMax } from "../../../../src/common/api/keys.js";
+import { randomFrom } from "../../storage/simulated.js";
+import { refusal } from "../grpc/fake-cluster.js";
+import { HandClock, turns } from "../hand-clock.js";
+import { watch } from "../fetch/http-desk.js";
+
+interface Terms extends KeyUpdateOptions {
+  readonly ifUnchanged?: IfUnchanged | undefined;
+  readonly w?: string;
+}
+
+const fields = { key: "a", lastOffset: 9 };
+const conflict = refusal("key-changed", { fields });
+
+/** The stream of a key that has one record, at offset 0. Its first appends fail with `errors`. */
+function start(...errors: Error[]) {
+  const clock = new HandClock();
+  const reads: KeyUpdateOptions[] = [];
+  const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
+  const stream = new KeyStream<{ readonly offset: number }, unknown, Terms>("a", {
+    turns: new KeyTurns(clock),
+    ...{ clock, random: { ...randomFrom(1), next: () => 1 }, deliveryTimeoutMs: 5000 },
+    operations: { begin: (...signals) => linkedAbort(...signals) },
+    attend: async (work) => work,
+    inTurn: async () => Promise.reject(new Error("no call has the option after")),
+    readTimeoutMs: 1000,
+    async *consume(options) {
+      reads.push(options);
+      yield await Promise.resolve({ offset: 0 });
+    },
+    append: async (values, terms) => {
+      appends.push({ ...terms, values });
+      const error = errors.shift();
+      return error === undefined ? { offset: 1, timestampMs: 0 } : Promise.reject(error);
+    },
+  });
+  return { clock, stream, reads, appends };
+}
+
+test("an update passes its options on, and its own condition wins over one for the same key", async () => {
+  const { stream, appends } = start();
+  const { signal } = new AbortController();
+  await stream.update(() => "x", { w: "all", signal, ifUnchanged: { a: 5, b: null } });
+  expect(appends).toEqual([
+    { values: ["x"], w: "all", signal, timeoutMs: 5000, ifUnchanged: { a: 0, b: null } },
+  ]);
+  expect(getEventListeners(signal, "abort")).toEqual([]);
+});
+
+test("an append without lastOffset has only the conditions that it is given", async () => {
+  const { stream, appends } = start();
+  await stream.append("x");
+  await stream.append("x", { ifUnchanged: { b: 1 } });
+  expect(appends.map(({ ifUnchanged }) => ifUnchanged)).toEqual([undefined, { b: 1 }]);
+});
+
+test.each([
+  ["", [[""]]],
+  [null, []],
+])("an update that decides on %j appends %j", async (decision, expected) => {
+  const { stream, appends } = start();
+  await stream.update(() => decision);
+  expect(appends.map(({ values }) => values)).toEqual(expected);
+});
+
+test.each([
+  ["an unknown outcome", refusal("outcome-unknown", { fields })],
+  ["a conflict that may have been applied", refusal("key-changed", { fields, outcome: "unknown" })],
+  ["another refusal", refusal("invalid-request", { fields })],
+])("an update doesn't start again after %s", async (_, error) => {
+  const { clock, stream } = start(error);
+  const update = watch(stream.update(() => "x"));
+  await clock.advance(1000);
+  expect(update.error).toBe(error);
+});
+
+test("each step of an update gets the time that is left, but at least a second", async () => {
+  const { clock, stream, reads, appends } = start(conflict, conflict, conflict);
+  const decide = async (): Promise<string> => sleep(clock, 2000).then(() => "x");
+  const update = watch(stream.update(decide));
+  await clock.advance(10_000);
+  // The pauses after the conflicts last 4 and 8 ms.
+  expect(reads.map(({ timeoutMs }) => timeoutMs)).toEqual([5000, 2996, 1000]);
+  expect(appends.map(({ timeoutMs }) => timeoutMs)).toEqual([3000, 1000, 1000]);
+  expect(update.error).toBe(conflict);
+});
+
+test("an update that is given up in the pause after a conflict ends at once", async () => {
+  const { clock, stream } = start(conflict);
+  const leaving = new AbortController();
+  const update = watch(stream.update(() => "x", { signal: leaving.signal }));
+  await turns();
+  leaving.abort("enough");
+  await turns();
+  expect([update.error, clock.timerCount]).toEqual(["enough", 0]);
+});
+
+test("an append can have as many conditions as a node accepts, and no more", () => {
+  const given = (length: number): object =>
+    Object.fromEntries(Array.from({ length }, (_, at) => [String(at), at]));
+  expect(conditionsOf(given(keyConditionsMax))).toHaveLength(keyConditionsMax);
+  expect(() => conditionsOf(given(keyConditionsMax + 1))).toThrow("at most");
+});
+
+test.each([null, new Map([["a", 1]]), { a: undefined }, { a: 0.5 }, { a: 2 ** 53 }])(
+  "the conditions %o are refused, not ignored",
+  (given) => {
+    expect(() => conditionsOf(given)).toThrow("Option ifUnchanged must");
+  },
+);
+
+test.each(["key", "keyPrefix"])("a %s may be empty or an emoji, but not half of one", (name) => {
+  for (const text of ["", "😀"]) expect(matchOf({ [name]: text })).toEqual({ [name]: text });
+  expect(() => matchOf({ [name]: "\ud83d" })).toThrow("unpaired surrogates");
+});

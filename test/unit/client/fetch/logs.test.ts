@@ -1,0 +1,184 @@
+/** Named logs of the HTTP client, with a real node in this process. */
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { createServer } from "node:net";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+
+import { HttpClient, json } from "../../../../src/client/http.js";
+import type { HttpClientOptions, HttpLog } from "../../../../src/client/http.js";
+import { startNode } from "../../../../src/index.js";
+import type { RunningNode } from "../../../../src/index.js";
+import { until } from "../../../support/cluster/poll.js";
+
+let directory: string;
+let node: RunningNode;
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), "proglog-http-logs-"));
+  node = await startNode({ dataDir: directory, httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" });
+});
+
+afterAll(async () => {
+  await node.close();
+  await rm(directory, { recursive: true, force: true });
+});
+
+function clientOf(options: Partial<HttpClientOptions> = {}): HttpClient {
+  const client = new HttpClient({ servers: [`http://${node.httpAddr}`], ...options });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+async function messagesIn(log: HttpLog): Promise<unknown[]> {
+  const messages: unknown[] = [];
+  for await (const { message } of log.consume()) messages.push(message);
+  return messages;
+}
+
+test("each log has its own records, whatever their type", async () => {
+  const client = clientOf();
+  const { id } = await client.createLog("orders", { retentionMs: 60_000 });
+  const orders = client.log("orders");
+  const bytes = new Uint8Array([0xff, 0]);
+  const receipts = await Promise.all(
+    [json({ apples: 1 }), "text", bytes].map(async (value) => orders.produce(value)),
+  );
+  expect(receipts.map(({ offset }) => offset)).toEqual([0, 1, 2]);
+  expect(await orders.produce("copied", { w: "all", key: "k" })).toMatchObject({ offset: 3 });
+  expect(await client.produce("default")).toMatchObject({ offset: 0 });
+  expect(await messagesIn(orders)).toEqual([{ apples: 1 }, "text", bytes, "copied"]);
+  expect(await messagesIn(client.log("default"))).toEqual(["default"]);
+  expect(await orders.read(3)).toMatchObject({ message: "copied", key: "k" });
+  const last = orders.consume({ from: -1, follow: true });
+  expect((await last.next()).value).toMatchObject({ offset: 3 });
+  await last.return();
+  const [listed] = await client.logs({ prefix: "ord" });
+  expect(listed).toMatchObject({ name: "orders", id, endOffset: 4, retentionMs: 60_000 });
+  expect((await client.logs()).map(({ name }) => name)).toEqual(["default", "orders"]);
+});
+
+test("a client's object for a deleted log never uses a new log with the same name", async () => {
+  const client = clientOf();
+  const other = clientOf();
+  await client.createLog("short");
+  const log = client.log("short");
+  await log.produce("old");
+  const follower = log.consume({ from: 1, follow: true });
+  const gone = { code: "unknown-log", outcome: "not_applied" };
+  const ended = expect(follower.next()).rejects.toMatchObject(gone);
+  await other.deleteLog("short");
+  await other.createLog("short");
+  await other.log("short").produce("new");
+  await ended;
+  await expect(log.produce("late")).rejects.toMatchObject(gone);
+  await expect(log.read(0)).rejects.toMatchObject(gone);
+  expect(client.log("short")).not.toBe(log);
+  expect(await messagesIn(client.log("short"))).toEqual(["new"]);
+  await expect(messagesIn(log)).rejects.toMatchObject(gone);
+});
+
+test("the first append creates a log that was opened with create", async () => {
+  const client = clientOf();
+  const missing = { code: "unknown-log", outcome: "not_applied" };
+  await expect(client.log("made").produce("a")).rejects.toMatchObject(missing);
+  const log = client.log("made", { create: true });
+  await expect(log.read(0)).rejects.toMatchObject(missing);
+  expect(await log.produce("a")).toMatchObject({ offset: 0 });
+  expect(await log.read(0)).toMatchObject({ message: "a" });
+});
+
+test("logs are found, created and deleted through the server that answers", async () => {
+  // Closes every connection at once.
+  const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+  await once(broken, "listening");
+  onTestFinished(() => void broken.close());
+  const { port } = broken.address() as AddressInfo;
+  const servers = [`http://127.0.0.1:${String(port)}`, `http://${node.httpAddr}`];
+  const client = clientOf({ servers });
+  await client.createLog("far");
+  expect(await client.log("far").produce("a")).toMatchObject({ offset: 0 });
+  const second = clientOf({ servers });
+  await second.deleteLog("far");
+  await expect(second.deleteLog("far")).rejects.toMatchObject({ code: "unknown-log" });
+});
+
+test("a deletion without an answer isn't repeated", async () => {
+  const deletions: unknown[] = [];
+  const lossy: typeof fetch = async (input, init) => {
+    const answer = await fetch(input, init);
+    if (init?.method !== "DELETE") return answer;
+    deletions.push(input);
+    throw new TypeError("fetch failed");
+  };
+  const client = clientOf({ fetch: lossy });
+  await client.createLog("lost");
+  await expect(client.deleteLog("lost")).rejects.toMatchObject({ code: "outcome-unknown" });
+  expect(deletions).toHaveLength(1);
+});
+
+test("local reads find a log even if there is no quorum", async () => {
+  const nodes: RunningNode[] = [];
+  onTestFinished(async () => {
+    await Promise.all(nodes.map(async (one) => one.close()));
+  });
+  for (const name of ["n1", "n2", "n3"]) {
+    const place = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+    const join1 = nodes.map(({ rpcAddr }) => rpcAddr);
+    nodes.push(await startNode({ ...place, dataDir: join(directory, name), join: join1 }));
+  }
+  const [first, ...others] = nodes as [RunningNode, ...RunningNode[]];
+  const servers = [`http://${first.httpAddr}`];
+  const writer = clientOf({ servers });
+  await until("three voters", async () => {
+    const { members } = await first.status();
+    return members.filter(({ voter }) => voter).length === 3 ? true : undefined;
+  });
+  await writer.createLog("orders");
+  await writer.log("orders").produce("a", { w: "all" });
+  await Promise.all(others.map(async (one) => one.close()));
+  await until("a node without a leader", async () =>
+    (await first.status()).leader === null ? true : undefined,
+  );
+  const consistency = "local";
+  const log = clientOf({ servers, readTimeoutMs: 500 }).log("orders");
+  expect(await log.read(0, { consistency })).toMatchObject({ message: "a" });
+  const messages: unknown[] = [];
+  for await (const { message } of log.consume({ consistency })) messages.push(message);
+  expect(messages).toEqual(["a"]);
+  await expect(log.read(1)).rejects.toMatchObject({ retryable: true });
+});
+
+test("a log that a local read has found is confirmed before other calls", async () => {
+  const client = clientOf();
+  const { id } = await client.createLog("twice");
+  await client.log("twice").produce("a");
+  // The first server hasn't heard that the log was deleted.
+  const behind: typeof fetch = async (input, init) => {
+    const answer = await fetch(input, init);
+    if (!new Request(input).url.includes("consistency=local")) return answer;
+    const headers = new Headers(answer.headers);
+    headers.set("x-proglog-log", String(id));
+    return new Response(answer.body, { status: answer.status, headers });
+  };
+  await client.deleteLog("twice");
+  await client.createLog("twice");
+  const late = clientOf({ fetch: behind }).log("twice", { create: true });
+  await late.read(0, { consistency: "local" }).catch(() => undefined);
+  await expect(late.produce("b")).rejects.toMatchObject({ code: "unknown-log" });
+  expect(await messagesIn(client.log("twice"))).toEqual([]);
+});
+
+test.each(["", ".", "..", 7])(
+  "refuses the invalid name %j before it sends a request",
+  async (name) => {
+    const client = clientOf();
+    const refused = { code: "invalid-request" };
+    expect(() => client.log(name as string)).toThrow(expect.objectContaining(refused));
+    await expect(client.createLog(name as string)).rejects.toMatchObject(refused);
+    await expect(client.deleteLog(name as string)).rejects.toMatchObject(refused);
+  },
+);

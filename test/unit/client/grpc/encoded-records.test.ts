@@ -1,0 +1,63 @@
+/** Records that are encoded one behind the other, and appends made from them. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+
+import {
+  EncodedRecords,
+  joinRecords,
+} from "../../../../src/client/grpc/produce/encoded-records.js";
+import type { Encoded } from "../../../../src/client/grpc/produce/encoded-records.js";
+import { encodeRecords, recordBytes } from "../../../../src/common/record.js";
+
+test("any selection of calls gives exactly their records, in order", () => {
+  const call = fc.record({
+    values: fc.array(fc.integer({ min: 0, max: 100_000 }), { minLength: 1, maxLength: 3 }),
+    isLeftOut: fc.boolean(),
+    isLast: fc.boolean(),
+  });
+  const check = fc.property(fc.array(call, { maxLength: 30 }), (calls) => {
+    const records = new EncodedRecords();
+    const places: Encoded[] = [];
+    const expected: Buffer[] = [];
+    for (const [at, { values, isLeftOut, isLast }] of calls.entries()) {
+      const contents = values.map((length) => ({ value: Buffer.alloc(length, at + 1) }));
+      const bytes = contents.reduce((sum, content) => sum + recordBytes(content), 0);
+      const place = { bytes, buffer: undefined, start: 0 };
+      records.encode(place, contents);
+      if (isLast) records.rest();
+      if (isLeftOut) continue;
+      places.push(place);
+      expected.push(encodeRecords(contents));
+    }
+    expect(joinRecords(places).equals(Buffer.concat(expected))).toBe(true);
+  });
+  fc.assert(check, { numRuns: 50 });
+});
+
+test("the records of many calls in a row aren't copied", () => {
+  const records = new EncodedRecords();
+  const places = Array.from({ length: 1000 }, () => {
+    const place: Encoded = { bytes: 15, buffer: undefined, start: 0 };
+    records.encode(place, [{ value: Buffer.alloc(10) }]);
+    return place;
+  });
+  const [last] = places.slice(-1);
+  const together = places.filter(({ buffer }) => buffer === last?.buffer);
+  expect(together.length).toBeGreaterThan(400);
+  expect(joinRecords(together).buffer).toBe(last?.buffer?.buffer);
+});
+
+test("a record that can't be encoded leaves the others as they are", () => {
+  const records = new EncodedRecords();
+  const [first, second] = [
+    { bytes: 6, buffer: undefined, start: 0 },
+    { bytes: 6, buffer: undefined, start: 0 },
+  ];
+  records.encode(first, [{ value: Buffer.from("a") }]);
+  const tooLong = { value: Buffer.from("b"), key: "k".repeat(70_000) };
+  const place = { bytes: recordBytes(tooLong), buffer: undefined, start: 0 };
+  expect(() => records.encode(place, [tooLong])).toThrow("length of a key");
+  records.encode(second, [{ value: Buffer.from("c") }]);
+  const wanted = encodeRecords([{ value: Buffer.from("a") }, { value: Buffer.from("c") }]);
+  expect(joinRecords([first, second]).equals(wanted)).toBe(true);
+});

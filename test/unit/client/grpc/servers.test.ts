@@ -1,0 +1,213 @@
+/** Which nodes a client asks, and what it learns from those that fail, refuse or answer late. */
+import { expect, test } from "vitest";
+
+import { Servers } from "../../../../src/client/grpc/servers.js";
+import type { ServerList, ServersParts } from "../../../../src/client/grpc/servers.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { systemClock, systemRandom } from "../../../../src/common/system.js";
+import { manualClock, randomFrom } from "../../storage/simulated.js";
+import { statusOf } from "./fake-cluster.js";
+
+const member = { id: "1", name: "n1", rpcAddr: "a:1", httpAddr: "a:2", voter: true };
+const status = statusOf([{ ...member, isLeader: true }]);
+const refused = new ProglogError("unauthenticated", "Who are you?");
+
+function serversOf(
+  answers: Readonly<Record<string, Promise<ServerList>>>,
+  parts: Partial<ServersParts> = {},
+): Servers {
+  return new Servers({
+    seeds: Object.keys(answers),
+    discovery: true,
+    refreshMs: 5000,
+    clock: systemClock,
+    random: systemRandom,
+    onMembers: () => undefined,
+    ask: async (address) => answers[address] ?? statusOf([]),
+    ...parts,
+  });
+}
+
+test("a refusal counts as an answer, and its error is kept", async () => {
+  const servers = serversOf({ "a:1": Promise.reject(refused) });
+  expect(await servers.refresh()).toBe(true);
+  expect(servers.refusal).toBe(refused);
+});
+
+test("a late refusal doesn't undo the answer of another node", async () => {
+  let refuse = (): void => undefined;
+  const late = new Promise<never>((_, reject) => {
+    refuse = () => reject(refused);
+  });
+  const servers = serversOf({
+    "a:1": Promise.resolve(status),
+    "b:1": late,
+  });
+  expect(await servers.refresh()).toBe(true);
+  refuse();
+  await expect(late).rejects.toBe(refused);
+  await new Promise(setImmediate);
+  expect(servers.refusal).toBeUndefined();
+  expect(servers.leader).toBe("a:1");
+});
+
+test("a node that failed is avoided for a while, and for longer only if it fails again and again", () => {
+  const clock = manualClock();
+  const answers = { "a:1": Promise.resolve(status), "b:1": Promise.resolve(status) };
+  const servers = serversOf(answers, { clock, random: randomFrom(1) });
+  const isUsed = (address: string): boolean =>
+    Array.from({ length: 40 }, () => servers.writeTarget()).includes(address);
+  for (let round = 0; round < 5; round += 1) {
+    servers.failed("a:1");
+    expect([isUsed("a:1"), isUsed("b:1")]).toEqual([false, true]);
+    clock.advance(300);
+    expect(isUsed("a:1")).toBe(true);
+    servers.succeeded("a:1");
+  }
+  for (const address of ["a:1", "b:1"]) for (let at = 0; at < 20; at += 1) servers.failed(address);
+  // If all have failed, one of them is used anyway.
+  expect(isUsed("a:1") || isUsed("b:1")).toBe(true);
+  clock.advance(5100);
+  expect([isUsed("a:1"), isUsed("b:1")]).toEqual([true, true]);
+});
+
+test("waits longer for silent nodes with each round, until one answers", async () => {
+  const waitsMs: number[] = [];
+  let isSilent = true;
+  const ask = async (_: string, timeoutMs: number): Promise<ServerList> => {
+    waitsMs.push(timeoutMs);
+    return isSilent ? Promise.reject(new Error("no answer in time")) : Promise.resolve(status);
+  };
+  const servers = serversOf({ "a:1": Promise.resolve(status) }, { ask });
+  for (let round = 0; round < 3; round += 1) await servers.refresh();
+  isSilent = false;
+  for (let round = 0; round < 2; round += 1) await servers.refresh();
+  const [first = 0, second = 0, third = 0, fourth = 0, last] = waitsMs;
+  expect([second, third, fourth].map((waitMs) => waitMs / first)).toEqual([2, 4, 8]);
+  expect(last).toBe(first);
+});
+
+test("a late answer of a node that is behind changes neither the members nor the leader", () => {
+  const servers = serversOf({ "a:1": Promise.resolve(status) });
+  const moved = { ...member, id: "2", rpcAddr: "b:1" };
+  servers.take(statusOf([{ ...moved, isLeader: true }], 2));
+  servers.take(status);
+  expect(servers.leader).toBe("b:1");
+  expect(servers.members.map(({ rpcAddr }) => rpcAddr)).toEqual(["b:1"]);
+});
+
+test("an older list of members in the same term changes only the leader", () => {
+  const servers = serversOf({ "a:1": Promise.resolve(status) });
+  const added = { ...member, id: "2", rpcAddr: "b:1", isLeader: false };
+  const newer = { ...statusOf([{ ...member, isLeader: false }, added]), commitIndex: 9 };
+  servers.take(newer);
+  expect(servers.leader).toBeUndefined();
+  servers.take({ ...status, commitIndex: 8 });
+  expect(servers.leader).toBe("a:1");
+  expect(servers.members.map(({ rpcAddr }) => rpcAddr)).toEqual(["a:1", "b:1"]);
+});
+
+/** The status of members at these addresses. */
+function listOf(addresses: readonly string[], leader: string, term = 1): ServerList {
+  const servers = addresses.map((id) => ({ ...member, id, rpcAddr: id, isLeader: id === leader }));
+  return statusOf(servers, term);
+}
+
+test.each([
+  ["another cluster with a lower term", { clusterId: "other", term: 1 }],
+  ["a later term with a lower commit index", { term: 6 }],
+  ["the same term and commit index", { term: 5, commitIndex: 9 }],
+])("the list of %s replaces the members, but never the seeds", (_, state) => {
+  let kept: readonly string[] = [];
+  const onMembers = (addresses: ReadonlySet<string>): void => {
+    kept = [...addresses];
+  };
+  const servers = serversOf({}, { seeds: ["seed:1"], onMembers });
+  servers.take({ ...listOf(["a:1"], "a:1", 5), commitIndex: 9 });
+  servers.take({ ...listOf(["b:1"], "b:1"), ...state });
+  expect([servers.leader, kept]).toEqual(["b:1", ["b:1", "seed:1"]]);
+});
+
+test("addresses that can't be dialled are ignored, and a list without any changes nothing", () => {
+  const servers = serversOf({});
+  servers.take(listOf(["a:1", ""], "a:1"));
+  servers.take(listOf(["nowhere"], "nowhere", 2));
+  servers.learnLeader({ ...member, rpcAddr: "" });
+  expect([servers.leader, servers.addresses()]).toEqual(["a:1", ["a:1"]]);
+});
+
+test("a round ends at the first answer that names a leader other than the suspect", async () => {
+  const all = ["a:1", "b:1", "c:1", "d:1", "e:1"];
+  const answers = new Map<string, (list: ServerList) => void>();
+  const ask = async (address: string): Promise<ServerList> =>
+    new Promise((resolve) => answers.set(address, resolve));
+  const servers = serversOf({}, { ask });
+  servers.take(listOf(all, "a:1"));
+  let isOver = false;
+  void servers.refresh("a:1").then(() => (isOver = true));
+  expect([...answers.keys()].sort()).toEqual(all.slice(1));
+  const after = async (address: string, leader: string): Promise<boolean> => {
+    answers.get(address)?.(listOf(all, leader));
+    await new Promise(setImmediate);
+    return isOver;
+  };
+  const ends = [await after("b:1", "a:1"), await after("c:1", ""), await after("d:1", "d:1")];
+  expect(ends).toEqual([false, false, true]);
+});
+
+test("calls that overlap share one round, which asks five different nodes", async () => {
+  const asked: string[] = [];
+  const ask = async (address: string): Promise<ServerList> => {
+    asked.push(address);
+    return Promise.resolve(status);
+  };
+  const seeds = Array.from({ length: 8 }, (_, nth) => `seed${nth}:1`);
+  const servers = serversOf({}, { seeds, ask, random: { ...systemRandom, next: () => 0 } });
+  await Promise.all([servers.refresh(), servers.refresh()]);
+  expect([asked.length, new Set(asked).size]).toEqual([5, 5]);
+});
+
+test.each([
+  ["is only slow stays the leader", new Error("no answer in time"), "a:1"],
+  ["can't be reached is no longer the leader", new Error("down", { cause: "refused" }), undefined],
+])("a node that %s", async (_, error, leader) => {
+  const servers = serversOf({ "a:1": Promise.reject(error) });
+  servers.take(status);
+  expect(await servers.refresh()).toBe(false);
+  expect(servers.leader).toBe(leader);
+});
+
+test("reads go neither to a seed that isn't a member nor to a member that has just failed", () => {
+  const servers = serversOf({}, { seeds: ["seed:1"], clock: manualClock() });
+  const members = ["a:1", "b:1", "c:1", "d:1"];
+  servers.take(listOf(members, "a:1"));
+  servers.failed("b:1");
+  const targets = Array.from({ length: 8 }, () => servers.readTarget());
+  expect(new Set(targets)).toEqual(new Set(["c:1", "d:1"]));
+  expect(servers.haveAllFailed(members)).toBe(true);
+});
+
+test("if all nodes have failed, the one that has waited longest is tried", () => {
+  const clock = manualClock();
+  const servers = serversOf({}, { seeds: ["a:1", "b:1", "c:1"], clock });
+  for (const address of ["b:1", "c:1", "a:1"]) {
+    servers.passOver(address);
+    clock.advance(10);
+  }
+  expect(servers.writeTarget()).toBe("b:1");
+});
+
+test("without discovery, writes go to the seed that says that it leads, until it fails", async () => {
+  const follower = { ...status, node: { id: "2", name: "n2" } };
+  const leader = { ...status, node: { id: "1", name: "n1" } };
+  const answers = { "x:1": Promise.resolve(follower), "y:1": Promise.resolve(leader) };
+  const servers = serversOf(answers, { discovery: false, clock: manualClock() });
+  const targets = (): string[] => [
+    ...new Set(Array.from({ length: 40 }, () => servers.writeTarget())),
+  ];
+  await servers.refresh();
+  await new Promise(setImmediate);
+  expect(targets()).toEqual(["y:1"]);
+  servers.passOver("y:1", 0);
+  expect(targets().sort()).toEqual(["x:1", "y:1"]);
+});

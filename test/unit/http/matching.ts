@@ -1,0 +1,36 @@
+/**
+ * Picks records out of a stream of batches by their keys, for fakes of the log. A node also uses
+ * its index.
+ */
+import type { Clock } from "../../../src/common/clock.js";
+import type { KeyMatch } from "../../../src/common/api/keys.js";
+import type { RecordBatch } from "../../../src/common/record.js";
+import { matcherOf, matchesIn, progressTo } from "../../../src/service/records/match-reader.js";
+
+/** How often to report progress if nothing matches. */
+const reportMs = 1000;
+
+/** The matching records of all batches, and progress as `LogService.stream` promises. */
+export async function* onlyMatching(
+  batches: AsyncIterable<RecordBatch>,
+  match: KeyMatch,
+  clock: Pick<Clock, "now">,
+): AsyncGenerator<RecordBatch, void, undefined> {
+  const isWanted = matcherOf(match);
+  let next: number | undefined;
+  let reported: number | undefined;
+  let reportedMs = clock.now();
+  for await (const batch of batches) {
+    for (const found of matchesIn(batch, isWanted)) {
+      yield found;
+      reported = found.offset + found.count;
+      reportedMs = clock.now();
+    }
+    next = batch.offset + batch.count;
+    if (reported === next || clock.now() - reportedMs < reportMs) continue;
+    yield progressTo(next);
+    reported = next;
+    reportedMs = clock.now();
+  }
+  if (next !== undefined && next !== reported) yield progressTo(next);
+}

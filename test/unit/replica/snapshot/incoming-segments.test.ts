@@ -1,0 +1,116 @@
+/** Segments of a snapshot that arrive in several transfers, from members that differ. */
+import { crc32 } from "node:zlib";
+
+import { expect, test } from "vitest";
+
+import {
+  IncomingSegments,
+  incomingDirectory,
+} from "../../../../src/replica/snapshot/incoming-segments.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { incomingName } from "../../../../src/storage/commit-log/segment.js";
+import { quickDisk } from "../../storage/simulated.js";
+
+const id = { log: undefined, baseOffset: 0 };
+const whole = Buffer.from(Array.from({ length: 300 }, (_, at) => at % 251));
+
+/** A checkpoint whose only segment has the first bytes of `whole`. */
+function checkpointWith(bytes: number): Checkpoint {
+  const checksum = crc32(whole.subarray(0, bytes));
+  return { ...emptyCheckpoint, segments: [{ baseOffset: 0, endOffset: 9, bytes, checksum }] };
+}
+
+async function open() {
+  const disk = quickDisk();
+  const incoming = await IncomingSegments.open(disk, new AbortController().signal);
+  const stored = (): Buffer | undefined =>
+    disk.snapshotBytes(`${incomingDirectory}/${incomingName(id)}`);
+  return { disk, incoming, stored, finish: async () => incoming.finish(() => false) };
+}
+
+test("a segment that the next member has in another length is completed or cut", async () => {
+  const { incoming, stored, finish } = await open();
+  await incoming.follow(checkpointWith(200));
+  await incoming.take({ ...id, position: 0, data: whole.subarray(0, 200) });
+  await finish();
+  await incoming.follow(checkpointWith(300));
+  await expect(finish()).rejects.toThrow("incomplete");
+  await incoming.take({ ...id, position: 200, data: whole.subarray(200) });
+  await finish();
+  expect(stored()).toEqual(whole);
+  await incoming.follow(checkpointWith(100));
+  await finish();
+  expect(stored()).toEqual(whole.subarray(0, 100));
+});
+
+test("a complete segment with a wrong byte is fetched again from its start", async () => {
+  const { incoming, stored, finish } = await open();
+  await incoming.follow(checkpointWith(200));
+  const wrong = Buffer.from(whole.subarray(0, 200)).fill(0, 7, 8);
+  await expect(incoming.take({ ...id, position: 0, data: wrong })).rejects.toThrow("damaged");
+  expect(incoming.held()).toEqual([{ ...id, bytes: 0, checksum: 0 }]);
+  await incoming.take({ ...id, position: 0, data: whole.subarray(0, 200) });
+  await finish();
+  expect(stored()).toEqual(whole.subarray(0, 200));
+});
+
+test("a member may send a segment from its start, although a longer part of it is here", async () => {
+  const { incoming, stored, finish } = await open();
+  await incoming.follow(checkpointWith(300));
+  await incoming.take({ ...id, position: 0, data: whole.subarray(0, 250) });
+  await incoming.follow(checkpointWith(100));
+  await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
+  await finish();
+  expect(stored()).toEqual(whole.subarray(0, 100));
+});
+
+test.each([
+  ["leaves a gap", 0, 101, 150],
+  ["overlaps the last one", 0, 99, 150],
+  ["goes beyond the segment's end", 0, 100, 201],
+  ["belongs to no segment of the checkpoint", 9, 0, 1],
+])(
+  "refuses a chunk that %s, and keeps what has arrived",
+  async (_what, baseOffset, position, end) => {
+    const { incoming, stored } = await open();
+    await incoming.follow(checkpointWith(200));
+    await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
+    const chunk = { baseOffset, position, data: whole.subarray(position, end) };
+    await expect(incoming.take(chunk)).rejects.toThrow("does not follow");
+    expect(stored()).toEqual(whole.subarray(0, 100));
+  },
+);
+
+test("a finished transfer survives a power cut, and has only the segments of its checkpoint", async () => {
+  const { disk, incoming, finish } = await open();
+  await disk.syncDirectory("");
+  const other = { log: 3, baseOffset: 0 };
+  for (const segment of [other, id]) {
+    await incoming.begin(segment, async (position) => (position === 0 ? whole : undefined));
+  }
+  await incoming.follow(checkpointWith(300));
+  await finish();
+  expect([...incoming.names()]).toEqual([incomingName(id)]);
+  const after = disk.crash("lose-unsynced");
+  expect(await after.list(incomingDirectory)).toEqual([incomingName(id)]);
+  expect(after.snapshotBytes(`${incomingDirectory}/${incomingName(id)}`)).toEqual(whole);
+});
+
+test("a segment that is copied and read in several parts keeps its length and checksum", async () => {
+  const { disk, incoming } = await open();
+  const large = Buffer.alloc(2 * 1024 * 1024 + 1, whole);
+  const named = { log: 3, baseOffset: 9 };
+  const read = async (position: number, bytesMax: number): Promise<Buffer | undefined> =>
+    position < large.length ? large.subarray(position, position + bytesMax) : undefined;
+  await incoming.begin(named, read);
+  const held = [{ ...named, bytes: large.length, checksum: crc32(large) }];
+  expect(incoming.held()).toEqual(held);
+  await (await disk.create(`${incomingDirectory}/stray`)).close();
+  const next = await IncomingSegments.open(disk, new AbortController().signal);
+  // What has arrived isn't replaced with the node's own, shorter part.
+  await next.begin(named, async () => undefined);
+  expect(next.held()).toEqual(held);
+  expect(await disk.list(incomingDirectory)).toEqual([incomingName(named)]);
+  await expect(IncomingSegments.open(disk, AbortSignal.abort())).rejects.toThrow("aborted");
+});

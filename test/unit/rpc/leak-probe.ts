@@ -1,0 +1,32 @@
+/**
+ * A program that server.test.ts runs as a separate process. It starts a server, relays an append,
+ * closes everything, and prints which sockets and timers are left. It only exits if nothing keeps
+ * it running.
+ */
+import { systemClock } from "../../../src/common/system.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
+import { RpcServer } from "../../../src/rpc/server/server.js";
+import { ClusterWorld } from "../service/cluster-world.js";
+import { MemoryLog } from "./memory-node.js";
+
+const log = new MemoryLog();
+const { cluster } = new ClusterWorld({ clock: systemClock });
+const silent = { info: () => undefined, warn: () => undefined, error: () => undefined };
+const options = { recordBytesMax: 1000, streamsMax: 10 };
+const server = new RpcServer({ log, cluster, clock: systemClock, logger: silent, options });
+const { port } = await server.listen("127.0.0.1", 0);
+const rpcAddr = `127.0.0.1:${port}`;
+const calls = new GrpcPeerCalls({ clock: systemClock });
+const { member } = await calls.identify(rpcAddr);
+const records = encodeRecords([{ value: Buffer.from("a") }]);
+const { offset } = await calls.produce({ ...member, rpcAddr }, { records });
+await calls.close();
+await server.close();
+await new Promise((resolve) => {
+  setImmediate(resolve);
+});
+const kinds = /^(TCP|HTTP2|Timeout)/;
+const left = process.getActiveResourcesInfo().filter((kind) => kinds.test(kind));
+const said = left.length === 0 ? "none" : left.join(", ");
+process.stdout.write(`produced at ${offset}, sockets and timers left: ${said}\n`);

@@ -1,0 +1,114 @@
+/** ConsumeStream and ConsumeBatches, with a connection and a clock that the test controls. */
+import { EventEmitter } from "node:events";
+
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+
+import { ProglogError } from "../../../../src/common/errors.js";
+import { Turns } from "../../../../src/common/read-budget.js";
+import { Consistency } from "../../../../src/gen/log/v1/log.js";
+import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
+import { everyLog } from "../../../../src/security/log-scope.js";
+import { HandClock, turns } from "../../client/hand-clock.js";
+import { recordsOf } from "../loopback.js";
+import { MemoryLog } from "../memory-node.js";
+
+/** A call of a reader. Its connection takes messages only when the test says so. */
+class Call extends EventEmitter {
+  count = 0;
+  hasRoom = true;
+  readonly untaken: (() => void)[] = [];
+
+  write(_message: unknown, done?: () => void): boolean {
+    this.count += 1;
+    if (done !== undefined) this.untaken.push(done);
+    return this.hasRoom;
+  }
+}
+
+const records = recordsOf("a");
+
+describe.each([
+  ["ConsumeStream", consumeStream],
+  ["ConsumeBatches", consumeBatches],
+] as const)("%s", (_, serve) => {
+  /** A log with 20 records, and a reader for which three records may be buffered. */
+  async function world() {
+    const log = new MemoryLog();
+    for (let count = 0; count < 20; count += 1) await log.produce({ records });
+    const clock = new HandClock();
+    const readerBytesMax = 3 * records.length;
+    const parts = { recordsIn: () => log, clock, turns: new Turns(clock), readerBytesMax };
+    const gone = new AbortController();
+    onTestFinished(() => gone.abort());
+    const context = { signal: gone.signal, isForwarded: false, isLocal: false, scope: everyLog };
+    const call = new Call();
+    const failures: unknown[] = [];
+    const start = async (
+      offset: bigint,
+      consistency: Consistency = Consistency.UNSPECIFIED,
+    ): Promise<void> => {
+      Object.assign(call, { request: { offset, consistency, follow: true } });
+      serve(parts)(call as never, context).catch((error: unknown) => failures.push(error));
+      await turns();
+    };
+    return { log, clock, gone, call, failures, start };
+  }
+
+  test("writes the same number of bytes ahead each time the connection has taken them", async () => {
+    const { call, start } = await world();
+    await start(0n);
+    for (const count of [3, 6, 9]) {
+      expect(call.count).toBe(count);
+      call.untaken.shift()?.();
+      await turns();
+    }
+  });
+
+  test("waits while the stream's buffer is full, and ends if the reader goes meanwhile", async () => {
+    const { log, gone, call, failures, start } = await world();
+    call.hasRoom = false;
+    await start(0n);
+    for (const count of [1, 2, 3, 4]) {
+      expect([call.count, call.listenerCount("drain")]).toEqual([count, 1]);
+      call.emit("drain");
+      await turns();
+    }
+    gone.abort(new Error("The reader has gone."));
+    await turns();
+    expect(failures).toEqual([gone.signal.reason]);
+    expect([log.openStreams, call.listenerCount("drain")]).toEqual([0, 0]);
+  });
+
+  test("waits beyond the end for longer than one read, with a pause between reads", async () => {
+    const { log, clock, call, failures, start } = await world();
+    const notYet = new ProglogError("offset-out-of-range", "There is no such record.");
+    log.errors.push(notYet, notYet);
+    await start(21n);
+    expect(log.errors).toHaveLength(1);
+    await clock.advance(1000);
+    for (let count = 0; count < 2; count += 1) await log.produce({ records });
+    await turns();
+    expect([call.count, failures]).toEqual([1, []]);
+  });
+
+  test("ends with any other error of its wait beyond the end", async () => {
+    const { log, failures, start } = await world();
+    const error = new ProglogError("unknown-log", "The log was deleted.");
+    log.errors.push(error);
+    await start(21n);
+    expect(failures).toEqual([error]);
+  });
+
+  test.each([
+    [Consistency.UNSPECIFIED, "linearizable"],
+    [Consistency.LOCAL, "local"],
+  ])("with the consistency %i, waits and reads as %s", async (asked, consistency) => {
+    const { log, start } = await world();
+    const [read, stream] = [vi.spyOn(log, "read"), vi.spyOn(log, "stream")];
+    await start(21n, asked);
+    for (let count = 0; count < 2; count += 1) await log.produce({ records });
+    await turns();
+    expect(read.mock.calls).toMatchObject([[21, { consistency }]]);
+    expect(stream.mock.calls).toMatchObject([[{ consistency }]]);
+  });
+});

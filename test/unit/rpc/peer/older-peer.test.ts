@@ -1,0 +1,47 @@
+/** A node takes no messages from a peer that doesn't know the disk format of its cluster. */
+import { randomUUID } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { systemClock, systemRandom } from "../../../../src/common/system.js";
+import { startNode } from "../../../../src/index.js";
+import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
+import { unpackFormat } from "../../../formats/packed.js";
+
+test("a peer of format 2 is accepted until the format is raised, and is then told why not", async () => {
+  const directory = await mkdtemp(join(tmpdir(), "proglog-older-peer-"));
+  onTestFinished(async () => rm(directory, { recursive: true, force: true }));
+  unpackFormat(2, directory);
+  const dataDir = join(directory, "data");
+  const node = await startNode({ httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0", dataDir });
+  onTestFinished(async () => node.close());
+
+  /** Connects as a peer that knows this format, and returns the first thing that the peer logs. */
+  async function connect(format: number): Promise<object> {
+    const self = { id: randomUUID(), name: "n2", rpcAddr: "127.0.0.1:1", httpAddr: "", format };
+    const events: object[] = [];
+    const log = (fields: object, event: string): void => void events.push({ ...fields, event });
+    const transport = new PeerTransport({
+      self: () => self,
+      clusterId: () => node.clusterId ?? undefined,
+      clock: systemClock,
+      random: systemRandom,
+      logger: { info: log, warn: log },
+      options: { handshakeMsMax: 20_000 },
+    });
+    transport.setPeers([{ id: node.id, name: "n1", rpcAddr: node.rpcAddr, httpAddr: "" }]);
+    await expect.poll(() => events.length, { timeout: 20_000 }).toBeGreaterThan(0);
+    await transport.close();
+    return events[0] ?? {};
+  }
+
+  await node.client.endOffset();
+  expect(await connect(2)).toMatchObject({ event: "peer-stream-up" });
+  await node.client.createLog("raises-the-format");
+  const reason: unknown = expect.stringContaining("disk format 3");
+  expect(await connect(2)).toMatchObject({ event: "peer-stream-down", reason });
+  expect(await connect(3)).toMatchObject({ event: "peer-stream-up" });
+});

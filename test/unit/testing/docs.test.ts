@@ -1,0 +1,59 @@
+/**
+ * Runs the snippets of docs/guide/testing-your-program.md as printed, and checks that its tables name
+ * every method that a test can call.
+ */
+import { expect, test } from "vitest";
+
+import { TestCluster } from "../../../src/testing/index.js";
+import { read } from "../../repo/tidy/tree.js";
+
+const page = read("docs/guide/testing-your-program.md");
+
+const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
+  ...parts: string[]
+) => (...values: unknown[]) => Promise<void>;
+
+const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map((found, at) => ({
+  text: found[1] ?? "",
+  at,
+}));
+
+const printed = [
+  [
+    [0, "kept"],
+    [1, "waits for the next leader"],
+  ],
+  [],
+  [["TimeoutError", expect.any(Number)]],
+];
+
+test.each(blocks)("snippet $at on the page runs as printed", async ({ text, at }) => {
+  const lines: unknown[][] = [];
+  const tests: (() => Promise<void>)[] = [];
+  const given = {
+    TestCluster,
+    console: { log: (...line: unknown[]) => lines.push(line) },
+    test: (_name: string, run: () => Promise<void>) => tests.push(run),
+  };
+  const body = text.replace(/^import .*$/gm, "");
+  await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+  for (const run of tests) await run();
+  expect(lines).toEqual(printed[at]);
+  expect(tests).toHaveLength(at === 1 ? 3 : 0);
+});
+
+test("the page names every method of a cluster and of a node", async () => {
+  expect(blocks).toHaveLength(printed.length);
+  const cluster = await TestCluster.start({ nodes: 1 });
+  const [node] = cluster.nodes;
+  // A node has these methods for its cluster, not for tests.
+  const inner = ["constructor", "life", "end", "close"];
+  const names = [cluster, node].flatMap((thing) =>
+    Object.getOwnPropertyNames(Object.getPrototypeOf(thing)),
+  );
+  const missing = names.filter(
+    (name) => !inner.includes(name) && !new RegExp(`\`(\\w+\\()?.*\\b${name}\\b`).test(page),
+  );
+  expect(missing).toEqual([]);
+  await cluster.close();
+});
