@@ -287,15 +287,6 @@ export const coreMutants: readonly Mutant[] = [
     replace: "if (state.readRound > state.confirmedRound) return;",
   },
   {
-    name: "any-answer-confirms-a-read",
-    killer: "test/unit/raft/traces/traces.test.ts",
-    rule: "R-Q2",
-    why: "a read is confirmed by an answer that was sent before the read arrived",
-    file: "src/raft/replication.ts",
-    find: "progress.round = Math.max(progress.round, response.round);",
-    replace: "progress.round = state.readRound;",
-  },
-  {
     name: "follower-reads-at-its-own-commit-index",
     rule: "R-Q3",
     why: "a follower that is behind answers with its own end of the log",

@@ -65,17 +65,6 @@ export const hostMutants: readonly Mutant[] = [
       "for (const pending of group.pending) check(pending, () => ({ offset: 0, count: 1, timestampMs: 0 }) as never);",
   },
   {
-    name: "relayed-again-without-an-answer",
-    killer: "test/unit/service/records/replicated-log.test.ts",
-    rule: "R-C6",
-    why: "an append whose answer was lost is in the log twice",
-    file: "src/service/records/replicated-log.ts",
-    find: "return this.#peers.produce(leader, { ...request, timeoutMs, forwarded: true }, signal);",
-    replace:
-      "const again = { ...request, timeoutMs, forwarded: true };\n" +
-      "    return this.#peers.produce(leader, again).catch(() => this.#peers.produce(leader, again));",
-  },
-  {
     name: "condition-looked-at-when-proposed",
     rule: "R-C6",
     why: "a condition is checked when the append arrives, and no longer holds when it is applied",
@@ -92,16 +81,6 @@ export const hostMutants: readonly Mutant[] = [
           "    } else {\n      const { pendingBytes, isEmpty: isAlone } = this.#loop.proposals;",
       },
     ],
-  },
-  {
-    name: "never-said-and-not-decided",
-    killer: "test/unit/service/records/outcome.test.ts",
-    rule: "R-C6",
-    why: "a copy of an append is applied after its client was told that it never would be",
-    file: "src/service/records/outcome.ts",
-    find: "  if (known !== undefined) return known;\n  const isCertain",
-    replace:
-      '  if (known !== undefined || timeoutMs > 0) return known ?? { type: "never" };\n  const isCertain',
   },
   {
     name: "conditions-count-dropped-records",
@@ -136,16 +115,6 @@ export const hostMutants: readonly Mutant[] = [
     replace: "",
   },
   {
-    name: "snapshot-not-synced",
-    killer: "test/unit/replica/snapshot/snapshot-install.test.ts",
-    rule: "R-S3",
-    why: "a power cut removes records from the middle of the log",
-    file: "src/replica/snapshot/incoming-segments.ts",
-    find: "      await syncFile(file);\n",
-    replace: "",
-    tuning: keepNothing,
-  },
-  {
     name: "snapshot-keeps-the-log-on-disk",
     rule: "R-S2",
     why: "disk and memory differ, and entries of another history come back",
@@ -154,12 +123,20 @@ export const hostMutants: readonly Mutant[] = [
     replace: "if (!snapshot.keepsSuffix && snapshot.index < 0) {",
   },
   {
-    name: "damage-noticed-and-not-repaired",
-    killer: "test/unit/replica/repair/segment-repair.test.ts",
-    rule: "R-D9",
-    why: "damage stays on its node until the last good copy is lost too",
-    file: "src/replica/repair/segment-repair.ts",
-    find: "    onDamaged();\n    this.#schedule();\n",
-    replace: "    onDamaged();\n",
+    name: "two-transfers-in-one-place",
+    rule: "R-S4",
+    why: "a snapshot is fetched into the files of another snapshot, which is being installed",
+    file: "src/replica/snapshot/snapshot-installing.ts",
+    find: "if (this.#installing !== undefined) {\n      this.#parts.dispatch",
+    replace: "if (false) {\n      this.#parts.dispatch",
+    tuning: keepNothing,
+  },
+  {
+    name: "producers-left-out-of-the-checkpoint",
+    rule: "R-S1",
+    why: "a retry after a restart, or on a node built from a snapshot, is appended again",
+    file: "src/machine/state-machine.ts",
+    find: "producers: this.#producers.states(),",
+    replace: "producers: [],",
   },
 ];

@@ -1,5 +1,5 @@
 /**
- * A planted bug: an edit of the production code that breaks one rule of docs/internals/testing.md.
+ * A planted bug: an edit of the production code that breaks one rule.
  *
  * `find` must occur exactly once in its file, so that an edit never lands in the wrong place.
  * mutants.test.ts checks this.
@@ -17,15 +17,10 @@ export interface Edit {
 export interface Mutant extends Edit {
   /** Unique, in kebab case. */
   readonly name: string;
-  /** The rule that the bug breaks, as listed in docs/internals/testing.md. */
+  /** The rule that the bug breaks, such as R-E1. */
   readonly rule: string;
   /** The effect on a cluster. */
   readonly why: string;
-  /**
-   * The test file that finds the bug, if no seed of the simulator does. Tests of one module are
-   * enough for bugs that need rare states.
-   */
-  readonly killer?: string;
   /** More edits, if one alone would have no effect or would trip an assertion. */
   readonly also?: readonly Edit[];
   /**

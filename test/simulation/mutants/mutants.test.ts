@@ -2,8 +2,6 @@
  * Checks that the planted bugs still fit: each edit finds its code exactly once, and each rule
  * exists. `npm run test:mutants` shows whether the simulator finds them.
  */
-import { existsSync } from "node:fs";
-
 import { describe, expect, test } from "vitest";
 
 import { read } from "../../repo/tidy/tree.js";
@@ -33,11 +31,6 @@ describe("the planted bugs", () => {
 
   test.each(mutants)("$name breaks a rule that exists", ({ rule }) => {
     expect([...rules]).toContain(rule);
-  });
-
-  test("name tests that exist", () => {
-    const killers = mutants.flatMap(({ killer }) => killer ?? []);
-    expect(killers.filter((file) => !existsSync(file))).toEqual([]);
   });
 
   test("change only production code", () => {

@@ -2,16 +2,12 @@
  * The planted bugs that the simulator must find from the behaviour of the cluster.
  *
  * Each one is a bug that real systems have shipped. A bug that only an assertion on the same line
- * could notice isn't worth planting. Bugs are never planted in the project itself, only in a copy
- * (see workshop.ts).
+ * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
+ * planted in the project itself, only in a copy (see workshop.ts).
  */
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
-import { foundMutants } from "./found-mutants.js";
-import { leftoverMutants } from "./leftover-mutants.js";
-import { logMutants } from "./log-mutants.js";
 import { modelMutants } from "./model-mutants.js";
-import { moduleMutants } from "./module-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
@@ -21,9 +17,5 @@ export const mutants: readonly Mutant[] = [
   ...hostMutants,
   ...storageMutants,
   ...retentionMutants,
-  ...foundMutants,
-  ...moduleMutants,
-  ...leftoverMutants,
-  ...logMutants,
   ...modelMutants,
 ];

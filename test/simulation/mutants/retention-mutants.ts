@@ -49,14 +49,4 @@ export const retentionMutants: readonly Mutant[] = [
     find: "await this.#restore(state, trimmed.flatMap(filesOf));",
     replace: "await this.#restore(state);",
   },
-  {
-    name: "trimmed-segments-left-in-the-checkpoint",
-    killer: "test/unit/storage/commit-log/commit-log-trim.test.ts",
-    rule: "R-S10",
-    why: "segments are deleted although the newest checkpoint still names them",
-    file: "src/storage/commit-log/commit-log.ts",
-    find: "      segments: this.#segments.map((segment) => segment.ref),\n",
-    replace:
-      "      segments: [...this.#trimmed, ...this.#segments].map((segment) => segment.ref),\n",
-  },
 ];

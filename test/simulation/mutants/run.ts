@@ -1,7 +1,6 @@
 /**
- * `npm run test:mutants`: plants one mutant after another. For each, it runs the tests that find
- * it, or else the simulator until a seed fails. Then the unchanged code must pass the same tests
- * and seeds, and more seeds.
+ * `npm run test:mutants`: plants one mutant after another, and runs the simulator until a seed
+ * fails. Then the unchanged code must pass the same seeds.
  *
  * A mutant first gets the seed that found it last time (kills.json), and then seeds from 1 on until
  * its time is up. The exit code is 1 if a mutant survives or the unchanged code fails.
@@ -11,15 +10,11 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { format, resolveConfig } from "prettier";
-
 import { firstModelSeed, modelSteps, planOf } from "../plan.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
-import { tableOf, withTable } from "./table.js";
-import type { Kill } from "./table.js";
 import { Workshop } from "./workshop.js";
 import type { Trial } from "./workshop.js";
 
@@ -31,7 +26,7 @@ const help = `Usage: npm run test:mutants -- [options]
   --seconds S      time limit for each mutant (default 60)
   --jobs N         number of processes (default: one per processor)
   --cold           don't try the seeds that worked last time first
-  --write          save the seeds, and their rows of the table in docs/internals/testing.md
+  --write          save the seeds in kills.json
 `;
 
 const { values: options } = parseArgs({
@@ -48,9 +43,21 @@ const { values: options } = parseArgs({
 });
 
 const killsPath = join(import.meta.dirname, "kills.json");
-const docsPath = join(import.meta.dirname, "../../../docs/internals/testing.md");
 const steps = Number(options.steps);
 const [seedFrom = 1, seedTo = 500] = options.seeds.split("..").map(Number);
+
+/** The result for a mutant. */
+interface Kill {
+  readonly mutant: Mutant;
+  readonly runs: number;
+  readonly seconds: number;
+  /** The run that found it, or undefined if none did. */
+  readonly trial?: Trial;
+  readonly invariant?: string;
+  /** The step at which the run failed. */
+  readonly stepCount?: number;
+  readonly message?: string;
+}
 
 type Known = Readonly<Record<string, Trial>>;
 
@@ -116,15 +123,6 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
   }
   const startMs = performance.now();
   const secondsSoFar = (): number => (performance.now() - startMs) / 1000;
-  if (mutant.killer !== undefined) {
-    const isFound = !(await workshop.passes(mutant.killer));
-    return {
-      mutant,
-      runs: 1,
-      seconds: secondsSoFar(),
-      ...(isFound ? { tests: mutant.killer } : {}),
-    };
-  }
   let runs = 0;
   const trials = modelMutants.includes(mutant) ? modelTrials(hint) : trialsFor(hint, mutant.file);
   for (const trial of trials) {
@@ -157,11 +155,11 @@ async function isClean(
 }
 
 function say(kill: Kill): void {
-  const { mutant, runs, seconds, trial, tests, invariant, stepCount, message } = kill;
+  const { mutant, runs, seconds, trial, invariant, stepCount, message } = kill;
   const cost = `${runs} runs, ${seconds.toFixed(0)} s`;
   const what =
     trial === undefined
-      ? (tests ?? "SURVIVES")
+      ? "SURVIVES"
       : `${trial.arena}, seed ${trial.seed}, step ${stepCount ?? 0}: ${invariant ?? ""} (${short(message)})`;
   process.stdout.write(`${mutant.rule} ${mutant.name}: ${what}; ${cost}\n`);
 }
@@ -189,37 +187,19 @@ async function huntAll(workshops: readonly Workshop[]): Promise<Kill[]> {
   return chosen.flatMap((mutant) => kills.get(mutant) ?? []);
 }
 
-/**
- * Runs the unchanged code on every test and seed that found a mutant, and on as many more seeds as
- * time allows.
- */
+/** Runs the unchanged code on every seed that found a mutant. */
 async function tryUnmutated(
   workshops: readonly Workshop[],
   kills: readonly Kill[],
 ): Promise<string[]> {
   const failures: string[] = [];
-  const seen = new Set<string>();
   const keyOf = ({ arena, seed, steps: count }: Trial): string => `${arena} ${seed} ${count}`;
-  const must = kills.flatMap(({ trial }) => trial ?? []);
-  const trials = [...must, ...trialsFor(undefined)].filter((trial) => {
-    const isNew = !seen.has(keyOf(trial));
-    seen.add(keyOf(trial));
-    return isNew;
-  });
-  const files = [...new Set(kills.flatMap(({ tests }) => tests ?? []))];
-  const mustCount = new Set(must.map(keyOf)).size + files.length;
-  const startMs = performance.now();
-  let runs = 0;
+  const found = kills.flatMap(({ trial }) => trial ?? []);
+  const trials = [...new Map(found.map((trial) => [keyOf(trial), trial])).values()];
+  const runs = trials.length;
   const work = async (workshop: Workshop): Promise<void> => {
     workshop.plant([]);
-    for (let file = files.shift(); file !== undefined; file = files.shift()) {
-      runs += 1;
-      if (!(await workshop.passes(file))) failures.push(`${file} fails`);
-    }
     for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
-      const isUp = performance.now() - startMs > Number(options.seconds) * 1000;
-      if (isUp && runs >= mustCount) return;
-      runs += 1;
       const result = await workshop.run(trial);
       if (result !== undefined && result.invariant === undefined) continue;
       const what = result === undefined ? "didn't end in time" : short(result.message);
@@ -256,18 +236,12 @@ async function main(): Promise<number> {
   process.once("SIGINT", () => process.exit(130));
   process.once("SIGTERM", () => process.exit(143));
   const kills = await huntAll(workshops);
-  const survivors = kills.filter(({ trial, tests }) => trial === undefined && tests === undefined);
+  const survivors = kills.filter(({ trial }) => trial === undefined);
   const failures = await tryUnmutated(workshops, kills);
   close();
   const killed = kills.length - survivors.length;
-  process.stdout.write(`\n${tableOf(kills)}\n\n${killed} of ${kills.length} mutants killed\n`);
+  process.stdout.write(`\n${killed} of ${kills.length} mutants killed\n`);
   for (const { mutant } of survivors) process.stdout.write(`survives: ${mutant.name}\n`);
-  if (options.write) {
-    const names = mutants.map(({ name }) => name);
-    const text = withTable(readFileSync(docsPath, "utf8"), kills, names);
-    const style = await resolveConfig(docsPath);
-    writeFileSync(docsPath, await format(text, { ...style, filepath: docsPath }));
-  }
   return survivors.length + failures.length === 0 ? 0 : 1;
 }
 

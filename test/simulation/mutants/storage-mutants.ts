@@ -98,15 +98,6 @@ export const storageMutants: readonly Mutant[] = [
     replace: "if (header === undefined) break;",
   },
   {
-    name: "torn-tail-left-in-place",
-    killer: "test/unit/storage/raft-log/raft-log-recovery.test.ts",
-    rule: "R-D7",
-    why: "what is left of an unfinished write is read as entries once new frames reach it",
-    file: "src/storage/raft-log/raft-log.ts",
-    find: "if (found.tornBytes > 0) await zero(active.file, this.#position, active.bytes);",
-    replace: "",
-  },
-  {
     name: "damage-taken-for-a-torn-tail",
     rule: "R-D4",
     why: "damage in the middle of the log silently drops all later entries, even acknowledged ones",

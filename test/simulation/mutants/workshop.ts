@@ -2,7 +2,7 @@
  * A copy of the project in which one mutant at a time is planted, and the process that runs seeds
  * there. The project itself is never changed.
  */
-import { fork, spawn } from "node:child_process";
+import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { writeFileSync } from "node:fs";
@@ -12,24 +12,10 @@ import { dirname, join } from "node:path";
 import type { Edit } from "./mutant.js";
 
 const root = join(import.meta.dirname, "../../..");
-const copied = [
-  "src",
-  "test",
-  "proto",
-  "docs",
-  "deploy",
-  "scripts",
-  "vitest.config.ts",
-  "tsconfig.json",
-  "package.json",
-];
+const copied = ["src", "test", "tsconfig.json", "package.json"];
 
 /** A seed that takes longer than this counts as hanging, and tells nothing. */
 const seedSecondsMax = 60;
-/**
- * A bug may make a test run forever. The tests are killed after this time, which counts as a find.
- */
-const testSecondsMax = 120;
 
 /**
  * Where a seed runs: on whole nodes (test/simulation), on cores alone (test/unit/raft/simulation.ts), or
@@ -115,26 +101,6 @@ export class Workshop {
       child.on("message", finish);
       child.on("exit", onExit);
       child.send(trial);
-    });
-  }
-
-  /** Runs a file of tests on the planted code. @returns True if they pass. */
-  async passes(file: string): Promise<boolean> {
-    const vitest = join(root, "node_modules/vitest/vitest.mjs");
-    // Vitest starts other processes, so it gets a process group that can be killed as a whole.
-    const tests = spawn(process.execPath, [vitest, "run", file, "--no-cache", "--bail=1"], {
-      cwd: this.#directory,
-      stdio: "ignore",
-      detached: true,
-    });
-    const timer = setTimeout(() => {
-      if (tests.pid !== undefined) process.kill(-tests.pid, "SIGKILL");
-    }, testSecondsMax * 1000);
-    return new Promise((resolve) => {
-      tests.once("exit", (code) => {
-        clearTimeout(timer);
-        resolve(code === 0);
-      });
     });
   }
 
