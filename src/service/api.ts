@@ -7,11 +7,15 @@
 import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
 import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import type {
+  AppendOutcome,
   CursorDescription,
   CursorMove,
   CursorRequest,
   LogDescription,
   LogSettings,
+  LogsPage,
+  LogsRequest,
+  PutLog,
 } from "../common/api/log-description.js";
 import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
@@ -90,14 +94,6 @@ export function isCommitted(answer: AppendAnswer): answer is AppendReceipt {
 export function isPatient(writeConcern: WriteConcern | undefined): boolean {
   return writeConcern === "all" || (typeof writeConcern === "number" && writeConcern > 1);
 }
-
-/** What became of an append. This is final: nothing that happens later changes it. */
-export type AppendOutcome =
-  | ({ readonly type: "applied" } & Omit<AppendReceipt, "isDuplicate">)
-  /** The append isn't in the log and never will be, even if a copy of it is still on its way. */
-  | { readonly type: "never" }
-  /** The cluster has forgotten the append: it's too old, or too many others came after it. */
-  | { readonly type: "unknown" };
 
 /**
  * `linearizable` asks the leader to confirm that a record doesn't exist; `local` uses only this
@@ -213,28 +209,7 @@ export interface LogService {
   position(): { readonly nodeName: string; readonly term: number; readonly endOffset: number };
 }
 
-export type {
-  CursorDescription,
-  CursorMove,
-  CursorRequest,
-  LogDescription,
-  LogSettings,
-} from "../common/api/log-description.js";
-
-export interface LogsRequest {
-  /** Only logs whose names start with this. */
-  readonly prefix?: string;
-  /** Only logs whose names come after this one. */
-  readonly after?: string;
-  readonly limit: number;
-}
-
-export interface LogsPage {
-  /** By name. */
-  readonly logs: readonly LogDescription[];
-  /** True if there are more after the last one. */
-  readonly hasMore: boolean;
-}
+export type * from "../common/api/log-description.js";
 
 /** Creates, finds and deletes logs. */
 export interface LogsService {
@@ -284,12 +259,6 @@ export interface CursorsService {
    * @throws ProglogError unknown-log, unknown-cursor, cursor-taken, invalid-request, no-leader.
    */
   change(request: CursorRequest, signal?: AbortSignal): Promise<CursorDescription>;
-}
-
-export interface PutLog {
-  readonly log: LogDescription;
-  /** True if there was no log with this name. */
-  readonly isNew: boolean;
 }
 
 export type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";

@@ -1,10 +1,15 @@
 /**
- * Converts descriptions and settings of logs to and from their messages, for clients and nodes. In
- * the messages, offsets, sizes and durations are bigints.
+ * Converts logs, their settings and the outcomes of appends to and from their messages. In the
+ * messages, offsets, sizes and durations are bigints.
  */
 import { ProglogError } from "../common/errors.js";
-import type { LogDescription, LogSettings } from "../common/api/log-description.js";
-import type { LogDescription as WireLog, PutLogRequest } from "../gen/log/v1/log.js";
+import type { AppendOutcome, LogDescription, LogSettings } from "../common/api/log-description.js";
+import { Outcome as WireOutcome } from "../gen/log/v1/log.js";
+import type {
+  GetOutcomeResponse,
+  LogDescription as WireLog,
+  PutLogRequest,
+} from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 
 export function logToWire(log: LogDescription): WireLog {
@@ -54,4 +59,35 @@ export function settingsFromWire({ retentionBytes, retentionMs, keys }: WireSett
     retentionMs: valueOf(retentionMs, "retention_ms"),
     ...(keys === undefined ? {} : { keys }),
   };
+}
+
+/** Converts an outcome to the answer of GetOutcome. */
+export function outcomeToWire(outcome: AppendOutcome): GetOutcomeResponse {
+  const nothing = { offset: 0n, count: 0, timestampMs: 0n };
+  switch (outcome.type) {
+    case "never":
+      return { outcome: WireOutcome.NEVER, ...nothing };
+    case "unknown":
+      return { outcome: WireOutcome.UNSPECIFIED, ...nothing };
+    case "applied": {
+      const { offset, count, timestampMs } = outcome;
+      const [at, when] = [BigInt(offset), BigInt(timestampMs)];
+      return { outcome: WireOutcome.APPLIED, offset: at, count, timestampMs: when };
+    }
+  }
+}
+
+/** Reads another node's answer to GetOutcome. An unknown value counts as `unknown`. */
+export function outcomeFromWire(wire: GetOutcomeResponse): AppendOutcome {
+  switch (wire.outcome) {
+    case WireOutcome.APPLIED: {
+      const offset = offsetFrom(wire.offset, "offset");
+      const timestampMs = offsetFrom(wire.timestampMs, "timestamp_ms");
+      return { type: "applied", offset, count: wire.count, timestampMs };
+    }
+    case WireOutcome.NEVER:
+      return { type: "never" };
+    default:
+      return { type: "unknown" };
+  }
 }

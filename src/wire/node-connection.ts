@@ -4,15 +4,18 @@
  *
  * Every call ends: with an answer, with a ProglogError, at its time limit, or when its signal
  * aborts. All calls share one connection, unless many calls are under way or were cancelled
- * (spread-calls.ts).
+ * (connection-pool.ts).
  */
 import { Metadata } from "@grpc/grpc-js";
 import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
+import type { In, Limits, Name, Out } from "../common/api/operations.js";
+import { isLocal, operations } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
+import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { holdChannel } from "./held-channel.js";
@@ -60,13 +63,9 @@ export interface CallMarks {
   readonly isForAnybody?: boolean;
 }
 
-export interface CallTerms extends CallMarks {
+export interface CallTerms extends CallMarks, Limits {
   /** A write may have been applied even if there is no answer. */
   readonly kind: "read" | "write";
-  readonly timeoutMs: number;
-  readonly signal?: AbortSignal | undefined;
-  /** The trace that the call belongs to, if it isn't that of the calling code. */
-  readonly traceparent?: string | undefined;
 }
 
 export interface UnaryMethod<Request, Response> {
@@ -89,11 +88,11 @@ export class NodeConnection {
     this.#calls = new SpreadCalls(connect, parts.clock);
   }
 
-  #metadata({ isLocal, isForwarded, isForAnybody }: CallMarks = {}): Metadata {
+  #metadata(marks: CallMarks = {}): Metadata {
     const metadata = new Metadata();
-    if (isLocal === true) metadata.set(localKey, "1");
-    if (isForwarded === true) metadata.set(forwardedKey, "1");
-    const clusterId = isForAnybody === true ? null : (this.#parts.clusterId?.() ?? null);
+    if (marks.isLocal === true) metadata.set(localKey, "1");
+    if (marks.isForwarded === true) metadata.set(forwardedKey, "1");
+    const clusterId = marks.isForAnybody === true ? null : (this.#parts.clusterId?.() ?? null);
     if (clusterId !== null) metadata.set(clusterIdKey, clusterId);
     return metadata;
   }
@@ -104,6 +103,16 @@ export class NodeConnection {
     marks?: CallMarks,
   ): Call {
     return this.#calls.start(({ client }) => begin(client, this.#metadata(marks)));
+  }
+
+  /** Runs an operation at the node. @throws ProglogError; the signal's reason. */
+  async call<N extends Name>(name: N, request: In<N>, terms: Limits & CallMarks): Promise<Out<N>> {
+    const { path, encodeRequest, decodeAnswer } = bindings[name];
+    const message = encodeRequest(request);
+    const method = { path, requestSerialize: () => message, responseDeserialize: decodeAnswer };
+    const marks = { isLocal: isLocal(request), kind: operations[name].kind };
+    const convert = await this.ask(method, request, { ...terms, ...marks });
+    return convert();
   }
 
   /** Makes a unary call. @throws ProglogError; the signal's reason. */

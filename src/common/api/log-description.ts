@@ -30,6 +30,53 @@ export interface LogDescription {
   readonly keys?: true;
 }
 
+/** Which logs to list. */
+export interface LogsRequest {
+  /** Only logs whose names start with this. */
+  readonly prefix?: string;
+  /** Only logs whose names come after this one. */
+  readonly after?: string;
+  readonly limit: number;
+}
+
+/** A page of logs. */
+export interface LogsPage {
+  /** By name. */
+  readonly logs: readonly LogDescription[];
+  /** True if there are more after the last one. */
+  readonly hasMore: boolean;
+}
+
+/** A log that was created or changed. */
+export interface PutLog {
+  readonly log: LogDescription;
+  /** True if there was no log with this name. */
+  readonly isNew: boolean;
+}
+
+/** Names an append by its producer, to ask what became of it. */
+export interface OutcomeRequest {
+  /** Number of the log. */
+  readonly log: number;
+  /** Its name. If the log with this number has another name, the call fails with `unknown-log`. */
+  readonly logName?: string | undefined;
+  /** A client sends the producer's own id. A relay sends it as the log stores it, with a prefix. */
+  readonly producer: { readonly id: string; readonly sequence: number };
+}
+
+/** What became of an append. This is final: nothing that happens later changes it. */
+export type AppendOutcome =
+  | {
+      readonly type: "applied";
+      readonly offset: number;
+      readonly count: number;
+      readonly timestampMs: number;
+    }
+  /** The append isn't in the log and never will be, even if a copy of it is still on its way. */
+  | { readonly type: "never" }
+  /** The cluster has forgotten the append: it's too old, or too many others came after it. */
+  | { readonly type: "unknown" };
+
 /** Describes a cursor, as GET /logs/{name}/cursors/{cursor} does. */
 export interface CursorDescription {
   readonly log: string;

@@ -1,0 +1,136 @@
+/**
+ * The table of unary operations: what each one takes and returns, who may call it, and where it
+ * runs. Servers, relays, gateways, clients and the simulated network all follow this table.
+ *
+ * The tables in wire/bindings.ts and service/handlers.ts have the same keys, so the compiler finds
+ * a missing row. Browsers load this file, so it must never import gRPC or a module of Node.
+ */
+import type { AddedMember } from "./cluster-change.js";
+import type { ClusterStatus, Explanation } from "./cluster-status.js";
+import type {
+  AppendOutcome,
+  CursorDescription,
+  CursorRequest,
+  LogDescription,
+  LogSettings,
+  LogsPage,
+  LogsRequest,
+  OutcomeRequest,
+  PutLog,
+} from "./log-description.js";
+
+/** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
+interface InLog {
+  readonly log: string;
+  readonly logId?: number | undefined;
+}
+
+/** With `isLocal`, the node answers from its own state, without asking other members. */
+interface View {
+  readonly isLocal?: boolean | undefined;
+}
+
+/**
+ * The request and the answer of each operation. If a request has a name in its field `log`, the
+ * caller must be allowed to use that log.
+ */
+interface Shapes {
+  findLog: [{ readonly log: string }, LogDescription];
+  listLogs: [Partial<LogsRequest>, LogsPage];
+  putLog: [{ readonly log: string; readonly settings: LogSettings }, PutLog];
+  deleteLog: [InLog, undefined];
+  findCursor: [InLog & { readonly name: string }, CursorDescription];
+  listCursors: [InLog, readonly CursorDescription[]];
+  /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
+  changeCursor: [CursorRequest, CursorDescription];
+  outcome: [OutcomeRequest, AppendOutcome];
+  status: [View, ClusterStatus];
+  explain: [View, Explanation];
+  addMember: [{ readonly rpcAddr: string }, AddedMember];
+  removeMember: [{ readonly id: string }, undefined];
+  promoteMember: [{ readonly id: string }, undefined];
+  demoteMember: [{ readonly id: string }, undefined];
+  leave: [{ readonly id: string }, undefined];
+  transferLeader: [{ readonly id?: string | undefined }, undefined];
+}
+
+/** The name of an operation. */
+export type Name = keyof Shapes;
+/** The request of an operation. */
+export type In<N extends Name> = Shapes[N][0];
+/** The answer of an operation. */
+export type Out<N extends Name> = Shapes[N][1];
+
+/** A row of the table. */
+export interface Operation<N extends Name = Name> {
+  /** The right that a caller needs (security/access.ts). */
+  readonly right: "read" | "write" | "admin" | "node";
+  /** `leader`: any other node relays the call to the leader, at most once. */
+  readonly at: "any" | "leader";
+  /** If the answer to a `write` is lost, its outcome is unknown. A `read` has no outcome. */
+  readonly kind: "read" | "write";
+  /** `never`: send the call again only if it certainly wasn't applied. */
+  readonly repeat: "safe" | "never";
+  /** True if a read may take seconds, because the node asks other members. */
+  readonly isSlow?: true;
+  /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
+  readonly waitMs?: (request: In<N>) => number;
+}
+
+const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
+const write = { right: "write", at: "leader", kind: "write", repeat: "never" } as const;
+const admin = { ...write, right: "admin" } as const;
+
+/** The rules of each operation. */
+export const operations: { readonly [N in Name]: Operation<N> } = {
+  findLog: read,
+  listLogs: read,
+  putLog: { ...admin, repeat: "safe" },
+  deleteLog: admin,
+  findCursor: read,
+  listCursors: read,
+  changeCursor: { ...write, waitMs: claimWaitMs },
+  // Asking for an outcome may decide that the append is never applied.
+  outcome: { ...read, right: "write", isSlow: true },
+  status: read,
+  explain: { ...read, isSlow: true },
+  addMember: admin,
+  removeMember: admin,
+  promoteMember: admin,
+  demoteMember: admin,
+  leave: { ...write, right: "node" },
+  transferLeader: admin,
+};
+
+/** A renewal, which has an epoch, never waits. */
+function claimWaitMs(request: CursorRequest): number {
+  return request.type === "claim" && request.epoch === undefined ? (request.waitMs ?? 0) : 0;
+}
+
+/** The names of all operations. */
+export const operationNames = Object.keys(operations) as readonly Name[];
+
+/** How long the node may hold this call on purpose; 0 for most calls. */
+export function waitMsOf<N extends Name>(name: N, request: In<N>): number {
+  return operations[name].waitMs?.(request) ?? 0;
+}
+
+/** True if the request asks for the node's own view. */
+export function isLocal(request: In<Name>): boolean {
+  return "isLocal" in request && request.isLocal === true;
+}
+
+/** How long one try of a call may take, its wait included, and a signal that ends it earlier. */
+export interface Limits {
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+  /** The trace that the call belongs to, if it isn't that of the calling code. */
+  readonly traceparent?: string | undefined;
+}
+
+/** Runs an operation. @throws ProglogError; the signal's reason. */
+export type Call<Terms = Limits> = <N extends Name>(
+  name: N,
+  request: In<N>,
+  terms: Terms,
+) => Promise<Out<N>>;

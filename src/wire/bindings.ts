@@ -1,0 +1,173 @@
+/**
+ * How each operation (common/api/operations.ts) travels over gRPC: its method, and the conversions
+ * of its request and its answer. Clients, relays and servers share these rows.
+ *
+ * Never merge or rename the methods, because nodes and clients of other releases call them. As
+ * proto3 has no null, an empty string or 0 often stands for a missing value.
+ */
+import { requireAdded } from "../common/api/cluster-change.js";
+import { parseExplanation, parseStatus } from "../common/api/cluster-status.js";
+import type { In, Name, Out } from "../common/api/operations.js";
+import { ProglogError } from "../common/errors.js";
+import { ClusterServiceService as cluster } from "../gen/cluster/v1/cluster.js";
+import { LogService as log } from "../gen/log/v1/log.js";
+import { requireAddress } from "./addresses.js";
+import {
+  cursorChangeFromWire,
+  cursorChangeToWire,
+  cursorFromWire,
+  cursorToWire,
+} from "./cursors.js";
+import {
+  logFromWire,
+  logToWire,
+  outcomeFromWire,
+  outcomeToWire,
+  settingsFromWire,
+  settingsToWire,
+} from "./logs.js";
+import { offsetFrom } from "./records.js";
+
+/**
+ * An operation as bytes. A decoder throws if the bytes are malformed. It returns a function that
+ * converts the message, and that throws a ProglogError if a value is wrong.
+ */
+export interface Binding<Request, Answer> {
+  readonly path: string;
+  readonly encodeRequest: (request: Request) => Buffer;
+  readonly decodeRequest: (wire: Buffer) => (isLocal: boolean) => Request;
+  readonly encodeAnswer: (answer: Answer) => Buffer;
+  readonly decodeAnswer: (wire: Buffer) => () => Answer;
+}
+
+/** A method of the generated code. */
+interface Method<Request, Response> {
+  readonly path: string;
+  readonly requestSerialize: (request: Request) => Buffer;
+  readonly requestDeserialize: (wire: Buffer) => Request;
+  readonly responseSerialize: (response: Response) => Buffer;
+  readonly responseDeserialize: (wire: Buffer) => Response;
+}
+
+/** Converts a value to its message, and back. */
+type Both<Value, Message, More extends unknown[] = []> = readonly [
+  (value: Value) => Message,
+  (message: Message, ...more: More) => Value,
+];
+
+function bind<Request, Answer, WireRequest, WireAnswer>(
+  method: Method<WireRequest, WireAnswer>,
+  [requestTo, requestFrom]: NoInfer<Both<Request, WireRequest, [isLocal: boolean]>>,
+  [answerTo, answerFrom]: NoInfer<Both<Answer, WireAnswer>>,
+): Binding<Request, Answer> {
+  return {
+    path: method.path,
+    encodeRequest: (request) => method.requestSerialize(requestTo(request)),
+    decodeRequest: (wire) => requestFrom.bind(undefined, method.requestDeserialize(wire)),
+    encodeAnswer: (answer) => method.responseSerialize(answerTo(answer)),
+    decodeAnswer: (wire) => answerFrom.bind(undefined, method.responseDeserialize(wire)),
+  };
+}
+
+const same = <Value>(value: Value): Value => value;
+const nothing = [() => ({}), () => undefined] as const;
+/** `isLocal` travels as metadata. */
+const view = [() => ({}), (_: unknown, isLocal: boolean) => ({ isLocal })] as const;
+const member = [same, requireId] as const;
+const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(answer) });
+
+/** The binding of each operation. */
+export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
+  findLog: bind(
+    log.getLog,
+    [(asked) => ({ name: asked.log }), ({ name }) => ({ log: name })],
+    [(found) => ({ log: logToWire(found) }), (wire) => logFromWire(wire.log)],
+  ),
+  listLogs: bind(
+    log.listLogs,
+    [({ prefix = "", after = "", limit = 0 }) => ({ prefix, after, limit }), same],
+    [
+      ({ logs, hasMore }) => ({ logs: logs.map(logToWire), hasMore }),
+      ({ logs, hasMore }) => ({ logs: logs.map(logFromWire), hasMore }),
+    ],
+  ),
+  putLog: bind(
+    log.putLog,
+    [
+      (asked) => ({ name: asked.log, ...settingsToWire(asked.settings) }),
+      (wire) => ({ log: wire.name, settings: settingsFromWire(wire) }),
+    ],
+    [
+      (put) => ({ log: logToWire(put.log), created: put.isNew }),
+      (wire) => ({ log: logFromWire(wire.log), isNew: wire.created }),
+    ],
+  ),
+  deleteLog: bind(
+    log.deleteLog,
+    [
+      (asked) => ({ name: asked.log, id: asked.logId }),
+      ({ name, id }) => ({ log: name, logId: id }),
+    ],
+    nothing,
+  ),
+  findCursor: bind(
+    log.getCursor,
+    [same, same],
+    [(found) => ({ cursor: cursorToWire(found) }), (wire) => cursorFromWire(wire.cursor)],
+  ),
+  listCursors: bind(
+    log.listCursors,
+    [same, same],
+    [(all) => ({ cursors: all.map(cursorToWire) }), (wire) => wire.cursors.map(cursorFromWire)],
+  ),
+  changeCursor: bind(
+    log.changeCursor,
+    [cursorChangeToWire, cursorChangeFromWire],
+    [(found) => ({ cursor: cursorToWire(found) }), (wire) => cursorFromWire(wire.cursor)],
+  ),
+  outcome: bind(
+    log.getOutcome,
+    [
+      ({ log: number, logName, producer: { id, sequence } }) => ({
+        ...(number !== 0 && { log: number, logName }),
+        producerId: id,
+        sequence: BigInt(sequence),
+      }),
+      ({ log: number = 0, logName, producerId, sequence }) => ({
+        log: number,
+        logName,
+        producer: { id: producerId, sequence: offsetFrom(sequence, "sequence") },
+      }),
+    ],
+    [outcomeToWire, outcomeFromWire],
+  ),
+  status: bind(cluster.getStatus, view, [asJson, ({ json }) => parseStatus(json)]),
+  explain: bind(cluster.explain, view, [asJson, ({ json }) => parseExplanation(json)]),
+  addMember: bind(
+    cluster.addMember,
+    [same, requireRpcAddr],
+    [
+      (added) => ({ member: { ...added, tags: { ...added.tags } } }),
+      (wire) => requireAdded(wire.member),
+    ],
+  ),
+  removeMember: bind(cluster.removeMember, member, nothing),
+  promoteMember: bind(cluster.promoteMember, member, nothing),
+  demoteMember: bind(cluster.demoteMember, member, nothing),
+  leave: bind(cluster.leave, member, nothing),
+  transferLeader: bind(
+    cluster.transferLeader,
+    [({ id = "" }) => ({ id }), ({ id }) => ({ id: id === "" ? undefined : id })],
+    nothing,
+  ),
+};
+
+function requireId({ id }: { readonly id: string }): { readonly id: string } {
+  if (id === "") throw new ProglogError("invalid-request", "id is missing.");
+  return { id };
+}
+
+function requireRpcAddr({ rpcAddr }: { readonly rpcAddr: string }): { readonly rpcAddr: string } {
+  requireAddress(rpcAddr, "rpc_addr");
+  return { rpcAddr };
+}
