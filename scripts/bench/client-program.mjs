@@ -25,7 +25,7 @@ const uses = {
     return waits.length;
   },
 
-  /** The loop that docs/guide/client-producing.md shows for many records. */
+  /** The loop that docs/guide/client-records.md shows for many records. */
   async produce(isOver) {
     let count = 0;
     let failure;
