@@ -1,8 +1,8 @@
 /** What proglog should reach on a machine with two processors, and whether a run has reached it. */
-import { pointNames } from "./points.js";
-import type { PointResult } from "./results.js";
-import { startNames } from "./starts.js";
-import type { Start } from "./starts.js";
+import { pointNames } from "./points/points.js";
+import type { PointResult } from "./points/results.js";
+import { startNames } from "./points/starts.js";
+import type { Start } from "./points/starts.js";
 
 export interface Outcome {
   readonly point: string;

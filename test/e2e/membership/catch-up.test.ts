@@ -11,8 +11,8 @@ import { performance } from "node:perf_hooks";
 
 import { afterEach, expect, test } from "vitest";
 
-import { Meter } from "../../../scripts/bench/load.js";
-import { RpcLoad } from "../../../scripts/bench/rpc-load.js";
+import { Meter } from "../../../scripts/bench/loads/load.js";
+import { RpcLoad } from "../../../scripts/bench/loads/rpc-load.js";
 import { Client } from "../../../src/client/client.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";

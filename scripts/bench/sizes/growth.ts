@@ -4,22 +4,22 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { Client } from "../../src/index.js";
+import { Client } from "../../../src/index.js";
 import type {
   ClusterOptions,
   NodeProcess,
   TestCluster,
-} from "../../test/support/cluster/harness.js";
-import { HttpLoad } from "./http-load.js";
-import type { Load } from "./load.js";
-import { markdownTable } from "./markdown-table.js";
-import { measureLoad } from "./measure.js";
-import type { Measured } from "./measure.js";
-import { pidsOf } from "./points.js";
-import { Rounds, takeTurns } from "./rounds.js";
-import { RpcLoad } from "./rpc-load.js";
-import { Samples } from "./samples.js";
-import { startOne, startRecords } from "./starts.js";
+} from "../../../test/support/cluster/harness.js";
+import { HttpLoad } from "../loads/http-load.js";
+import type { Load } from "../loads/load.js";
+import { markdownTable } from "../markdown-table.js";
+import { measureLoad } from "../points/measure.js";
+import type { Measured } from "../points/measure.js";
+import { pidsOf } from "../points/points.js";
+import { Rounds, takeTurns } from "../points/rounds.js";
+import { RpcLoad } from "../loads/rpc-load.js";
+import { Samples } from "../loads/samples.js";
+import { startOne, startRecords } from "../points/starts.js";
 
 const factor = 10;
 const readCount = 2000;

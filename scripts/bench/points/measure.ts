@@ -5,12 +5,12 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { runClient } from "./client-process.js";
-import type { ClientTask } from "./client-process.js";
-import { Meter } from "./load.js";
-import type { Load } from "./load.js";
-import { Samples } from "./samples.js";
-import { usageOf } from "./usage.js";
+import { runClient } from "../loads/client-process.js";
+import type { ClientTask } from "../loads/client-process.js";
+import { Meter } from "../loads/load.js";
+import type { Load } from "../loads/load.js";
+import { Samples } from "../loads/samples.js";
+import { usageOf } from "../machine/usage.js";
 
 const warmUpMs = 1_500;
 

@@ -1,9 +1,9 @@
 /** Watches the memory of three nodes while they take a given number of records. */
 import { performance } from "node:perf_hooks";
 
-import type { TestCluster } from "../../test/support/cluster/harness.js";
-import { appendRecords } from "./append-records.js";
-import { usageOf } from "./usage.js";
+import type { TestCluster } from "../../../test/support/cluster/harness.js";
+import { appendRecords } from "../loads/append-records.js";
+import { usageOf } from "../machine/usage.js";
 
 export async function watchMemory(cluster: TestCluster, records: number): Promise<object> {
   const leader = await cluster.leader();

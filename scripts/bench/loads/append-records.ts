@@ -1,5 +1,5 @@
 /** Appends a given number of records as fast as a node takes them. */
-import type { NodeProcess } from "../../test/support/cluster/harness.js";
+import type { NodeProcess } from "../../../test/support/cluster/harness.js";
 import { Meter } from "./load.js";
 import { RpcLoad } from "./rpc-load.js";
 

@@ -4,11 +4,11 @@
  */
 import { performance } from "node:perf_hooks";
 
-import { Client } from "../../src/index.js";
-import { TestCluster } from "../../test/support/cluster/harness.js";
-import type { ClusterOptions, NodeProcess } from "../../test/support/cluster/harness.js";
-import { median, until } from "../../test/support/cluster/poll.js";
-import { appendRecords } from "./append-records.js";
+import { Client } from "../../../src/index.js";
+import { TestCluster } from "../../../test/support/cluster/harness.js";
+import type { ClusterOptions, NodeProcess } from "../../../test/support/cluster/harness.js";
+import { median, until } from "../../../test/support/cluster/poll.js";
+import { appendRecords } from "../loads/append-records.js";
 import { roundCount } from "./rounds.js";
 
 export const startNames = { one: "start of one node", all: "start of all nodes" } as const;

@@ -5,14 +5,14 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { Client } from "../../src/index.js";
-import type { NodeProcess, TestCluster } from "../../test/support/cluster/harness.js";
-import { until } from "../../test/support/cluster/poll.js";
-import { Meter } from "./load.js";
-import { RpcLoad } from "./rpc-load.js";
-import type { RpcLoadOptions } from "./rpc-load.js";
-import { usageOf } from "./usage.js";
-import { roundCount } from "./rounds.js";
+import { Client } from "../../../src/index.js";
+import type { NodeProcess, TestCluster } from "../../../test/support/cluster/harness.js";
+import { until } from "../../../test/support/cluster/poll.js";
+import { Meter } from "../loads/load.js";
+import { RpcLoad } from "../loads/rpc-load.js";
+import type { RpcLoadOptions } from "../loads/rpc-load.js";
+import { usageOf } from "../machine/usage.js";
+import { roundCount } from "../points/rounds.js";
 
 const inFlight = 16_384;
 const warmUpMs = 1000;

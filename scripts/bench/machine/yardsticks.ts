@@ -9,9 +9,9 @@ import { performance } from "node:perf_hooks";
 
 import { Client, credentials } from "@grpc/grpc-js";
 
-import { channelOptions } from "../../src/wire/held-channel.js";
+import { channelOptions } from "../../../src/wire/held-channel.js";
 import { echoPath } from "./echo-server.js";
-import { Samples } from "./samples.js";
+import { Samples } from "../loads/samples.js";
 
 const blockBytes = 4096;
 const fileBytes = 1024 * 1024;

@@ -1,11 +1,11 @@
 /** The points that the benchmark measures on a cluster of three nodes. */
-import type { TestCluster } from "../../test/support/cluster/harness.js";
-import type { ClientUse } from "./client-process.js";
-import { HttpLoad } from "./http-load.js";
+import type { TestCluster } from "../../../test/support/cluster/harness.js";
+import type { ClientUse } from "../loads/client-process.js";
+import { HttpLoad } from "../loads/http-load.js";
 import { measureClient, measureLoad } from "./measure.js";
 import type { ClusterPids, Measured } from "./measure.js";
-import type { BenchOptions } from "./options.js";
-import { RpcLoad } from "./rpc-load.js";
+import type { BenchOptions } from "../options.js";
+import { RpcLoad } from "../loads/rpc-load.js";
 
 export interface Point {
   readonly name: string;

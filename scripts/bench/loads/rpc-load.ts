@@ -10,10 +10,10 @@ import { performance } from "node:perf_hooks";
 import { Client } from "@grpc/grpc-js";
 import type { ClientDuplexStream } from "@grpc/grpc-js";
 
-import { recordHeaderBytes, writeRecord } from "../../src/common/record.js";
-import { LogService, ProduceBatchResponse } from "../../src/gen/log/v1/log.js";
-import { channelOptions } from "../../src/wire/held-channel.js";
-import { rpcSecrets } from "../../test/support/cluster/secrets.js";
+import { recordHeaderBytes, writeRecord } from "../../../src/common/record.js";
+import { LogService, ProduceBatchResponse } from "../../../src/gen/log/v1/log.js";
+import { channelOptions } from "../../../src/wire/held-channel.js";
+import { rpcSecrets } from "../../../test/support/cluster/secrets.js";
 import type { Load, Meter } from "./load.js";
 
 /**

@@ -6,7 +6,7 @@
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 
-import { enlargeServerWindow, serverChannelOptions } from "../../src/rpc/server/http2-window.js";
+import { enlargeServerWindow, serverChannelOptions } from "../../../src/rpc/server/http2-window.js";
 
 export const echoPath = "/bench.Echo/Echo";
 
