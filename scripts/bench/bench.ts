@@ -10,19 +10,19 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
 import { TestCluster } from "../../test/support/cluster/harness.js";
-import { outcomesOf } from "./aims.js";
 import { etcdVersion } from "./etcd/cluster.js";
 import { growLoads, growLog, growthTable } from "./sizes/growth.js";
 import { tryLimits } from "./limits/try-limits.js";
 import { Meter } from "./loads/load.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
 import { compareLogs } from "./sizes/many-logs.js";
+import { compare, withCheckout } from "./points/against.js";
 import { measurePoints } from "./points/measure-points.js";
 import { watchMemory } from "./sizes/memory.js";
 import { readOptions } from "./options.js";
 import type { BenchOptions } from "./options.js";
 import { pointGroups } from "./points/points.js";
-import { etcdTable, outcomeTable, pointTable } from "./points/results.js";
+import { etcdTable, pointTable } from "./points/results.js";
 import { RpcLoad } from "./loads/rpc-load.js";
 import { startAll, startNames, startOne } from "./points/starts.js";
 import type { Start } from "./points/starts.js";
@@ -55,8 +55,9 @@ async function runIn(cluster: TestCluster): Promise<void> {
 async function withCluster<T>(
   within: string,
   run: (cluster: TestCluster) => Promise<T>,
+  checkout?: string,
 ): Promise<T> {
-  const cluster = await TestCluster.start({ flags: nodeFlags, within });
+  const cluster = await TestCluster.start({ flags: nodeFlags, within, checkout });
   try {
     return await run(cluster);
   } catch (error) {
@@ -91,16 +92,30 @@ async function measureAll(options: BenchOptions, say: Say): Promise<object> {
   });
   if (isWanted(startNames.one)) add(await startOne({ flags: nodeFlags, within }));
   const { points } = measured;
-  const aims = outcomesOf(points, starts);
-  for (const table of [pointTable(points), etcdTable(points), outcomeTable(aims)]) {
+  for (const table of [pointTable(points), etcdTable(points)]) {
     if (table.length > 0) say(["", ...table].join("\n"));
   }
-  return { ...measured, starts, aims };
+  return { ...measured, starts };
+}
+
+async function measureAgainst(checkout: string, options: BenchOptions, say: Say): Promise<object> {
+  const both = async (own: TestCluster, other: TestCluster): Promise<object> => {
+    await Promise.all([runIn(own), runIn(other)]);
+    const sides = { own: { cluster: own, checkout: root }, other: { cluster: other, checkout } };
+    return compare(sides, options, say);
+  };
+  return withCluster(options.within, async (own) =>
+    withCluster(options.within, async (other) => both(own, other), checkout),
+  );
 }
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isGrowth, within, measureMs } = options;
   if (options.isLimits) return tryLimits(options, say);
+  if (options.against !== undefined) {
+    const place = { wanted: options.against, root, within };
+    return withCheckout(place, async (checkout) => measureAgainst(checkout, options, say));
+  }
   if (records !== undefined) {
     return withCluster(within, async (cluster) => watchMemory(cluster, records));
   }

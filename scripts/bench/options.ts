@@ -2,9 +2,13 @@
 import { tmpdir } from "node:os";
 import { parseArgs } from "node:util";
 
+import { roundCount } from "./points/rounds.js";
+
 const help = `npm run bench -- [options]
   --json           print one JSON document instead of tables
   --peer etcd      also measure etcd, in turn with proglog
+  --against WHAT   instead, take turns with a commit, or with the built checkout in a directory
+  --rounds N       with --against: how often each side measures each point (default 5)
   --quick          measure fewer points, 2 s each
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
   --logs N         instead, compare N named logs with one
@@ -22,6 +26,8 @@ export interface BenchOptions {
   readonly isQuick: boolean;
   readonly isBuilt: boolean;
   readonly hasPeer: boolean;
+  readonly against: string | undefined;
+  readonly rounds: number;
   readonly records: number | undefined;
   readonly logs: number | undefined;
   readonly isGrowth: boolean;
@@ -39,6 +45,8 @@ export function readOptions(): BenchOptions | string {
     options: {
       json: { type: "boolean", default: false },
       peer: { type: "string" },
+      against: { type: "string" },
+      rounds: { type: "string" },
       quick: { type: "boolean", default: false },
       "no-build": { type: "boolean", default: false },
       records: { type: "string" },
@@ -61,6 +69,8 @@ export function readOptions(): BenchOptions | string {
     isQuick: values.quick,
     isBuilt: values["no-build"],
     hasPeer: values.peer !== undefined,
+    against: values.against,
+    rounds: numberOf(values.rounds) ?? roundCount,
     records: numberOf(values.records),
     logs: numberOf(values.logs),
     isGrowth: values.growth,

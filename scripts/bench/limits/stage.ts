@@ -57,7 +57,7 @@ export type Batch = Omit<BatchRequest, "id" | "count" | "timeoutMs">;
 /** Long enough for a machine that is busy with other work. */
 export const patienceMs = 300_000;
 /** Work in the background, such as indexing, has this long to show after the last answer. */
-const afterMs = 1500;
+const afterMs = 700;
 const probe = pathToFileURL(join(import.meta.dirname, "turn-probe.mjs")).href;
 
 export class Stage {

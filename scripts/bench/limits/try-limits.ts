@@ -19,14 +19,16 @@ const turnMsMax = 100;
 type Result = Measured & { readonly name: string };
 type Say = (line: string) => void;
 
-/** Sets the exit code to 1 if a turn is too long. @throws Error if a node refuses a limit. */
+/** Sets the exit code to 1 if a turn is too long, or if a node refuses a limit. */
 export async function tryLimits({ only = "", within }: BenchOptions, say: Say): Promise<object> {
   const results: Result[] = [];
   for (const { flags, limits: all } of groups) {
-    const limits = all.filter(({ name }) => name.toLowerCase().includes(only));
+    const limits = all.filter(({ name }) =>
+      only.split("|").some((text) => name.toLowerCase().includes(text)),
+    );
     if (limits.length > 0) results.push(...(await tryGroup({ flags, limits }, within, say)));
   }
-  if (results.length === 0) throw new Error(`No limit has "${only}" in its name.`);
+  if (results.length === 0) throw new Error(`No limit with "${only}" in its name was measured.`);
   const columns = [
     { title: "limit", of: ({ name }: Result) => name, isText: true },
     { title: "longest turn, ms", of: ({ turnMs }: Result) => String(turnMs) },
@@ -52,7 +54,11 @@ async function tryGroup(
     await stage.addNode();
     await stage.addNode();
     for (const limit of limits) {
-      const measured = await stage.measure(limit);
+      const measured = await stage.measure(limit).catch((error: unknown) => {
+        process.stderr.write(`${limit.name}: FAILED: ${String(error)}\n`);
+        process.exitCode = 1;
+      });
+      if (measured === undefined) continue;
       results.push({ name: limit.name, ...measured });
       say(`${limit.name}: ${measured.turnMs} ms on ${measured.node}, ${measured.openFiles} files`);
     }

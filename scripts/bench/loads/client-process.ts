@@ -9,6 +9,8 @@ export type ClientUse = "await produce" | "produce" | "consume";
 
 export interface ClientTask {
   readonly use: ClientUse;
+  /** The built checkout whose client is used, if it isn't this one. */
+  readonly checkout: string | undefined;
   /** RPC addresses of the nodes. */
   readonly servers: readonly string[];
   /** Size of each appended record's value. */

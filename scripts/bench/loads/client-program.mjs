@@ -6,10 +6,11 @@
  * once to measure it. It sends its parent a message in between, and the figures at the end.
  */
 import { performance } from "node:perf_hooks";
+import { pathToFileURL } from "node:url";
 
-import { Client } from "proglog";
-
-const { use, servers, valueBytes, recordsMax, warmUpMs, measureMs } = JSON.parse(process.argv[2]);
+const task = JSON.parse(process.argv[2]);
+const { use, checkout, servers, valueBytes, recordsMax, warmUpMs, measureMs } = task;
+const { Client } = await import(checkout ? pathToFileURL(`${checkout}/dist/index.js`) : "proglog");
 const client = await Client.connect({ servers });
 const value = new Uint8Array(valueBytes).fill(0x61);
 

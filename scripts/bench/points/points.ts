@@ -11,19 +11,9 @@ export interface Point {
   readonly name: string;
   /** How many puts into etcd are comparable with the point. */
   readonly putsInFlight?: number;
-  measure(cluster: TestCluster, measureMs: number): Promise<Measured>;
+  /** @param checkout Whose client is used. By default, that of this checkout. */
+  measure(cluster: TestCluster, measureMs: number, checkout?: string): Promise<Measured>;
 }
-
-export const pointNames = {
-  one: "gRPC 128 B × 1",
-  some: "gRPC 128 B × 64",
-  many: "gRPC 128 B × 1024",
-  most: "gRPC 128 B × 16384",
-  http: "HTTP 128 B × 64 connections",
-  awaited: "await produce() 128 B",
-  produced: "produce() 128 B",
-  consumed: "consume() 128 B",
-} as const;
 
 const httpConnections = 64;
 /** `consume` reads this many records from the start of the log, and then starts again. */
@@ -38,15 +28,15 @@ export function pointGroups({ isQuick, window, only }: BenchOptions): Point[][] 
   const groups = [
     [
       rpcPoint({ inFlight: 1, valueBytes: 128, window }),
-      clientPoint(pointNames.awaited, "await produce"),
+      clientPoint("await produce() 128 B", "await produce"),
     ],
     ...depths.map((inFlight) => [rpcPoint({ inFlight, valueBytes: 128, window })]),
     ...(isQuick ? [] : [1, ...depths]).map((inFlight) => [
       rpcPoint({ inFlight, valueBytes: 1024, window }),
     ]),
     [httpPoint()],
-    [clientPoint(pointNames.produced, "produce")],
-    [clientPoint(pointNames.consumed, "consume")],
+    [clientPoint("produce() 128 B", "produce")],
+    [clientPoint("consume() 128 B", "consume")],
   ];
   if (only === undefined) return groups;
   const names = groups.flat().map(({ name }) => name.toLowerCase());
@@ -59,7 +49,7 @@ export function pointGroups({ isQuick, window, only }: BenchOptions): Point[][] 
 
 function httpPoint(): Point {
   return {
-    name: pointNames.http,
+    name: "HTTP 128 B × 64 connections",
     measure: async (cluster, measureMs) => {
       const { httpAddr } = await cluster.leader();
       const load = new HttpLoad({ httpAddr, connections: httpConnections, valueBytes: 128 });
@@ -92,10 +82,10 @@ function rpcPoint({
 function clientPoint(name: string, use: ClientUse): Point {
   return {
     name,
-    measure: async (cluster, measureMs) => {
+    measure: async (cluster, measureMs, checkout) => {
       const servers = cluster.nodes.map(({ rpcAddr }) => rpcAddr);
       const task = { use, servers, valueBytes: 128, recordsMax: consumedMax, measureMs };
-      return measureClient(task, await pidsOf(cluster));
+      return measureClient({ ...task, checkout }, await pidsOf(cluster));
     },
   };
 }

@@ -1,5 +1,4 @@
 /** The results of a run, and the Markdown tables that show them. */
-import type { Outcome } from "../aims.js";
 import type { EtcdMeasured } from "../etcd/point.js";
 import { markdownTable } from "../markdown-table.js";
 import type { Column } from "../markdown-table.js";
@@ -52,19 +51,6 @@ const etcdColumns: readonly Column<Pair>[] = [
   { title: "etcd connections", of: ({ etcd }) => String(etcd.connections) },
 ];
 
-const outcomeColumns: readonly Column<Outcome>[] = [
-  { title: "point", of: ({ point }) => point, isText: true },
-  { title: "figure", of: ({ figure }) => figure, isText: true },
-  { title: "measured", of: ({ value }) => brief(value) },
-  {
-    title: "aim",
-    of: ({ aim }) =>
-      "atMost" in aim ? `at most ${brief(aim.atMost)}` : `at least ${brief(aim.atLeast)}`,
-    isText: true,
-  },
-  { title: "reached", of: ({ isReached }) => reachedText(isReached), isText: true },
-];
-
 export function pointTable(points: readonly PointResult[]): string[] {
   return points.length === 0 ? [] : markdownTable(pointColumns, points);
 }
@@ -73,10 +59,6 @@ export function pointTable(points: readonly PointResult[]): string[] {
 export function etcdTable(points: readonly PointResult[]): string[] {
   const pairs = points.flatMap((own) => (own.etcd === undefined ? [] : [{ own, etcd: own.etcd }]));
   return pairs.length === 0 ? [] : markdownTable(etcdColumns, pairs);
-}
-
-export function outcomeTable(outcomes: readonly Outcome[]): string[] {
-  return markdownTable(outcomeColumns, outcomes);
 }
 
 /** One line about a point, to show while the others are measured. */
@@ -89,17 +71,6 @@ function speed({ recordsPerSecond, p50Ms }: Measured): string {
   return p50Ms === undefined ? perSecond : `${perSecond}, p50 ${fixed(p50Ms, 2)} ms`;
 }
 
-function reachedText(isReached: boolean | undefined): string {
-  if (isReached === undefined) return "–";
-  return isReached ? "yes" : "no";
-}
-
 function fixed(value: number | undefined, digits: number): string {
   return value === undefined ? "–" : value.toFixed(digits);
-}
-
-/** Two decimals for small numbers, and none for large ones. */
-function brief(value: number | undefined): string {
-  if (value === undefined) return "–";
-  return value < 100 ? String(Number(value.toFixed(2))) : value.toFixed(0);
 }

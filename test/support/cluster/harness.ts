@@ -21,7 +21,6 @@ import { freePort } from "./ports.js";
 import { httpScheme, nodeVariables } from "./secrets.js";
 
 const root = join(import.meta.dirname, "../../..");
-const nodeBin = join(root, "bin", "proglog-node.js");
 
 /** How to start a node's process if it doesn't simply run on this host. */
 export interface Launch {
@@ -33,6 +32,8 @@ export interface Launch {
   /** The Node.js to run the node on. Default: the one that runs the tests. */
   readonly program?: string | undefined;
   readonly env?: Readonly<Record<string, string>>;
+  /** The built checkout whose node runs. Default: this one. */
+  readonly checkout?: string | undefined;
 }
 
 /** How a process ended. */
@@ -65,6 +66,7 @@ export class Run {
   constructor(args: readonly string[], logPath: string, launch: Launch = {}) {
     if (!existsSync(join(root, "dist"))) throw new Error("run `npm run build` first");
     const log = openSync(logPath, "a");
+    const nodeBin = join(launch.checkout ?? root, "bin", "proglog-node.js");
     const node = [launch.program ?? process.execPath, nodeBin, ...args];
     const [command = process.execPath, ...words] = [...(launch.command ?? []), ...node];
     this.#child = spawn(command, words, {
@@ -241,7 +243,7 @@ export class NodeProcess {
   }
 }
 
-export interface ClusterOptions {
+export interface ClusterOptions extends Pick<Launch, "checkout"> {
   readonly nodeCount?: number;
   /** Additional flags for every node. */
   readonly flags?: readonly string[];
@@ -264,8 +266,9 @@ export class TestCluster {
   static async start(options: ClusterOptions = {}): Promise<TestCluster> {
     const cluster = new TestCluster(options);
     try {
-      const { nodeCount = 3 } = options;
-      for (let at = 0; at < nodeCount; at += 1) (await cluster.prepare()).start();
+      const { nodeCount = 3, flags, checkout } = options;
+      const place = { launch: { checkout } };
+      for (let at = 0; at < nodeCount; at += 1) (await cluster.prepare(flags, place)).start();
       await cluster.untilVoters(nodeCount);
     } catch (error) {
       process.stderr.write(`${cluster.logs()}\n`);
