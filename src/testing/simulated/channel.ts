@@ -5,6 +5,8 @@
  * A call goes straight to the services behind the node's gRPC server, so a program gets the same
  * error codes and outcomes. Only appends go through the gRPC conversions (simulated-appends.ts).
  */
+import { requireAdded } from "../../common/api/cluster-change.js";
+import type { Call, In, Name, Out } from "../../common/api/operations.js";
 import type { NodeCore } from "../../agent/node-core.js";
 import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
 import type {
@@ -129,6 +131,33 @@ class SimulatedChannel implements NodeCalls {
       return { ...record, value: Buffer.from(record.value) };
     });
   }
+
+  readonly call: Call = async (name, request, limits) => {
+    const nothing = (): undefined => undefined;
+    const change = async (asked: ClusterChange) => this.change(asked, limits);
+    const methods: { [N in Name]: (request: In<N>) => Promise<Out<N>> } = {
+      findLog: async ({ log }) => this.findLog(log, limits),
+      listLogs: async ({ prefix = "", after = "" }) => this.listLogs({ prefix, after }, limits),
+      putLog: async ({ log, settings }) =>
+        this.#ask("write", limits, async ({ logs }) => logs.put(log, settings)),
+      deleteLog: async ({ log, logId }) =>
+        this.#ask("write", limits, async ({ logs }) => logs.delete(log, logId).then(nothing)),
+      findCursor: async (asked) => this.findCursor(asked.log, asked.name, { ...limits, ...asked }),
+      listCursors: async ({ log, logId }) => this.listCursors(log, { ...limits, logId }),
+      changeCursor: async (asked) => this.changeCursor(asked, limits),
+      outcome: async ({ log, logName, producer }) =>
+        this.#ask("read", limits, async ({ logs }) => logs.records(log, logName).outcome(producer)),
+      status: async ({ isLocal = false }) => this.clusterStatus({ ...limits, isLocal }),
+      explain: async () => this.explain(limits),
+      addMember: async ({ rpcAddr }) => change({ type: "add", rpcAddr }).then(requireAdded),
+      removeMember: async ({ id }) => change({ type: "remove", id }).then(nothing),
+      promoteMember: async ({ id }) => change({ type: "promote", id }).then(nothing),
+      demoteMember: async ({ id }) => change({ type: "demote", id }).then(nothing),
+      leave: async ({ id }) => change({ type: "leave", id }).then(nothing),
+      transferLeader: async ({ id }) => change({ type: "transfer", id }).then(nothing),
+    };
+    return methods[name](request);
+  };
 
   async findLog(name: string, limits: CallLimits): Promise<LogDescription> {
     return this.#ask("read", limits, async ({ logs }) => logs.find(name));
