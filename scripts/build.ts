@@ -1,15 +1,21 @@
 /**
- * Builds dist: the library with its types, the two commands, and the licences of what is bundled.
- * With `--bundles`, it only makes the bundles and the licences.
+ * Builds dist. With `--bundles`, it only makes the bundles and their licences.
+ *
+ *   dist/**.js                     the library, as ES modules
+ *   dist/**.d.ts, *.d.cts          its types, for `import` and for `require`
+ *   dist/commonjs                  a copy for loaders that can't `require` an ES module, as Jest
+ *   dist/bin                       the two commands, bundled
+ *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
  * Development dependencies that the code imports are bundled (ADR-0026).
+ *
+ * The build doesn't check types, so that it's quick. `npm run types` does.
  */
-import { execFileSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { basename, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, join, resolve } from "node:path";
 
 import { build } from "esbuild";
 import type { BuildOptions } from "esbuild";
@@ -21,18 +27,67 @@ interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;
 }
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = resolve(import.meta.dirname, "..");
+/** What `exports` in package.json names. tsconfig.build.json lists them too. */
 const entryPoints = ["index", "client/http", "testing/index"];
+/** The only module of the library that imports development dependencies. */
+const tracer = "src/observability/otlp-tracer.ts";
+
+const common = {
+  absWorkingDir: root,
+  platform: "node",
+  target: "node20",
+  outbase: "src",
+  logLevel: "warning",
+} satisfies BuildOptions;
+const esModules = {
+  format: "esm",
+  outdir: "dist",
+  sourcemap: true,
+  sourcesContent: false,
+} satisfies BuildOptions;
+const commonJs = {
+  format: "cjs",
+  outdir: "dist/commonjs",
+  // Jest can't run `import()` without a flag, so it becomes `require`.
+  supported: { "dynamic-import": false },
+} satisfies BuildOptions;
+
+/** Bundled CommonJS packages load Node's modules with `require`, which an ES module lacks. */
+const defineRequire = {
+  js:
+    'import { createRequire as requireFrom } from "node:module"; ' +
+    "const require = requireFrom(import.meta.url);",
+};
 
 function manifestOf(directory: string): Manifest {
   return JSON.parse(readFileSync(join(root, directory, "package.json"), "utf8")) as Manifest;
 }
 
-function compileLibrary(): void {
-  const compiler = createRequire(import.meta.url).resolve("typescript/bin/tsc");
-  const project = ["-p", "tsconfig.build.json"];
-  execFileSync(process.execPath, [compiler, ...project], { cwd: root, stdio: "inherit" });
-  // CommonJS programs look for the types in these files.
+/** Compiles each module that the entry points load, directly or not, into a file of its own. */
+async function compileLibrary(): Promise<void> {
+  const { metafile } = await build({
+    ...common,
+    ...esModules,
+    entryPoints: entryPoints.map((entry) => `src/${entry}.ts`),
+    bundle: true,
+    packages: "external",
+    sourcemap: false,
+    metafile: true,
+    write: false,
+  });
+  const modules = Object.keys(metafile.inputs).filter((path) => path !== tracer);
+  await build({ ...common, ...esModules, entryPoints: modules });
+  await build({ ...common, ...commonJs, entryPoints: modules });
+  writeFileSync(join(root, commonJs.outdir, "package.json"), '{ "type": "commonjs" }\n');
+}
+
+async function writeTypes(): Promise<void> {
+  const words = ["node_modules/typescript/bin/tsc", "--project", "tsconfig.build.json"];
+  const compiler = spawn(process.execPath, words, { cwd: root, stdio: "inherit" });
+  await once(compiler, "exit");
+  if (compiler.exitCode !== 0) throw new Error("TypeScript couldn't write the types.");
+  // CommonJS programs get the same types, so a class is one type however it's loaded.
   for (const entry of entryPoints) {
     const text = `// @ts-ignore: Node.js can load it.\nexport * from "./${basename(entry)}.js";\n`;
     writeFileSync(join(root, "dist", `${entry}.d.cts`), text);
@@ -41,28 +96,28 @@ function compileLibrary(): void {
 
 /** @returns The directories of the packages that are in the bundle. */
 async function bundle(options: BuildOptions): Promise<string[]> {
-  const { metafile } = await build({
-    ...options,
-    absWorkingDir: root,
-    bundle: true,
-    external: Object.keys(manifestOf(".").dependencies ?? {}),
-    platform: "node",
-    target: "node20",
-    format: "esm",
-    // Bundled CommonJS packages load Node's modules with `require`.
-    banner: {
-      js:
-        'import { createRequire as requireFrom } from "node:module"; ' +
-        "const require = requireFrom(import.meta.url);",
-    },
-    sourcemap: true,
-    sourcesContent: false,
-    metafile: true,
-    logLevel: "warning",
-  });
+  const external = Object.keys(manifestOf(".").dependencies ?? {});
+  const { metafile } = await build({ ...common, ...options, bundle: true, external, metafile: true });
   return Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+}
+
+async function writeBundles(): Promise<void> {
+  const packages = await Promise.all([
+    bundle({ ...esModules, entryPoints: [tracer], banner: defineRequire }),
+    bundle({ ...commonJs, entryPoints: [tracer] }),
+    bundle({
+      ...esModules,
+      entryPoints: ["src/cli/proglog-node.ts", "src/cli/proglog.ts"],
+      outbase: "src/cli",
+      outdir: "dist/bin",
+      banner: defineRequire,
+      splitting: true,
+      alias: { "string-width": "./src/cli/text-width.ts" },
+    }),
+  ]);
+  writeLicences(packages.flat());
 }
 
 /** The licence files of a package. @throws Error if it has none, because we must ship the text. */
@@ -88,20 +143,8 @@ function writeLicences(directories: readonly string[]): void {
   writeFileSync(join(root, "dist", "THIRD-PARTY-LICENSES.txt"), `${parts.join("\n\n")}\n`);
 }
 
-if (!process.argv.includes("--bundles")) {
+if (process.argv.includes("--bundles")) await writeBundles();
+else {
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  compileLibrary();
+  await Promise.all([writeTypes(), compileLibrary(), writeBundles()]);
 }
-const bundled = await Promise.all([
-  bundle({
-    entryPoints: ["src/observability/otlp-tracer.ts"],
-    outfile: "dist/observability/otlp-tracer.js",
-  }),
-  bundle({
-    entryPoints: ["src/cli/proglog-node.ts", "src/cli/proglog.ts"],
-    outdir: "dist/bin",
-    splitting: true,
-    alias: { "string-width": "./src/cli/text-width.ts" },
-  }),
-]);
-writeLicences(bundled.flat());

@@ -1,18 +1,19 @@
 /**
- * Writes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
+ * Makes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
  *
  * The build only compiles TypeScript, so the files that browsers get must be in a module. They are
  * bundled and minified, which leaves a third of the bytes. After a change in src/http/dashboard, run
- * `npx tsx scripts/dashboard.ts`; a test fails until then.
+ * `npm run gen`; a test fails until then.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 import { buildSync } from "esbuild";
 
 const root = resolve(import.meta.dirname, "..");
 const sources = join(root, "src/http/dashboard");
-const target = join(root, "src/gen/dashboard-assets.ts");
+/** The module, relative to the root of the project. */
+export const assetsPath = "src/gen/dashboard-assets.ts";
 
 /** The first line also has the file's name, and must still fit into 100 columns. */
 const lineLengthMax = 76;
@@ -82,5 +83,3 @@ export function assetsModule(): string {
   );
   return `${head}${entries.join("")}};\n`;
 }
-
-if (process.argv[1] === import.meta.filename) writeFileSync(target, assetsModule());

@@ -1,10 +1,10 @@
 /**
- * Writes src/gen/descriptors.ts, which has proto/descriptors.binpb as text. Nodes describe their gRPC
+ * Makes src/gen/descriptors.ts, which has proto/descriptors.binpb as text. Nodes describe their gRPC
  * services with it, even if they are part of a program that has no files beside it.
  *
- * `npm run gen` runs it, and scripts/check-gen.ts checks that the module is up to date.
+ * scripts/gen.ts uses it.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 
 const root = resolve(import.meta.dirname, "..");
@@ -21,8 +21,4 @@ const head = `/**
 export function descriptorsModule(): string {
   const text = readFileSync(resolve(root, "proto/descriptors.binpb")).toString("base64");
   return `${head}export const descriptors = \`\n${text.replace(/.{1,100}/g, "$&\n")}\`;\n`;
-}
-
-if (process.argv[1] === import.meta.filename) {
-  writeFileSync(resolve(root, descriptorsPath), descriptorsModule());
 }

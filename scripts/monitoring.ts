@@ -1,10 +1,10 @@
 /**
- * Writes the Grafana dashboard from the table of panels below, and copies the dashboard and the
+ * Makes the Grafana dashboard from the table of panels below, and copies the dashboard and the
  * alert rules into the Helm chart, which can only read its own files.
  *
- * `npm run gen` runs it, and scripts/check-gen.ts checks that the files are up to date.
+ * scripts/gen.ts uses it.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
@@ -274,8 +274,4 @@ export async function monitoringFiles(): Promise<ReadonlyMap<string, string>> {
     [`${chartFiles}/dashboard.json`, text],
     [`${chartFiles}/alerts.yaml`, alerts],
   ]);
-}
-
-if (process.argv[1] === import.meta.filename) {
-  for (const [path, text] of await monitoringFiles()) writeFileSync(join(root, path), text);
 }

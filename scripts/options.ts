@@ -1,10 +1,10 @@
 /**
- * Writes what follows from the option table in src/agent/options/option-table.ts: the tables in
+ * Makes what follows from the option table in src/agent/options/option-table.ts: the tables in
  * docs/reference/options.md, and the options in the schema of the Helm chart's values.
  *
- * `npm run gen` runs it, and scripts/check-gen.ts checks that the files are up to date.
+ * scripts/gen.ts uses it.
  */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
@@ -98,8 +98,4 @@ export async function optionFiles(): Promise<ReadonlyMap<string, string>> {
     return [path, await format(text, { ...(await resolveConfig(filepath)), filepath })] as const;
   });
   return new Map(await Promise.all(files));
-}
-
-if (process.argv[1] === import.meta.filename) {
-  for (const [path, text] of await optionFiles()) writeFileSync(join(root, path), text);
 }

@@ -1,0 +1,80 @@
+/**
+ * `npm run gen` brings the generated files up to date.
+ *
+ * With `--check`, it never writes into the tree. It lists the stale files, and exits with 1 if there
+ * are any.
+ */
+import { execFileSync } from "node:child_process";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, relative } from "node:path";
+
+import { assetsModule, assetsPath } from "./dashboard.js";
+import { descriptorsModule, descriptorsPath } from "./descriptors.js";
+
+/** The content of files by their path. A file without content must not exist. */
+type Files = Iterable<readonly [path: string, content: string | Buffer | undefined]>;
+
+const isCheck = process.argv.includes("--check");
+
+function filesUnder(directory: string): string[] {
+  return readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+}
+
+function buf(...words: readonly string[]): void {
+  execFileSync(process.execPath, ["node_modules/@bufbuild/buf/bin/buf", ...words], {
+    stdio: "inherit",
+  });
+}
+
+/** What buf makes of proto/: the descriptors, and the directories of src/gen. */
+function protoFiles(): Files {
+  const draft = mkdtempSync(join(tmpdir(), "proglog-gen-"));
+  try {
+    const descriptors = join(draft, "proto", "descriptors.binpb");
+    mkdirSync(dirname(descriptors));
+    buf("generate", "--output", draft);
+    buf("build", "--as-file-descriptor-set", "--exclude-source-info", "--output", descriptors);
+    const old = filesUnder("src/gen").filter((path) => dirname(path) !== join("src", "gen"));
+    return new Map<string, Buffer | undefined>([
+      ...old.map((path) => [path, undefined] as const),
+      ...filesUnder(draft).map((path) => [relative(draft, path), readFileSync(path)] as const),
+    ]);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+}
+
+function update(files: Files): void {
+  for (const [path, content] of files) {
+    const bytes = content === undefined ? undefined : Buffer.from(content);
+    if (existsSync(path) && bytes?.equals(readFileSync(path)) === true) continue;
+    if (isCheck) {
+      process.stderr.write(`${path} is stale. Run \`npm run gen\` and commit the result.\n`);
+      process.exitCode = 1;
+    } else if (bytes === undefined) rmSync(path);
+    else {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, bytes);
+    }
+  }
+}
+
+update(protoFiles());
+update([
+  [descriptorsPath, descriptorsModule()],
+  [assetsPath, assetsModule()],
+]);
+// These two import parts of src, which may need the files above.
+update(await (await import("./options.js")).optionFiles());
+update(await (await import("./monitoring.js")).monitoringFiles());
