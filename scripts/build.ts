@@ -97,7 +97,13 @@ async function writeTypes(): Promise<void> {
 /** @returns The directories of the packages that are in the bundle. */
 async function bundle(options: BuildOptions): Promise<string[]> {
   const external = Object.keys(manifestOf(".").dependencies ?? {});
-  const { metafile } = await build({ ...common, ...options, bundle: true, external, metafile: true });
+  const { metafile } = await build({
+    ...common,
+    ...options,
+    bundle: true,
+    external,
+    metafile: true,
+  });
   return Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);

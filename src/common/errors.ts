@@ -6,6 +6,7 @@
  * says whether to retry and, for a write, what happened to the write. A test compares
  * docs/reference/errors.md with the table.
  */
+import { shareClass } from "./shared-class.js";
 
 /** What happened to a failed write. The outcome of a request that writes nothing is `null`. */
 export type Outcome = "not_applied" | "unknown" | "applied";
@@ -130,6 +131,10 @@ export class ProglogError extends Error {
   readonly retryable: boolean;
   readonly fields: ErrorFields;
   readonly retryAfterMs: number | undefined;
+
+  static {
+    shareClass(this, "ProglogError");
+  }
 
   /** @param detail A sentence that a person can act on, without stacks, paths or record data. */
   constructor(code: ErrorCode, detail: string, options: ProglogErrorOptions = {}) {

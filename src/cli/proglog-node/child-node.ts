@@ -14,7 +14,7 @@ import { printableValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { environmentNameOf } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
-import { quoted } from "../shell-words.js";
+import { quoted, withVariable } from "../shell-words.js";
 
 export interface ChildNodeOptions {
   readonly name: string;
@@ -77,7 +77,8 @@ export class ChildNode {
     const own = ["--node-name", name, "--data-dir", resolve(dataDirectoryIn(directory))];
     const addresses = ["--http-addr", httpAddr, "--rpc-addr", rpcAddr];
     const words = [...options.program, "start", ...own, ...addresses, ...options.flagsAgain];
-    this.commandAgain = [...settingsIn(options.env), ...words].map(quoted).join(" ");
+    const settings = settingsIn(options.env).map(withVariable);
+    this.commandAgain = [...settings, ...words.map(quoted)].join(" ");
     const log = openSync(this.logPath, "a", 0o600);
     this.#logStart = fstatSync(log).size;
     this.#child = spawn(program, [...first, "start", ...own, ...addresses, ...options.flags], {
@@ -121,8 +122,16 @@ export class ChildNode {
     return this.#hasServed && this.#isRunning;
   }
 
-  kill(signal: "SIGTERM" | "SIGKILL"): void {
-    if (this.#isRunning) this.#child.kill(signal);
+  /** Asks the node to stop. */
+  stop(): void {
+    // On Windows, each signal ends a process at once. A node that serves obeys the closed channel.
+    const canAsk = this.#hasServed && this.#child.connected;
+    if (process.platform === "win32" && canAsk) this.#child.disconnect();
+    else if (this.#isRunning) this.#child.kill("SIGTERM");
+  }
+
+  kill(): void {
+    if (this.#isRunning) this.#child.kill("SIGKILL");
   }
 
   /**

@@ -28,7 +28,7 @@ import { formedCluster } from "./cluster-poll.js";
 import type { Formed } from "./cluster-poll.js";
 import { readFlags } from "./node-flags.js";
 import type { SplitArguments } from "./node-flags.js";
-import { quoted } from "../shell-words.js";
+import { quoted, variable } from "../shell-words.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 
@@ -121,7 +121,7 @@ export async function runCluster(
     });
   }
   void stop.forced.then(() => {
-    for (const node of nodes) node.kill("SIGKILL");
+    for (const node of nodes) node.kill();
     surroundings.exit(exitCodes.couldNotRun);
   });
   const stopping = new AbortController();
@@ -262,8 +262,9 @@ function announce(formed: Formed, cluster: LocalCluster, { print }: Surroundings
     print(`Dashboard: ${url}/ (every node has one)`);
   }
   print("Append a record, read it, and show the cluster:");
-  print(`  ${curl} -L -H 'content-type: application/json' -d '{"message":"hello"}' ${url}/Data`);
-  print(`  ${curl} '${url}/Data?offset=0'`);
+  const body = ["-H", "content-type: application/json", "-d", '{"message":"hello"}'];
+  print(`  ${curl} -L ${body.map(quoted).join(" ")} ${url}/Data`);
+  print(`  ${curl} ${quoted(`${url}/Data?offset=0`)}`);
   print(`  ${curl} ${url}/cluster`);
   print("Ctrl-C stops all nodes. The same command starts them again.");
 }
@@ -276,7 +277,7 @@ function curlFor({ options, certificates }: LocalCluster): string {
       : curlWords(certificates.client).map(quoted).join(" ");
   }
   const trust = certificates === undefined ? "" : ` --cacert ${quoted(certificates.client.ca)}`;
-  return `curl${trust} -H "authorization: Bearer $TOKEN"`;
+  return `curl${trust} -H "authorization: Bearer ${variable("TOKEN")}"`;
 }
 
 async function stopAll(
@@ -284,12 +285,12 @@ async function stopAll(
   { clock, print, complain }: Surroundings,
 ): Promise<void> {
   print("Stopping …");
-  for (const node of nodes) node.kill("SIGTERM");
+  for (const node of nodes) node.stop();
   const overdue = clock.setTimer(stopTimeoutMs, () => {
     for (const node of nodes) {
       if (!node.isRunning) continue;
       complain(`Killing ${node.name}: it took over ${String(stopTimeoutMs / 1000)} s to stop.`);
-      node.kill("SIGKILL");
+      node.kill();
     }
   });
   await Promise.all(nodes.map(async (node) => node.ended));

@@ -10,7 +10,7 @@
  * Frequent calls (write, sync, read) use Node's callbacks, because they cost less than the promises
  * of a FileHandle. Other calls use promises. Files have mode 0600 and directories 0700. An existing
  * root keeps its mode, because a mounted volume isn't ours to change. A symbolic link as the last
- * component of a path isn't followed.
+ * component of a path isn't followed. Windows has neither the modes nor this protection.
  *
  * The lock is an empty LevelDB database in `lock/` that stays open. LevelDB holds an fcntl lock on
  * its LOCK file, and the kernel releases that lock no matter how the process ends. So a lock is
@@ -24,6 +24,7 @@
 import fs from "node:fs";
 import { mkdir, open, readdir, realpath, rename, rm, stat, statfs, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { types } from "node:util";
 
 import { Level } from "level";
 
@@ -32,6 +33,7 @@ import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "./disk.js";
 import { assertDirectoryPath, assertFilePath } from "./disk-path.js";
 
+const isWindows = process.platform === "win32";
 const fileMode = 0o600;
 const directoryMode = 0o700;
 /** The kernel's limit of buffers for one writev. */
@@ -224,7 +226,7 @@ class NodeDiskFile implements DiskFile {
       done(error === null ? undefined : diskError("write", this.path, error));
     };
     const rest = this.#writeInline(position, queue);
-    if (rest instanceof Error) process.nextTick(finish, rest);
+    if (types.isNativeError(rest)) process.nextTick(finish, rest);
     else if (rest.length === 0) process.nextTick(finish, null);
     else writeBuffers(this.#descriptor, position + bytesOf(queue) - bytesOf(rest), rest, finish);
   }
@@ -428,7 +430,9 @@ export class NodeDisk implements Disk {
     assertFilePath(from);
     assertFilePath(to);
     await attempt("rename", from, async () => {
-      await rename(this.#absolute(from), this.#absolute(to));
+      const [source, target] = [this.#absolute(from), this.#absolute(to)];
+      if (isWindows) await renameOnWindows(source, target, this.rootDirectory);
+      else await rename(source, target);
     });
   }
 
@@ -534,8 +538,32 @@ async function isDirectory(absolute: string): Promise<boolean> {
   }
 }
 
+/**
+ * Windows can't replace a file that is open, but it can move it away. Unlike a plain rename, that
+ * isn't atomic: after a crash between the two steps, the old file is in the root directory.
+ */
+async function renameOnWindows(from: string, to: string, root: string): Promise<void> {
+  try {
+    await rename(from, to);
+  } catch (error) {
+    if (codeOf(error) !== "EPERM" || !fs.existsSync(to)) throw error;
+    // The name stays taken until the file's last reader closes it.
+    const aside = join(root, `replaced-${String((await stat(to, { bigint: true })).ino)}`);
+    // These calls block, to keep the time without a file at `to` short.
+    fs.renameSync(to, aside);
+    try {
+      fs.renameSync(from, to);
+    } catch (cause) {
+      fs.renameSync(aside, to);
+      throw cause;
+    }
+    await unlink(aside);
+  }
+}
+
 async function syncDirectoryAt(absolute: string): Promise<void> {
-  const handle = await open(absolute, O_RDONLY | O_DIRECTORY);
+  // Windows syncs only what is open for writing, and Linux never opens a directory for writing.
+  const handle = await open(absolute, isWindows ? O_RDWR : O_RDONLY | O_DIRECTORY);
   try {
     await handle.sync();
   } finally {
@@ -583,9 +611,9 @@ async function openOnce(directory: string): Promise<Level> {
 
 /** LevelDB has an error code only for a held lock. Other errors have only the system's message. */
 export function levelError(operation: string, path: string, error: unknown): DiskError {
-  const cause = error instanceof Error && error.cause !== undefined ? error.cause : error;
+  const cause = types.isNativeError(error) && error.cause !== undefined ? error.cause : error;
   if (codeOf(cause) === "LEVEL_LOCKED") return new DiskError("locked", operation, path, cause);
-  const words = cause instanceof Error ? cause.message : "";
+  const words = types.isNativeError(cause) ? cause.message : "";
   if (/No space left|quota exceeded/i.test(words))
     return new DiskError("full", operation, path, cause);
   if (/Permission denied|Read-only/i.test(words)) {

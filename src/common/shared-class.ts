@@ -1,0 +1,17 @@
+/**
+ * A program can hold two copies of the library: the ES modules, and the CommonJS copy for loaders
+ * such as Jest. Then each class exists twice, and `instanceof` would tell the two apart.
+ */
+
+/** Makes `instanceof kind` true for the instances of each copy that uses the same name. */
+export function shareClass(kind: { readonly prototype: object }, name: string): void {
+  const mark = Symbol.for(`proglog.${name}`);
+  Object.defineProperty(kind.prototype, mark, { value: true });
+  Object.defineProperty(kind, Symbol.hasInstance, {
+    value(this: unknown, value: unknown): boolean {
+      // A subclass inherits this method, but has only its own instances.
+      if (this !== kind) return Function.prototype[Symbol.hasInstance].call(this, value);
+      return typeof value === "object" && value !== null && mark in value;
+    },
+  });
+}
