@@ -20,7 +20,7 @@ beforeEach((context) => {
 
 /** The chart as it was released. */
 function chartOf(version: string): string {
-  return join(import.meta.dirname, "../../k8s/releases", `${version}.tgz`);
+  return join(import.meta.dirname, "releases", `${version}.tgz`);
 }
 
 async function installed(
