@@ -8,7 +8,15 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import {
+  afterEach,
+  beforeEach,
+  describe,
+  expect,
+  onTestFailed,
+  onTestFinished,
+  test,
+} from "vitest";
 
 import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { systemRandom } from "../../../src/common/system.js";
@@ -45,11 +53,10 @@ class Command {
 
   /** Waits until the cluster has formed, and returns the process ids of the nodes. */
   async untilFormed(): Promise<number[]> {
-    await until(
-      `a cluster to form; said: ${this.stdout} ${this.stderr}`,
-      async () => (this.stdout.includes("Ctrl-C stops all nodes") ? true : undefined),
-      { timeoutMs: 60_000 },
-    );
+    await until("a cluster to form", async () => {
+      if (this.stdout.includes("Ctrl-C stops all nodes")) return true;
+      throw new Error(`the command said: ${this.stdout} ${this.stderr}`);
+    });
     return [...this.stdout.matchAll(/pid (\d+)/g)].map((found) => Number(found[1]));
   }
 }
@@ -135,14 +142,22 @@ describe("a cluster on one machine", () => {
       pids = await command.untilFormed();
       const [, , third = 0] = pids;
       process.kill(third, "SIGKILL");
-      await until("the report", async () =>
-        command.stderr.includes("node-3 stopped unexpectedly (SIGKILL)") ? true : undefined,
+      // The report has two parts, which may arrive one by one.
+      const again = await until(
+        "the end of the report",
+        async () => /start node-3 again, .*:\n {2}(.+)\n/.exec(command.stderr)?.[1],
       );
+      expect(command.stderr).toContain("node-3 stopped unexpectedly (SIGKILL)");
       expect(pids.filter(isAlive)).toHaveLength(2);
 
-      const [, again = ""] = /start node-3 again, .*:\n {2}(.+)\n/.exec(command.stderr) ?? [];
       // The printed command starts with environment variables, so it needs a shell or `env`.
-      const shell = spawn("sh", ["-c", `exec env ${again}`], { cwd: tmpdir(), stdio: "ignore" });
+      const shell = spawn("sh", ["-c", `exec env ${again}`], { cwd: tmpdir() });
+      let output = "";
+      for (const stream of [shell.stdout, shell.stderr]) {
+        stream.setEncoding("utf8").on("data", (text: string) => (output += text));
+      }
+      onTestFailed(() => void process.stderr.write(`${again}\n${output.slice(-6_000)}\n`));
+      onTestFinished(() => void shell.kill("SIGKILL"));
       const ended = once(shell, "exit");
       const [, url = ""] = /node-3 +(http:\S+)/.exec(command.stdout) ?? [];
       await until("node-3 to be ready again", async () =>
