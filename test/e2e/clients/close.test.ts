@@ -1,4 +1,7 @@
-/** A client closes within two seconds in every state, and leaves no socket or timer open. */
+/**
+ * A client closes within two seconds, and leaves no socket or timer open. These are the states that
+ * need a fake node. client-close.timed.test.ts has the others.
+ */
 import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import type { AddressInfo, Server } from "node:net";
@@ -7,6 +10,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { Client } from "../../../src/client/client.js";
+import { freePort } from "../../support/cluster/ports.js";
 import { failureOf, FakeCluster, until } from "../../unit/client/grpc/fake-cluster.js";
 
 const tsx = join(import.meta.dirname, "../../../node_modules/.bin/tsx");
@@ -61,10 +65,7 @@ async function silentServer(): Promise<string> {
 
 describe("close() takes at most two seconds, and the program exits, when the client is", () => {
   test.each([
-    ["unused", []],
-    ["idle", []],
     ["in-flight", ["outcome-unknown unknown", "unavailable not_applied"]],
-    ["streaming", ["unavailable null"]],
     ["connecting", ["unavailable not_applied", "unavailable null", "unavailable null"]],
   ] as const)("%s", async (state, endings) => {
     const cluster = await FakeCluster.start(2);
@@ -74,14 +75,6 @@ describe("close() takes at most two seconds, and the program exits, when the cli
     const ending = await run(state, cluster.addresses, isInFlight ? taken : undefined);
     expect(ending).toMatchObject({ code: 0, left: [] });
     expect([...ending.endings].sort()).toEqual([...endings].sort());
-    expect(ending.closeMs).toBeLessThan(2000);
-  });
-
-  test.each(["connecting", "back-off"])("%s, without a node", async (state) => {
-    const ending = await run(state, ["127.0.0.1:1"]);
-    expect(ending).toMatchObject({ code: 0, left: [] });
-    expect(ending.endings).toHaveLength(3);
-    expect(ending.endings.filter((how) => !how.startsWith("unavailable"))).toEqual([]);
     expect(ending.closeMs).toBeLessThan(2000);
   });
 
@@ -150,11 +143,9 @@ describe("close()", () => {
 });
 
 test("a program that awaits a retry stays alive while no node is running", async () => {
-  const cluster = await FakeCluster.start(1);
-  const { address } = cluster.node(0);
-  const port = Number(address.split(":")[1]);
-  cluster.node(0).kill();
-  const running = run("idle", [address]);
+  const cluster = await FakeCluster.start(0);
+  const port = await freePort();
+  const running = run("idle", [`127.0.0.1:${port}`]);
   await new Promise((resolve) => setTimeout(resolve, 3000));
   await cluster.add("node-0", port);
   expect(await running).toMatchObject({ code: 0, left: [] });

@@ -1,55 +1,60 @@
 /**
- * Picks ports that nothing listens on, and reserves them for one test file.
+ * Hands out ports that no other test gets, even in another process or another run of the tests.
  *
- * They are below the range that the kernel uses for outgoing connections. Otherwise, a client of
+ * A process claims a block of ports by listening on the block's first port until it ends. All
+ * blocks are below the range that the kernel uses for outgoing connections. Otherwise, a client of
  * another node could take the port of a node that is restarting.
  */
 import { createServer } from "node:net";
+import type { Server } from "node:net";
 
-/** Test files that run at the same time are separate processes, so each has a range of its own. */
-const worker = Number(process.env["VITEST_POOL_ID"] ?? 1) % 4;
-const rangeLength = 3000;
-const first = 20_000 + worker * rangeLength;
-const last = first + rangeLength;
-const handedOut = new Set<number>();
+const firstPort = 20_000;
+const blockLength = 50;
+const blockCount = 250;
 
-/**
- * A port of 127.0.0.1 that was free a moment ago and that this process hasn't handed out before.
- */
+/** The ports of this process's newest block that haven't been handed out. */
+let spare: number[] = [];
+
+/** A free port of 127.0.0.1. */
 export async function freePort(): Promise<number> {
-  for (let attempt = 0; attempt < 200; attempt += 1) {
-    const port = first + Math.floor(Math.random() * (last - first));
-    if (handedOut.has(port)) continue;
-    handedOut.add(port);
-    if (await isFree(port)) return port;
-  }
-  throw new Error(`no free port found between ${first} and ${last}`);
+  return freePorts(1);
 }
 
 /** The first of `count` free ports in a row, for a command that takes a base port. */
 export async function freePorts(count: number): Promise<number> {
-  for (let attempt = 0; attempt < 200; attempt += 1) {
-    const base = first + Math.floor(Math.random() * (last - first - count));
-    const ports = Array.from({ length: count }, (_, at) => base + at);
-    if (ports.some((port) => handedOut.has(port))) continue;
+  for (let attempt = 0; attempt < 1000; attempt += 1) {
+    if (spare.length < count) await claimBlock();
+    const ports = spare.splice(0, count);
     const free = await Promise.all(ports.map(isFree));
-    if (!free.every(Boolean)) continue;
-    for (const port of ports) handedOut.add(port);
-    return base;
+    if (ports[0] !== undefined && ports.length === count && free.every(Boolean)) return ports[0];
   }
-  throw new Error(`no ${count} free ports in a row between ${first} and ${last}`);
+  throw new Error(`found no ${count} free ports in a row`);
 }
 
+/** Claims a random block, unless another process has it. */
+async function claimBlock(): Promise<void> {
+  const first = firstPort + blockLength * Math.floor(Math.random() * blockCount);
+  const claim = await listenOn(first);
+  if (claim === undefined) return;
+  claim.unref();
+  spare = Array.from({ length: blockLength - 1 }, (_, at) => first + 1 + at);
+}
+
+/** A program that isn't a test may listen anywhere. */
 async function isFree(port: number): Promise<boolean> {
+  const server = await listenOn(port);
+  if (server !== undefined) await new Promise((resolve) => server.close(resolve));
+  return server !== undefined;
+}
+
+async function listenOn(port: number): Promise<Server | undefined> {
   return new Promise((resolve) => {
-    const server = createServer();
+    const server = createServer((socket) => socket.destroy());
     server.once("error", () => {
-      resolve(false);
+      resolve(undefined);
     });
     server.listen(port, "127.0.0.1", () => {
-      server.close(() => {
-        resolve(true);
-      });
+      resolve(server);
     });
   });
 }
