@@ -10,6 +10,7 @@ import { expect } from "vitest";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, produce, readAll } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { Workload } from "../../support/cluster/workload.js";
 import { faketimeLibrary, hostTest } from "./requirements.js";
@@ -50,19 +51,6 @@ async function aheadMs(node: NodeProcess): Promise<number> {
   if (result.kind !== "acknowledged") throw new Error(result.why);
   const answer = await ask(`${node.httpUrl}/Data?offset=${result.offset}`);
   return Date.parse((answer.body as { timestamp: string }).timestamp) - before;
-}
-
-/** Moves leadership to the given node. */
-async function lead(cluster: TestCluster, node: NodeProcess): Promise<void> {
-  const leader = await cluster.leader();
-  if (leader === node) return;
-  const { members } = await leader.status();
-  const id = members.find(({ name }) => name === node.name)?.id;
-  const body = JSON.stringify({ id });
-  await ask(`${leader.httpUrl}/cluster/leader`, { method: "POST", body });
-  await until(`${node.name} to lead`, async () =>
-    (await cluster.leader()) === node ? true : undefined,
-  );
 }
 
 async function expectTimesInOrder(cluster: TestCluster): Promise<void> {
@@ -122,7 +110,7 @@ hostTest(
     try {
       await startCluster(cluster);
       const [first, second, third] = [cluster.node(0), cluster.node(1), cluster.node(2)];
-      await lead(cluster, first);
+      await handOver(cluster, first);
       await jump(cluster, first, 3_600);
       const ahead = await until("the jump to be seen", async () => {
         const ms = await aheadMs(first);
@@ -130,7 +118,7 @@ hostTest(
       });
       await jump(cluster, third, -3_600);
       for (const node of [second, third]) {
-        await lead(cluster, node);
+        await handOver(cluster, node);
         const now = await aheadMs(node);
         report(`${node.name} leads: records are ${now} ms ahead, ${ahead} before`);
         expect(now).toBeGreaterThan(hourMs - 2 * slackMs);

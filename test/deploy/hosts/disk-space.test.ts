@@ -10,8 +10,9 @@ import { describe, expect } from "vitest";
 
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, post, problemOf, produce } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
-import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { anyOf, heldBy, Workload } from "../../support/cluster/workload.js";
 import { complaints, DiskCluster } from "./disk-cluster.js";
 import { hostTest } from "./requirements.js";
 
@@ -55,12 +56,8 @@ async function expectReads(cluster: DiskCluster, held: readonly string[]): Promi
  */
 async function moveLeadership(cluster: DiskCluster): Promise<void> {
   const before = await cluster.leader();
-  const answer = await ask(`${before.httpUrl}/cluster/leader`, { method: "POST", body: "{}" });
-  expect(answer.status, answer.text).toBe(202);
-  const after = await until("another leader", async () => {
-    const now = await cluster.leader();
-    return now === before ? undefined : now;
-  });
+  const after = anyOf(cluster.awake.filter((node) => node !== before));
+  await handOver(cluster, after);
   report(`leadership went from ${before.name} to ${after.name} on full disks`);
 }
 

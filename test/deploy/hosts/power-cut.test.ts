@@ -10,9 +10,9 @@ import { performance } from "node:perf_hooks";
 
 import { expect } from "vitest";
 
-import { ask } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { report } from "../../support/cluster/poll.js";
-import { Workload } from "../../support/cluster/workload.js";
+import { anyOf, Workload } from "../../support/cluster/workload.js";
 import { DiskCluster } from "./disk-cluster.js";
 import { hostTest } from "./requirements.js";
 
@@ -123,9 +123,7 @@ async function expectLost(paths: readonly string[]): Promise<void> {
 
 /** Moves leadership, so that the power cut comes right after new votes. */
 async function moveLeadership(cluster: DiskCluster): Promise<void> {
-  const leader = await cluster.leader();
-  const answer = await ask(`${leader.httpUrl}/cluster/leader`, { method: "POST", body: "{}" });
-  expect(answer.status).toBe(202);
+  await handOver(cluster, anyOf(await cluster.followers()));
 }
 
 /**
@@ -145,7 +143,8 @@ hostTest(
   async () => {
     await DiskCluster.with({ nodeCount: 3, flags }, async (cluster) => {
       const reigns = new Reigns(cluster);
-      const workload = new Workload(cluster, valueBytes);
+      // The writers never rest, so that each cut finds writes under way.
+      const workload = new Workload(cluster, valueBytes, 0);
       let states: HardState[] = [];
       workload.start({ writers: 8, readers: 2 });
       try {

@@ -23,6 +23,7 @@ import type { SettledAppend } from "./exactly-once/workload.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, produce } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { heldBy } from "../../support/cluster/workload.js";
@@ -214,19 +215,6 @@ async function idOf(node: NodeProcess): Promise<string> {
   return member.id;
 }
 
-/** Makes a node the leader. */
-async function giveLeadership(front: Front): Promise<void> {
-  const id = await idOf(front.node);
-  await until(`${front.node.name} to lead`, async () => {
-    const leader = await cluster.leader();
-    if (leader === front.node) return true;
-    const headers = { "content-type": "application/json" };
-    const options = { method: "POST", headers, body: JSON.stringify({ id }) };
-    await ask(`${leader.httpUrl}/cluster/leader`, options);
-    return undefined;
-  });
-}
-
 test("answers stay the same on a node built only from a snapshot, as a learner and as the leader", async () => {
   // After the previous test, no node has the entries any more. The fourth node gets only their
   // effect.
@@ -250,7 +238,7 @@ test("answers stay the same on a node built only from a snapshot, as a learner a
     return true;
   });
   await cluster.untilVoters(3);
-  await giveLeadership(fourth);
+  await handOver(cluster, fourth.node);
   await expectRepeats(
     fronts.filter((front) => front !== gone),
     repeats,

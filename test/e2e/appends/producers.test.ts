@@ -13,6 +13,7 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, post, produce, readAll } from "../../support/cluster/http-client.js";
 import type { Answer, AskOptions } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 
@@ -370,14 +371,7 @@ describe("with redirects", () => {
       return true;
     });
     await cluster.untilVoters(3);
-    await until("the fourth node to lead", async () => {
-      const current = await cluster.leader();
-      if (current === fourth) return true;
-      const body = JSON.stringify({ id: idOf(fourth) });
-      const options = { method: "POST", headers: json, body };
-      await ask(`${current.httpUrl}/cluster/leader`, options);
-      return undefined;
-    });
+    await handOver(cluster, fourth);
     await expectRepeats(cluster.awake, placed);
     await expectForgotten(cluster.awake);
     await expectRepeats([fourth], placed);

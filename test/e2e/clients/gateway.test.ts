@@ -11,6 +11,7 @@ import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
 import type { AskOptions, Page } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { hangUp } from "../../support/cluster/secrets.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
@@ -56,17 +57,9 @@ async function* offsetsOf(url: string, signal: AbortSignal): AsyncGenerator<numb
 
 describe("writes", () => {
   test("reach the leader, whichever node it is, without a redirect to the client", async () => {
+    const statuses: number[] = [];
     for (const heir of cluster.nodes) {
-      const { members } = await heir.status();
-      const id = members.find(({ name }) => name === heir.name)?.id;
-      if ((await cluster.leader()) !== heir) {
-        const body = JSON.stringify({ id });
-        const answer = await ask(`${gateway.httpUrl}/cluster/leader`, { method: "POST", body });
-        expect(answer.status, answer.text).toBe(202);
-      }
-      await until(`${heir.name} to lead`, async () =>
-        (await cluster.leader()) === heir ? true : undefined,
-      );
+      statuses.push(...(await handOver(cluster, heir, gateway.httpUrl)));
       for (let count = 0; count < 20; count += 1) {
         const answer = await post(gateway.httpUrl, { message: count }, { follow: false });
         expect(answer.status, answer.text).toBe(201);
@@ -77,6 +70,7 @@ describe("writes", () => {
         expect(answer.headers.get("location")).toBe(`/Data?offset=${offset}`);
       }
     }
+    expect(statuses).toContain(202);
   });
 
   test("continue after the leader was killed, and no acknowledged record is lost", async () => {

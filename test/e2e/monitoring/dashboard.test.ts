@@ -16,6 +16,7 @@ import { contrastFaults } from "./contrast.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, post, produce, readAll } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 
@@ -105,16 +106,9 @@ describe("the dashboard", () => {
 
   test("shows a new leader without a reload, and announces it to screen readers", async () => {
     const [follower] = await cluster.followers();
-    const leader = await cluster.leader();
     if (follower === undefined) throw new Error("there is no follower");
     await open(follower);
-    const { members } = await follower.status();
-    const id = members.find(({ name }) => name === follower.name)?.id;
-    const moved = await ask(`${leader.httpUrl}/cluster/leader`, {
-      method: "POST",
-      body: JSON.stringify({ id }),
-    });
-    expect(moved.status).toBe(202);
+    await handOver(cluster, follower);
     await shows("#fact-leader", new RegExp(`^${follower.name}$`));
     await shows("#state-title", /^Healthy$/);
     await shows("#announcer", new RegExp(`${follower.name} leads`));

@@ -12,9 +12,11 @@ import { Client } from "../../../src/client/client.js";
 import { HttpClient } from "../../../src/client/http.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
-import { ask, readAll } from "../../support/cluster/http-client.js";
+import { readAll } from "../../support/cluster/http-client.js";
+import { handOver } from "../../support/cluster/members.js";
 import { briefly, report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { anyOf } from "../../support/cluster/workload.js";
 import { readersOf } from "./tails/tail-reader.js";
 import type { TailReader } from "./tails/tail-reader.js";
 
@@ -123,15 +125,9 @@ test("a loop of the HTTP client gets each record once while each node hangs in t
 
 /** Transfers leadership to another node. */
 async function transfer(): Promise<void> {
-  const { term, members } = await cluster.untilVoters(nodeCount);
+  const { term } = await cluster.untilVoters(nodeCount);
   const leader = await cluster.leader();
-  const heir = members.find(({ role }) => role === "follower");
-  const answer = await ask(`${leader.httpUrl}/cluster/leader`, {
-    method: "POST",
-    headers: { "content-type": "application/json" },
-    body: JSON.stringify({ id: heir?.id }),
-  });
-  expect(answer.status, answer.text).toBe(202);
+  await handOver(cluster, anyOf(cluster.awake.filter((node) => node !== leader)));
   await untilOther(leader, term);
 }
 

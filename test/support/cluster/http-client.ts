@@ -217,6 +217,7 @@ export interface StatusMember {
 
 /** The body of GET /cluster. */
 export interface Status {
+  readonly node: { readonly id: string };
   readonly clusterId: string;
   readonly term: number;
   readonly leader: { name: string; httpAddr: string; rpcAddr: string } | null;

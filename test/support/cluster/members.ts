@@ -8,7 +8,7 @@ import { expect } from "vitest";
 
 import { NodeProcess } from "./harness.js";
 import type { NodeOptions, TestCluster } from "./harness.js";
-import { ask } from "./http-client.js";
+import { ask, problemOf } from "./http-client.js";
 import type { Answer, Status, StatusMember } from "./http-client.js";
 import { until } from "./poll.js";
 
@@ -143,4 +143,41 @@ export function moved(
   const next = new NodeProcess({ ...place, name: node.name, directory: cluster.directory });
   cluster.nodes.splice(cluster.nodes.indexOf(node), 1, next);
   return next;
+}
+
+/**
+ * Makes a node the leader. A transfer is only promised to end within an election timeout, so this
+ * asks again after an answer that allows it. Any other answer fails the test.
+ *
+ * @param via Where to send the requests. Default: the leader.
+ * @returns The status of each answer.
+ */
+export async function handOver(
+  cluster: TestCluster,
+  heir: NodeProcess,
+  via?: string,
+): Promise<number[]> {
+  const answers: Answer[] = [];
+  const isFinal = (answer: Answer): boolean => {
+    if (answer.status === 202) return false;
+    const { code, retryable } = problemOf(answer);
+    return code !== "outcome-unknown" && !retryable;
+  };
+  await until(
+    `${heir.name} to lead`,
+    async () => {
+      const leader = await cluster.leader();
+      if (leader === heir) return true;
+      const body = JSON.stringify({ id: (await heir.status()).node.id });
+      const answer = await ask(`${via ?? leader.httpUrl}/cluster/leader`, { method: "POST", body });
+      // An earlier request may have worked meanwhile. Then this one is refused as needless.
+      if (answers.length > 0 && (await cluster.leader()) === heir && isFinal(answer)) return true;
+      answers.push(answer);
+      if (isFinal(answer)) return true;
+      throw new Error(`${answer.status} ${answer.text}`);
+    },
+    { everyMs: 100 },
+  );
+  expect(answers.filter(isFinal).map(({ text }) => text)).toEqual([]);
+  return answers.map(({ status }) => status);
 }
