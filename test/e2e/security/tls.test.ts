@@ -18,6 +18,8 @@ import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { accessContent, tokenOf } from "../../support/security/tokens.js";
 
+const unauthenticated = { code: "unauthenticated", outcome: "not_applied" };
+
 let cluster: TestCluster;
 showLogsOnFailure(() => cluster);
 
@@ -155,7 +157,7 @@ test("turns on TLS: nodes first accept it, and require it once the clients use i
   await secure.end();
   expectWhole(plain, secure);
   const stranger = new Client({ servers: cluster.nodes.map(({ rpcAddr }) => rpcAddr) });
-  await expect(stranger.produce("x")).rejects.toThrow(/requires TLS/);
+  await expect(stranger.produce("x")).rejects.toMatchObject(unauthenticated);
   await stranger.close();
 });
 
@@ -176,7 +178,7 @@ test("turns on an access file: first without enforcing it", async () => {
   await known.end();
   expectWhole(anonymous, known);
   const stranger = new Client({ servers: cluster.nodes.map(({ rpcAddr }) => rpcAddr) });
-  await expect(stranger.produce("x")).rejects.toThrow(/requires a token/);
+  await expect(stranger.produce("x")).rejects.toMatchObject(unauthenticated);
   await stranger.close();
 });
 
