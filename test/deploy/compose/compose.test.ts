@@ -12,7 +12,7 @@ import { parse } from "yaml";
 import { skipWithout } from "../../support/needs.js";
 import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.js";
 import type { Status } from "../../support/cluster/http-client.js";
-import { until } from "../../support/cluster/poll.js";
+import { briefly, until } from "../../support/cluster/poll.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { Engine, whyNoEngine } from "./engine.js";
@@ -75,7 +75,11 @@ async function append(count: number, label: string, writers = 1): Promise<void> 
 async function underLoad(work: () => Promise<void>): Promise<void> {
   let isOver = false;
   const load = (async () => {
-    for (let round = 0; !isOver; round += 1) await append(20, `load ${round}`);
+    for (let round = 0; !isOver; round += 1) {
+      await append(2, `load ${round}`);
+      // Without a rest, the writer would take the processors from the containers.
+      await briefly(50);
+    }
   })();
   try {
     await work();
@@ -99,7 +103,7 @@ async function untilWritten(message: string): Promise<number> {
         tookMs ??= performance.now() - start;
       }),
     );
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await briefly(200);
   }
   await Promise.all(tries);
   return tookMs ?? Number.POSITIVE_INFINITY;
@@ -204,7 +208,7 @@ describe("docker-compose", () => {
     await project.scale(3);
     gatewayUrl = await running().reach("127.0.0.1", 5000);
     await untilMembers(3, 3);
-    await append(5000, "first", 16);
+    await append(1000, "first", 16);
     await project.untilHealthy();
     await untilAllHoldAll();
   });

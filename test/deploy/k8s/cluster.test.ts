@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest
 import { skipWithout } from "../../support/needs.js";
 import { ask, clusterStatus } from "../../support/cluster/http-client.js";
 import type { Status } from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
+import { briefly, report, until } from "../../support/cluster/poll.js";
 import { whyNoEngine } from "../compose/engine.js";
 import { Load } from "./load.js";
 import { setName } from "./namespace.js";
@@ -194,7 +194,10 @@ test("an update keeps the quorum if a pod is lost halfway, and loses no acknowle
   });
   // The node would have stopped long before these writes end, if it only paused.
   const end = performance.now() + 4 * values.preStopSeconds * 1000;
-  while (performance.now() < end) await load.append(serviceUrl, 10);
+  while (performance.now() < end) {
+    await load.append(serviceUrl, 10);
+    await briefly(200);
+  }
   expect(await isAlive(second)).toBe(true);
   release.recover(0);
   await namespace.untilRolledOut();

@@ -12,7 +12,7 @@ import { expect } from "vitest";
 import { produce, readAll } from "../../support/cluster/http-client.js";
 import { briefly, until } from "../../support/cluster/poll.js";
 
-const restMs = 10;
+const restMs = 100;
 
 export class Load {
   readonly acknowledged = new Map<number, string>();
@@ -31,7 +31,10 @@ export class Load {
     this.#lastAt = performance.now();
     this.longestGapMs = 0;
     this.#loops = Array.from({ length: writerCount }, async () => {
-      while (!this.#isOver) await this.#append(url);
+      while (!this.#isOver) {
+        await this.#append(url);
+        await briefly(restMs);
+      }
     });
   }
 
@@ -84,7 +87,6 @@ export class Load {
       this.longestGapMs = Math.max(this.longestGapMs, now - this.#lastAt);
       this.#lastAt = now;
       this.acknowledged.set(result.offset, message);
-      await briefly(restMs);
       return;
     }
     if (result.kind === "rejected") this.#refused.add(message);

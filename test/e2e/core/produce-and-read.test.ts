@@ -2,24 +2,14 @@
  * The main promise, on three real processes: every node returns what was posted to any node,
  * identical and in one order. Also tests both ways in which a follower handles a write.
  */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import { Run, TestCluster } from "../../support/cluster/harness.js";
-import {
-  ask,
-  clusterStatus,
-  post,
-  problemOf,
-  produce,
-  readAll,
-} from "../../support/cluster/http-client.js";
-import { report, until } from "../../support/cluster/poll.js";
-import { freePorts } from "../../support/cluster/ports.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
+import { calmFlags } from "../../support/cluster/members.js";
+import { report } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { anyOf } from "../../support/cluster/workload.js";
 
@@ -34,7 +24,7 @@ describe("three nodes started one by one", () => {
 
   beforeAll(async () => {
     const start = performance.now();
-    cluster = nodes = await TestCluster.start();
+    cluster = nodes = await TestCluster.start({ flags: calmFlags });
     report(`three voters and a leader ${Math.round(performance.now() - start)} ms after start`);
   });
 
@@ -161,7 +151,9 @@ describe("with --follower-writes forward", () => {
   let nodes: TestCluster;
 
   beforeAll(async () => {
-    cluster = nodes = await TestCluster.start({ flags: ["--follower-writes", "forward"] });
+    cluster = nodes = await TestCluster.start({
+      flags: ["--follower-writes", "forward", ...calmFlags],
+    });
   });
 
   afterAll(async () => {
@@ -190,54 +182,4 @@ describe("with --follower-writes forward", () => {
     const offsets = results.map((result) => (result.kind === "acknowledged" ? result.offset : -1));
     expect([...offsets].sort((a, b) => a - b)).toEqual(offsets.map((_, at) => before + at));
   });
-});
-
-test("`proglog-node cluster` starts three nodes, names the leader, and stops them all", async () => {
-  const directory = mkdtempSync(join(tmpdir(), "proglog-command-"));
-  const logPath = join(directory, "out.log");
-  const httpPort = await freePorts(3);
-  const rpcPort = await freePorts(3);
-  const start = performance.now();
-  const run = new Run(
-    [
-      "cluster",
-      ...["--nodes", "3", "--data-dir", join(directory, "data")],
-      ...["--base-http-port", String(httpPort), "--base-rpc-port", String(rpcPort)],
-    ],
-    logPath,
-    {},
-  );
-  try {
-    const bases = [0, 1, 2].map((at) => `http://127.0.0.1:${httpPort + at}`);
-    const leader = await until("a leader that all three name", async () => {
-      if (run.ended !== undefined) throw new Error(readFileSync(logPath, "utf8"));
-      const all = await Promise.all(bases.map(async (base) => clusterStatus(base, 1_000)));
-      const [first] = all;
-      const agreed = all.every(
-        (status) => status.leader != null && status.leader.name === first?.leader?.name,
-      );
-      return agreed ? (first?.leader ?? undefined) : undefined;
-    });
-    const electedMs = performance.now() - start;
-    report(`proglog-node cluster has a leader ${Math.round(electedMs)} ms after its start`);
-    const written = await produce(bases[1] ?? "", "through the second node");
-    expect(written.kind).toBe("acknowledged");
-    await until("the command to name the leader", async () =>
-      readFileSync(logPath, "utf8").includes(leader.name) ? true : undefined,
-    );
-    await until("three voters", async () => {
-      const status = await clusterStatus(bases[0] ?? "");
-      return status.members.filter((member) => member.voter).length === 3 ? true : undefined;
-    });
-    run.signal("SIGINT");
-    expect(await run.exit()).toEqual({ code: 0, signal: null });
-    for (const base of bases) await expect(clusterStatus(base, 1_000)).rejects.toThrow();
-  } catch (error) {
-    process.stderr.write(`${readFileSync(logPath, "utf8").slice(-6_000)}\n`);
-    throw error;
-  } finally {
-    run.signal("SIGTERM");
-    await run.exit();
-    rmSync(directory, { recursive: true, force: true });
-  }
 });

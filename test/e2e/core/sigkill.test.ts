@@ -40,7 +40,8 @@ async function victims(round: number): Promise<NodeProcess[]> {
 test(
   `keeps every acknowledged record over ${rounds} rounds of SIGKILL under 8 writers`,
   async () => {
-    const workload = new Workload(cluster);
+    // The writers never rest, so that each kill finds writes under way.
+    const workload = new Workload(cluster, 0, 0);
     workload.start({ writers: 8, readers: 2 });
     try {
       for (let round = 0; round < rounds; round += 1) {

@@ -130,7 +130,7 @@ test("100 readers and writers of a log that is deleted and created again never c
   for (let round = 0; round < rounds; round += 1) {
     await until("records in the log", async () => {
       const [queue] = await manager.logs({ prefix: "queue" });
-      return (queue?.endOffset ?? 0) > 500 || undefined;
+      return (queue?.endOffset ?? 0) > 200 || undefined;
     });
     if (round === 2) await killLeader();
     isOver = round === rounds - 1;

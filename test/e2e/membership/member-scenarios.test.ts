@@ -151,14 +151,12 @@ describe("an addition", () => {
     if (bound === null || typeof bound === "string")
       throw new Error("the server must listen on a port");
     const before = await cluster.untilVoters(3);
-    const times: number[] = [];
-    for (const port of [await freePort(), bound.port]) {
-      for (const node of cluster.nodes) {
-        const answer = await addMember(node, `127.0.0.1:${port}`);
-        expectProblem(answer, "member-unreachable");
-        times.push(answer.elapsedMs);
-      }
-    }
+    const asked = [await freePort(), bound.port].flatMap((port) =>
+      cluster.nodes.map(async (node) => addMember(node, `127.0.0.1:${port}`)),
+    );
+    const answers = await Promise.all(asked);
+    for (const answer of answers) expectProblem(answer, "member-unreachable");
+    const times = answers.map(({ elapsedMs }) => elapsedMs);
     // Ten election timeouts.
     expect(median(times)).toBeLessThan(6_000);
     const after = await cluster.untilVoters(3);

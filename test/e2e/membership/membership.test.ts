@@ -10,6 +10,7 @@ import { Run, TestCluster } from "../../support/cluster/harness.js";
 import type { Exit } from "../../support/cluster/harness.js";
 import { produce } from "../../support/cluster/http-client.js";
 import type { StatusMember } from "../../support/cluster/http-client.js";
+import { calmFlags } from "../../support/cluster/members.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
@@ -20,7 +21,7 @@ const scratch = mkdtempSync(join(tmpdir(), "proglog-starts-"));
 showLogsOnFailure(() => cluster);
 
 beforeAll(async () => {
-  cluster = await TestCluster.start();
+  cluster = await TestCluster.start({ flags: calmFlags });
 });
 
 afterAll(async () => {

@@ -32,9 +32,10 @@ export class Workload {
 
   /**
    * @param valueBytes Minimum length of each value.
-   * @param restMs How long a writer pauses after each acknowledgement.
+   * @param restMs How long a writer pauses after each acknowledgement. Writers that never pause
+   *   take all processors from the nodes and from other tests.
    */
-  constructor(cluster: TestCluster, valueBytes = 0, restMs = 0) {
+  constructor(cluster: TestCluster, valueBytes = 0, restMs = 10) {
     this.#cluster = cluster;
     this.#valueBytes = valueBytes;
     this.#restMs = restMs;

@@ -17,6 +17,7 @@ import { Client } from "../../../src/client/client.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";
+import { calmFlags } from "../../support/cluster/members.js";
 import { briefly, report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { ResidentPeak } from "../readers/tails/resident.js";
@@ -151,7 +152,7 @@ async function endOf(node: NodeProcess): Promise<number> {
 test.skipIf(!isLinux)(
   "a node that is far behind catches up at little cost to the others",
   async () => {
-    const behind = await started(flags);
+    const behind = await started([...flags, ...calmFlags]);
     const leader = await cluster.leader();
     behind.start();
     // A node that doesn't know the other members yet could only ask the leader.
