@@ -3,12 +3,14 @@
  *
  * `npm test` runs what guards the log: `unit`, `simulation` and `core` (real processes under load
  * and kills). `npm run test:all` goes on with `e2e` (each feature on real processes), `timed` (files
- * that measure, one at a time) and, as root, `hosts`, `compose` and `k8s`.
+ * that measure, one at a time), `soak` (a minute of faults) and, as root, `hosts`, `compose`,
+ * `k8s` and `windows` (under Wine).
  */
 import { defineConfig } from "vitest/config";
 import { BaseSequencer } from "vitest/node";
 import type { TestSpecification } from "vitest/node";
 
+import { memoryDirectory } from "./test/support/memory-directory.js";
 import { nodeVersions } from "./test/support/node-releases.js";
 
 /** The tests are made for machines with two processors. */
@@ -23,18 +25,17 @@ const longTests = [
   "raft-log/raft-log-schedule",
   "membership/member-scenarios",
   "membership/member-churn",
-  "membership/catch-up",
   "clients/gateway",
   "e2e/monitoring/dashboard",
   "package/package",
   "commands/cluster",
   "e2e/commands/proglog",
   "package/node-releases",
-  "package/client-package",
   "k8s/cluster",
   "k8s/security",
-  "k8s/documents",
   "compose/compose",
+  "windows/windows",
+  "k8s/documents",
   "hosts/disk-faults",
   "hosts/partitions",
   "hosts/disk-space",
@@ -63,7 +64,7 @@ interface Suite {
   readonly workers?: 1 | 3;
   /** A process runs many files, which saves a third of the time of short ones. */
   readonly sharesProcesses?: boolean;
-  /** Variables for the tests. */
+  /** Variables for the tests; by default, `inMemory`. */
   readonly env?: Readonly<Record<string, string>>;
   /** A file that provides what the files of the suite share. */
   readonly setup?: string;
@@ -81,15 +82,27 @@ const clusterVariables = {
   PROGLOG_TEST_NODES: process.env["PROGLOG_TEST_NODES"] ?? (hasRegistry ? nodeVersions.join() : ""),
 };
 
+/** `core`, `soak` and `hosts` write to a real disk. The other suites keep their files in memory. */
+const memory = memoryDirectory();
+const inMemory = memory === undefined ? {} : { TMPDIR: memory };
+
 const suites: Readonly<Record<string, Suite>> = {
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
   simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000 },
+  soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
   core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
   e2e: { group: 2, files: ["e2e/**/*"], timeoutMs: 180_000, workers: 3, sharesProcesses: true },
-  hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000 },
+  hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
-  compose: { group: 4, files: ["deploy/compose/*"], timeoutMs: 300_000 },
-  k8s: { group: 4, files: ["deploy/k8s/*"], timeoutMs: 300_000, setup: "test/deploy/k8s/setup.ts" },
+  compose: { group: 5, files: ["deploy/compose/*"], timeoutMs: 300_000, workers: 3 },
+  k8s: {
+    group: 5,
+    files: ["deploy/k8s/*"],
+    timeoutMs: 300_000,
+    workers: 3,
+    setup: "test/deploy/k8s/setup.ts",
+  },
+  windows: { group: 5, files: ["deploy/windows/*"], timeoutMs: 300_000, workers: 3 },
   unit: { group: 0, files: ["**/*"], timeoutMs: 30_000, sharesProcesses: true },
 };
 
@@ -113,7 +126,7 @@ export default defineConfig({
         isolate: suite.sharesProcesses !== true,
         testTimeout: suite.timeoutMs,
         hookTimeout: suite.timeoutMs,
-        env: suite.env ?? {},
+        env: suite.env ?? inMemory,
         globalSetup: suite.setup ?? [],
         sequence: { groupOrder: suite.group },
       },

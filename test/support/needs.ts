@@ -17,6 +17,7 @@ export const needs = {
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",
   registry: "a package registry",
+  wine: "Wine, binutils, and root for a network namespace",
   "small disk": "a disk with less free space than the largest limit",
 } as const;
 

@@ -19,14 +19,15 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 
-import { nodeRelease } from "../../support/node-releases.js";
+import { nodeRelease, nodeVersions } from "../../support/node-releases.js";
 import type { Engine } from "./engine.js";
 import { findTool, tell } from "./engine.js";
 
 const repository = join(import.meta.dirname, "../../..");
 const dockerfile = readFileSync(join(repository, "deploy", "Dockerfile"), "utf8");
-const [, baseImage = "", baseVersion = ""] =
+const [, baseImage = "", baseLine = ""] =
   /^ARG NODE_IMAGE=(node:(\d+)\S*)$/m.exec(dockerfile) ?? [];
+const baseVersion = nodeVersions.find((version) => version.startsWith(`${baseLine}.`)) ?? baseLine;
 const packageImage = "proglog-package";
 
 /** Builds the image `proglog`. */

@@ -206,7 +206,8 @@ describe("the index of documents", () => {
 describe("the workflow", () => {
   test("tests with the command that the README names", () => {
     const command = "npm ci && npm test";
-    expect(read(".ci/run")).toContain(command);
+    // It installs once, and checks the types between the two halves of the command.
+    expect(read(".ci/run")).toMatch(/^ *npm ci$[^]*^tested "npm test"$/m);
     if (existsSync(join(root, "README.md"))) expect(read("README.md")).toContain(command);
   });
 });
