@@ -88,7 +88,7 @@ const inMemory = memory === undefined ? {} : { TMPDIR: memory };
 
 const suites: Readonly<Record<string, Suite>> = {
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
-  simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000 },
+  simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
   soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
   core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
   e2e: { group: 2, files: ["e2e/**/*"], timeoutMs: 180_000, workers: 3, sharesProcesses: true },
@@ -103,7 +103,7 @@ const suites: Readonly<Record<string, Suite>> = {
     setup: "test/deploy/k8s/setup.ts",
   },
   windows: { group: 5, files: ["deploy/windows/*"], timeoutMs: 300_000, workers: 3 },
-  unit: { group: 0, files: ["**/*"], timeoutMs: 30_000, sharesProcesses: true },
+  unit: { group: 0, files: ["**/*"], timeoutMs: 30_000, workers: 3, sharesProcesses: true },
 };
 
 function patternsOf({ files }: Suite): string[] {
