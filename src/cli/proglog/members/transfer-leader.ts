@@ -41,8 +41,16 @@ async function transfer(
   const options = { timeoutMs, signal: stopping };
   const { members, leader: former } = await client.cluster.status(options);
   const id = called === undefined ? undefined : memberNamed(members, called).id;
-  await client.cluster.transferLeader(id, options);
-  const leader = await newLeader(session, former?.id);
+  let unconfirmed: ProglogError | undefined;
+  try {
+    await client.cluster.transferLeader(id, options);
+  } catch (error) {
+    // A busy member may need more than an election timeout to take over.
+    if (!(error instanceof ProglogError) || error.code !== "outcome-unknown") throw error;
+    unconfirmed = error;
+  }
+  const leader = await newLeader(session, former?.id, unconfirmed);
+  if (unconfirmed !== undefined && id !== undefined && leader.id !== id) throw unconfirmed;
   const { name, id: leaderId } = leader;
   await output.line(isJsonPrinted ? JSON.stringify({ leader }) : `${name} leads (${leaderId})`);
   return exitCodes.done;
@@ -51,9 +59,13 @@ async function transfer(
 /**
  * Waits until a node names the new leader. That happens shortly after the transfer.
  *
- * @throws ProglogError
+ * @throws ProglogError `unconfirmed`, if it's given and no new leader is named in time.
  */
-async function newLeader(session: Session, formerId: string | undefined): Promise<LeaderHint> {
+async function newLeader(
+  session: Session,
+  formerId: string | undefined,
+  unconfirmed: ProglogError | undefined,
+): Promise<LeaderHint> {
   const { client, clock, stopping, timeoutMs } = session;
   const deadlineMs = clock.now() + timeoutMs;
   while (clock.now() < deadlineMs) {
@@ -63,5 +75,5 @@ async function newLeader(session: Session, formerId: string | undefined): Promis
     await sleep(clock, pollMs, stopping);
   }
   const detail = "The leader has handed over, but no node has named the new leader in time.";
-  throw new ProglogError("outcome-unknown", detail);
+  throw unconfirmed ?? new ProglogError("outcome-unknown", detail);
 }

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
+import { ProglogError } from "../../../../src/common/errors.js";
 import { runWith } from "./run-with.js";
 
 type Call = readonly [name: string, ...given: unknown[]];
@@ -94,4 +95,19 @@ test.each([
   expect(calls).toEqual([]);
   expect(code).toBe(exitCodes.couldNot);
   expect(complaints).toEqual([expect.stringContaining(complaint)]);
+});
+
+test.each([
+  ["the member takes over late", "b2", exitCodes.done],
+  ["another member takes over", "c3", exitCodes.outcomeUnknown],
+  ["the leader stays", "a1", exitCodes.outcomeUnknown],
+])("transfer-leader looks who leads after an unknown outcome: %s", async (_, id, code) => {
+  const leaders = ["a1", "a1"];
+  const cluster = {
+    status: async () => ({ members, leader: { id: leaders.shift() ?? id } }),
+    transferLeader: async () => Promise.reject(new ProglogError("outcome-unknown", "Not yet.")),
+  };
+  const timeout = id === "a1" ? "200ms" : "20s";
+  const ended = await runWith({ cluster }, ["transfer-leader", "b2", "--timeout", timeout]);
+  expect(ended.code).toBe(code);
 });
