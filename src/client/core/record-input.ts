@@ -4,11 +4,16 @@
  * This file must not use Node's modules or types, because the client for browsers uses it too.
  */
 import { ProglogError } from "../../common/errors.js";
+import { shareClass } from "../../common/shared-class.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {
   /** The JSON text. */
   readonly text: string;
+
+  static {
+    shareClass(this, "JsonValue");
+  }
 
   constructor(text: string) {
     this.text = text;
