@@ -17,6 +17,7 @@ import { refuseUnknownOptions } from "../client/core/known-options.js";
 import { sleep } from "../common/clock.js";
 import { shownValue } from "../common/shown-value.js";
 import { systemClock } from "../common/system.js";
+import { shareClass } from "../common/shared-class.js";
 import { SeededRandom } from "./seeded-random.js";
 import { SimulatedNetwork, goodLink } from "./simulated/network.js";
 import { TestClient } from "./test-client.js";
@@ -72,6 +73,10 @@ export interface UntilOptions {
 /** Thrown for wrong use of a simulated cluster, and if a condition isn't met in time. */
 export class TestClusterError extends Error {
   override readonly name = "TestClusterError";
+
+  static {
+    shareClass(this, "TestClusterError");
+  }
 }
 
 const kibibyte = 1024;
