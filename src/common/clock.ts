@@ -21,11 +21,32 @@ export interface Clock {
   wallNow(): number;
   /** Calls `fire` once, after at least `delayMs`. The timer doesn't keep the process alive. */
   setTimer(delayMs: number, fire: () => void): Timer;
+  /** See `setRoutineTimer`. Only a simulated clock has this. */
+  setRoutineTimer?(delayMs: number, fire: () => void): Timer;
   /**
    * Calls `run` after this turn of the event loop has handled its I/O, so that messages that arrive
    * together are handled together.
    */
   defer(run: () => void): void;
+}
+
+/** The real event loop, as a simulation in a test needs it. */
+export interface EventLoop {
+  /** Calls `run` in the next turn, so real timers and I/O can come first. */
+  nextTurn(run: () => void): void;
+  /** Calls `run` after all promise callbacks, but before any real timer or I/O. */
+  thisTurn(run: () => void): void;
+  /** Sets a real timer that keeps the process alive. */
+  setTimer(delayMs: number, fire: () => void): Timer;
+}
+
+/**
+ * Sets the timer for a heartbeat, or for a regular check that finds nothing while the cluster is
+ * healthy. While a test's cluster rests, these timers run slower, all by the same factor (see
+ * testing/rest.ts). Never use this for a time that a program has chosen, such as a lease.
+ */
+export function setRoutineTimer(clock: Clock, delayMs: number, fire: () => void): Timer {
+  return clock.setRoutineTimer?.(delayMs, fire) ?? clock.setTimer(delayMs, fire);
 }
 
 /** Waits for `delayMs`. If the signal aborts first, rejects with the signal's reason. */

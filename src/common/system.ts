@@ -4,8 +4,10 @@
  */
 import { randomUUID } from "node:crypto";
 import { performance } from "node:perf_hooks";
+import { nextTick } from "node:process";
+import { clearTimeout as clearReal, setTimeout as setReal } from "node:timers";
 
-import type { Clock } from "./clock.js";
+import type { Clock, EventLoop } from "./clock.js";
 import type { Random } from "./random.js";
 
 export const systemClock: Clock = {
@@ -22,6 +24,25 @@ export const systemClock: Clock = {
   },
   defer(run) {
     setImmediate(run);
+  },
+};
+
+/** A test may replace these functions later with fake timers. */
+const real = { nextTick, setTimeout: setReal, clearTimeout: clearReal };
+const resolved = Promise.resolve();
+
+/** Calls `run` when the queue of promise callbacks is empty. */
+function afterPromises(run: () => void): void {
+  void resolved.then(() => real.nextTick(run));
+}
+
+export const systemEventLoop: EventLoop = {
+  nextTurn: (run) => systemClock.defer(run),
+  // The first round lets the callbacks of `process.nextTick` run, with their promises.
+  thisTurn: (run) => afterPromises(() => afterPromises(run)),
+  setTimer(delayMs, fire) {
+    const timer = real.setTimeout(fire, delayMs);
+    return { cancel: () => real.clearTimeout(timer) };
   },
 };
 

@@ -7,6 +7,7 @@
  * leader heard doesn't count, and a new member gets the same time to make contact. If this node's
  * process is suspended, the time starts from zero for all members when the process resumes.
  */
+import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Logger } from "../observability/logger.js";
@@ -56,7 +57,7 @@ export class Autopilot {
   }
 
   start(): void {
-    this.#timer = this.#parts.clock.setTimer(this.#parts.intervalMs, () => {
+    this.#timer = setRoutineTimer(this.#parts.clock, this.#parts.intervalMs, () => {
       void this.#look().finally(() => {
         if (!this.#isStopped) this.start();
       });

@@ -7,6 +7,7 @@
  * until its own log names members.
  */
 import { assert } from "../common/assert.js";
+import { setRoutineTimer } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
@@ -325,7 +326,7 @@ export class OwnMembership {
           else logger.debug({ error: message }, "address-not-updated");
         })
         .finally(() => {
-          clock.setTimer(membershipCheckMs, run);
+          setRoutineTimer(clock, membershipCheckMs, run);
         });
     };
     run();

@@ -5,6 +5,7 @@
  * An index is built in the background, and never delays an append. An index that nobody uses takes
  * no memory.
  */
+import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { RecordBatch } from "../common/record.js";
@@ -77,7 +78,7 @@ export class KeyIndexes {
 
   #lookLater(): void {
     if (this.#isClosed) return;
-    this.#timer = this.#parts.clock.setTimer(lookMs, () => {
+    this.#timer = setRoutineTimer(this.#parts.clock, lookMs, () => {
       this.#looking = this.#look()
         .catch((error: unknown) => {
           this.#warn(error);

@@ -8,6 +8,7 @@
  * A failed disk or a broken invariant ends the loop permanently (`failed`). After that, the loop
  * doesn't send or acknowledge anything, and the outcome of pending appends is unknown.
  */
+import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Applied, StateMachine } from "../machine/state-machine.js";
@@ -198,7 +199,7 @@ export class ReplicaLoop {
     this.followConfiguration();
     const tick = (): void => {
       if (this.#isStopped) return;
-      this.#timer = clock.setTimer(options.tickMs, tick);
+      this.#timer = setRoutineTimer(clock, options.tickMs, tick);
       this.dispatch({ type: "tick" });
       this.#outbox.tick();
       this.proposals.expire();
@@ -206,7 +207,7 @@ export class ReplicaLoop {
       this.copies.expire();
       if (this.addresses.isOutdated) this.followConfiguration();
     };
-    this.#timer = clock.setTimer(options.tickMs, tick);
+    this.#timer = setRoutineTimer(clock, options.tickMs, tick);
     this.diskWatch.start();
     this.clockWatch.start();
   }

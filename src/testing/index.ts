@@ -8,4 +8,5 @@
 export { TestCluster, TestClusterError } from "./test-cluster.js";
 export type { NetworkConditions, TestClusterOptions, UntilOptions } from "./test-cluster.js";
 export type { TestClient, TestClientOptions } from "./test-client.js";
+export type { TestClock } from "./test-clock.js";
 export type { CrashOptions, TestNode, TestNodeState, TestNodeStatus } from "./test-node.js";

@@ -4,33 +4,28 @@
  * The next event runs only after all promise callbacks of the previous event, so a simulation run
  * depends only on what was scheduled. Events with the same time run in the order in which they were
  * scheduled. This file knows nothing about nodes. An event may belong to a process. That process
- * may be paused or gone when the event is due (see simulated-process.ts).
+ * may be paused or gone when the event is due (see simulated/process.ts).
+ *
+ * Routine events, such as heartbeats, have a timeline of their own. It runs with virtual time,
+ * unless `slowdown` holds it back. All other events are always on time.
  */
 import { assert } from "../common/assert.js";
+import { EventQueue } from "./event-queue.js";
+import type { EventOwner, SimulatedEvent } from "./event-queue.js";
 
-/** The owner of an event. */
-export interface EventOwner {
-  /** If true, the owner's events are dropped. */
-  readonly isGone: boolean;
-  /** If true, the owner's events are passed to `withhold` instead of being run. */
-  readonly isPaused: boolean;
-  withhold(event: SimulatedEvent): void;
-}
-
-export interface SimulatedEvent {
-  atMs: number;
-  readonly sequence: number;
-  readonly run: () => void;
-  readonly owner: EventOwner | undefined;
-  isCancelled: boolean;
-}
+export type { EventOwner, SimulatedEvent };
 
 /** Drives a run: calls the function after all microtasks, as `setImmediate` does. */
 export type AfterMicrotasks = (run: () => void) => void;
 
 export class Simulation {
+  /** How many times slower than virtual time the routine runs, from now until the next event. */
+  slowdown: () => number = () => 1;
   readonly #afterMicrotasks: AfterMicrotasks;
-  readonly #heap: SimulatedEvent[] = [];
+  readonly #exact = new EventQueue();
+  /** The times of these events are on the routine's timeline. */
+  readonly #routine = new EventQueue();
+  #skippedMs = 0;
   #nowMs = 0;
   #sequence = 0;
   #stepCount = 0;
@@ -45,6 +40,11 @@ export class Simulation {
     return this.#nowMs;
   }
 
+  /** How far the routine's timeline has fallen behind virtual time. */
+  get skippedMs(): number {
+    return this.#skippedMs;
+  }
+
   /** Number of events run. */
   get stepCount(): number {
     return this.#stepCount;
@@ -57,17 +57,29 @@ export class Simulation {
 
   /** Runs a function after a delay. With 0 it runs after everything that is due now. */
   schedule(delayMs: number, run: () => void, owner?: EventOwner): SimulatedEvent {
+    const event = this.#newEvent(delayMs, run, owner);
+    this.#exact.push(event);
+    return event;
+  }
+
+  /** Like `schedule`, but the delay is on the routine's timeline. */
+  scheduleRoutine(delayMs: number, run: () => void, owner: EventOwner): SimulatedEvent {
+    const event = this.#newEvent(delayMs, run, owner);
+    event.atMs -= this.#skippedMs;
+    this.#routine.push(event);
+    return event;
+  }
+
+  #newEvent(delayMs: number, run: () => void, owner: EventOwner | undefined): SimulatedEvent {
     assert(delayMs >= 0, "nothing is scheduled in the past");
-    const event = {
+    this.#sequence += 1;
+    return {
       atMs: this.#nowMs + delayMs,
       sequence: this.#sequence,
       run,
       owner,
       isCancelled: false,
     };
-    this.#sequence += 1;
-    this.#push(event);
-    return event;
   }
 
   /** Schedules a withheld event to run now, after everything that is due. */
@@ -105,11 +117,8 @@ export class Simulation {
   /** @returns False if there was no event left. */
   #runNext(): boolean {
     for (;;) {
-      const event = this.#pop();
+      const event = this.#moveToNext();
       if (event === undefined) return false;
-      if (event.isCancelled || event.owner?.isGone === true) continue;
-      assert(event.atMs >= this.#nowMs, "time never runs backwards");
-      this.#nowMs = event.atMs;
       if (event.owner?.isPaused === true) {
         event.owner.withhold(event);
         continue;
@@ -121,45 +130,23 @@ export class Simulation {
     }
   }
 
-  #push(event: SimulatedEvent): void {
-    const heap = this.#heap;
-    let at = heap.length;
-    heap.push(event);
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      const above = heap[parent];
-      if (above === undefined || !isBefore(event, above)) break;
-      heap[at] = above;
-      at = parent;
-    }
-    heap[at] = event;
+  /** Takes the next event from its queue, and moves both timelines to it. */
+  #moveToNext(): SimulatedEvent | undefined {
+    const exact = this.#exact.peek();
+    const routine = this.#routine.peek();
+    const fromMs = this.#nowMs;
+    const exactMs = exact?.atMs ?? Infinity;
+    // Rounding can put a routine event a tiny bit into the past.
+    let routineMs = Math.max(fromMs, (routine?.atMs ?? Infinity) + this.#skippedMs);
+    const slowdown = Math.min(exactMs, routineMs) > fromMs ? this.slowdown() : 1;
+    if (slowdown > 1) routineMs = fromMs + (routineMs - fromMs) * slowdown;
+    const toMs = Math.min(exactMs, routineMs);
+    if (toMs === Infinity) return undefined;
+    assert(toMs >= fromMs, "time never runs backwards");
+    this.#skippedMs += (toMs - fromMs) * (1 - 1 / slowdown);
+    this.#nowMs = toMs;
+    const isExact =
+      exactMs === routineMs ? (exact?.sequence ?? 0) < (routine?.sequence ?? 0) : exactMs === toMs;
+    return (isExact ? this.#exact : this.#routine).pop();
   }
-
-  #pop(): SimulatedEvent | undefined {
-    const heap = this.#heap;
-    const first = heap[0];
-    const last = heap.pop();
-    if (first === undefined || last === undefined || heap.length === 0) return first;
-    let at = 0;
-    for (;;) {
-      let child = 2 * at + 1;
-      const left = heap[child];
-      const right = heap[child + 1];
-      if (left === undefined) break;
-      let least = left;
-      if (right !== undefined && isBefore(right, left)) {
-        child += 1;
-        least = right;
-      }
-      if (!isBefore(least, last)) break;
-      heap[at] = least;
-      at = child;
-    }
-    heap[at] = last;
-    return first;
-  }
-}
-
-function isBefore(one: SimulatedEvent, other: SimulatedEvent): boolean {
-  return one.atMs < other.atMs || (one.atMs === other.atMs && one.sequence < other.sequence);
 }

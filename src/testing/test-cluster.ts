@@ -6,22 +6,23 @@
  * the program does, so the same seed and program give the same run, down to the last message.
  *
  * Invariant: time moves only while the program awaits something from the cluster (see
- * virtual-time.ts). A closed or abandoned cluster holds no timers or other resources of the
- * process.
+ * virtual-time.ts). A closed cluster holds no timers or other resources of the process.
  */
 import { crc32 } from "node:zlib";
 
 import { nodeOptions } from "../agent/options/options.js";
 import type { NodeOptions } from "../agent/options/options.js";
 import { refuseUnknownOptions } from "../client/core/known-options.js";
-import { sleep } from "../common/clock.js";
 import { shownValue } from "../common/shown-value.js";
-import { systemClock } from "../common/system.js";
 import { shareClass } from "../common/shared-class.js";
+import { systemEventLoop } from "../common/system.js";
+import { Rest } from "./rest.js";
 import { SeededRandom } from "./seeded-random.js";
 import { SimulatedNetwork, goodLink } from "./simulated/network.js";
 import { TestClient } from "./test-client.js";
 import type { TestClientOptions } from "./test-client.js";
+import { testClock } from "./test-clock.js";
+import type { TestClock } from "./test-clock.js";
 import { TestNode } from "./test-node.js";
 import { VirtualTime } from "./virtual-time.js";
 
@@ -51,6 +52,11 @@ export interface TestClusterOptions {
    * 1.
    */
   readonly diskLatencyMs?: number;
+  /**
+   * How long the program may wait for real timers or real I/O while a loop follows the log, in real
+   * ms. After that, virtual time moves on for the loop. Default 1000.
+   */
+  readonly realWaitMs?: number;
   /** Options of the nodes (see docs/reference/options.md). */
   readonly options?: Partial<
     Pick<
@@ -82,9 +88,10 @@ export class TestClusterError extends Error {
 const kibibyte = 1024;
 const nodeCountMax = 9;
 const waitMsMax = 60_000;
-const clusterNames = ["nodes", "seed", "network", "diskLatencyMs", "options"];
+const clusterNames = ["nodes", "seed", "network", "diskLatencyMs", "realWaitMs", "options"];
 const networkNames = ["delayMs", "lossRate", "duplicateRate", "reorders"];
-const pollMs = 5;
+/** After a fault or an event in a node's log, the cluster doesn't rest for this long. */
+const awakeMsMin = 20_000;
 /** Number of events to show in the report of a failure. */
 const eventsKept = 30;
 const eventLengthMax = 200;
@@ -95,9 +102,14 @@ type Place = TestNode | TestClient;
 export class TestCluster implements AsyncDisposable {
   readonly seed: number;
   readonly nodes: readonly TestNode[];
+  /** The cluster's time, for the program's own timers. */
+  readonly clock: TestClock;
   readonly #nodeCount: number;
   readonly #time: VirtualTime;
   readonly #network: SimulatedNetwork;
+  readonly #rest: Rest;
+  readonly #heartbeatMs: number;
+  #isCut = false;
   readonly #clients = new Set<TestClient>();
   #clientCount = 0;
   #events: string[] = [];
@@ -140,7 +152,7 @@ export class TestCluster implements AsyncDisposable {
 
   private constructor(options: TestClusterOptions) {
     refuseUnknownOptions(options, clusterNames);
-    const { nodes: count = 3, seed = 1 } = options;
+    const { nodes: count = 3, seed = 1, realWaitMs = 1000 } = options;
     if (!Number.isSafeInteger(seed)) {
       throw new TestClusterError(`seed must be an integer, not ${shownValue(seed)}.`);
     }
@@ -150,13 +162,26 @@ export class TestCluster implements AsyncDisposable {
         `nodes must be a whole number from ${range}, not ${shownValue(count)}.`,
       );
     }
+    if (!(realWaitMs >= 0 && realWaitMs < 2 ** 31)) {
+      throw new TestClusterError(
+        `realWaitMs must be at least 0 and less than 2^31, not ${shownValue(realWaitMs)}.`,
+      );
+    }
     this.seed = seed;
     this.#nodeCount = count;
-    this.#time = new VirtualTime(
-      (run) => systemClock.defer(run),
-      (what, cause) => this.#error(what, cause),
-    );
-    this.#network = new SimulatedNetwork(this.#time.simulation, this.#random("network"));
+    const describe = (what: string, cause?: unknown): Error => this.#error(what, cause);
+    this.#time = new VirtualTime({ eventLoop: systemEventLoop, realWaitMs, describe });
+    this.clock = testClock(this.#time, describe);
+    const { simulation } = this.#time;
+    const { heartbeatMs, electionTimeoutMs } = nodeOptions({ ...options.options }, "n1");
+    this.#heartbeatMs = heartbeatMs;
+    this.#rest = new Rest({
+      simulation,
+      awakeMs: Math.max(awakeMsMin, 10 * electionTimeoutMs),
+      settledMembers: () => this.#settledMembers(),
+    });
+    simulation.slowdown = () => this.#rest.slowdown();
+    this.#network = new SimulatedNetwork(simulation, this.#random("network"));
     this.network(options.network ?? {});
     this.#network.observer = {
       sent: (message, wire) => this.#mix(crc32(wire) ^ message.term),
@@ -219,6 +244,7 @@ export class TestCluster implements AsyncDisposable {
       return voters?.length === voterCount;
     });
     await this.settle();
+    this.#time.calm();
   }
 
   /** Virtual milliseconds since the cluster was created. */
@@ -300,13 +326,13 @@ export class TestCluster implements AsyncDisposable {
       for (const other of all) if (other !== group) this.#cutAll(group, other);
     }
     const text = all.map((group) => group.map(placeName).join(" ")).join(" | ");
-    this.#note("", `partition ${text}`);
+    this.#changeLinks(`partition ${text}`, { isCut: all.length > 1 });
   }
 
   /** Cuts the link in one direction. The opposite direction keeps working. */
   cut(from: Place, to: Place): void {
     for (const place of [from, to]) this.#mustKnow(place);
-    this.#note("", `cut ${placeName(from)} > ${placeName(to)}`);
+    this.#changeLinks(`cut ${placeName(from)} > ${placeName(to)}`, { isCut: true });
     this.#network.cut(from.host, to.host);
   }
 
@@ -316,8 +342,14 @@ export class TestCluster implements AsyncDisposable {
 
   /** Repairs all links. */
   heal(): void {
-    this.#note("", "heal");
+    this.#changeLinks("heal", { isCut: false });
     this.#network.heal();
+  }
+
+  #changeLinks(what: string, { isCut }: { readonly isCut: boolean }): void {
+    this.#isCut = isCut;
+    this.#time.disturb();
+    this.#note("", what);
   }
 
   /** Changes how all links behave from now on. Conditions that you leave out get their defaults. */
@@ -331,6 +363,8 @@ export class TestCluster implements AsyncDisposable {
     }
     if (rates.some((rate) => !(rate >= 0 && rate <= 1)))
       throw this.#error("lossRate and duplicateRate must be from 0 to 1");
+    this.#rest.wake();
+    this.#time.disturb();
     this.#network.faults = {
       ...goodLink,
       delayMsMin,
@@ -357,13 +391,8 @@ export class TestCluster implements AsyncDisposable {
   async until(isTrue: () => boolean | Promise<boolean>, options: UntilOptions = {}): Promise<void> {
     refuseUnknownOptions(options, ["timeoutMs"]);
     const { timeoutMs = waitMsMax } = options;
-    const deadlineMs = this.nowMs + timeoutMs;
-    while (!(await isTrue())) {
-      if (this.nowMs >= deadlineMs) {
-        throw this.#error(`The condition was not true within ${String(timeoutMs)} ms`);
-      }
-      await this.#time.wait(sleep(this.#time.clock, pollMs));
-    }
+    if (await this.#time.until(isTrue, timeoutMs)) return;
+    throw this.#error(`The condition was not true within ${String(timeoutMs)} ms`);
   }
 
   /**
@@ -374,13 +403,9 @@ export class TestCluster implements AsyncDisposable {
   async settle(options: UntilOptions = {}): Promise<void> {
     refuseUnknownOptions(options, ["timeoutMs"]);
     const { timeoutMs = waitMsMax } = options;
-    const deadlineMs = this.nowMs + timeoutMs;
-    for (let lack = this.#lack(); lack !== undefined; lack = this.#lack()) {
-      if (this.nowMs >= deadlineMs) {
-        throw this.#error(`The cluster did not settle within ${String(timeoutMs)} ms: ${lack}`);
-      }
-      await this.#time.wait(sleep(this.#time.clock, pollMs));
-    }
+    if (await this.#time.until(() => this.#lack() === undefined, timeoutMs)) return;
+    const lack = this.#lack() ?? "";
+    throw this.#error(`The cluster did not settle within ${String(timeoutMs)} ms: ${lack}`);
   }
 
   /** Returns the reason why the cluster isn't settled, or undefined if it is. */
@@ -398,6 +423,19 @@ export class TestCluster implements AsyncDisposable {
       return `${name} has applied ${String(applied)} of ${String(commitIndex)} entries`;
     }
     return undefined;
+  }
+
+  /** See `RestParts`. On a lossy or slow network, any heartbeat can make a difference. */
+  #settledMembers(): number | undefined {
+    const { lossRate, delayMsMax } = this.#network.faults;
+    if (this.#isCut || lossRate > 0 || delayMsMax > this.#heartbeatMs) return undefined;
+    const isUp = ({ state, life }: TestNode): boolean =>
+      state === "running" && life?.process.rate === 1;
+    const replica = this.leader()?.life?.core.replica;
+    if (replica === undefined || !this.nodes.every(isUp)) return undefined;
+    const { lastIndex, configurationIndex } = replica.status();
+    const isSettled = this.nodes.every(({ life }) => life?.core.replica.appliedIndex === lastIndex);
+    return isSettled ? configurationIndex : undefined;
   }
 
   /**
@@ -448,6 +486,7 @@ export class TestCluster implements AsyncDisposable {
 
   #note(node: string, what: string): void {
     const at = `${(this.nowMs / 1000).toFixed(4)} s`;
+    this.#rest.wake();
     this.#mix(crc32(node + what));
     this.#events.push(`${at.padStart(12)}  ${node.padEnd(3)} ${what}`.slice(0, eventLengthMax));
     if (this.#events.length >= 2 * eventsKept) this.#events = this.#events.slice(-eventsKept);

@@ -7,7 +7,6 @@
  */
 import type { NodeOptions } from "../agent/options/options.js";
 import { refuseUnknownOptions } from "../client/core/known-options.js";
-import { sleep } from "../common/clock.js";
 import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
 import type { MemberRole } from "../service/api.js";
@@ -67,7 +66,6 @@ export interface TestNodeParts {
 const stopMsMax = 12_000;
 /** Longest time for a start. */
 const startMsMax = 60_000;
-const pollMs = 5;
 
 /**
  * Owner of a disk's events. The events still run after the process has ended. While the process is
@@ -205,7 +203,7 @@ export class TestNode {
       if (this.#node.process === process) this.#node.crash("kill");
     });
     void this.#node.stop();
-    await this.#until(stopMsMax + pollMs, () => this.state === "down");
+    await this.#parts.time.until(() => this.state === "down", 2 * stopMsMax);
     late.cancel();
   }
 
@@ -219,7 +217,7 @@ export class TestNode {
     this.#mustBe("restart()", ["running", "down"]);
     if (this.state === "running") await this.stop();
     this.launch();
-    const isOver = await this.#until(startMsMax, () => this.state !== "starting");
+    const isOver = await this.#parts.time.until(() => this.state !== "starting", startMsMax);
     if (this.state === "running") return;
     const why =
       this.#failure?.message ?? (isOver ? "it was stopped or paused" : "its disk does not answer");
@@ -311,14 +309,6 @@ export class TestNode {
     };
   }
 
-  /** @returns False if the time ran out first. */
-  async #until(timeoutMs: number, isDone: () => boolean): Promise<boolean> {
-    const { time } = this.#parts;
-    const deadlineMs = time.nowMs + timeoutMs;
-    while (!isDone() && time.nowMs < deadlineMs) await time.wait(sleep(time.clock, pollMs));
-    return isDone();
-  }
-
   #mustBe(what: string, states: readonly TestNodeState[]): void {
     if (states.includes(this.state)) return;
     const fit = states.join(" or ");
@@ -327,13 +317,15 @@ export class TestNode {
     );
   }
 
+  /** Notes what the test does to this node. */
   #note(what: string): void {
+    this.#parts.time.disturb();
     this.#parts.note(this.name, what);
   }
 
   #logger(): Logger {
     const say = (fields: object, event: string): void => {
-      this.#note(`${event} ${JSON.stringify(fields)}`);
+      this.#parts.note(this.name, `${event} ${JSON.stringify(fields)}`);
     };
     return { ...silentLogger, info: say, warn: say, error: say };
   }

@@ -1,52 +1,77 @@
 /**
  * Moves the time of a simulation, but only while the program awaits something from the simulation.
  *
- * Each event of the simulation gets its own turn of the real event loop. So the program finishes
- * reacting to one event before the next event runs, except for real I/O. Nothing here sleeps, and
- * this module uses the real event loop only while the program awaits something from the simulation.
- * An abandoned simulation therefore holds no timer and keeps no program alive.
+ * The program finishes reacting to one event before the next event runs, except for real I/O. How
+ * long real I/O takes must not change a run. So real timers and I/O get their turn when time stands
+ * still, or while the program itself lets time pass.
+ *
+ * A loop that follows the log always waits, and nothing tells whether the program awaits that loop
+ * or real I/O. So for loops alone, time moves just far enough to fetch what is on its way, and then
+ * stands still. If the program does nothing for `realWaitMs`, it must be awaiting a loop, and time
+ * moves on. Standing still leaves no trace in the run.
  *
  * Invariant: every wait ends. A wait fails if the simulation runs out of events, or if
- * `followMsMax` passes while the program awaits only loops that follow the log.
+ * `followMsMax` passes while the program awaits only loops that follow the log. So an abandoned
+ * simulation doesn't keep a program alive for long.
  */
 import { sleep } from "../common/clock.js";
+import type { EventLoop, Timer } from "../common/clock.js";
 import { SimulatedProcess } from "./simulated/process.js";
 import { Simulation } from "./simulation.js";
-import type { AfterMicrotasks } from "./simulation.js";
 
 /** How much virtual time may pass while the program awaits only loops that follow the log. */
 const followMsMax = 600_000;
+/** Time for a loop to get its next record from a healthy cluster. */
+const fetchMs = 200;
+/** Time for a loop to get over a fault. */
+const recoverMs = 5000;
+/** Real timers get a turn at least this often, so that a runner can end an endless test. */
+const turnMsMax = 60_000;
+/** A condition is checked this often. After a long wait, it's checked less often. */
+const pollMs = { least: 5, most: 1000, share: 0.001 };
 
-/** What the program awaits. A loop that follows the log may never end. */
-export type WaitKind = "operation" | "follow";
+/**
+ * What the program awaits: a call, the passing of time, or a loop that follows the log. Such a loop
+ * may never end.
+ */
+export type WaitKind = "operation" | "time" | "follow";
 
 interface Wait {
   readonly kind: WaitKind;
   readonly fail: (error: Error) => void;
 }
 
+export interface VirtualTimeParts {
+  readonly eventLoop: EventLoop;
+  /** How long time stands still, in real milliseconds, if only loops wait. */
+  readonly realWaitMs: number;
+  /** Makes an error that says how to repeat the run. */
+  readonly describe: (what: string, cause?: unknown) => Error;
+}
+
 export class VirtualTime {
   readonly simulation: Simulation;
   /** The clock of the program under test. It doesn't belong to any node. */
   readonly clock: SimulatedProcess;
-  readonly #afterMicrotasks: AfterMicrotasks;
-  readonly #describe: (what: string, cause?: unknown) => Error;
+  readonly #parts: VirtualTimeParts;
   readonly #waits = new Set<Wait>();
-  #operationCount = 0;
-  /** The last time at which an operation was awaited. */
+  readonly #counts: Record<WaitKind, number> = { operation: 0, time: 0, follow: 0 };
+  /** The last time at which something other than a loop was awaited. */
   #operationMs = 0;
+  /** For loops alone, time moves up to here. */
+  #fetchedMs = 0;
+  /** True once loops alone have waited for `realWaitMs`. */
+  #isLoopAwaited = false;
+  #standstill: Timer | undefined;
+  /** The last time at which real timers and I/O had a turn. */
+  #turnMs = 0;
   #running: Promise<void> | undefined;
   #ended: Error | undefined;
 
-  /** @param describe Makes an error that says how to repeat the run. */
-  constructor(
-    afterMicrotasks: AfterMicrotasks,
-    describe: (what: string, cause?: unknown) => Error,
-  ) {
-    this.#afterMicrotasks = afterMicrotasks;
-    this.simulation = new Simulation(afterMicrotasks);
+  constructor(parts: VirtualTimeParts) {
+    this.#parts = parts;
+    this.simulation = new Simulation((run) => this.#afterEvent(run));
     this.clock = new SimulatedProcess(this.simulation);
-    this.#describe = describe;
   }
 
   /** Virtual milliseconds since the start. */
@@ -72,8 +97,29 @@ export class VirtualTime {
   }
 
   /** Lets this much virtual time pass. */
-  async advance(ms: number): Promise<void> {
-    await this.wait(sleep(this.clock, ms));
+  async advance(ms: number, signal?: AbortSignal): Promise<void> {
+    await this.wait(sleep(this.clock, ms, signal), "time");
+  }
+
+  /** Lets time pass until the condition is true. @returns False if the time ran out first. */
+  async until(isTrue: () => boolean | Promise<boolean>, timeoutMs: number): Promise<boolean> {
+    const startMs = this.nowMs;
+    while (!(await isTrue())) {
+      if (this.nowMs >= startMs + timeoutMs) return false;
+      const shareMs = (this.nowMs - startMs) * pollMs.share;
+      await this.advance(Math.min(pollMs.most, Math.max(pollMs.least, shareMs)));
+    }
+    return true;
+  }
+
+  /** The test has caused or ended a fault, so loops may need longer for their next record. */
+  disturb(): void {
+    this.#fetchedMs = this.nowMs + recoverMs;
+  }
+
+  /** The cluster has got over all faults. */
+  calm(): void {
+    this.#fetchedMs = this.nowMs;
   }
 
   /**
@@ -82,34 +128,62 @@ export class VirtualTime {
    */
   async end(error: Error): Promise<void> {
     this.#ended ??= error;
+    this.#standstill?.cancel();
     // The waits don't fail at once. If the awaited work has just failed too, the program should get
     // the work's more specific error.
     await this.#running;
-    this.#failAll(this.#ended, ["operation", "follow"]);
+    this.#failAll(this.#ended);
   }
 
   #add(wait: Wait): void {
     this.#waits.add(wait);
-    if (wait.kind === "operation") {
-      this.#operationCount += 1;
-      this.#operationMs = this.nowMs;
-    }
+    this.#count(wait, 1);
     const ended = this.#ended;
     // The wait doesn't fail at once. If the awaited work fails too, the program should get the
     // work's more specific error.
-    if (ended !== undefined) this.#afterMicrotasks(() => wait.fail(ended));
-    else this.#running ??= this.#run();
+    if (ended !== undefined) this.#parts.eventLoop.nextTurn(() => wait.fail(ended));
+    else this.#move();
   }
 
   #remove(wait: Wait): void {
-    if (!this.#waits.delete(wait) || wait.kind !== "operation") return;
-    this.#operationCount -= 1;
-    this.#operationMs = this.nowMs;
+    this.#waits.delete(wait);
+    this.#count(wait, -1);
+    if (this.#waits.size === 0) this.#standstill?.cancel();
+  }
+
+  #count({ kind }: Wait, change: number): void {
+    this.#counts[kind] += change;
+    if (kind !== "follow") this.#operationMs = this.nowMs;
+    this.#fetchedMs = Math.max(this.#fetchedMs, this.nowMs + fetchMs);
+    this.#isLoopAwaited = false;
+  }
+
+  #move(): void {
+    this.#standstill?.cancel();
+    this.#running ??= this.#run();
+  }
+
+  #afterEvent(run: () => void): void {
+    const { eventLoop } = this.#parts;
+    // What the program awaits is known only after it has reacted to the event.
+    eventLoop.thisTurn(() => {
+      // While time passes, the program may be waiting for the result of its own real I/O.
+      const isPassing = this.#counts.time > 0 || this.#isLoopAwaited;
+      if (isPassing || this.nowMs - this.#turnMs > turnMsMax) {
+        this.#turnMs = this.nowMs;
+        eventLoop.nextTurn(run);
+      } else run();
+    });
+  }
+
+  get #areLoopsOverdue(): boolean {
+    return this.nowMs - this.#operationMs > followMsMax;
   }
 
   get #isStill(): boolean {
     if (this.#ended !== undefined || this.#waits.size === 0) return true;
-    return this.#operationCount === 0 && this.nowMs - this.#operationMs > followMsMax;
+    if (this.#waits.size > this.#counts.follow) return false;
+    return this.#areLoopsOverdue || (!this.#isLoopAwaited && this.nowMs >= this.#fetchedMs);
   }
 
   async #run(): Promise<void> {
@@ -120,28 +194,38 @@ export class VirtualTime {
         // The program may have started a new wait in the meantime.
       } while (isStill && !this.#isStill);
       this.#running = undefined;
-      this.#release(isStill);
+      this.#stopped(isStill);
     } catch (error) {
       this.#running = undefined;
-      void this.end(this.#describe("The simulation failed because of a bug in proglog", error));
+      const what = "The simulation failed because of a bug in proglog";
+      void this.end(this.#parts.describe(what, error));
     }
   }
 
-  /** Rejects the waits that would never end, because time has stopped. */
-  #release(isStill: boolean): void {
+  /** Time has stopped. Makes sure that the remaining waits still end. */
+  #stopped(isStill: boolean): void {
     if (this.#ended !== undefined || this.#waits.size === 0) return;
-    if (isStill) {
+    const { describe, eventLoop, realWaitMs } = this.#parts;
+    if (!isStill) {
+      this.#failAll(
+        describe(
+          "The awaited result can't arrive, because nothing more will happen in the cluster",
+        ),
+      );
+    } else if (this.#areLoopsOverdue) {
       const seconds = String(followMsMax / 1000);
-      const what = `Only loops that follow the log were awaited for ${seconds} virtual seconds`;
-      this.#failAll(this.#describe(what), ["follow"]);
+      this.#failAll(
+        describe(`Only loops that follow the log were awaited for ${seconds} virtual seconds`),
+      );
     } else {
-      const what =
-        "The awaited result can't arrive, because nothing more will happen in the cluster";
-      this.#failAll(this.#describe(what), ["operation", "follow"]);
+      this.#standstill = eventLoop.setTimer(realWaitMs, () => {
+        this.#isLoopAwaited = true;
+        this.#move();
+      });
     }
   }
 
-  #failAll(error: Error, kinds: readonly WaitKind[]): void {
-    for (const wait of [...this.#waits]) if (kinds.includes(wait.kind)) wait.fail(error);
+  #failAll(error: Error): void {
+    for (const wait of [...this.#waits]) wait.fail(error);
   }
 }

@@ -7,6 +7,7 @@
  * seconds, the jump is ignored. If the log is ahead of the leader's clock anyway, the leader can't
  * tell which time is right. So it logs a warning, and an operator must investigate.
  */
+import { setRoutineTimer } from "../../common/clock.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 
@@ -58,7 +59,7 @@ export class ClockWatch {
   }
 
   start(): void {
-    this.#timer = this.#parts.clock.setTimer(lookMs, () => {
+    this.#timer = setRoutineTimer(this.#parts.clock, lookMs, () => {
       this.#look();
       this.start();
     });

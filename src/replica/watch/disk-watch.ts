@@ -2,6 +2,7 @@
  * Checks the disk's free bytes regularly. Writes are refused before the disk is full, so that votes
  * and reads can go on.
  */
+import { setRoutineTimer } from "../../common/clock.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -67,7 +68,7 @@ export class DiskWatch {
     this.#look().then(
       () => {
         if (this.#isStopped) return;
-        this.#timer = clock.setTimer(intervalMs, () => {
+        this.#timer = setRoutineTimer(clock, intervalMs, () => {
           this.start();
         });
       },

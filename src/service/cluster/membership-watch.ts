@@ -8,6 +8,7 @@
  * recovers. Without a leader, the voters poll each other, so each of them knows which other voters
  * are running, but knows nothing about the learners. A check costs a follower one small call.
  */
+import { setRoutineTimer } from "../../common/clock.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ClusterService } from "../api.js";
@@ -33,7 +34,7 @@ export class MembershipWatch {
   start(): void {
     const { clock, lookMs } = this.#parts;
     if (this.#isStopped || lookMs === 0) return;
-    this.#timer = clock.setTimer(lookMs, () => {
+    this.#timer = setRoutineTimer(clock, lookMs, () => {
       void this.#look().finally(() => {
         this.start();
       });

@@ -279,9 +279,11 @@ export class SimulatedNetwork {
   async call<T>(caller: Caller, host: string, work: (at: Endpoint) => Promise<T>): Promise<T> {
     const { process, timeoutMs } = caller;
     return new Promise<T>((resolve, reject) => {
-      const timer = process.setTimer(timeoutMs, () => {
-        reject(caller.lost());
-      });
+      const giveUp = (): void => reject(caller.lost());
+      const timer =
+        caller.isKeepAlive === true
+          ? process.setRoutineTimer(timeoutMs, giveUp)
+          : process.setTimer(timeoutMs, giveUp);
       const answer = (settle: () => void): void => {
         this.#travel(host, caller.host, () => {
           this.simulation.schedule(
@@ -363,6 +365,8 @@ export interface Caller {
   readonly host: string;
   readonly process: SimulatedProcess;
   readonly timeoutMs: number;
+  /** True if the timeout only detects silence, so that its timer is routine. */
+  readonly isKeepAlive?: boolean;
   /** Makes the error for a call without an answer. */
   readonly lost: () => ProglogError;
 }
@@ -376,6 +380,7 @@ export function hostOf(address: string): string {
 export class SimulatedTransport implements Transport {
   readonly #network: SimulatedNetwork;
   readonly #endpoint: () => Endpoint;
+  /** These times are on the routine's timeline, because heartbeats are. */
   readonly #contactMs = new Map<NodeId, number>();
   readonly #known = new Map<NodeId, Introduction>();
   #peers = new Map<NodeId, Peer>();
@@ -414,10 +419,10 @@ export class SimulatedTransport implements Transport {
     const { process } = endpoint;
     if (this.#isClosed || process.isGone) return;
     for (const { id, rpcAddr } of this.#peers.values()) {
-      const silentMs = process.now() - (this.#contactMs.get(id) ?? -Infinity);
+      const silentMs = process.now() - (this.lastContact(id) ?? -Infinity);
       if (silentMs > greetingMs) this.#network.greet(endpoint, id, hostOf(rpcAddr));
     }
-    process.setTimer(greetingMs, () => {
+    process.setRoutineTimer(greetingMs, () => {
       this.#greet();
     });
   }
@@ -443,12 +448,14 @@ export class SimulatedTransport implements Transport {
   }
 
   lastContact(peer: NodeId): number | undefined {
-    return this.#contactMs.get(peer);
+    const contactMs = this.#contactMs.get(peer);
+    return contactMs === undefined ? undefined : contactMs + this.#network.simulation.skippedMs;
   }
 
   receive(message: Message, from: Member): void {
     if (this.#isClosed) return;
-    this.#contactMs.set(from.id, this.#endpoint().process.now());
+    const { skippedMs } = this.#network.simulation;
+    this.#contactMs.set(from.id, this.#endpoint().process.now() - skippedMs);
     this.greeted(from);
     this.#receive(message);
   }

@@ -9,6 +9,14 @@ import type { EventOwner, SimulatedEvent, Simulation } from "../simulation.js";
 /** Wall-clock time at the start of every simulation. */
 const epochMs = Date.UTC(2026, 0, 1);
 
+function timerOf(event: SimulatedEvent): Timer {
+  return {
+    cancel: () => {
+      event.isCancelled = true;
+    },
+  };
+}
+
 export class SimulatedProcess implements Clock, EventOwner {
   readonly #simulation: Simulation;
   #rate: number;
@@ -38,6 +46,11 @@ export class SimulatedProcess implements Clock, EventOwner {
     return this.#isPaused;
   }
 
+  /** The speed of the monotonic clock. 1 is normal. */
+  get rate(): number {
+    return this.#rate;
+  }
+
   now(): number {
     return this.#localMs + (this.#simulation.nowMs - this.#anchorMs) * this.#rate;
   }
@@ -47,12 +60,11 @@ export class SimulatedProcess implements Clock, EventOwner {
   }
 
   setTimer(delayMs: number, fire: () => void): Timer {
-    const event = this.#simulation.schedule(Math.max(0, delayMs) / this.#rate, fire, this);
-    return {
-      cancel: () => {
-        event.isCancelled = true;
-      },
-    };
+    return timerOf(this.#simulation.schedule(Math.max(0, delayMs) / this.#rate, fire, this));
+  }
+
+  setRoutineTimer(delayMs: number, fire: () => void): Timer {
+    return timerOf(this.#simulation.scheduleRoutine(delayMs / this.#rate, fire, this));
   }
 
   defer(run: () => void): void {

@@ -6,7 +6,6 @@
  * new process, so it never gets requests that were meant for the old process.
  */
 import type { NodeCore } from "../../agent/node-core.js";
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { Endpoint, SimulatedNetwork } from "./network.js";
@@ -63,7 +62,7 @@ export class SimulatedStream {
     let answer: Promise<T> | undefined;
     for (let silentMs = 0; ;) {
       const timeoutMs = this.#resendMs;
-      const caller = { host, process, timeoutMs, lost: () => lost };
+      const caller = { host, process, timeoutMs, isKeepAlive: true, lost: () => lost };
       try {
         const heard = await network.call(caller, this.#to, async (at) => {
           this.#served ??= at;
@@ -108,12 +107,12 @@ export class SimulatedStream {
  * client that the node is alive, and the client then asks again.
  */
 async function within<T>(
-  clock: Clock,
+  process: SimulatedProcess,
   answer: Promise<T>,
   patienceMs: number,
 ): Promise<{ readonly answer: T } | undefined> {
   return new Promise((resolve) => {
-    const timer = clock.setTimer(patienceMs, () => {
+    const timer = process.setRoutineTimer(patienceMs, () => {
       resolve(undefined);
     });
     void answer.then((value) => {

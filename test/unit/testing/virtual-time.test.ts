@@ -4,10 +4,15 @@
  */
 import { describe, expect, test } from "vitest";
 
+import { systemEventLoop } from "../../../src/common/system.js";
 import { VirtualTime } from "../../../src/testing/virtual-time.js";
 
 function virtualTime(): VirtualTime {
-  return new VirtualTime(setImmediate, (what, cause) => new Error(what, { cause }));
+  return new VirtualTime({
+    eventLoop: systemEventLoop,
+    realWaitMs: 1,
+    describe: (what, cause) => new Error(what, { cause }),
+  });
 }
 
 describe("waiting", () => {
@@ -61,6 +66,26 @@ describe("waiting", () => {
     expect(error).toHaveProperty("cause", broken);
     await expect(time.advance(1)).rejects.toBe(error);
   });
+});
+
+test("time for a loop moves by the same amount, however soon real I/O ends", async () => {
+  const time = virtualTime();
+  const tick = (): void => void time.simulation.schedule(10, tick);
+  tick();
+  const following = time.wait(new Promise(() => undefined), "follow").catch(() => undefined);
+  const turns: number[] = [];
+  // The real callback is due in the very turn in which the wait ends.
+  const passed = new Promise<void>((resolve) => {
+    time.simulation.schedule(95, () => {
+      setImmediate(() => turns.push(time.nowMs));
+      resolve();
+    });
+  });
+  await time.wait(passed, "time");
+  await new Promise(setImmediate);
+  expect(turns).toEqual([300]);
+  await time.end(new Error("ended"));
+  await following;
 });
 
 test("a loop that follows the log goes on while other operations are awaited", async () => {
