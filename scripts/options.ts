@@ -9,6 +9,7 @@ import { join, resolve } from "node:path";
 
 import { format, resolveConfig } from "prettier";
 
+import { durationPattern } from "../src/agent/options/duration.js";
 import { allowedText, defaultText, plainText } from "../src/agent/options/option-kinds.js";
 import type { OptionRow, OptionRows } from "../src/agent/options/option-kinds.js";
 import { optionGroups, optionTable } from "../src/agent/options/option-table.js";
@@ -71,11 +72,13 @@ function schemaOf(row: OptionRow): object {
 function typeOf(row: OptionRow): object {
   switch (row.kind) {
     case "integer":
+    case "duration":
     case "bytes": {
       const [minimum, maximum] = row.range;
       const limits = { minimum: row.orZero === true ? 0 : minimum, maximum };
       if (row.kind === "integer") return { type: "integer", ...limits };
-      return { type: ["integer", "string"], ...limits, pattern: "^([0-9]+ ?([KMG]iB)?)?$" };
+      const text = row.kind === "bytes" ? "[0-9]+ ?([KMG]iB)?" : `[0-9]+|${durationPattern}`;
+      return { type: ["integer", "string"], ...limits, pattern: `^(${text})?$` };
     }
     case "boolean":
       return { type: "boolean" };

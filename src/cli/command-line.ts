@@ -34,7 +34,7 @@ Usage: proglog-node [command] [options]`;
 const optionsNote = `Each option can also be set in the environment and in the options file:
 --http-addr is PROGLOG_HTTP_ADDR in the environment, and httpAddr in the file.
 Flags override the environment, which overrides the file. Sizes can have the
-units KiB, MiB, GiB.
+units KiB, MiB, GiB. Times can have the units ms, s, m, h, d, w, as in 1h30m.
 
 Exit codes: 0 stopped as requested, 1 failed, 2 wrong usage.
 To use a running cluster, see proglog --help.`;

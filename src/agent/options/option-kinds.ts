@@ -14,6 +14,7 @@ import { shownValue } from "../../common/shown-value.js";
 import type { Tags } from "../../common/tags.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
+import { formatDuration, parseDuration } from "./duration.js";
 import { UsageError } from "./usage-error.js";
 
 export const kibibyte = 2 ** 10;
@@ -28,6 +29,8 @@ const listMax = 64;
 interface KindValues {
   readonly integer: number;
   readonly bytes: number;
+  /** Milliseconds, or seconds if the row says so. Text may have units, as in `1h30m`. */
+  readonly duration: number;
   readonly boolean: boolean;
   /** One of the row's `words`. */
   readonly word: string;
@@ -83,9 +86,15 @@ interface NumberLimits {
   readonly orZero?: true;
 }
 
+interface DurationLimits extends NumberLimits {
+  /** The value, the range and plain numbers are seconds. */
+  readonly isInSeconds?: true;
+}
+
 /** One option. */
 export type OptionRow =
   | (Row<"integer" | "bytes"> & NumberLimits)
+  | (Row<"duration"> & DurationLimits)
   | (Row<"word"> & { readonly words: readonly string[] })
   | Row<"boolean">
   | Row<"name" | "path" | "pem" | "url" | "address" | "listenAddress">
@@ -150,6 +159,10 @@ function parse(row: OptionRow, given: unknown): unknown {
       return parseInteger(given, row);
     case "bytes":
       return parseBytes(given, row);
+    case "duration": {
+      const ms = typeof given === "string" ? parseDuration(given) : undefined;
+      return parseInteger(ms === undefined ? given : ms / unitMsOf(row), row);
+    }
     case "boolean":
       // A flag without a value arrives as an empty string.
       if (given === "" || given === "true" || given === true) return true;
@@ -189,6 +202,10 @@ function parseBytes(given: unknown, limits: NumberLimits): number | undefined {
   if (digits === undefined) return undefined;
   const factor = unit === undefined ? 1 : byteUnits[unit as keyof typeof byteUnits];
   return withinLimits(Number(digits) * factor, limits);
+}
+
+function unitMsOf({ isInSeconds }: DurationLimits): number {
+  return isInSeconds === true ? 1000 : 1;
 }
 
 function withinLimits(value: unknown, { range, isOdd, orZero }: NumberLimits): number | undefined {
@@ -245,6 +262,11 @@ export function allowedText(row: OptionRow): string {
       const what = row.kind === "bytes" ? "a size" : number;
       return `${row.orZero === true ? "0 or " : ""}${what} from ${rangeText(row)}`;
     }
+    case "duration": {
+      const unit = row.isInSeconds === true ? "seconds" : "milliseconds";
+      const zero = row.orZero === true ? "0 or " : "";
+      return `${zero}a time from ${rangeText(row)}, or its whole ${unit}`;
+    }
     case "boolean":
       return "true or false";
     case "word":
@@ -276,6 +298,9 @@ export function allowedText(row: OptionRow): string {
 /** The range of a number, or the words to choose from. Empty for other kinds. */
 export function rangeText(row: OptionRow): string {
   if (row.kind === "word") return row.words.join(", ");
+  if (row.kind === "duration") {
+    return row.range.map((limit) => formatDuration(limit * unitMsOf(row))).join(" to ");
+  }
   if (row.kind !== "integer" && row.kind !== "bytes") return "";
   return row.range.map((limit) => valueText(row, limit)).join(" to ");
 }

@@ -74,7 +74,7 @@ const cluster = {
     defaultText: "true with `--join`, if `--bootstrap` isn't set",
   },
   formationSettleMs: {
-    kind: "integer",
+    kind: "duration",
     help: "How long all new nodes must know of each other before they form a cluster.",
     default: 2000,
     range: [100, 600_000],
@@ -92,8 +92,9 @@ const cluster = {
     default: false,
   },
   deadServerAfter: {
-    kind: "integer",
-    help: "Seconds of silence before a member is removed, if that's safe; 0 never removes one.",
+    kind: "duration",
+    isInSeconds: true,
+    help: "Time of silence before a member is removed, if that's safe; 0 never removes one.",
     default: 0,
     range: [0, 31_536_000],
   },
@@ -145,13 +146,13 @@ const cluster = {
     isForGateways: true,
   },
   electionTimeoutMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Time without a heartbeat before an election starts. Use 10 times `--heartbeat-ms`.",
     default: 600,
     range: [100, 60_000],
   },
   heartbeatMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Time between two heartbeats of the leader.",
     default: 60,
     range: [10, 12_000],
@@ -216,7 +217,7 @@ const limits = {
     orZero: true,
   },
   retentionMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Age at which records are deleted; 0 keeps everything. Use the same value on every node.",
     default: 0,
     range: [1000, 315_360_000_000],
@@ -235,7 +236,7 @@ const limits = {
     range: [0, gibibyte],
   },
   scrubRestMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Pause after all sealed segments have been checked.",
     default: 600_000,
     range: [0, 604_800_000],
@@ -273,7 +274,7 @@ const limits = {
     isForGateways: true,
   },
   requestTimeoutMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Time that a request waits for the cluster if it doesn't set a timeout itself.",
     default: 10_000,
     range: [100, 600_000],
@@ -304,7 +305,7 @@ const running = {
     sharedNames: ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT"],
   },
   shutdownTimeoutMs: {
-    kind: "integer",
+    kind: "duration",
     help: "Time to finish requests and hand over leadership before a stop is forced.",
     default: 10_000,
     range: [100, 600_000],

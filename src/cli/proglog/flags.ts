@@ -6,6 +6,7 @@
  */
 import type { Argv } from "yargs";
 
+import { parseDuration } from "../../agent/options/duration.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
@@ -159,12 +160,9 @@ export function integerOf(
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
 }
 
-const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-
 function durationOf(split: SplitArguments, flag: string, defaultText: string): number {
   const given = textOf(split, flag) ?? defaultText;
-  const [, number, unit = ""] = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h)$/.exec(given) ?? [];
-  const value = Math.round(Number(number) * (unitsMs[unit] ?? NaN));
+  const value = Math.round(parseDuration(given) ?? NaN);
   if (value >= 1 && value <= timeoutMsMax) return value;
   const range = "a time from 1ms to 24h, with its unit: 500ms, 10s, 2m";
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);

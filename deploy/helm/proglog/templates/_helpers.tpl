@@ -101,7 +101,13 @@ forms a cluster.
 
 {{/* preStopSeconds, the node's own time to stop, and a margin. */}}
 {{- define "proglog.gracePeriod" -}}
-{{- $stopMs := int64 (default 10000 (default dict .Values.options).shutdownTimeoutMs) -}}
+{{- $given := default 10000 (default dict .Values.options).shutdownTimeoutMs -}}
+{{- $stopMs := int64 $given -}}
+{{- $unitsMs := dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000 "d" 86400000 "w" 604800000 -}}
+{{- range regexFindAll "[0-9.]+(ms|[smhdw])" (nospace (toString $given)) -1 -}}
+{{- $partMs := mulf (regexFind "[0-9.]+" .) (get $unitsMs (regexFind "[a-z]+" .)) -}}
+{{- $stopMs = add $stopMs (int64 (ceil $partMs)) -}}
+{{- end -}}
 {{- add .Values.preStopSeconds (div (add $stopMs 999) 1000) 10 -}}
 {{- end -}}
 

@@ -87,7 +87,7 @@ describe("a value", () => {
     ["bootstrap", "yes"],
     ["voters", "4"],
     ["voters", 11],
-    ["heartbeatMs", "60ms"],
+    ["heartbeatMs", "60 sec"],
     ["heartbeatMs", "1e2"],
     ["heartbeatMs", 60.5],
     ["heartbeatMs", ""],
@@ -128,7 +128,7 @@ describe("a value", () => {
   test.each([
     ["voters", "4", `--voters can't be "4". Use an odd number from 1 to 9.`],
     ["maxRecordBytes", "1MB", "Use a size from 1KiB to 16MiB."],
-    ["retentionMs", "5", "Use 0 or a whole number from 1000 to 315360000000."],
+    ["retentionMs", "5", "Use 0 or a time from 1s to 3650d, or its whole milliseconds."],
     ["followerWrites", "drop", "Use redirect or forward."],
     ["tag", "zone", `--tag can't be "zone". Use name=value, or up to 16 of them with commas`],
     ["logLevel", "loud", "Use trace, debug, info, warn, error, fatal or silent."],
