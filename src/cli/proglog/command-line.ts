@@ -73,9 +73,10 @@ async function decide(
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
   refuseStrayToken(args);
+  const isCompleting = args[0] === "--get-yargs-completions";
   const parser = addConnectionFlags(yargs(withPemJoined(args)));
   for (const command of proglogCommands) {
-    addCommand(parser, command, (split) => {
+    addCommand(parser, isCompleting ? withActions(command) : command, (split) => {
       chosen = { run: command.plan(split), connection: connectionOf(split, env) };
     });
   }
@@ -133,6 +134,13 @@ function lineFault(message: string): string {
   if (word === undefined) return usageMessage(message);
   const names = proglogCommands.map(({ usage: words }) => words.replace(/ .*/, ""));
   return `Unknown command ${JSON.stringify(word)}; the commands are ${names.join(", ")}.`;
+}
+
+/** Tells yargs the actions. That is only for completion: a command has a better error message. */
+function withActions(command: ProglogCommand): ProglogCommand {
+  const { actions, addFlags } = command;
+  if (actions === undefined) return command;
+  return { ...command, addFlags: (yargs) => addFlags(yargs).choices("action", actions) };
 }
 
 function addCommand(

@@ -42,6 +42,8 @@ export interface ProglogCommand {
   readonly summary: string;
   /** Example command lines, each with a description. The command's help starts with them. */
   readonly examples: readonly (readonly [line: string, what: string])[];
+  /** The words that the positional argument `action` can be. The shell completes them. */
+  readonly actions?: readonly string[];
   readonly addFlags: (yargs: Argv) => Argv;
   /** Reads the flags and returns what to run. @throws UsageError */
   readonly plan: (split: SplitArguments) => RunCommand;

@@ -8,6 +8,7 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
+import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
@@ -33,6 +34,7 @@ export const cursorsCommand: ProglogCommand = {
     ["proglog cursors set billing 0 --reset", "let its reader start again"],
     ["proglog cursors delete billing", "delete it"],
   ],
+  actions: ["list", "set", "delete"],
   addFlags: (yargs: Argv) =>
     yargs
       .positional("action", { type: "string", describe: "list, set or delete" })
@@ -74,7 +76,7 @@ function actionOf(split: SplitArguments): Action {
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
-  return async ({ client, logName, timeoutMs, stopping: signal, output }) => {
+  return async ({ client, logName, timeoutMs, stopping: signal, output, surroundings }) => {
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
@@ -83,15 +85,27 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       for (const line of lines) await output.line(line);
     } else if (action.type === "set") {
       const { name, offset, reset } = action;
+      const before = reset ? [] : await log.cursors(limits).catch(noneIfForbidden);
       const cursor = await log.setCursor(name, offset, { ...limits, reset });
       const text = `${name} is at offset ${String(cursor.offset)}`;
       await output.line(isJsonPrinted ? JSON.stringify(cursor) : text);
+      if (cursor.offset > offset) {
+        surroundings.complain(`Nothing changed: add --reset to move ${name} backwards.`);
+      } else if (before.some((known) => known.name === name && known.offset === offset)) {
+        surroundings.complain(`Nothing changed: ${name} was already there.`);
+      }
     } else {
       await log.deleteCursor(action.name, limits);
       if (!isJsonPrinted) await output.line(`deleted ${action.name}`);
     }
     return exitCodes.done;
   };
+}
+
+/** A token may have the right to move a cursor, but not the right to list cursors. */
+function noneIfForbidden(error: unknown): readonly CursorDescription[] {
+  if (error instanceof ProglogError && error.code === "permission-denied") return [];
+  throw error;
 }
 
 function cursorLines(cursors: readonly CursorDescription[]): string[] {

@@ -6,6 +6,7 @@
  */
 import type { Argv } from "yargs";
 
+import { formatDuration } from "../../agent/options/duration.js";
 import { formatBytes, readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { UsageError } from "../../agent/options/usage-error.js";
@@ -35,6 +36,7 @@ export const logsCommand: ProglogCommand = {
     ["proglog logs set orders --keys", "find its records by key"],
     ["proglog logs delete orders", "delete it with all its records"],
   ],
+  actions: ["list", "create", "set", "delete"],
   addFlags: (yargs: Argv) =>
     yargs
       .positional("action", { type: "string", describe: "list, create, set or delete" })
@@ -46,7 +48,7 @@ export const logsCommand: ProglogCommand = {
       })
       .option("retention-ms", {
         ...textFlag,
-        describe: "Age at which records are deleted; 0 keeps everything",
+        describe: "Age at which records are deleted, such as 7d; 0 keeps everything",
       })
       .option("keys", {
         boolean: true,
@@ -100,7 +102,7 @@ function settingsOf(split: SplitArguments): LogSettings {
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
-  return async ({ client, timeoutMs, stopping: signal, output }) => {
+  return async ({ client, timeoutMs, stopping: signal, output, surroundings }) => {
     const limits = { timeoutMs, signal };
     if (action.type === "list") {
       const logs = await client.logs({ ...limits, prefix: action.prefix });
@@ -109,6 +111,10 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     } else {
       const { log, what } = await change(action, client, limits);
       await output.line(isJsonPrinted ? JSON.stringify(log) : `${what} ${log.name} (${log.id})`);
+      if (what === "kept") {
+        const why = action.type === "create" ? "exists" : "has these settings";
+        surroundings.complain(`Nothing changed: the log ${log.name} already ${why}.`);
+      }
     }
     return exitCodes.done;
   };
@@ -131,14 +137,20 @@ async function change(
     return { log: present(known, "the log was listed"), what: "deleted" };
   }
   const log = await client.createLog(name, { ...action.settings, ...limits });
-  return { log, what: known === undefined ? "created" : "changed" };
+  if (known === undefined) return { log, what: "created" };
+  const isSame = retentionText(log) === retentionText(known) && hasKeys(log) === hasKeys(known);
+  return { log, what: isSame ? "kept" : "changed" };
+}
+
+function hasKeys({ keys }: LogSettings): boolean {
+  return keys === true;
 }
 
 function logLines(logs: readonly LogDescription[]): string[] {
   const rows = logs.map(({ name, id, startOffset, endOffset, bytes, ...kept }) => [
     ...[name, id, startOffset, endOffset, bytes].map(String),
     retentionText(kept),
-    kept.keys === true ? "yes" : "-",
+    hasKeys(kept) ? "yes" : "-",
   ]);
   return tableLines([["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"], ...rows]);
 }
@@ -146,7 +158,7 @@ function logLines(logs: readonly LogDescription[]): string[] {
 function retentionText({ retentionBytes = 0, retentionMs = 0 }: LogSettings): string {
   const parts = [
     ...(retentionBytes === 0 ? [] : [formatBytes(retentionBytes)]),
-    ...(retentionMs === 0 ? [] : [`${String(retentionMs)} ms`]),
+    ...(retentionMs === 0 ? [] : [formatDuration(retentionMs)]),
   ];
   return parts.length === 0 ? "-" : parts.join(", ");
 }

@@ -19,6 +19,7 @@ import type { Session, ProglogCommand } from "./command.js";
 import { complaintOf } from "./error-line.js";
 import { exitCodeOf, exitCodes } from "./exit-codes.js";
 import { integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
+import { isJson, jsonOfLine, looksLikeJson } from "./json-lines.js";
 import { linesOf } from "./lines.js";
 import { Progress } from "./progress.js";
 import { Tally } from "./tally.js";
@@ -63,7 +64,10 @@ export const produceCommand: ProglogCommand = {
         ...textFlag,
         describe: "Header as name=value; repeat it for more",
       })
-      .option("value-json", { boolean: true, describe: "Store the values as JSON" })
+      .option("value-json", {
+        boolean: true,
+        describe: "Store the values as JSON; skip blank lines",
+      })
       .option("expected-offset", {
         ...textFlag,
         describe: "Append only if the log's next offset is this",
@@ -94,23 +98,17 @@ function planOf(split: SplitArguments): ProducePlan {
   return plan;
 }
 
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 class Production {
   readonly #plan: ProducePlan;
   readonly #session: Session;
   readonly #log: ClientLog;
   readonly #tally = new Tally();
   readonly #isFromInput: boolean;
+  /** The number of the last value or line that was taken. Blank lines count. */
+  #number = 0;
   #handedIn = 0;
   #inFlight = 0;
+  #isHinted = false;
   #wake: (() => void) | undefined;
   /** Stops reading standard input, even while no line arrives. */
   #stopReading: (() => void) | undefined;
@@ -155,13 +153,31 @@ class Production {
           if (this.#inFlight >= windowMax) await this.#untilInFlight(windowMax - 1);
           await this.#log.ready();
           if (this.#isOver) return;
-          void this.#send(value);
+          const record = this.#recordOf(value);
+          this.#number += 1;
+          if (record !== undefined) void this.#send(record);
         }
       }
     } catch (error) {
-      // A line is too long, or the input has failed. Earlier records are still appended.
-      if (!this.#isOver) this.#tally.fail(this.#handedIn + 1, notSent(error));
+      // A line is refused, or the input has failed. Earlier records are still appended.
+      if (!this.#isOver) this.#tally.fail(this.#number + 1, notSent(error));
     }
+  }
+
+  /** @returns Undefined for a blank line of JSON Lines. @throws ProglogError */
+  #recordOf(value: string | Buffer): RecordValue | undefined {
+    const { areJson, isJsonPrinted } = this.#plan;
+    if (areJson) {
+      const text = typeof value === "string" ? value : jsonOfLine(value);
+      return text === undefined ? undefined : new JsonValue(text);
+    }
+    if (isJsonPrinted && !this.#isHinted && looksLikeJson(value)) {
+      this.#isHinted = true;
+      this.#session.surroundings.complain(
+        "--json only changes the output. To store values as JSON, use --value-json.",
+      );
+    }
+    return value;
   }
 
   get #isStopped(): boolean {
@@ -186,12 +202,12 @@ class Production {
     yield* linesOf(stdin, lineBytesMax);
   }
 
-  async #send(value: string | Buffer): Promise<void> {
+  async #send(value: RecordValue): Promise<void> {
     this.#handedIn += 1;
-    const number = this.#handedIn;
+    const number = this.#number;
     this.#inFlight += 1;
     try {
-      const receipt = await this.#append(value, number);
+      const receipt = await this.#append(value, this.#handedIn);
       this.#tally.acknowledge(receipt.offset);
       await this.#print(receipt);
     } catch (error) {
@@ -202,14 +218,14 @@ class Production {
     this.#wake?.();
   }
 
-  async #append(value: string | Buffer, number: number): Promise<Receipt> {
-    const { key, headers, expectedOffset, areJson } = this.#plan;
+  async #append(value: RecordValue, nth: number): Promise<Receipt> {
+    const { key, headers, expectedOffset } = this.#plan;
     const options: ProduceOptions = {
       key,
       headers,
-      ...(expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + number - 1 }),
+      ...(expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + nth - 1 }),
     };
-    return this.#log.produce(areJson ? jsonValue(value) : value, options);
+    return this.#log.produce(value, options);
   }
 
   async #print({ offset, timestampMs }: Receipt): Promise<void> {
@@ -230,6 +246,10 @@ class Production {
     }
   }
 
+  #emptyText(): string {
+    return `Standard input ${this.#number === 0 ? "is empty" : "has only blank lines"}.`;
+  }
+
   /** Prints what happened to all records, and returns the exit code. */
   #conclude(): number {
     const { complain } = this.#session.surroundings;
@@ -243,7 +263,7 @@ class Production {
       }
       const isUntold = this.#session.output.failure !== undefined;
       if (this.#isFromInput || isUntold) {
-        complain(this.#handedIn === 0 ? "Standard input is empty." : `${capital(acknowledged)}.`);
+        complain(this.#handedIn === 0 ? this.#emptyText() : `${capital(acknowledged)}.`);
       }
       // If the offsets couldn't be printed, don't exit with 1. That code would suggest that the
       // records can be sent again.
@@ -254,7 +274,7 @@ class Production {
       complain(complaintOf(error));
       return exitCodeOf(error);
     }
-    const last = Math.max(number, this.#handedIn);
+    const last = Math.max(number, this.#number);
     const parts = [acknowledged, ...this.#tally.failedTexts(what)];
     if (this.#isFromInput || last < this.#plan.values.length) {
       parts.push(`nothing after ${what} ${String(last)} was sent`);
@@ -278,11 +298,4 @@ function notSent(error: unknown): ProglogError {
   const text = error instanceof Error ? error.message : String(error);
   const detail = `Can't read standard input: ${text}`;
   return new ProglogError("invalid-request", detail, { cause: error });
-}
-
-/** @throws ProglogError `invalid-request` if the value isn't JSON. */
-function jsonValue(value: string | Buffer): RecordValue {
-  const text = typeof value === "string" ? value : value.toString("utf8");
-  if (!isJson(text)) throw new ProglogError("invalid-request", "The value isn't JSON.");
-  return new JsonValue(text);
 }

@@ -28,6 +28,7 @@ export const membersCommand: ProglogCommand = {
     ["proglog members demote n4", "make a member a learner until you promote it"],
     ["proglog members remove n4", "remove a member, even if it is dead"],
   ],
+  actions: ["list", "add", "remove", "promote", "demote"],
   addFlags: (yargs: Argv) =>
     yargs
       .positional("action", { type: "string", describe: "list, add, remove, promote or demote" })
@@ -88,9 +89,14 @@ async function list(isJsonPrinted: boolean, session: Session): Promise<number> {
 
 async function add(rpcAddr: string, isJsonPrinted: boolean, session: Session): Promise<number> {
   const { client, output, stopping, timeoutMs } = session;
-  const member = await client.cluster.addMember(rpcAddr, { timeoutMs, signal: stopping });
+  const options = { timeoutMs, signal: stopping };
+  const { members } = await client.cluster.status(options);
+  const member = await client.cluster.addMember(rpcAddr, options);
   const { id, name } = member;
-  await output.line(isJsonPrinted ? JSON.stringify(member) : `added ${name} (${id})`);
+  const isKnown = members.some((known) => known.id === id && known.rpcAddr === member.rpcAddr);
+  const text = `${isKnown ? "kept" : "added"} ${name} (${id})`;
+  await output.line(isJsonPrinted ? JSON.stringify(member) : text);
+  if (isKnown) session.surroundings.complain(`Nothing changed: ${name} is already a member.`);
   return exitCodes.done;
 }
 

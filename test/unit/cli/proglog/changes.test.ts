@@ -7,7 +7,7 @@ import { runWith } from "./run-with.js";
 
 type Call = readonly [name: string, ...given: unknown[]];
 
-const logs = ["orders", "orders-old"].map((name, at) => ({ name, id: at + 1 }));
+const logs = ["orders", "orders-old"].map((name, at) => ({ name, id: at + 1, keys: at === 1 }));
 
 const members = [
   { id: "a1", name: "n1", alive: true },
@@ -28,7 +28,12 @@ function clientNoting(calls: Call[]): object {
   return {
     logs: async ({ prefix = "" }) =>
       Promise.resolve(logs.filter(({ name }) => name.startsWith(prefix))),
-    createLog: note("createLog", (name: string) => ({ name, id: 9 })),
+    createLog: note("createLog", (name: string, settings: object) => ({
+      name,
+      id: 9,
+      ...settings,
+    })),
+    cursors: async () => Promise.resolve([]),
     deleteLog: note("deleteLog"),
     setCursor: note("setCursor", (name: string, offset: number) => ({ name, offset })),
     deleteCursor: note("deleteCursor"),
@@ -53,7 +58,16 @@ function withoutLimits(given: unknown): unknown {
 test.each<[string, Call, string]>([
   ["logs create order", ["createLog", "order", {}], "created order (9)"],
   ["logs create orders --keys", ["createLog", "orders", { keys: true }], "changed orders (9)"],
-  ["logs set orders --no-keys", ["createLog", "orders", { keys: false }], "changed orders (9)"],
+  [
+    "logs set orders-old --no-keys",
+    ["createLog", "orders-old", { keys: false }],
+    "changed orders-old (9)",
+  ],
+  [
+    "logs set orders --retention-ms 7d",
+    ["createLog", "orders", { retentionMs: 604_800_000 }],
+    "changed orders (9)",
+  ],
   [
     "logs set orders --retention-bytes 1GiB --retention-ms 0",
     ["createLog", "orders", { retentionBytes: 2 ** 30, retentionMs: 0 }],

@@ -1,0 +1,116 @@
+/** `proglog` on a simulated cluster: files as people save them, and commands that change nothing. */
+import { PassThrough, Readable } from "node:stream";
+
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+
+import { runProglog } from "../../../../src/cli/proglog/command-line.js";
+import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
+import { TestCluster } from "../../../../src/testing/index.js";
+import { runWith, surroundingsOf } from "./run-with.js";
+import type { Ended } from "./run-with.js";
+
+let cluster: TestCluster;
+let logCount = 0;
+
+beforeAll(async () => {
+  cluster = await TestCluster.start();
+});
+afterAll(async () => cluster.close());
+
+async function run(line: string, input: string | Buffer = ""): Promise<Ended> {
+  const complaints: string[] = [];
+  const stdout = new PassThrough();
+  const code = await runProglog(line.split(" "), {
+    ...surroundingsOf(cluster.client(), complaints, stdout),
+    stdin: Readable.from([Buffer.from(input)]),
+  });
+  return { code, complaints, printed: String(stdout.read() ?? "") };
+}
+
+/** Appends the input to a new log. */
+async function produce(flags: string, input: string | Buffer): Promise<Ended & { stored: string }> {
+  logCount += 1;
+  const name = `log${String(logCount)}`;
+  await run(`logs create ${name}`);
+  const ended = await run(`produce --log ${name} ${flags}`, input);
+  return { ...ended, stored: (await run(`consume --log ${name}`)).printed };
+}
+
+test.each([
+  ["a blank line at the end", "[1]\n[2]\n\n"],
+  ["blank lines everywhere", "\n[1]\n \t\n\n[2]\n "],
+  ["the marks and line ends of Windows", "\ufeff[1]\r\n\r\n\ufeff[2]\r\n\r\n"],
+])("JSON Lines may have %s", async (_what, input) => {
+  const ended = await produce("--value-json --expected-offset 0", input);
+  expect(ended).toMatchObject({ code: exitCodes.done, stored: "[1]\n[2]\n" });
+});
+
+test("a blank line of text is a record", async () => {
+  expect(await produce("--key k", "a\n\nb\n")).toHaveProperty("stored", "a\n\nb\n");
+});
+
+test.each([
+  [Buffer.from('[1]\n\n"\xe9"\n[2]', "latin1"), /^Line 3: .*UTF-8/, "[1]\n"],
+  [Buffer.from("\ufeff[1]\r\n", "utf16le"), /^Line 1: .*UTF-8/, ""],
+  [Buffer.from("[1]\n", "utf16le"), /^Line 1: .*UTF-8/, ""],
+  ["[1]\r[2]\r", /^Line 1: .*not CR/, ""],
+  ["\n[1]\n\n[\n2\n]", /^Line 4: .*one whole value/, "[1]\n"],
+])(
+  "a line that isn't JSON ends the input, with its number and cause: %#",
+  async (input, why, stored) => {
+    const { code, ...ended } = await produce("--value-json", input);
+    expect(code).not.toBe(exitCodes.done);
+    expect(ended).toMatchObject({ stored, complaints: [expect.stringMatching(why)] });
+  },
+);
+
+test.each([
+  ["--json", "a\n{}\n[1]\n", 1],
+  ["--json {}", "", 1],
+  ["--json", "7\n[x]\n", 0],
+  ["--json --value-json", "{}\n", 0],
+])("produce %s with %j mentions --value-json %d times", async (flags, input, count) => {
+  const { complaints } = await produce(flags, input);
+  expect(complaints.filter((line) => line.includes("--value-json"))).toHaveLength(count);
+});
+
+const nothing = [expect.stringMatching(/^Nothing changed/) as string];
+
+test.each([
+  ["logs create twice", "logs create twice"],
+  ["logs create kept --retention-ms 1d", "logs set kept --retention-ms 24h --no-keys"],
+  ["cursors set back 1", "cursors set back 0"],
+  ["cursors set same 1", "cursors set same 1 --json"],
+])("after %s, %s says that nothing changed", async (first, second) => {
+  await run("produce a");
+  expect(await run(first)).toMatchObject({ code: exitCodes.done, complaints: [] });
+  expect(await run(second)).toMatchObject({ code: exitCodes.done, complaints: nothing });
+});
+
+test("adding a member again says that nothing changed", async () => {
+  expect(await run("members add n2:8400")).toMatchObject({ code: 0, complaints: nothing });
+});
+
+test.each([
+  ["members promote n2", "already votes"],
+  ["transfer-leader LEADER", "already the leader"],
+  ["cursors delete none", "unknown-cursor"],
+])("%s fails, and says why", async (line, why) => {
+  const ended = await run(line.replace("LEADER", cluster.leader()?.name ?? ""));
+  expect(ended.complaints).toEqual([expect.stringContaining(why)]);
+  expect(ended.code).not.toBe(exitCodes.done);
+});
+
+test.each([
+  ["logs ", ["list", "create", "set", "delete"]],
+  ["cursors s", ["set"]],
+  ["--server a:1 members de", ["demote"]],
+  ["cursors --log orders d", ["delete"]],
+  ["cursors set d", []],
+])("the shell completes %j", async (line, words) => {
+  const printed = vi.spyOn(console, "log").mockReturnValue();
+  onTestFinished(() => printed.mockRestore());
+  await runWith({}, ["--get-yargs-completions", "proglog", ...line.split(" ")]);
+  const offered = printed.mock.calls.map(([word]) => String(word));
+  expect(offered.filter((word) => !word.startsWith("-"))).toEqual(words);
+});
