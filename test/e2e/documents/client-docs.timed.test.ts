@@ -35,7 +35,9 @@ showLogsOnFailure(() => cluster);
 const rpcAddresses = (): string[] => cluster.nodes.map((node) => node.rpcAddr);
 const httpUrls = (): string[] => cluster.nodes.map((node) => node.httpUrl);
 
-const pages = filesUnder("docs").filter((path) => /^docs\/client(-\w+)?\.md$/.test(path));
+const pages = filesUnder("docs/guide").filter((path) =>
+  /\/(client(-\w+)?|logs|cursors)\.md$/.test(path),
+);
 
 /** The names in the first column of all tables of a page, such as `cluster.status`. */
 function namedIn(page: string): string[] {
@@ -111,7 +113,7 @@ describe("the tables of the client's pages", () => {
     await using client = new proglog.Client({ servers: rpcAddresses() });
     const methodsOf = (prototype: object): string[] =>
       Object.getOwnPropertyNames(prototype).filter((name) => name !== "constructor");
-    const named = ["docs/guide/client.md", "docs/guide/client-cluster.md"].flatMap(namedIn);
+    const named = namedIn("docs/guide/client.md");
     const admin = methodsOf(Object.getPrototypeOf(client.cluster) as object);
     // `close` has a paragraph of its own.
     const own = methodsOf(proglog.Client.prototype).filter((name) => name !== "close");

@@ -455,11 +455,11 @@ test("erasing-data.mjs erases a person, even if a backup brings the key back", a
   expect(readdirSync(keys)).not.toContain(`${erased}.key`);
 });
 
-test("all programs are run, and docs/guide/client.md names them", () => {
+test("all programs are run, and a recipe or the index links to each", () => {
   const programs = filesUnder("docs/examples").map((path) => path.split("/").at(-1) ?? "");
   expect([...ran].sort()).toEqual(programs.sort());
-  const page = read("docs/guide/client.md");
-  expect(programs.filter((name) => !page.includes(`(examples/${name})`))).toEqual([]);
+  const pages = ["docs/README.md", ...filesUnder("docs/recipes")].map(read).join("\n");
+  expect(programs.filter((name) => !pages.includes(`examples/${name})`))).toEqual([]);
 });
 
 test.each(filesUnder("docs/recipes"))("%s shows its program as it is", (path) => {

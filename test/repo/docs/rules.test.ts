@@ -1,5 +1,5 @@
 /**
- * Checks the tables of rules in docs/internals/testing.md: they list every rule once and in order, and every
+ * Checks the tables of rules in test/rules.md: they list every rule once and in order, and every
  * test that they name exists.
  */
 import { existsSync } from "node:fs";
@@ -16,7 +16,7 @@ const rules = Object.entries(families).flatMap(([family, count]) =>
   Array.from({ length: count }, (_, at) => `R-${family}${at + 1}`),
 );
 
-const rows = read("docs/internals/testing.md")
+const rows = read("test/rules.md")
   .split("\n")
   .flatMap((line) => {
     const [, rule, , guards] = line.split("|").map((cell) => cell.trim());
@@ -31,7 +31,7 @@ function guardsOf(text: string): { readonly path: string; readonly name: string 
   }));
 }
 
-describe("the rules of docs/internals/testing.md", () => {
+describe("the rules of test/rules.md", () => {
   test("are listed once and in order", () => {
     expect(rows.map(({ rule }) => rule)).toEqual(rules);
   });
@@ -55,7 +55,7 @@ describe("the rules of docs/internals/testing.md", () => {
   });
 
   test("name every trace", () => {
-    const text = read("docs/internals/testing.md");
+    const text = read("test/rules.md");
     const traces = filesUnder("test/unit/raft/traces").filter((path) => path.endsWith(".txt"));
     const unnamed = traces.filter((path) => !text.includes(`\`${path}\``));
     expect(unnamed).toEqual([]);

@@ -1,10 +1,9 @@
 /**
- * docs/troubleshooting.md links every error code, finding and alert to a section that says what to
- * do about it.
+ * docs/troubleshooting.md links every finding and alert to a section that says what to do about it.
+ * Error codes are explained in docs/reference/errors.md (errors.test.ts).
  */
 import { describe, expect, test } from "vitest";
 
-import { errorTable } from "../../../src/common/errors.js";
 import { findingTable } from "../../../src/service/explain/types.js";
 import { alertRules } from "../../deploy/monitoring/alerts.js";
 import { read } from "../tidy/tree.js";
@@ -24,7 +23,6 @@ const sections = new Map(
 );
 
 describe.each([
-  ["error", Object.keys(errorTable)],
   ["finding", Object.keys(findingTable)],
   ["alert", alertRules.map(({ alert }) => alert)],
 ])("the index of each %s", (kind, codes) => {

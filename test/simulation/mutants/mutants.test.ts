@@ -9,7 +9,7 @@ import { editsOf } from "./mutant.js";
 import { mutants } from "./mutants.js";
 
 const rules = new Set(
-  read("docs/internals/testing.md")
+  read("test/rules.md")
     .split("\n")
     .map((line) => /^\| (R-[A-Z]\d+) +\|/.exec(line)?.[1]),
 );
