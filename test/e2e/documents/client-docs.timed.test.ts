@@ -261,7 +261,7 @@ describe("what each call does without a quorum", () => {
     }
   }
 
-  test.each([
+  test.concurrent.each([
     { head: "`Client`", calls: ofClient },
     { head: "`HttpClient`", calls: ofHttpClient },
   ])("matches the table of $head", async ({ head, calls }) => {
