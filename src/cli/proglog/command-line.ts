@@ -68,12 +68,19 @@ export async function runProglog(
 
 /** @throws UsageError */
 async function decide(
-  args: readonly string[],
+  given: readonly string[],
   { env, version }: ProglogSurroundings,
 ): Promise<Chosen | undefined> {
   let chosen: Chosen | undefined;
+  const isCompleting = given[0] === "--get-yargs-completions";
+  // For completion, bash splits `host:8400` and `--log=orders` into three words each.
+  const args = isCompleting
+    ? given
+        .join("\0")
+        .replace(/\0([:=])\0/g, "$1")
+        .split("\0")
+    : given;
   refuseStrayToken(args);
-  const isCompleting = args[0] === "--get-yargs-completions";
   const parser = addConnectionFlags(yargs(withPemJoined(args)));
   for (const command of proglogCommands) {
     addCommand(parser, isCompleting ? withActions(command) : command, (split) => {

@@ -105,6 +105,7 @@ test.each([
   ["logs ", ["list", "create", "set", "delete"]],
   ["cursors s", ["set"]],
   ["--server a:1 members de", ["demote"]],
+  ["--server a : 1 cursors --log = x d", ["delete"]],
   ["cursors --log orders d", ["delete"]],
   ["cursors set d", []],
 ])("the shell completes %j", async (line, words) => {
