@@ -115,6 +115,7 @@ export class VirtualTime {
   /** The test has caused or ended a fault, so loops may need longer for their next record. */
   disturb(): void {
     this.#fetchedMs = this.nowMs + recoverMs;
+    if (this.#waits.size > 0) this.#move();
   }
 
   /** The cluster has got over all faults. */
@@ -169,7 +170,8 @@ export class VirtualTime {
     eventLoop.thisTurn(() => {
       // While time passes, the program may be waiting for the result of its own real I/O.
       const isPassing = this.#counts.time > 0 || this.#isLoopAwaited;
-      if (isPassing || this.nowMs - this.#turnMs > turnMsMax) {
+      const isDue = this.#counts.operation > 0 && this.nowMs - this.#turnMs > turnMsMax;
+      if (isPassing || isDue) {
         this.#turnMs = this.nowMs;
         eventLoop.nextTurn(run);
       } else run();
@@ -204,6 +206,7 @@ export class VirtualTime {
 
   /** Time has stopped. Makes sure that the remaining waits still end. */
   #stopped(isStill: boolean): void {
+    this.#turnMs = this.nowMs;
     if (this.#ended !== undefined || this.#waits.size === 0) return;
     const { describe, eventLoop, realWaitMs } = this.#parts;
     if (!isStill) {
