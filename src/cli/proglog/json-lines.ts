@@ -40,6 +40,6 @@ export function jsonOfLine(line: Buffer): string | undefined {
   if (isJson(text)) return text;
   const remedy = /\r./.test(text)
     ? "Save the file with LF or CRLF line ends, not CR."
-    : "Each line must have one whole value, as jq -c writes it.";
+    : "Each line must have one whole value, without comments, NaN or a last comma.";
   throw new ProglogError("invalid-request", `The value isn't JSON. ${remedy}`);
 }
