@@ -35,6 +35,7 @@ const optionsNote = `Each option can also be set in the environment and in the o
 --http-addr is PROGLOG_HTTP_ADDR in the environment, and httpAddr in the file.
 Flags override the environment, which overrides the file. Sizes can have the
 units KiB, MiB, GiB. Times can have the units ms, s, m, h, d, w, as in 1h30m.
+A time without a unit is milliseconds, but seconds for --dead-server-after.
 
 Exit codes: 0 stopped as requested, 1 failed, 2 wrong usage.
 To use a running cluster, see proglog --help.`;
