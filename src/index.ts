@@ -25,20 +25,10 @@ import type { MembershipEvent } from "./service/api.js";
 export type { NodeOptions } from "./agent/options/options.js";
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };
-export type {
-  ClientStatus,
-  CreateLogOptions,
-  ListLogsOptions,
-  LogOptions,
-} from "./client/client.js";
-export type {
-  ClientLog,
-  ConsumeOptions,
-  ReadOptions,
-  RecordStream,
-  SetCursorOptions,
-  StreamValue,
-} from "./client/grpc/client-log.js";
+export type { ClientStatus } from "./client/client.js";
+export type { SetCursorOptions } from "./client/core/log-base.js";
+export type { CreateLogOptions, ListLogsOptions, LogOptions } from "./client/core/logs.js";
+export type { ClientLog, RecordStream, StreamValue } from "./client/grpc/client-log.js";
 export type {
   AddedMember,
   AdminOptions,
@@ -59,7 +49,7 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./client/core/key-stream.js";
-export type { Consistency, From } from "./client/core/read-options.js";
+export type { Consistency, ConsumeOptions, From, ReadOptions } from "./client/core/read-options.js";
 export type { BatchReceipt } from "./client/grpc/produce/produce-call.js";
 export type { ClientOptions, ProducerLimits } from "./client/grpc/options.js";
 export { Producer } from "./client/grpc/produce/producer.js";

@@ -10,37 +10,39 @@
  * Invariant: closing the client ends every call under way.
  */
 import type { Clock } from "../common/clock.js";
-import type { LogDescription, LogSettings } from "../common/api/log-description.js";
+import type { LogDescription } from "../common/api/log-description.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
 import type { TraceOption } from "./core/active-trace.js";
 import { traceSourceOf } from "./core/active-trace.js";
-import { HttpCalls } from "./fetch/calls.js";
-import type { HttpCallOptions, Pace } from "./fetch/calls.js";
-import { closed, invalid, notOfNode } from "./fetch/errors.js";
-import { HttpLog } from "./fetch/log.js";
-import type { HttpLogParts } from "./fetch/log.js";
-import { NamedPlace } from "./fetch/log-lookup.js";
-import { HttpServers, toJson } from "./fetch/servers.js";
-import type { Asked } from "./fetch/servers.js";
+import { Calls } from "./core/calls.js";
+import type { CallOptions } from "./core/calls.js";
+import { closedError, invalid } from "./core/errors.js";
 import { checkPorts, refuseUnknownOptions } from "./core/known-options.js";
-import { beforeChange } from "./core/not-applied.js";
-import { checkRead, checkTimeout } from "./core/read-options.js";
+import { defaultLogName, LogLookup } from "./core/log-lookup.js";
+import { Logs } from "./core/logs.js";
+import type { CreateLogOptions, ListLogsOptions, LogOptions } from "./core/logs.js";
+import { checkRead } from "./core/read-options.js";
 import { checkToken } from "./core/token.js";
 import { webClock, webRandom } from "./core/web-system.js";
+import { logPath } from "./fetch/bindings.js";
+import { HttpLog } from "./fetch/log.js";
+import { HttpServers } from "./fetch/servers.js";
+import { FetchTransport } from "./fetch/transport.js";
 
 export { ProglogError } from "../common/errors.js";
 export type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 export type { HttpProduceOptions, HttpReceipt, HttpValue } from "./fetch/appends.js";
-export type { HttpCallOptions } from "./fetch/calls.js";
-export type { HttpCursorRecord } from "./fetch/cursors.js";
+export type { CallOptions as HttpCallOptions } from "./core/calls.js";
+export type { SetCursorOptions as HttpSetCursorOptions } from "./core/log-base.js";
 export type {
-  HttpConsumeOptions,
-  HttpLog,
-  HttpRecordStream,
-  HttpSetCursorOptions,
-} from "./fetch/log.js";
-export type { HttpRecord } from "./fetch/record.js";
+  CreateLogOptions as HttpCreateLogOptions,
+  ListLogsOptions as HttpListLogsOptions,
+  LogOptions as HttpLogOptions,
+} from "./core/logs.js";
+export type { ConsumeOptions as HttpConsumeOptions } from "./core/read-options.js";
+export type { HttpLog, HttpRecordStream } from "./fetch/log.js";
+export type { HttpCursorRecord, HttpRecord } from "./fetch/record.js";
 export type { IfUnchanged, KeyOptions } from "./core/key-options.js";
 export type {
   Decision,
@@ -82,36 +84,19 @@ export interface HttpClientOptions {
   readonly random?: Random;
 }
 
-/** Options of `log`. */
-export interface HttpLogOptions {
-  /** True: the first append creates the log if it doesn't exist. */
-  readonly create?: boolean | undefined;
-}
-
-/** Options of `logs`. */
-export interface HttpListLogsOptions extends HttpCallOptions {
-  /** Only logs whose names start with this. */
-  readonly prefix?: string | undefined;
-}
-
-/** Options of `createLog`. */
-export interface HttpCreateLogOptions extends LogSettings, HttpCallOptions {}
-
 const clientNames = [
   ...["servers", "token", "deliveryTimeoutMs", "readTimeoutMs", "appendsWaitingMax"],
   ...["fetch", "clock", "random", "traceparent"],
 ];
-const callNames = ["signal", "timeoutMs"];
 
 /**
  * Appends and reads records over HTTP, in browsers, workers and edge runtimes. Calls on the client
  * itself use the default log.
  */
 export class HttpClient extends HttpLog {
-  readonly #parts: HttpLogParts;
-  readonly #calls: HttpCalls;
+  readonly #calls: Calls;
+  readonly #logs: Logs<HttpLog>;
   readonly #closing: AbortController;
-  readonly #logs = new Map<string, { readonly log: HttpLog; readonly place: NamedPlace }>();
 
   /** @throws ProglogError `invalid-request` for a wrong or unknown option. */
   constructor(options: HttpClientOptions) {
@@ -132,163 +117,80 @@ export class HttpClient extends HttpLog {
       // Browsers don't allow `fetch` to be called as a method of another object.
       fetch: async (input, init) => (options.fetch ?? fetch)(input, withToken(init, options.token)),
     });
+    const { readTimeoutMs = 10_000, deliveryTimeoutMs = 30_000 } = options;
+    const transport = new FetchTransport({ servers, clock, random });
+    const shared = { transport, clock, random, readTimeoutMs, deliveryTimeoutMs };
     const parts = {
+      ...shared,
       servers,
-      clock,
-      random,
       closing: closing.signal,
       known: { position: 0 },
-      readTimeoutMs: options.readTimeoutMs ?? 10_000,
-      deliveryTimeoutMs: options.deliveryTimeoutMs ?? 30_000,
       appendsWaitingMax: options.appendsWaitingMax ?? 10_000,
     };
-    super(parts);
-    this.#parts = parts;
-    this.#calls = new HttpCalls(parts);
+    const lookup = new LogLookup(defaultLogName, new Calls(shared));
+    super(lookup, parts);
+    this.#calls = lookup.calls;
     this.#closing = closing;
+    this.#logs = new Logs<HttpLog>(this, lookup, (named) => {
+      // Refuses a name that can't be part of a path.
+      logPath(named.name);
+      return new HttpLog(named, parts);
+    });
   }
 
   /**
-   * Returns the log with this name, which has the same calls for records as the client.
+   * Returns the log with this name. It has the same methods for records as the client.
    *
    * The log is looked up on first use. If it is deleted, all calls on the returned object fail
    * with `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again.
    *
    * @throws ProglogError `invalid-request` for a wrong or unknown option.
    */
-  log(name: string, options: HttpLogOptions = {}): HttpLog {
-    refuseUnknownOptions(options, ["create"]);
-    checkName(name);
-    if (name === "default") return this;
-    const { log, place } = this.#logs.get(name) ?? this.#open(name);
-    if (options.create === true) place.mayCreate = true;
-    return log;
-  }
-
-  #open(name: string): { readonly log: HttpLog; readonly place: NamedPlace } {
-    const place = new NamedPlace(name, this.#parts.servers);
-    const onMissing = (): void => {
-      if (place.isFound && this.#logs.get(name)?.place === place) this.#logs.delete(name);
-    };
-    const opened = { place, log: new HttpLog({ ...this.#parts, name, place, onMissing }) };
-    this.#logs.set(name, opened);
-    return opened;
+  log(name: string, options: LogOptions = {}): HttpLog {
+    return this.#logs.open(name, options);
   }
 
   /**
    * Lists the logs, sorted by name, including the default log.
    *
-   * @throws ProglogError `unavailable` if no server answers in time; the signal's reason.
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
-  async logs(options: HttpListLogsOptions = {}): Promise<LogDescription[]> {
-    checkCall(options, ["prefix"]);
-    const { prefix = "" } = options;
-    if (typeof prefix !== "string") throw invalid("Option prefix must be a string.");
-    const logs: LogDescription[] = [];
-    for (let after: string | null = ""; after !== null;) {
-      const query = new URLSearchParams({ prefix, after });
-      const page = await this.#ask(options, { path: `/logs?${query.toString()}` });
-      const { logs: found, next = null } = page as {
-        logs?: LogDescription[];
-        next?: string | null;
-      };
-      if (found === undefined) throw notOfNode();
-      logs.push(...found);
-      after = next;
-    }
-    return logs;
+  async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
+    return this.#logs.list(options);
   }
 
   /**
    * Creates a log. If the log already exists, changes the settings that are given in the options.
    *
    * @throws ProglogError `invalid-request`, `too-many-logs`, `unsafe-change` if a member doesn't
-   *   know named logs, `outcome-unknown` if the answers were lost, or the last error if no try
-   *   succeeds within `timeoutMs`; the signal's reason.
+   *   support named logs, `outcome-unknown`, or the last error if no try succeeds within
+   *   `timeoutMs`; the signal's reason.
    */
-  async createLog(name: string, options: HttpCreateLogOptions = {}): Promise<LogDescription> {
-    checkCall(options, ["retentionBytes", "retentionMs", "keys"]);
-    checkName(name);
-    const { retentionBytes, retentionMs, keys } = options;
-    const body = JSON.stringify({ retentionBytes, retentionMs, keys });
-    const headers = { "content-type": "application/json" };
-    const init = { method: "PUT", headers, body };
-    const asked = { path: pathOf(name), init };
-    const log = (await this.#ask(options, asked, "repeatable")) as LogDescription;
-    if (this.#logs.get(name)?.place.isOther(log.id) === true) this.#logs.delete(name);
-    return log;
+  async createLog(name: string, options: CreateLogOptions = {}): Promise<LogDescription> {
+    return this.#logs.create(name, options);
   }
 
   /**
-   * Deletes a log with all its records.
+   * Deletes a log with all its records. Even if the request arrives late, it never deletes a later
+   * log of the same name.
    *
-   * @throws ProglogError `unknown-log`; `outcome-unknown` if the answer was lost; others, as for
-   *   `createLog`.
+   * @throws ProglogError `unknown-log`, `outcome-unknown` and others, as for `createLog`.
    */
-  async deleteLog(name: string, options: HttpCallOptions = {}): Promise<void> {
-    checkCall(options);
-    checkName(name);
-    const { servers, clock, readTimeoutMs } = this.#parts;
-    const { signal, timeoutMs = readTimeoutMs } = options;
-    const limits = { signal, deadlineMs: clock.now() + timeoutMs };
-    // With the log's id, a request that arrives late can't delete a later log. The lookup also
-    // finds a server that answers, because an unanswered deletion can't be repeated.
-    const place = new NamedPlace(name, servers);
-    await beforeChange(this.#calls.until(limits, async (one) => place.find(one, "linearizable")));
-    const asked = { path: `${pathOf(name)}?id=${String(place.id)}`, init: { method: "DELETE" } };
-    await this.#calls.until(
-      limits,
-      async ({ server, ...tryLimits }) =>
-        servers.ask(server, { ...asked, ...tryLimits }, async () => Promise.resolve()),
-      "write",
-    );
-    this.#logs.delete(name);
+  async deleteLog(name: string, options: CallOptions = {}): Promise<void> {
+    await this.#logs.delete(name, options);
   }
 
   /** Returns what `GET /cluster` shows: the members, the leader, and offsets. */
-  async status(options: HttpCallOptions = {}): Promise<unknown> {
+  async status(options: CallOptions = {}): Promise<unknown> {
     checkRead(options);
-    return this.#ask(options, { path: "/cluster" });
-  }
-
-  /** Sends a request that may be repeated, and returns the JSON of the answer. */
-  async #ask(
-    options: HttpCallOptions,
-    asked: Pick<Asked, "path" | "init">,
-    pace?: Pace,
-  ): Promise<unknown> {
-    const { servers } = this.#parts;
-    return this.#calls.run(
-      options,
-      async ({ server, ...limits }) => servers.ask(server, { ...asked, ...limits }, toJson),
-      pace,
-    );
+    return this.#calls.within(options, async (limits) => this.#calls.ask("status", {}, limits));
   }
 
   /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */
   close(): void {
-    this.#closing.abort(closed(null));
+    this.#closing.abort(closedError(null));
+    this.#calls.close();
   }
-}
-
-function pathOf(name: string): string {
-  return `/logs/${encodeURIComponent(name)}`;
-}
-
-/**
- * Refuses names that would change the path of a request. The server checks all other names.
- *
- * @throws ProglogError `invalid-request`
- */
-function checkName(name: unknown): void {
-  if (typeof name === "string" && !/^\.{0,2}$/.test(name)) return;
-  throw invalid("A log's name has 1 to 249 characters: letters, digits, dots, hyphens and _.");
-}
-
-/** @throws ProglogError `invalid-request` */
-function checkCall(options: object, names: readonly string[] = []): void {
-  refuseUnknownOptions(options, [...names, ...callNames]);
-  checkTimeout(options);
 }
 
 /** Checks the option `servers`, and removes slashes from the end of each URL. */

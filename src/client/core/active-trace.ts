@@ -2,8 +2,7 @@
  * Finds the trace that a call of a client belongs to.
  *
  * Clients don't depend on OpenTelemetry. If the program uses OpenTelemetry, `@opentelemetry/api`
- * has registered itself under a global symbol. This file must not use Node's modules, because it's
- * also part of the client for browsers.
+ * has registered itself under a global symbol.
  */
 import { ProglogError } from "../../common/errors.js";
 import { formatTraceparent, parseTraceparent, tracesMax } from "../../common/traceparent.js";

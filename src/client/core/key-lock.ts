@@ -5,8 +5,6 @@
  * Taking turns only saves work. It isn't needed for safety, because the cluster checks each append
  * anyway. So an update waits only briefly for an earlier update that hangs, and never waits past
  * its own deadline.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import type { Clock } from "../../common/clock.js";
 

@@ -1,11 +1,11 @@
 /**
  * The options about keys, for both clients: which records to read, and the conditions of an append.
  *
- * This file must not use Node's modules, because the client for browsers uses it too.
+ * Keys with unpaired surrogates are refused, because different keys would become equal in UTF-8.
  */
-import { ProglogError } from "../../common/errors.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition, KeyMatch } from "../../common/api/keys.js";
+import { invalid } from "./errors.js";
 
 /**
  * Keys with the offsets of their newest records, or `null` for a key that must have no records. The
@@ -55,8 +55,4 @@ export function conditionsOf(given: unknown): readonly KeyCondition[] | undefine
     }
     return { key: checkKey(key), lastOffset: lastOffset === null ? null : Number(lastOffset) };
   });
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

@@ -4,24 +4,21 @@
  *
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
  * key.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CursorMove } from "../../common/api/log-description.js";
 import { backoffMs } from "../../common/random.js";
-import type { Random } from "../../common/random.js";
+import type { Calls } from "./calls.js";
+import type { RecordsLoop } from "./cursors/cursor-loop.js";
+import { trimmedTo } from "./errors.js";
 import { checkKey } from "./key-options.js";
 import type { IfUnchanged, KeyOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
 import type { KeyTurns } from "./key-lock.js";
 import { linkedAbort } from "./linked-abort.js";
 import { unlessAborted } from "./open-calls.js";
-import type { Attend, Operations } from "./open-calls.js";
 import { checkTimeout } from "./read-options.js";
-import { trimmedTo } from "./trimmed-start.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
@@ -69,32 +66,27 @@ export interface KeyUpdateOptions {
 /** What to append: one value, several as a batch, or nothing. */
 export type Decision<Value> = Value | readonly Value[] | undefined;
 
+/** How a client appends to the stream of a key. */
+export interface KeyAppends<Value, Terms extends KeyTerms> {
+  /** Appends records with the key, all or none. */
+  append(
+    key: string,
+    values: readonly Value[],
+    options: Terms,
+    /** Replaces the option `after`, if the call has already taken its turn in the loop. */
+    move?: Promise<CursorMove>,
+  ): Promise<{ readonly offset: number; readonly timestampMs: number }>;
+  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
+  loopOf(after: NonNullable<Terms["after"]>): RecordsLoop;
+}
+
 /** The parts of the log that a key's stream uses. */
 export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   readonly consume: (options: KeyOptions & KeyReadOptions) => AsyncIterable<Item>;
-  /** Appends records with the key, all or none. */
-  readonly append: (
-    values: readonly Value[],
-    options: Terms,
-    /** Replaces the option `after`, if the call has taken its turn with `inTurn`. */
-    move?: Promise<CursorMove>,
-  ) => Promise<{ readonly offset: number; readonly timestampMs: number }>;
-  /**
-   * Gives an update with the option `after` its place among the moves of the cursor. The update is
-   * called at once, and gets its move when the earlier moves have ended.
-   */
-  readonly inTurn: <T>(
-    after: NonNullable<Terms["after"]>,
-    update: (move: Promise<CursorMove>) => Promise<T>,
-  ) => Promise<T>;
+  readonly appends: KeyAppends<Value, Terms>;
   /** Shared by all streams of the log. */
   readonly turns: KeyTurns;
-  readonly operations: Pick<Operations, "begin">;
-  readonly attend: Attend;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly deliveryTimeoutMs: number;
-  readonly readTimeoutMs: number;
+  readonly calls: Calls;
 }
 
 type Decide<Item, Value> = (state: KeyState<Item>) => Decision<Value> | Promise<Decision<Value>>;
@@ -118,8 +110,8 @@ const backoff = { baseMs: 4, maxMs: 60 };
 const lastTryMs = 1000;
 
 /** The options of an append that a key's stream has to know. */
-interface KeyTerms {
-  readonly after?: object | undefined;
+export interface KeyTerms {
+  readonly after?: { readonly offset: number } | undefined;
   /** Further conditions, for other keys. */
   readonly ifUnchanged?: IfUnchanged | undefined;
 }
@@ -142,7 +134,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
    */
   async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
     refuseUnknownOptions(options, ["signal", "timeoutMs"]);
-    const { clock, readTimeoutMs } = this.#parts;
+    const { clock, readTimeoutMs } = this.#parts.calls.parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
     for (;;) {
       const records: Item[] = [];
@@ -183,7 +175,12 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
         ? terms.ifUnchanged
         : { ...terms.ifUnchanged, [this.key]: lastOffset };
     const list = listOf(values);
-    const receipt = await this.#parts.append(list, { ...terms, ifUnchanged }, move);
+    const receipt = await this.#parts.appends.append(
+      this.key,
+      list,
+      { ...terms, ifUnchanged },
+      move,
+    );
     const { offset, timestampMs } = receipt;
     return { offset, lastOffset: offset + list.length - 1, timestampMs };
   }
@@ -206,7 +203,10 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   ): Promise<KeyReceipt | undefined> {
     const after = options?.after;
     if (after === undefined) return this.#update(decide, options, undefined);
-    return this.#parts.inTurn(after, async (move) => this.#update(decide, options, move));
+    const { appends, calls } = this.#parts;
+    return appends
+      .loopOf(after)
+      .append(after.offset + 1, calls, async (move) => this.#update(decide, options, move));
   }
 
   async #update(
@@ -215,13 +215,15 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     move: Promise<CursorMove> | undefined,
   ): Promise<KeyReceipt | undefined> {
     checkTimeout({ ...options });
-    const { turns, operations, attend, clock, random, deliveryTimeoutMs } = this.#parts;
+    const { turns, calls } = this.#parts;
+    const { attend } = calls;
+    const { clock, random, deliveryTimeoutMs } = calls.parts;
     const { timeoutMs = deliveryTimeoutMs } = { ...options };
     const deadlineMs = clock.now() + timeoutMs;
     const leftMs = (): number => {
       return Math.max(Math.min(timeoutMs, lastTryMs), deadlineMs - clock.now());
     };
-    const operation = operations.begin(options?.signal);
+    const operation = calls.begin(options?.signal);
     const { signal } = operation;
     let leave: (() => void) | undefined;
     try {
@@ -255,7 +257,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   /** Waits for a step before the append. @throws ProglogError; the signal's reason. */
   async #within<T>(step: Promise<T>, signal: AbortSignal, timeoutMs: number): Promise<T> {
     const late = new AbortController();
-    const timer = this.#parts.clock.setTimer(timeoutMs, () => {
+    const timer = this.#parts.calls.parts.clock.setTimer(timeoutMs, () => {
       const detail = "Nothing was appended, because decide or an earlier call took too long.";
       late.abort(new ProglogError("unavailable", detail));
     });

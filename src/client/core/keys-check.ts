@@ -7,11 +7,11 @@
  * keys. Named logs need no check, because a node that supports named logs also supports keys.
  */
 import { ProglogError } from "../../common/errors.js";
-import { withOutcome } from "../grpc/call-errors.js";
 import { endOf } from "../grpc/consume/log-reads.js";
 import type { LogReads } from "../grpc/consume/log-reads.js";
 import type { CallLimits, ClientChannels, NodeCalls } from "../grpc/node-calls.js";
-import type { Deadline } from "../grpc/servers.js";
+import { hasCode, notApplied } from "./errors.js";
+import type { Deadline } from "./retries.js";
 
 export class KeysCheck {
   readonly #reads: LogReads;
@@ -52,7 +52,7 @@ export async function passBeforeAppend(check: KeysCheck, limits: Deadline): Prom
   try {
     await check.pass(limits);
   } catch (cause) {
-    throw withOutcome(ProglogError.from(cause), "not_applied");
+    throw notApplied(cause);
   }
 }
 
@@ -69,7 +69,7 @@ async function saysKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
     return (await node.findLog("default", limits)).keys === true;
   } catch (error) {
     // Release 0.1.0 doesn't have this call.
-    if (error instanceof ProglogError && error.code === "not-found") return false;
+    if (hasCode(error, "not-found")) return false;
     throw error;
   }
 }

@@ -1,8 +1,6 @@
 /**
  * The checks that all calls with options have in common. Unknown options are refused. Otherwise, a
  * call with a misspelt `expectedOffset` would append unconditionally.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import { ProglogError } from "../../common/errors.js";
 

@@ -3,8 +3,6 @@
  *
  * Programs often pass one signal to all their calls, and Node.js warns of a leak if a signal has
  * more than ten listeners.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import { ProglogError } from "../../common/errors.js";
 

@@ -2,11 +2,12 @@
  * The options of reads, for both clients: where to start, and who confirms the end of the log.
  *
  * Wrong values are refused, so that a misspelt `consistency` never silently changes what a read
- * guarantees. This file must not use Node's modules, because the client for browsers uses it too.
+ * guarantees.
  */
-import { ProglogError } from "../../common/errors.js";
 import { matchNames } from "./key-options.js";
+import type { KeyOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
+import { invalid } from "./errors.js";
 
 /**
  * Who says where the log ends. `linearizable`: the leader, so no acknowledged record is missed.
@@ -20,8 +21,54 @@ export type Consistency = "linearizable" | "local";
  */
 export type From = number | "earliest" | "latest" | Date;
 
+/** Options of `read` and `endOffset`. */
+export interface ReadOptions {
+  /**
+   * Who confirms that a record doesn't exist yet: the leader (`linearizable`, the default) or any
+   * one node (`local`).
+   */
+  readonly consistency?: Consistency | undefined;
+  /** Ends the call, which throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long the client tries, in milliseconds; default `readTimeoutMs` of the client. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Options of `consume`. */
+export interface ConsumeOptions extends KeyOptions {
+  /**
+   * Where to start: an offset, `earliest` (the default), `latest`, `-n` for the last n records, or
+   * a `Date` for the first record at or after that time.
+   */
+  readonly from?: From | undefined;
+  /** True: wait for new records at the end of the log. Default false: stop there. */
+  readonly follow?: boolean | undefined;
+  /**
+   * Who says where the log ends: the leader (`linearizable`, the default) or any node (`local`).
+   */
+  readonly consistency?: Consistency | undefined;
+  /** Ends the loop. The loop then throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * Only without `follow`: how long the loop waits for the next record, or for a node to confirm
+   * that there are no more, in milliseconds; default `readTimeoutMs` of the client.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * Instead of `from`: the name of a cursor. The loop starts where the cursor stands, and each
+   * record has `commit()`, which moves the cursor. A missing cursor is created at the start of the
+   * log.
+   */
+  readonly cursor?: string | undefined;
+  /**
+   * Only with `cursor`. True: the loop waits until no other reader holds the cursor, then claims
+   * it, and holds it until the loop ends. Default false.
+   */
+  readonly exclusive?: boolean | undefined;
+}
+
 const readNames = ["consistency", "signal", "timeoutMs"];
-const consumeNames = ["from", "follow", ...matchNames, "consistency", "signal", "timeoutMs"];
+const consumeNames = ["from", "follow", ...matchNames, ...readNames, "cursor", "exclusive"];
 
 /** @throws ProglogError `invalid-request` */
 export function checkRead(options: object, names: readonly string[] = readNames): void {
@@ -42,32 +89,23 @@ export function checkTimeout(options: object): void {
   throw invalid("Option timeoutMs must be a number above 0 and below 2^31.");
 }
 
-/**
- * @param more The names of further options that the client has.
- * @throws ProglogError `invalid-request`
- */
-export function checkConsume(options: object, more: readonly string[] = []): void {
-  checkRead(options, [...consumeNames, ...more]);
-  const { from, follow, timeoutMs } = options as Readonly<Record<string, unknown>>;
+/** @throws ProglogError `invalid-request` */
+export function checkConsume(options: object): void {
+  checkRead(options, consumeNames);
+  const { from, follow, timeoutMs, cursor, exclusive } = options as Record<string, unknown>;
+  if (cursor !== undefined) {
+    checkCursorName(cursor);
+    if (from !== undefined)
+      throw invalid("A cursor says where the loop starts, so leave out the option from.");
+  } else if (exclusive !== undefined) {
+    throw invalid("Option exclusive needs the option cursor.");
+  }
   if (Boolean(follow) && timeoutMs !== undefined) {
     throw invalid("A loop with follow has no timeoutMs; end it with a signal.");
   }
   if (from === undefined || from === "earliest" || from === "latest") return;
   if (Number.isSafeInteger(from) || (from instanceof Date && !Number.isNaN(from.getTime()))) return;
   throw invalid('Option from must be an offset, -n, "earliest", "latest" or a Date.');
-}
-
-/** Checks the options of a loop with a cursor. @throws ProglogError `invalid-request` */
-export function checkCursor({
-  cursor,
-  from,
-}: {
-  readonly cursor?: unknown;
-  readonly from?: unknown;
-}): void {
-  checkCursorName(cursor);
-  if (from === undefined) return;
-  throw invalid("A cursor says where the loop starts, so leave out the option from.");
 }
 
 /** @throws ProglogError `invalid-request` */
@@ -86,6 +124,16 @@ export function startOf({ from = "earliest" }: { readonly from?: From | undefine
   return Object.is(from, -0) ? "latest" : from;
 }
 
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
+/**
+ * The highest offset to which a reader may skip before its first record. A reader that follows the
+ * log must not miss records that were appended after it began.
+ *
+ * @param endOffset Where the log ended when the reader began; Infinity if that isn't known.
+ */
+export function startMaxOf(
+  { from, follow }: { readonly from: From; readonly follow: boolean },
+  endOffset: number,
+): number {
+  if (typeof from === "number" && from >= 0) return 0;
+  return follow ? endOffset : Infinity;
 }

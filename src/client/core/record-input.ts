@@ -1,10 +1,10 @@
 /**
  * The records that a program passes to either client.
  *
- * This file must not use Node's modules or types, because the client for browsers uses it too.
+ * Callers may have no types, so each record is checked before anything is sent.
  */
-import { ProglogError } from "../../common/errors.js";
 import { shareClass } from "../../common/shared-class.js";
+import { invalid } from "./errors.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {
@@ -91,8 +91,4 @@ function checkName(name: unknown): void {
 
 function isText(value: unknown): value is string {
   return typeof value === "string";
-}
-
-function invalid(detail: string, cause?: unknown): ProglogError {
-  return new ProglogError("invalid-request", detail, cause === undefined ? {} : { cause });
 }

@@ -1,6 +1,7 @@
 /**
- * Checks the form of a client's token. This file must not use Node's modules, because the client
- * for browsers uses it too.
+ * Checks the form of a client's token.
+ *
+ * A token travels in a header, so it has only printable ASCII characters.
  */
 import { ProglogError } from "../../common/errors.js";
 

@@ -1,15 +1,13 @@
 /**
  * Limits how long a loop without `follow` waits for its next record, or for a node to confirm that
  * the log has no more.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 
 export class WaitLimit {
   readonly #clock: Clock;
-  readonly #timeoutMs: number | undefined;
+  readonly timeoutMs: number | undefined;
   readonly #late = new AbortController();
   #timer: Timer | undefined;
   /** Why the log couldn't be read since the last record. */
@@ -18,7 +16,7 @@ export class WaitLimit {
   /** @param timeoutMs Undefined: no limit. */
   constructor(clock: Clock, timeoutMs: number | undefined) {
     this.#clock = clock;
-    this.#timeoutMs = timeoutMs;
+    this.timeoutMs = timeoutMs;
   }
 
   /** Aborts at the limit, with the error for the caller. */
@@ -32,7 +30,7 @@ export class WaitLimit {
    * @param next The offset after the last record.
    */
   start(next: number): void {
-    const timeoutMs = this.#timeoutMs;
+    const { timeoutMs } = this;
     if (timeoutMs === undefined) return;
     this.#timer ??= this.#clock.setTimer(timeoutMs, () => {
       this.#late.abort(this.#error(next, timeoutMs));

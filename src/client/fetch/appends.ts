@@ -15,59 +15,31 @@ import type { CursorMove } from "../../common/api/log-description.js";
 import type { Random } from "../../common/random.js";
 import { backoffMs } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
-import { copiesMs } from "../grpc/produce/producer-pool.js";
-import { asError, beforeSending, closed, invalid, unknownOutcome } from "./errors.js";
-import type { HttpCursorRecord } from "./cursors.js";
-import type { HttpTry } from "./calls.js";
-import type { LogPlace } from "./log-lookup.js";
+import { copiesMs } from "../core/producer-pool.js";
+import { asError, unknownOutcome } from "./errors.js";
 import type { HttpServers, PlainInit } from "./servers.js";
 import { toJson } from "./servers.js";
 import { conditionsOf } from "../core/key-options.js";
-import type { IfUnchanged } from "../core/key-options.js";
 import { refuseUnknownOptions } from "../core/known-options.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
-import { checkOffset, checkTimeout } from "../core/read-options.js";
 import { checkRecord, JsonValue } from "../core/record-input.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
+import type { Try } from "../core/retries.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import { checkTerms, termNames } from "../core/append-options.js";
+import type { AppendTerms } from "../core/append-options.js";
+import { closedError, invalid, notApplied } from "../core/errors.js";
+import { dataPath } from "./bindings.js";
+import type { HttpCursorRecord } from "./record.js";
 
 /** Options of `produce`. */
-export interface HttpProduceOptions {
+export interface HttpProduceOptions extends AppendTerms<HttpCursorRecord> {
   /** Stored with the record. Several records may have the same key. */
   readonly key?: string | undefined;
   /** Names and values that are stored with the record. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
-  /**
-   * Append only if the record gets exactly this offset. If not, the call throws
-   * `expected-offset-mismatch`.
-   */
-  readonly expectedOffset?: number | undefined;
-  /**
-   * Append only if each of these keys still has its newest record at the given offset, or still has
-   * no record (`null`). If not, the call throws `key-changed`.
-   */
-  readonly ifUnchanged?: IfUnchanged | undefined;
-  /**
-   * How many members must have the record on disk before the call resolves: a `majority` of the
-   * voters (the default), `all` members, or a number of members from 2 up.
-   */
-  readonly w?: "majority" | "all" | number | undefined;
-  /**
-   * A record from a loop with a cursor. The append also moves the cursor past the given record:
-   * both happen, or neither.
-   */
-  readonly after?: HttpCursorRecord | undefined;
-  /**
-   * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
-   * the client.
-   */
-  readonly timeoutMs?: number | undefined;
-  /**
-   * Aborts the call. If the record was sent, it may still be appended: the `outcome` of the error
-   * says what is known.
-   */
-  readonly signal?: AbortSignal | undefined;
 }
 
 /** Where a record was appended. */
@@ -85,7 +57,7 @@ type Terms = Omit<HttpProduceOptions, "signal" | "after" | "timeoutMs">;
 
 export interface HttpAppendsParts {
   readonly servers: HttpServers;
-  readonly place: LogPlace;
+  readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
   readonly deliveryTimeoutMs: number;
@@ -96,9 +68,7 @@ export interface HttpAppendsParts {
   readonly closing: AbortSignal;
 }
 
-const produceNames = [
-  ...["key", "headers", "expectedOffset", "ifUnchanged", "w", "after", "timeoutMs", "signal"],
-];
+const produceNames = ["key", "headers", ...termNames];
 const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
 const messagesMax = 1000;
@@ -257,7 +227,7 @@ export class HttpAppends {
     move?: Promise<CursorMove>,
   ): Promise<HttpReceipt> {
     refuseUnknownOptions(options, produceNames);
-    checkTimeout(options);
+    checkTerms(options);
     const { key, headers: given } = options;
     const [headers] = values.map((value) => checkRecord({ value, key, headers: given }));
     if (values.length === 0) throw invalid("A batch must have at least one record.");
@@ -267,14 +237,13 @@ export class HttpAppends {
     const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
     const { timeoutMs = deliveryTimeoutMs } = options;
     const signal = signalOf(options.signal);
-    if (closing.aborted) throw closed("not_applied");
+    if (closing.aborted) throw closedError("not_applied");
     if (this.#queue.size >= appendsWaitingMax) {
       throw new ProglogError(
         "overloaded",
         "Too many appends are waiting in this client (appendsWaitingMax).",
       );
     }
-    checkNumbers(options);
     if (signal?.aborted === true) throw abortedError(false, signal);
     const deadlineMs = clock.now() + timeoutMs;
     const append = new Append(values, { ...options, headers }, deadlineMs, move);
@@ -305,7 +274,7 @@ export class HttpAppends {
     while (this.#queue.size > 0 && !this.#parts.closing.aborted) {
       await this.#send(new Sending(this.#take(), this.#number()));
     }
-    for (const append of this.#queue) append.settle(closed("not_applied"));
+    for (const append of this.#queue) append.settle(closedError("not_applied"));
     this.#queue.clear();
     this.#isSending = false;
   }
@@ -352,9 +321,11 @@ export class HttpAppends {
     const limits = { timeoutMs: tryMsMax, deadlineMs, signal: call.signal };
     for (let tries = 0; !call.signal.aborted; tries += 1) {
       if (clock.now() >= deadlineMs) break;
-      const server = servers.current;
+      let server: string | undefined;
       try {
-        await this.#try(server, sending, limits);
+        const cursor = await this.#prepare(sending, limits);
+        server = servers.current;
+        await this.#try(server, sending, cursor, limits);
         break;
       } catch (thrown) {
         const last = asError(thrown, "unknown");
@@ -365,7 +336,7 @@ export class HttpAppends {
         sending.last = last;
         if (last.outcome === "unknown") sending.mayBeApplied = true;
         if (!last.retryable && last.code !== "outcome-unknown") break;
-        servers.failed(server);
+        if (server !== undefined) servers.failed(server);
         const pause = pauseBeforeTry(clock, backoffMs(random, tries, backoff), limits);
         if (!(await pause.catch(() => false))) break;
       }
@@ -387,17 +358,26 @@ export class HttpAppends {
     if (sending?.isWanted === false) sending.givenUp.abort();
   }
 
-  /** Sends the request once. @throws what `fetch` throws; ProglogError that the node returned. */
-  async #try(server: string, sending: Sending, limits: Omit<HttpTry, "server">): Promise<void> {
-    const { place, servers, clock } = this.#parts;
+  /** Finds the log, and waits for the move of the cursor. */
+  async #prepare(sending: Sending, limits: Try): Promise<CursorMove | undefined> {
     const move = sending.appends[0]?.move;
-    let cursor: CursorMove | undefined;
+    const onFailure = (error: ProglogError): void => void (sending.last = notApplied(error));
     try {
-      await place.find({ server, ...limits }, "append");
-      if (move !== undefined) cursor = await unlessAborted(move, limits.signal);
+      await this.#parts.log.find({ ...limits, onFailure }, "append");
+      return move === undefined ? undefined : await unlessAborted(move, limits.signal);
     } catch (thrown) {
-      throw beforeSending(thrown);
+      throw notApplied(asError(thrown, "not_applied"));
     }
+  }
+
+  /** Sends the request once. @throws what `fetch` throws; ProglogError that the node returned. */
+  async #try(
+    server: string,
+    sending: Sending,
+    cursor: CursorMove | undefined,
+    limits: Try,
+  ): Promise<void> {
+    const { log, servers, clock } = this.#parts;
     const open = sending.next();
     const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
     const { sequence, since } = sending;
@@ -411,7 +391,7 @@ export class HttpAppends {
     try {
       const [traceparent = null] = tracesOfCalls(open) ?? [];
       const answer = await servers.withNewer(server, newerNames, async (isOld) => {
-        const request = checkSize(requestOf(open, { ...terms, since, isOld }, place));
+        const request = checkSize(requestOf(open, { ...terms, since, isOld }, log));
         return servers.ask(server, { ...request, ...limits, traceparent }, toJson);
       });
       const { offset, timestampMs } = receiptOf(answer);
@@ -451,17 +431,6 @@ interface AppendRequest {
 }
 
 /**
- * Refuses numbers that JSON can't represent. Such a call would fail on each try, and delay others.
- *
- * @throws ProglogError `invalid-request`
- */
-function checkNumbers({ expectedOffset, w = "all" }: HttpProduceOptions): void {
-  if (expectedOffset !== undefined) checkOffset(expectedOffset);
-  if (w === "majority" || w === "all" || (Number.isSafeInteger(w) && w >= 2)) return;
-  throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
-}
-
-/**
  * Refuses a request that is too large for any node. The node would cut the connection, so the
  * client would take the outcome for unknown, and delay other calls with its retries.
  *
@@ -494,7 +463,7 @@ function requestOf(
     /** True for a server that refuses `newerNames`. */
     readonly isOld: boolean;
   },
-  place: LogPlace,
+  log: LogLookup,
 ): AppendRequest {
   const [first] = appends;
   const [only] = first?.values ?? [];
@@ -515,7 +484,7 @@ function requestOf(
     const type = { "content-type": "application/octet-stream" };
     // `fetch` can send a Blob again after a redirect, but not an array.
     const body = new Blob([only]);
-    return { path: place.path(query.toString()), init: { method: "POST", headers: type, body } };
+    return { path: dataPath(log, query.toString()), init: { method: "POST", headers: type, body } };
   }
   const values = appends.flatMap((append) => append.values);
   const texts = values.map((value) =>
@@ -538,7 +507,7 @@ function requestOf(
   });
   const body = `{${message},${terms.slice(1)}`;
   const headers = { "content-type": "application/json" };
-  return { path: place.path(), init: { method: "POST", headers, body } };
+  return { path: dataPath(log), init: { method: "POST", headers, body } };
 }
 
 function entryOf({ key, lastOffset }: KeyCondition): [string, number | null] {

@@ -2,7 +2,7 @@
  * Reads the log in order over HTTP, from any server.
  *
  * If a reader with `follow` has received nothing for some seconds, it looks for a server that has
- * the next record (holder-search.ts), and continues there. That may be the same server, if only the
+ * the next record (find-record.ts), and continues there. That may be the same server, if only the
  * connection is dead.
  *
  * A server that can't confirm the end of the log breaks off its answer, and `fetch` then drops
@@ -14,51 +14,32 @@
  *
  * Invariant: yields each record once, in order of offset, whichever server it comes from.
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Random } from "../../common/random.js";
-import type { KeyMatch } from "../../common/api/keys.js";
 import { backoffMs } from "../../common/random.js";
-import { HolderSearch, isThereAfter, reachesStill } from "../grpc/consume/find-record.js";
+import type { CursorLoop } from "../core/cursors/cursor-loop.js";
+import { trimmedTo } from "../core/errors.js";
+import { HolderSearch, isThereAfter, reachesStill } from "../core/find-record.js";
+import { linkedAbort } from "../core/linked-abort.js";
+import type { Range } from "../core/log-base.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import { startMaxOf } from "../core/read-options.js";
+import type { Consistency } from "../core/read-options.js";
+import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
-import { progressOf, recordOf } from "./record.js";
+import { HttpCursorRecord, pageStartOf, progressOf, recordOf } from "./record.js";
 import type { HttpRecord } from "./record.js";
 import { toJson } from "./servers.js";
-import type { HttpServers } from "./servers.js";
-import type { LogPlace } from "./log-lookup.js";
 import { HttpStream } from "./stream.js";
-import { linkedAbort } from "../core/linked-abort.js";
-import { trimmedTo } from "../core/trimmed-start.js";
-import type { WaitLimit } from "../core/wait-limit.js";
+import type { FetchParts, FetchTransport } from "./transport.js";
 
-export interface HttpConsumerParts {
-  readonly servers: HttpServers;
-  /** The log, which has already been looked up. */
-  readonly place: LogPlace;
-  readonly clock: Clock;
-  readonly random: Random;
-  /**
-   * How long a server may take to start its answer. Without `follow`, `limit` allows the same time
-   * for the next record.
-   */
-  readonly readTimeoutMs: number;
-  readonly limit: WaitLimit;
-  /** Aborts when the caller's signal does, and when the time limit is over. */
-  readonly signal: AbortSignal;
+export interface HttpConsumerParts extends FetchParts {
+  readonly transport: FetchTransport;
+  /** The log, which has been found. */
+  readonly log: LogLookup;
 }
 
-export interface HttpRange {
-  readonly from: number;
-  /** Before the first record, the reader may skip deleted records up to this offset. */
-  readonly startMax: number;
-  /** Only with `match`: gets the offset before which no further record matches. */
-  readonly onProgress?: ((offset: number) => void) | undefined;
-  readonly follow: boolean;
-  /** Only these records. */
-  readonly match?: KeyMatch | undefined;
-  readonly consistency: "linearizable" | "local";
-}
+type Groups = AsyncGenerator<Generator<HttpRecord, void> | number, void, undefined>;
 
 /** The result of waiting: records, the end, or the server at which to continue. */
 type Taken =
@@ -74,11 +55,15 @@ const askMs = 1000;
 
 export class HttpConsumer {
   readonly #parts: HttpConsumerParts;
-  readonly #range: HttpRange;
+  readonly #range: Range;
+  /** How long a server may take to start its answer. */
+  readonly #openMs: number;
   readonly #holders = new HolderSearch(async (server, _, signal) => this.#asks(server, signal));
-  #next: number;
+  #next = 0;
   /** Where the reader starts. */
-  #start: number;
+  #start = 0;
+  /** Before the first record, the reader may skip deleted records up to this offset. */
+  #startMax = 0;
   /** True after a reconnect, until something shows that the log hasn't been replaced. */
   #isInDoubt = false;
   /** Number of streams that failed since the last record. */
@@ -86,24 +71,47 @@ export class HttpConsumer {
   /** How many silent streams the reader has abandoned since the last record. */
   #left = 0;
 
-  constructor(parts: HttpConsumerParts, range: HttpRange) {
+  constructor(parts: HttpConsumerParts, range: Range) {
     this.#parts = parts;
     this.#range = range;
-    this.#next = range.from;
-    this.#start = range.from;
+    this.#openMs = range.limit.timeoutMs ?? parts.log.calls.parts.readTimeoutMs;
   }
 
   /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
-  async *records(): AsyncGenerator<HttpRecord, void, undefined> {
+  async *groups(loop: CursorLoop | undefined): Groups {
+    const { start, end } = await this.#findStart();
+    this.#start = this.#next = start;
+    this.#startMax = startMaxOf(this.#range, end);
     try {
-      yield* this.#fromNext();
+      yield* this.#fromNext(loop);
     } finally {
-      this.#parts.limit.stop();
+      this.#range.limit.stop();
     }
   }
 
-  async *#fromNext(): AsyncGenerator<HttpRecord, void, undefined> {
-    const { servers, clock, random, signal, limit } = this.#parts;
+  async #findStart(): Promise<ReturnType<typeof pageStartOf>> {
+    const { from, consistency } = this.#range;
+    if (typeof from === "number" && from >= 0) return { start: from, end: Infinity };
+    const start = from instanceof Date ? `timestamp:${from.toISOString()}` : String(from);
+    const query = `from=${encodeURIComponent(start)}&limit=1&consistency=${consistency}`;
+    const { transport, log } = this.#parts;
+    return transport.get(dataPath(log, query), this.#range, async (answer) =>
+      pageStartOf(await answer.json()),
+    );
+  }
+
+  *#each(records: readonly HttpRecord[], loop?: CursorLoop): Generator<HttpRecord, void> {
+    for (const record of records) {
+      if (this.#range.signal.aborted) return;
+      if (record.offset < this.#next) continue;
+      this.#next = record.offset + 1;
+      yield loop === undefined ? record : new HttpCursorRecord(record, loop);
+    }
+  }
+
+  async *#fromNext(loop: CursorLoop | undefined): Groups {
+    const { servers, clock, random } = this.#parts;
+    const { signal, limit } = this.#range;
     let better: string | undefined;
     for (;;) {
       limit.start(this.#next);
@@ -121,14 +129,9 @@ export class HttpConsumer {
           this.#left = 0;
           this.#isInDoubt = false;
           limit.stop();
-          for (const record of taken.records) {
-            if (record.offset < this.#next) continue;
-            this.#next = record.offset + 1;
-            yield record;
-            signal.throwIfAborted();
-          }
+          yield this.#each(taken.records, loop);
           this.#next = Math.max(this.#next, taken.next);
-          if (taken.next > 0) this.#range.onProgress?.(this.#next);
+          if (taken.next > 0) yield this.#next;
         }
         if (better === undefined && !this.#range.follow) {
           await this.#checkReach(stream.server, signal);
@@ -158,7 +161,7 @@ export class HttpConsumer {
 
   /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
   #startsLater(startOffset: number): boolean {
-    const isAllowed = this.#next === this.#start && startOffset <= this.#range.startMax;
+    const isAllowed = this.#next === this.#start && startOffset <= this.#startMax;
     if (!isAllowed || startOffset <= this.#next) return false;
     this.#start = startOffset;
     this.#next = startOffset;
@@ -172,14 +175,14 @@ export class HttpConsumer {
   get #patienceMs(): number {
     const { follow } = this.#range;
     // A loop with a time limit must have time left for other servers.
-    const baseMs = follow ? quietMs : Math.min(quietMs, this.#parts.readTimeoutMs / 4);
+    const baseMs = follow ? quietMs : Math.min(quietMs, this.#openMs / 4);
     return baseMs * 2 ** Math.min(follow ? this.#left : this.#failures, 5);
   }
 
   /** True if the leader confirms that there is no further record. @throws ProglogError */
   async #isAtEnd(server: string): Promise<boolean> {
     try {
-      const limits = { timeoutMs: this.#patienceMs, signal: this.#parts.signal };
+      const limits = { timeoutMs: this.#patienceMs, signal: this.#range.signal };
       await this.#read(server, "linearizable", limits);
       return false;
     } catch (error) {
@@ -188,11 +191,12 @@ export class HttpConsumer {
     }
   }
 
-  #open(server: string, consistency: HttpRange["consistency"]): HttpStream {
-    const { servers, place, clock, readTimeoutMs, signal } = this.#parts;
+  #open(server: string, consistency: Consistency): HttpStream {
+    const { servers, log, clock } = this.#parts;
+    const { signal } = this.#range;
     const terms = `follow=${String(this.#range.follow)}&consistency=${consistency}`;
-    const path = place.path(`from=${String(this.#next)}&${terms}${this.#keyQuery}`);
-    return new HttpStream({ server, servers, clock, path, openMs: readTimeoutMs, signal });
+    const path = dataPath(log, `from=${String(this.#next)}&${terms}${this.#keyQuery}`);
+    return new HttpStream({ server, servers, clock, path, openMs: this.#openMs, signal });
   }
 
   get #keyQuery(): string {
@@ -202,7 +206,7 @@ export class HttpConsumer {
 
   /** @throws ProglogError `unavailable` if the stream breaks or doesn't consist of records. */
   async #take(stream: HttpStream): Promise<Taken> {
-    const { limit } = this.#parts;
+    const { limit } = this.#range;
     while (!stream.hasNext) {
       limit.start(this.#next);
       const better = await this.#wait(stream);
@@ -247,7 +251,8 @@ export class HttpConsumer {
    *   `offset-out-of-range` if the log has been replaced by a shorter one.
    */
   async #wait(stream: HttpStream): Promise<string | undefined> {
-    const { servers, clock, signal } = this.#parts;
+    const { servers, clock } = this.#parts;
+    const { signal } = this.#range;
     let isWoken = false;
     const over = linkedAbort(signal);
     const stop = stream.onNext(() => {
@@ -298,9 +303,9 @@ export class HttpConsumer {
   }
 
   async #hasMatch(server: string, signal: AbortSignal): Promise<boolean> {
-    const { servers, place } = this.#parts;
+    const { servers, log } = this.#parts;
     const terms = `from=${String(this.#next)}&limit=1&consistency=local${this.#keyQuery}`;
-    const asked = { path: place.path(terms), timeoutMs: askMs, signal };
+    const asked = { path: dataPath(log, terms), timeoutMs: askMs, signal };
     const page = Object(await servers.ask(server, asked, toJson)) as { messages?: unknown[] };
     return (page.messages ?? []).length > 0;
   }
@@ -308,11 +313,11 @@ export class HttpConsumer {
   /** Resolves if the server has the next record, and rejects otherwise. */
   async #read(
     server: string,
-    consistency: HttpRange["consistency"],
+    consistency: Consistency,
     limits: { readonly timeoutMs: number; readonly signal: AbortSignal },
   ): Promise<void> {
-    const { servers, place } = this.#parts;
-    const path = place.path(`offset=${String(this.#next)}&consistency=${consistency}`);
+    const { servers, log } = this.#parts;
+    const path = dataPath(log, `offset=${String(this.#next)}&consistency=${consistency}`);
     const asked = { path, ...limits };
     // The status is enough. The stream will deliver the record itself.
     await servers.ask(server, asked, async () => Promise.resolve());

@@ -5,7 +5,6 @@
 import { isErrorCode, ProglogError } from "../../common/errors.js";
 import type { ErrorFields, Outcome } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/secret-text.js";
-import { notApplied } from "../core/not-applied.js";
 
 /** The statuses with which a proxy refuses a request for its size, without passing it on. */
 const tooLarge = [413, 414, 431];
@@ -56,11 +55,6 @@ export function asError(thrown: unknown, outcome: Outcome | null): ProglogError 
   });
 }
 
-/** The error for an append that failed before its records were sent. */
-export function beforeSending(thrown: unknown): ProglogError {
-  return notApplied(asError(thrown, "not_applied"));
-}
-
 /** The error for a server that didn't answer in time. */
 export function silent(server: string): ProglogError {
   const detail = `${withoutUrlSecrets(server)} didn't answer in time.`;
@@ -76,14 +70,4 @@ export function notOfNode(): ProglogError {
 export function unknownOutcome(cause: ProglogError): ProglogError {
   const detail = `The record may or may not be in the log: ${cause.message}`;
   return new ProglogError("outcome-unknown", detail, { cause });
-}
-
-/** The error for a call that ended because the client was closed. */
-export function closed(outcome: Outcome | null): ProglogError {
-  const detail = "The client is closed.";
-  return new ProglogError("unavailable", detail, { outcome, retryable: false });
-}
-
-export function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

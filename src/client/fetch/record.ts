@@ -4,6 +4,8 @@
  * Values that aren't UTF-8 text come as base64, and are decoded to bytes.
  */
 import { notOfNode } from "./errors.js";
+import type { CursorLoop } from "../core/cursors/cursor-loop.js";
+import { invalid } from "../core/errors.js";
 
 /** A record that was read from the log. */
 export interface HttpRecord {
@@ -76,4 +78,46 @@ function bytesOf(base64: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < bytes.length; at += 1) bytes[at] = text.charCodeAt(at);
   return bytes;
+}
+
+/** A record from a loop with a cursor. */
+export class HttpCursorRecord implements HttpRecord {
+  readonly offset: number;
+  readonly timestampMs: number;
+  readonly message: unknown;
+  readonly key: string | undefined;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly #loop: CursorLoop;
+
+  constructor(record: HttpRecord, loop: CursorLoop) {
+    this.offset = record.offset;
+    this.timestampMs = record.timestampMs;
+    this.message = record.message;
+    this.key = record.key;
+    this.headers = record.headers;
+    this.#loop = loop;
+  }
+
+  /** The number of the loop's claim, which rises with each claim; 0 without `exclusive`. */
+  get epoch(): number {
+    return this.#loop.epoch;
+  }
+
+  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
+  static loopOf(record: HttpCursorRecord): CursorLoop {
+    const isRecord: boolean = record instanceof HttpCursorRecord;
+    if (isRecord) return record.#loop;
+    throw invalid("Option after must be a record from a loop with a cursor.");
+  }
+
+  /**
+   * Moves the cursor past this record. Resolves when that is durable in the cluster. Earlier
+   * records then count as done too.
+   *
+   * @throws ProglogError `cursor-taken` if another reader has claimed the cursor; the last error if
+   *   no try succeeds in time.
+   */
+  async commit(): Promise<void> {
+    await this.#loop.commit(this.offset + 1);
+  }
 }

@@ -34,7 +34,7 @@ export interface Asked {
   readonly deadlineMs?: number;
   readonly signal: AbortSignal;
   /** The trace that the request belongs to; null if none. Default: that of the calling code. */
-  readonly traceparent?: string | null;
+  readonly traceparent?: string | null | undefined;
 }
 
 /** How long a server counts as one of release 0.2.0 or earlier. It may be upgraded at any time. */

@@ -11,6 +11,7 @@ import type {
   LogDescription,
   LogSettings,
 } from "../../common/api/log-description.js";
+import type { Call } from "../../common/api/operations.js";
 import type { LogRecord } from "../../common/record.js";
 import { ClusterServiceService as clusterMethods } from "../../gen/cluster/v1/cluster.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
@@ -106,6 +107,8 @@ class NodeChannel implements NodeCalls {
     if (record !== undefined) return recordFromWire(record);
     throw new ProglogError("internal", "The node answered without a record.", { outcome: null });
   }
+
+  readonly call: Call = async (...asked) => this.#connection.call(...asked);
 
   async findLog(name: string, limits: CallLimits): Promise<LogDescription> {
     const terms = { ...limits, kind: "read" } as const;

@@ -3,16 +3,16 @@
  *
  * The leader decides whether a change is safe. Only addresses are checked here.
  */
-import type { AddedMember, ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
-import { requireAdded } from "../../common/api/cluster-change.js";
+import type { AddedMember } from "../../common/api/cluster-change.js";
 import { ProglogError } from "../../common/errors.js";
 import { shownValue } from "../../common/shown-value.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
-import type { AdminOptions, LeaderCalls } from "./leader-calls.js";
+import type { In, Out } from "../../common/api/operations.js";
+import type { CallOptions, Calls, ClientName } from "../core/calls.js";
 
 export type { AddedMember } from "../../common/api/cluster-change.js";
-export type { AdminOptions } from "./leader-calls.js";
+export type { CallOptions as AdminOptions } from "../core/calls.js";
 export type {
   ClusterStatus,
   Explanation,
@@ -23,9 +23,9 @@ export type {
 
 /** Shows and changes the members and the leader of a cluster. Available as `client.cluster`. */
 export class ClusterAdmin {
-  readonly #calls: LeaderCalls;
+  readonly #calls: Calls;
 
-  constructor(calls: LeaderCalls) {
+  constructor(calls: Calls) {
     this.#calls = calls;
   }
 
@@ -35,10 +35,8 @@ export class ClusterAdmin {
    *
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
-  async status(options: AdminOptions = {}): Promise<ClusterStatus> {
-    return this.#calls.run("read", options, async (channel, limits) =>
-      channel.clusterStatus(limits),
-    );
+  async status(options: CallOptions = {}): Promise<ClusterStatus> {
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("status", {}, one));
   }
 
   /**
@@ -47,10 +45,8 @@ export class ClusterAdmin {
    *
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
-  async explain(options: AdminOptions = {}): Promise<Explanation> {
-    return this.#calls.run("long-read", options, async (channel, limits) =>
-      channel.explain(limits),
-    );
+  async explain(options: CallOptions = {}): Promise<Explanation> {
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("explain", {}, one));
   }
 
   /**
@@ -64,11 +60,11 @@ export class ClusterAdmin {
    *   `outcome-unknown`, or the last error if no try succeeds within `timeoutMs`; the signal's
    *   reason.
    */
-  async addMember(rpcAddr: string, options: AdminOptions = {}): Promise<AddedMember> {
+  async addMember(rpcAddr: string, options: CallOptions = {}): Promise<AddedMember> {
     if (!isAddress(rpcAddr)) {
       throw new ProglogError("invalid-request", `${shownValue(rpcAddr)} isn't host:port.`);
     }
-    return requireAdded(await this.#change({ type: "add", rpcAddr }, options));
+    return this.#change("addMember", { rpcAddr }, options);
   }
 
   /**
@@ -76,8 +72,8 @@ export class ClusterAdmin {
    *
    * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
    */
-  async removeMember(id: string, options: AdminOptions = {}): Promise<void> {
-    await this.#change({ type: "remove", id }, options);
+  async removeMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("removeMember", { id }, options);
   }
 
   /**
@@ -85,8 +81,8 @@ export class ClusterAdmin {
    *
    * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
    */
-  async promoteMember(id: string, options: AdminOptions = {}): Promise<void> {
-    await this.#change({ type: "promote", id }, options);
+  async promoteMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("promoteMember", { id }, options);
   }
 
   /**
@@ -94,8 +90,8 @@ export class ClusterAdmin {
    *
    * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
    */
-  async demoteMember(id: string, options: AdminOptions = {}): Promise<void> {
-    await this.#change({ type: "demote", id }, options);
+  async demoteMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("demoteMember", { id }, options);
   }
 
   /**
@@ -105,13 +101,15 @@ export class ClusterAdmin {
    * @param id The voter; `undefined` picks the follower whose log is furthest ahead.
    * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
    */
-  async transferLeader(id: string | undefined, options: AdminOptions = {}): Promise<void> {
-    await this.#change({ type: "transfer", id }, options);
+  async transferLeader(id: string | undefined, options: CallOptions = {}): Promise<void> {
+    await this.#change("transferLeader", { id }, options);
   }
 
-  async #change(change: ClusterChange, options: AdminOptions): Promise<ChangeAnswer> {
-    return this.#calls.run("write", options, async (channel, limits) =>
-      channel.change(change, limits),
-    );
+  async #change<N extends ClientName>(
+    name: N,
+    asked: In<N>,
+    options: CallOptions,
+  ): Promise<Out<N>> {
+    return this.#calls.change(options, [], async (limits) => this.#calls.ask(name, asked, limits));
   }
 }

@@ -3,6 +3,7 @@
  * log. A producer names the log in each of its batches.
  */
 import type { RecordCalls, WhichLog } from "./node-calls.js";
+import type { LogLookup } from "../core/log-lookup.js";
 
 /** Finds the calls to a node by its address. */
 export interface RecordChannels {
@@ -22,4 +23,9 @@ export function channelsOfLog(channels: RecordChannels, log: () => WhichLog): Re
       };
     },
   };
+}
+
+/** What a request says about a log that has been found. Release 0.1.0 knows only log 0. */
+export function whichLog({ id, name }: LogLookup): WhichLog {
+  return id === 0 ? {} : { log: id, logName: name };
 }

@@ -12,6 +12,7 @@ import type {
   LogDescription,
   LogSettings,
 } from "../../common/api/log-description.js";
+import type { Call } from "../../common/api/operations.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
@@ -108,6 +109,7 @@ export interface RecordCalls {
  * may not have changed the cluster, it throws `outcome-unknown`.
  */
 export interface NodeCalls extends RecordCalls {
+  readonly call: Call;
   /**
    * Describes the log with this name, as the node knows it. A node that doesn't know the log asks
    * the leader.

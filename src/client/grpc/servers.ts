@@ -19,6 +19,9 @@ import { isRefusal } from "../../wire/call-errors.js";
 import type { ClusterStatus } from "../../common/api/cluster-status.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
+import type { Deadline } from "../core/retries.js";
+
+export type { Deadline };
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<
@@ -59,15 +62,6 @@ export interface ServersParts {
   readonly ask: (address: string, timeoutMs: number) => Promise<ServerList>;
   /** Called with all current addresses after each new list of members. */
   readonly onMembers: (addresses: ReadonlySet<string>) => void;
-}
-
-/** How long a call may take, including all its tries. */
-export interface Deadline {
-  readonly signal: AbortSignal;
-  /** The deadline, on the monotonic clock. */
-  readonly deadlineMs: number;
-  /** The trace that the calls belong to, if it isn't that of the calling code. */
-  readonly traceparent?: string | undefined;
 }
 
 /** Maximum number of nodes that are asked for the members at once. */

@@ -5,7 +5,9 @@
  */
 import { realParts } from "../../../client/client.js";
 import type { ClientParts } from "../../../client/client.js";
-import { LogNumber } from "../../../client/grpc/log-lookup.js";
+import { Calls } from "../../../client/core/calls.js";
+import { LogLookup } from "../../../client/core/log-lookup.js";
+import { GrpcTransport } from "../../../client/grpc/transport.js";
 import { LogReads, endOf } from "../../../client/grpc/consume/log-reads.js";
 import type { CallLimits, NodeCalls } from "../../../client/grpc/node-calls.js";
 import { resolveClientOptions } from "../../../client/grpc/options.js";
@@ -48,8 +50,7 @@ export class LogSource {
   readonly #signal: AbortSignal;
   readonly #client: ClientParts;
   readonly #reads: LogReads;
-  /** The log's number. Undefined for the default log. */
-  readonly #number: LogNumber | undefined;
+  readonly #log: LogLookup;
 
   /** @throws ProglogError `invalid-request` for an invalid address. */
   constructor(parts: LogSourceParts) {
@@ -63,8 +64,9 @@ export class LogSource {
     this.#client = realParts(options);
     const { channels } = this.#client;
     const reads = LogReads.of(options, channels);
-    this.#number = logName === "default" ? undefined : new LogNumber(logName, reads, channels);
-    this.#reads = this.#number?.reads() ?? reads;
+    const transport = new GrpcTransport(reads, channels);
+    this.#log = new LogLookup(logName, new Calls({ ...options, transport }));
+    this.#reads = reads.ofLog(this.#log);
     // Keeps the process alive while no node is connected.
     this.#client.hold.take();
   }
@@ -97,7 +99,7 @@ export class LogSource {
     const asked = servers.addresses().map(async (address) => {
       const status = await channels
         .to(address)
-        .clusterStatus(limits)
+        .call("status", {}, limits)
         .catch(() => undefined);
       return status?.clusterId ?? [];
     });
@@ -115,7 +117,7 @@ export class LogSource {
    * @throws ProglogError
    */
   async bounds(): Promise<{ readonly startOffset: number; readonly endOffset: number }> {
-    await this.#number?.find(this.#limits());
+    await this.#log.find(this.#limits());
     const endOffset = await this.#reads
       .end("linearizable", this.#limits())
       .catch((error: unknown) => {
@@ -139,15 +141,16 @@ export class LogSource {
   /** Returns the log's name and settings. Call this after `bounds`. @throws ProglogError */
   async describe(): Promise<SavedLog> {
     const name = this.#logName;
-    const found = await this.#askCurrent(async (node, limits) => node.findLog(name, limits));
+    const found = await this.#askCurrent(async (node, one) =>
+      node.call("findLog", { log: name }, one),
+    );
     const { retentionBytes = 0, retentionMs = 0, keys } = found ?? {};
     return { name, retentionBytes, retentionMs, ...(keys === true && { keys }) };
   }
 
   /** Returns one page of the other logs' names. @throws ProglogError */
   async others(): Promise<{ readonly names: readonly string[]; readonly hasMore: boolean }> {
-    const first = { prefix: "", after: "" };
-    const page = await this.#askCurrent(async (node, limits) => node.listLogs(first, limits));
+    const page = await this.#askCurrent(async (node, limits) => node.call("listLogs", {}, limits));
     const names = (page?.logs ?? []).map(({ name }) => name);
     return {
       names: names.filter((name) => name !== this.#logName),

@@ -3,46 +3,26 @@
  * and releases the claim. cursor-moves.ts decides when the cursor moves, and how far.
  *
  * Invariant: the loop gets no records while its claim may have expired.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
-import type { Clock, Timer } from "../../../common/clock.js";
+import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { ErrorCode } from "../../../common/errors.js";
-import type { CursorDescription, CursorMove } from "../../../common/api/log-description.js";
-import type { Random } from "../../../common/random.js";
-import type { CallDeadline, CursorCalls } from "../../grpc/cursor-calls.js";
+import type {
+  CursorDescription,
+  CursorMove,
+  CursorRequest,
+} from "../../../common/api/log-description.js";
+import type { Calls } from "../calls.js";
+import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { Deadline } from "../retries.js";
 import { CursorMoves } from "./cursor-moves.js";
 import type { Stretch } from "./cursor-moves.js";
-import { startOfLog } from "./cursor-admin.js";
-import { beforeChange, notApplied } from "../not-applied.js";
-import type { Attend, Operations } from "../open-calls.js";
-import { trimmedTo } from "../trimmed-start.js";
 
 export interface CursorParts {
-  /** The log's name. */
-  readonly log: string;
-  /** The log's id. Undefined for the default log. */
-  readonly logId?: number | undefined;
   readonly name: string;
-  readonly calls: CursorCalls;
-  /** The cluster. Only appends to this cluster can move the cursor. */
-  readonly servers: object;
   /** The prefix of the reader's name in a claim. Random hex digits are added to it. */
   readonly reader: string;
-  readonly operations: Pick<Operations, "begin">;
-  readonly attend: Attend;
-  readonly clock: Clock;
-  readonly random: Random;
-  /** How long a commit may take. */
-  readonly timeoutMs: number;
 }
-
-/** Reads the records from an offset on, and reports how far it has looked for matching ones. */
-export type ReadFrom<Item> = (
-  from: number,
-  onProgress: (offset: number) => void,
-) => AsyncIterable<Item>;
 
 export interface LoopTerms {
   readonly exclusive: boolean;
@@ -56,7 +36,7 @@ const claimMs = 30_000;
 /** How often a claim is renewed. */
 const renewMs = 5000;
 /** How long a node lets a claim wait in line, and how long the answer may take after that. */
-const lineMs = { waitMs: 30_000, answerMs: 5000 };
+const [lineMs, answerMs] = [30_000, 5000];
 /** How long a change may take that the program hasn't asked for: a release, or a skip. */
 const ownChangeMs = 2000;
 /** How often the cursor is moved past records that the filter has left out. */
@@ -69,7 +49,11 @@ const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "un
 export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit" | "append">;
 
 export class CursorLoop {
-  readonly #parts: CursorParts;
+  readonly #log: LogLookup;
+  readonly #calls: Calls;
+  readonly #reader: string;
+  /** What each request says about the cursor. */
+  readonly #place: { readonly log: string; readonly name: string };
   /** The cursor's id. It keeps the loop from moving a later cursor with the same name. */
   #id: number | undefined;
   /** The epoch of the claim; 0 without one. */
@@ -97,8 +81,12 @@ export class CursorLoop {
   readonly #releasing = new AbortController();
   #renewal: Timer | undefined;
 
-  constructor(parts: CursorParts) {
-    this.#parts = parts;
+  /** @param log The log, which has been found. */
+  constructor(log: LogLookup, { name, reader }: CursorParts) {
+    this.#log = log;
+    this.#calls = log.calls;
+    this.#reader = reader;
+    this.#place = { log: log.name, name };
   }
 
   get epoch(): number {
@@ -113,19 +101,19 @@ export class CursorLoop {
   /** Yields the records from the cursor on, and closes the loop. */
   async *records<Item extends { readonly offset: number }>(
     { exclusive, signal, patienceMs }: LoopTerms,
-    read: ReadFrom<Item>,
+    read: (from: number) => AsyncIterable<Item>,
   ): AsyncGenerator<Item, void, undefined> {
-    const limits = (): CallDeadline => ({
+    const limits = (): Deadline => ({
       signal,
-      deadlineMs: this.#parts.clock.now() + patienceMs,
+      deadlineMs: this.#calls.parts.clock.now() + patienceMs,
     });
     try {
       await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
       for (;;) {
         try {
-          for await (const record of read(this.#given, (offset) => this.#leaveOut(offset))) {
+          for await (const record of read(this.#given)) {
             if (!this.isHeld) await this.hold(signal, patienceMs);
-            this.#leaveOut(record.offset);
+            this.leaveOut(record.offset);
             this.#given = record.offset + 1;
             yield record;
           }
@@ -150,7 +138,7 @@ export class CursorLoop {
   }
 
   /** Notes that the program gets no further record before an offset. */
-  #leaveOut(offset: number): void {
+  leaveOut(offset: number): void {
     this.#createdAtEnd = 0;
     if (offset <= this.#given) return;
     this.#moves.leaveOut({ from: this.#given, to: offset });
@@ -159,7 +147,7 @@ export class CursorLoop {
 
   #skipLater(): void {
     if (this.#isClosed) return;
-    this.#skipping ??= this.#parts.clock.setTimer(skipMs, () => {
+    this.#skipping ??= this.#calls.parts.clock.setTimer(skipMs, () => {
       void this.#moves.inTurn(async () => this.#skip());
     });
   }
@@ -182,7 +170,7 @@ export class CursorLoop {
    *
    * @returns The offset at which it stands.
    */
-  async open(limits: CallDeadline): Promise<number> {
+  async open(limits: Deadline): Promise<number> {
     return this.#begin(await this.#findOrCreate(limits));
   }
 
@@ -193,8 +181,8 @@ export class CursorLoop {
    * @returns The offset at which it stands.
    */
   async claim(signal: AbortSignal, patienceMs: number): Promise<number> {
-    const { random, clock, reader } = this.#parts;
-    this.#holder = `${reader}-${random.uuid().slice(0, 8)}`;
+    const { random, clock } = this.#calls.parts;
+    this.#holder = `${this.#reader}-${random.uuid().slice(0, 8)}`;
     this.#heldUntilMs = clock.now() + claimMs;
     const claimed = await this.#claim(this.#holder, signal, patienceMs);
     this.#epoch = claimed.epoch;
@@ -204,7 +192,7 @@ export class CursorLoop {
 
   /** False if the claim may have expired, because no node has confirmed a renewal for too long. */
   get isHeld(): boolean {
-    return this.#parts.clock.now() < this.#heldUntilMs;
+    return this.#calls.parts.clock.now() < this.#heldUntilMs;
   }
 
   /**
@@ -215,21 +203,18 @@ export class CursorLoop {
    * @throws ProglogError `cursor-taken` if the claim has ended.
    */
   async hold(signal: AbortSignal, patienceMs: number): Promise<void> {
-    const deadlineMs = this.#parts.clock.now() + patienceMs;
+    const deadlineMs = this.#calls.parts.clock.now() + patienceMs;
     while (!this.isHeld) await this.#renew({ signal, deadlineMs });
   }
 
-  async #findOrCreate(limits: CallDeadline): Promise<CursorDescription> {
-    const { log, logId, name, calls } = this.#parts;
+  async #findOrCreate(limits: Deadline): Promise<CursorDescription> {
     for (;;) {
       try {
-        return await calls.ask("read", limits, async (node, tryLimits) =>
-          node.findCursor(log, name, { ...tryLimits, logId }),
-        );
+        return await this.#calls.ask("findCursor", { ...this.#place, logId: this.#log.id }, limits);
       } catch (error) {
         if (!hasCode(error, "unknown-cursor")) throw error;
       }
-      const to = await startOfLog(this.#parts, limits);
+      const to = await this.#log.startOffset(limits);
       try {
         const created = await this.#put({ from: 0, to }, limits);
         if (created.offset === to) this.#createdAtEnd = to + created.lag;
@@ -246,20 +231,17 @@ export class CursorLoop {
     signal: AbortSignal,
     patienceMs: number,
   ): Promise<CursorDescription> {
-    const { log, name, calls, clock } = this.#parts;
+    const { clock } = this.#calls.parts;
     for (;;) {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
       // An earlier try may have succeeded although its answer was lost.
       if (found.holder === holder) return found;
       // A new cursor is claimed without waiting. If another reader has it, it isn't new any more.
-      const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs.waitMs;
-      const request = { type: "claim", log, name, id: found.id, holder, waitMs } as const;
-      const timeoutMs = waitMs + lineMs.answerMs;
+      const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs;
+      const request = { type: "claim", ...this.#place, id: found.id, holder, waitMs } as const;
       try {
-        const limits = { signal, deadlineMs: clock.now() + patienceMs + waitMs };
-        return await calls.ask("write", limits, async (node, tryLimits) =>
-          node.changeCursor(request, { signal: tryLimits.signal, timeoutMs }),
-        );
+        const limits = { signal, deadlineMs: clock.now() + patienceMs };
+        return await this.#calls.ask("changeCursor", request, limits, { tryMsMax: answerMs });
       } catch (error) {
         signal.throwIfAborted();
         if (!(error instanceof ProglogError)) throw error;
@@ -272,7 +254,7 @@ export class CursorLoop {
   }
 
   #renewLater(): void {
-    const { clock } = this.#parts;
+    const { clock } = this.#calls.parts;
     const { signal } = this.#releasing;
     this.#renewal = clock.setTimer(renewMs, () => {
       // Claims don't expire while there is no leader. So if this renewal fails, it's enough to wait
@@ -285,16 +267,12 @@ export class CursorLoop {
     });
   }
 
-  async #renew(limits: CallDeadline): Promise<void> {
-    const { log, name, calls, clock } = this.#parts;
-    const claim = { holder: this.#holder, epoch: this.#epoch };
-    const request = { type: "claim", log, name, id: this.#id, ...claim } as const;
+  async #renew(limits: Deadline): Promise<void> {
+    const claim = { id: this.#id, holder: this.#holder, epoch: this.#epoch };
+    const sentMs = this.#calls.parts.clock.now();
     try {
-      await calls.ask("repeatable", limits, async (node, tryLimits) => {
-        const sentMs = clock.now();
-        await node.changeCursor(request, tryLimits);
-        this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + claimMs);
-      });
+      await this.#change({ type: "claim", ...this.#place, ...claim }, limits);
+      this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + claimMs);
     } catch (error) {
       throw this.#noteLoss(error);
     }
@@ -309,40 +287,32 @@ export class CursorLoop {
    * The epoch for a move. A release adds 1 to the cursor's epoch. So after the loop's end, the
    * cluster accepts a move only if no other reader has claimed the cursor since then.
    */
-  async #epochNow(limits: CallDeadline): Promise<number> {
+  async #epochNow(limits: Deadline): Promise<number> {
     if (this.#release === "sent") await beforeChange(this.#sendRelease(limits));
     return this.#release === "done" ? this.#epoch + 1 : this.#epoch;
   }
 
-  async #put({ from, to }: Stretch, limits: CallDeadline): Promise<CursorDescription> {
-    const { log, logId, name, calls } = this.#parts;
+  async #put({ from, to }: Stretch, limits: Deadline): Promise<CursorDescription> {
+    const logId = this.#log.id;
     // A cursor's id names its log too.
     const meant =
       this.#id === undefined ? { logId } : { id: this.#id, from: from > 0 ? from : undefined };
     const epoch = await this.#epochNow(limits);
-    const request = { type: "put", log, name, ...meant, offset: to, epoch } as const;
-    return calls.ask("repeatable", limits, async (node, tryLimits) =>
-      node.changeCursor(request, tryLimits),
-    );
+    return this.#change({ type: "put", ...this.#place, ...meant, offset: to, epoch }, limits);
   }
 
-  async #within<T>(timeoutMs: number, call: (limits: CallDeadline) => Promise<T>): Promise<T> {
-    const { operations, clock } = this.#parts;
-    const operation = operations.begin();
-    try {
-      return await call({ signal: operation.signal, deadlineMs: clock.now() + timeoutMs });
-    } finally {
-      operation.end();
-    }
+  /** A loop's moves, renewals and releases do no harm if they are made twice. */
+  async #change(request: CursorRequest, limits: Deadline): Promise<CursorDescription> {
+    return this.#calls.ask("changeCursor", request, limits, { repeat: "safe" });
   }
 
-  async #move(move: Stretch, timeoutMs: number): Promise<void> {
-    await this.#within(timeoutMs, async (limits) => this.#put(move, limits));
+  async #move(move: Stretch, timeoutMs?: number): Promise<void> {
+    await this.#calls.within({ timeoutMs }, async (limits) => this.#put(move, limits));
   }
 
   async #commit(move: Stretch): Promise<void> {
     try {
-      await this.#move(move, this.#parts.timeoutMs);
+      await this.#move(move);
     } catch (error) {
       throw this.#noteLoss(error);
     }
@@ -350,32 +320,32 @@ export class CursorLoop {
 
   /** Moves the cursor to an offset. Resolves when that is durable. @throws ProglogError */
   async commit(offset: number): Promise<void> {
-    await this.#parts.attend(this.#moves.commit(offset));
+    await this.#calls.attend(this.#moves.commit(offset));
   }
 
   /**
    * Makes an append that moves the cursor to an offset.
    *
-   * @param servers The cluster that gets the append.
+   * @param calls The calls of the client that makes the append.
    * @param produce An async function. It is called at once, and must wait for the move before it
    *   sends anything. Returns undefined if it has decided not to append.
    */
   append<T>(
     offset: number,
-    servers: object,
+    calls: object,
     produce: (move: Promise<CursorMove>) => Promise<T>,
   ): Promise<T> {
-    if (servers !== this.#parts.servers) {
-      const detail = "Option after must be a record that the same client has read.";
-      return Promise.reject(new ProglogError("invalid-request", detail));
+    if (calls !== this.#calls) {
+      return Promise.reject(
+        invalid("Option after must be a record that the same client has read."),
+      );
     }
     let isSent = false;
     const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
-      const { log, name, timeoutMs } = this.#parts;
       const { from, to } = await stretch;
-      const epoch = await this.#within(timeoutMs, async (limits) => this.#epochNow(limits));
+      const epoch = await this.#calls.within({}, async (limits) => this.#epochNow(limits));
       isSent = true;
-      return { log, name, id: this.#id, from, to, epoch };
+      return { ...this.#place, id: this.#id, from, to, epoch };
     };
     return this.#moves.append(offset, (stretch) => {
       const move = moveOf(stretch).catch((error: unknown) => Promise.reject(notApplied(error)));
@@ -401,7 +371,7 @@ export class CursorLoop {
     const { fields, outcome } = cause;
     const { holder } = fields;
     const who = typeof holder === "string" && holder !== "" ? holder : "Nobody";
-    const detail = `This reader has lost the cursor ${JSON.stringify(this.#parts.name)}.`;
+    const detail = `This reader has lost the cursor ${JSON.stringify(this.#place.name)}.`;
     const options = { fields, outcome, cause };
     return new ProglogError("cursor-taken", `${detail} ${who} holds it now.`, options);
   }
@@ -417,28 +387,21 @@ export class CursorLoop {
       if (!this.#hasClaim) return;
       this.#release = "sent";
       // If this fails, the claim ends by itself, because nobody renews it.
-      await this.#within(ownChangeMs, async (limits) => this.#sendRelease(limits)).catch(
-        () => undefined,
-      );
+      await this.#calls
+        .within({ timeoutMs: ownChangeMs }, async (limits) => this.#sendRelease(limits))
+        .catch(() => undefined);
     };
-    await this.#parts.attend(this.#moves.inTurn(end));
+    await this.#calls.attend(this.#moves.inTurn(end));
   }
 
-  async #sendRelease(limits: CallDeadline): Promise<void> {
-    const { log, name, calls } = this.#parts;
-    const request = { type: "release", log, name, id: this.#id, epoch: this.#epoch } as const;
+  async #sendRelease(limits: Deadline): Promise<void> {
+    const claim = { id: this.#id, epoch: this.#epoch };
     try {
-      await calls.ask("repeatable", limits, async (node, tryLimits) =>
-        node.changeCursor(request, tryLimits),
-      );
+      await this.#change({ type: "release", ...this.#place, ...claim }, limits);
     } catch (error) {
       // The claim has ended already.
       if (!hasCode(error, "cursor-taken")) throw error;
     }
     this.#release = "done";
   }
-}
-
-function hasCode(error: unknown, code: ErrorCode): boolean {
-  return error instanceof ProglogError && error.code === code;
 }

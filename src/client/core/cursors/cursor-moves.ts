@@ -8,11 +8,9 @@
  *   failed.
  * - Commits that wait next to each other are sent together.
  * - Without a call of the program, the cursor only passes records that the program never gets.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 import { ProglogError } from "../../../common/errors.js";
-import { notApplied } from "../not-applied.js";
+import { notApplied } from "../errors.js";
 
 /** The offsets from `from` up to, but without, `to`. */
 export interface Stretch {

@@ -41,7 +41,7 @@ export class CursorRecord extends ConsumedRecord {
     const loop: RecordsLoop = {
       epoch,
       commit: async () => record.commit(),
-      append: async (_offset, _servers, produce) => produce(move),
+      append: async (_offset, _calls, produce) => produce(move),
     };
     return new CursorRecord({ offset, timestampMs, value }, loop);
   }

@@ -11,16 +11,18 @@ import type { Random } from "../../../common/random.js";
 import { backoffMs } from "../../../common/random.js";
 import type { LogRecord } from "../../../common/record.js";
 import { isRefusal } from "../../../wire/call-errors.js";
-import { isReadRetryable } from "../call-errors.js";
-import { isThereAfter } from "./find-record.js";
+import { isThereAfter } from "../../core/find-record.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
 import type { ResolvedOptions } from "../options.js";
 import type { Consistency } from "../../core/read-options.js";
-import type { Deadline } from "../servers.js";
+import { hasCode } from "../../core/errors.js";
+import type { LogLookup } from "../../core/log-lookup.js";
+import { readRules, withRetries } from "../../core/retries.js";
+import type { Deadline, Route } from "../../core/retries.js";
+import { channelsOfLog, whichLog } from "../log-channels.js";
 import { Servers } from "../servers.js";
 import { sharedStreams } from "../produce/shared-streams.js";
-import { pauseBeforeTry } from "../../core/try-pause.js";
 
 export interface ReadParts {
   readonly servers: Servers;
@@ -28,7 +30,7 @@ export interface ReadParts {
   readonly clock: Clock;
   readonly random: Random;
   /**
-   * Only for a named log: called if a node doesn't know the log. Asks whether the log exists.
+   * Called if a node doesn't know the log. Asks whether the log exists.
    *
    * @throws ProglogError `unknown-log` if the log was deleted.
    */
@@ -54,8 +56,13 @@ export interface GatewayReads {
 }
 
 const backoff = { baseMs: 25, maxMs: 1000 };
-/** How long one try may take. The first is short, in case the node hangs. */
-const tryMs = { baseMs: 1000, maxMs: 8000 };
+/** How long a node may take to say whether it has a record. */
+const askMs = 1000;
+/** Errors that a retry can't fix, whether at another node or later. */
+const finalCodes: ReadonlySet<string> = new Set([
+  ...["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log", "keys-not-kept"],
+  ...["unauthenticated", "permission-denied"],
+]);
 const offsetMax = Number.MAX_SAFE_INTEGER;
 
 /** Asks a node for the offset that the next record of a log gets. */
@@ -88,10 +95,22 @@ export class LogReads {
     const servers = new Servers({
       ...options,
       seeds: options.servers,
-      ask: async (address, timeoutMs) => channels.to(address).clusterStatus({ timeoutMs }),
+      ask: async (address, timeoutMs) => channels.to(address).call("status", {}, { timeoutMs }),
       onMembers: (addresses) => channels.keepOnly(addresses),
     });
     return new LogReads({ servers, channels: sharedStreams(channels, clock), clock, random });
+  }
+
+  /** Makes the reads of any log from those of the default log. Find the log before you read. */
+  ofLog(log: LogLookup): LogReads {
+    return new LogReads({
+      ...this.parts,
+      channels: channelsOfLog(this.parts.channels, () => whichLog(log)),
+      checkLog: async (limits) => {
+        log.doubt();
+        await log.find(limits);
+      },
+    });
   }
 
   /** Reads a record. @throws ProglogError; the signal's reason. */
@@ -128,7 +147,7 @@ export class LogReads {
     try {
       return (await this.read(offset, "linearizable", limits)).timestampMs;
     } catch (error) {
-      if (error instanceof ProglogError && error.code === "offset-trimmed") return -Infinity;
+      if (hasCode(error, "offset-trimmed")) return -Infinity;
       throw error;
     }
   }
@@ -137,7 +156,7 @@ export class LogReads {
   async holds(address: string, offset: number, signal: AbortSignal): Promise<boolean | undefined> {
     const { gateway } = this.parts;
     if (gateway?.holds !== undefined) return gateway.holds(address, offset);
-    const limits = { timeoutMs: tryMs.baseMs, signal };
+    const limits = { timeoutMs: askMs, signal };
     try {
       await this.parts.channels.to(address).read({ offset, consistency: "local" }, limits);
       return true;
@@ -151,7 +170,7 @@ export class LogReads {
   isFinal(error: ProglogError): boolean {
     // Nodes may refuse the gateway's own token for a short time while they get a new access file.
     const isPassing = this.parts.gateway !== undefined && isRefusal(error);
-    return !isPassing && !isReadRetryable(error);
+    return !isPassing && finalCodes.has(error.code);
   }
 
   /** Throws the error, unless a read may succeed at another node, or later. */
@@ -170,41 +189,34 @@ export class LogReads {
     limits: Deadline,
     ask: (node: RecordCalls, limits: CallLimits) => Promise<T>,
   ): Promise<T> {
-    const { servers, channels, clock, random, gateway } = this.parts;
-    const { signal, deadlineMs, traceparent } = limits;
+    const { channels, clock } = this.parts;
+    return withRetries({ clock, route: this.#route(), rules: readRules }, limits, (to, one) =>
+      ask(channels.to(to), one),
+    );
+  }
+
+  #route(): Route {
+    const { servers, random, gateway } = this.parts;
     let asked: string[] = [];
-    let last: ProglogError | undefined;
-    for (let attempt = 0; ; attempt += 1) {
-      if (servers.members.length > 0) {
-        if (servers.isStale) void servers.refresh();
-      } else {
+    return {
+      next: async (limits) => {
         // If nobody lists the members, the seeds may still answer the read.
-        await servers.learn(limits).catch(() => undefined);
-      }
-      signal.throwIfAborted();
-      const address = servers.readTarget(asked);
-      const leftMs = Math.max(1, deadlineMs - clock.now());
-      const timeoutMs = Math.min(leftMs, tryMs.maxMs, tryMs.baseMs * 2 ** Math.min(attempt, 10));
-      try {
-        const answer = await ask(channels.to(address), { timeoutMs, signal, traceparent });
-        servers.succeeded(address);
-        return answer;
-      } catch (error) {
-        signal.throwIfAborted();
-        if (!(error instanceof ProglogError)) throw error;
-        await this.check(error, limits);
-        // The deadline cut this try short, so the previous try's error explains more.
-        if (clock.now() >= deadlineMs) throw last ?? error;
-        servers.failed(address);
+        if (servers.members.length === 0) await servers.learn(limits).catch(() => undefined);
+        else if (servers.isStale) void servers.refresh();
+        const address = servers.readTarget(asked);
         asked.push(address);
-        // `cannot-confirm` stays the error to report, even if other nodes fail later. It explains
-        // more than the error of a node that doesn't answer.
-        if (last?.code !== "cannot-confirm") last = error;
-      }
-      if (!servers.haveAllFailed(asked)) continue;
-      if (gateway !== undefined) throw last;
-      asked = [address];
-      if (!(await pauseBeforeTry(clock, backoffMs(random, attempt, backoff), limits))) throw last;
-    }
+        return address;
+      },
+      note: (address, error) => {
+        if (error === undefined) servers.succeeded(address);
+        else if (!this.isFinal(error)) servers.failed(address);
+      },
+      check: async (error, limits) => this.check(error, limits),
+      pauseMs: (attempt) => {
+        if (!servers.haveAllFailed(asked)) return 0;
+        asked = asked.slice(-1);
+        return gateway === undefined ? backoffMs(random, attempt, backoff) : Infinity;
+      },
+    };
   }
 }

@@ -14,32 +14,22 @@
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";
-import type { KeyMatch } from "../../../common/api/keys.js";
 import { backoffMs } from "../../../common/random.js";
 import type { RecordBatch } from "../../../common/record.js";
 import { cutOut } from "../../../common/record.js";
 import { BatchReader } from "./batch-reader.js";
-import { HolderSearch, reachesStill } from "./find-record.js";
+import { HolderSearch, reachesStill } from "../../core/find-record.js";
 import { linkedAbort } from "../../core/linked-abort.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
 import { unlessAborted } from "../../core/open-calls.js";
-import type { Consistency, From } from "../../core/read-options.js";
-import type { Deadline } from "../servers.js";
-import { startMaxOf, trimmedTo } from "../../core/trimmed-start.js";
-import type { WaitLimit } from "../../core/wait-limit.js";
+import { trimmedTo } from "../../core/errors.js";
+import type { Range } from "../../core/log-base.js";
+import { startMaxOf } from "../../core/read-options.js";
 
-/** The range to read. `signal` aborts when the caller's signal does, or at the time limit. */
-export interface RangeRequest extends Deadline {
-  readonly from: From;
-  /** The offset to stop at. The records before it must exist. */
+export interface RangeRequest extends Range {
+  /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */
   readonly to?: number;
-  /** True: wait for new records at the end of the log. */
-  readonly follow: boolean;
-  /** Only these records. Can't be combined with `to`. */
-  readonly match?: KeyMatch | undefined;
-  readonly consistency: Consistency;
-  readonly limit: WaitLimit;
 }
 
 const backoff = { baseMs: 25, maxMs: 1000 };

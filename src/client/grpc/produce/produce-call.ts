@@ -12,7 +12,8 @@ import type { CursorMove } from "../../../common/api/log-description.js";
 import type { NewContent } from "../../../common/record.js";
 import type { BatchRequest } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
-import { withOutcome } from "../call-errors.js";
+import type { WriteConcern } from "../../core/append-options.js";
+import { withOutcome } from "../../core/errors.js";
 import { joinRecords } from "./encoded-records.js";
 import type { Encoded } from "./encoded-records.js";
 import type { WhichLog } from "../node-calls.js";
@@ -32,12 +33,6 @@ export interface BatchReceipt {
    */
   readonly duplicate: boolean;
 }
-
-/**
- * How many members must have an append on disk before it is answered: a majority of the voters, all
- * members, or this many.
- */
-export type WriteConcern = "majority" | "all" | number;
 
 /** The options of one call of `produce`, resolved. */
 export interface EntryTerms {
@@ -183,7 +178,7 @@ export function frameOf(
 export function requestOf(
   frame: ProduceBatch,
   { id, producerId, timeoutMs }: { id: number; producerId: string; timeoutMs: number },
-  log: WhichLog | undefined,
+  log: WhichLog,
 ): BatchRequest {
   const { records, count, sequence, since, entries } = frame;
   const { expectedOffset, w, cursor, ifUnchanged } = entries[0] ?? {};
@@ -195,8 +190,8 @@ export function requestOf(
     producerId,
     sequence,
     since,
-    log: log?.log,
-    logName: log?.logName,
+    log: log.log,
+    logName: log.logName,
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(typeof w === "number" ? { copies: w } : {}),
     ...(w === "all" ? { allCopies: true } : {}),

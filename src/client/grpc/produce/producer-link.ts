@@ -18,10 +18,10 @@ import type { Random } from "../../../common/random.js";
 import { backoffMs } from "../../../common/random.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
-import type { Backlog } from "../../core/backlog.js";
+import type { Backlog } from "./backlog.js";
 import { BatchStream } from "../consume/batch-stream.js";
-import { withOutcome } from "../call-errors.js";
-import { copiesMs } from "./producer-pool.js";
+import { notApplied } from "../../core/errors.js";
+import { copiesMs } from "../../core/producer-pool.js";
 import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
 import {
   forgottenError,
@@ -32,7 +32,8 @@ import {
   withdrawalOf,
 } from "./produce-call.js";
 import type { RecordChannels } from "../log-channels.js";
-import type { LogNumber } from "../log-lookup.js";
+import { whichLog } from "../log-channels.js";
+import type { LogLookup } from "../../core/log-lookup.js";
 import type { ProducerLimits } from "../options.js";
 import { rememberedAppends } from "../options.js";
 import type { Servers } from "../servers.js";
@@ -47,8 +48,7 @@ export interface LinkParts {
   readonly requestTimeoutMs: number;
   readonly servers: Servers;
   readonly channels: RecordChannels;
-  /** The log's number. Undefined for the default log. */
-  readonly log?: LogNumber | undefined;
+  readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -219,13 +219,12 @@ export class ProducerLink {
     this.#stream = stream;
   }
 
-  /** Finds the number of a named log. @returns False if nothing can be sent now. */
+  /** Finds the id of the log. @returns False if nothing can be sent now. */
   async #findLog(): Promise<boolean> {
     const { log, clock, requestTimeoutMs } = this.#parts;
-    if (log === undefined) return true;
     const deadlineMs = clock.now() + requestTimeoutMs;
     try {
-      await log.findOrCreate({ signal: this.#closing.signal, deadlineMs });
+      await log.find({ signal: this.#closing.signal, deadlineMs }, "append");
       return true;
     } catch (thrown) {
       if (this.#isClosed) return false;
@@ -235,7 +234,7 @@ export class ProducerLink {
         this.#failures += 1;
         this.#restInElection();
       } else {
-        this.#refuseAll(withOutcome(error, "not_applied"));
+        this.#refuseAll(notApplied(error));
       }
       return false;
     }
@@ -323,7 +322,7 @@ export class ProducerLink {
     frame.isSent = true;
     frame.tries += 1;
     this.#sent.set(id, frame);
-    stream.send(requestOf(frame, { id, producerId, timeoutMs }, log?.which));
+    stream.send(requestOf(frame, { id, producerId, timeoutMs }, whichLog(log)));
     this.#watch ??= clock.setTimer(silenceMs.baseMs, () => this.#listen());
   }
 
@@ -363,7 +362,7 @@ export class ProducerLink {
 
   #failed(frame: ProduceBatch, error: ProglogError): void {
     const { log } = this.#parts;
-    if (error.code !== "unknown-log" || log === undefined) {
+    if (error.code !== "unknown-log" || log.id === 0) {
       this.#refused(frame, error);
       return;
     }

@@ -18,69 +18,36 @@ import type { CursorMove } from "../../../common/api/log-description.js";
 import type { NewContent } from "../../../common/record.js";
 import { recordBytes } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
-import { Backlog } from "../../core/backlog.js";
+import { Backlog } from "./backlog.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
-import type { BatchReceipt, EntryTerms, WriteConcern } from "./produce-call.js";
+import type { BatchReceipt, EntryTerms } from "./produce-call.js";
 import { ProduceCall, givenUp } from "./produce-call.js";
 import { conditionsOf } from "../../core/key-options.js";
-import type { IfUnchanged } from "../../core/key-options.js";
 import { passBeforeAppend } from "../../core/keys-check.js";
 import type { KeysCheck } from "../../core/keys-check.js";
 import { noOptions, refuseUnknownOptions } from "../../core/known-options.js";
 import { onAbort, signalOf } from "../../core/on-abort.js";
-import type { Attend, Hold } from "../../core/open-calls.js";
+import type { Hold } from "../../core/open-calls.js";
 import type { OwnLimits, ProducerLimits } from "../options.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
-import { checkTimeout } from "../../core/read-options.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { ConsumedRecord, contentOf } from "../record.js";
-import type { Servers } from "../servers.js";
+import { invalid } from "../../core/errors.js";
+import { checkInteger, checkTerms, termNames } from "../../core/append-options.js";
+import type { AppendTerms } from "../../core/append-options.js";
+import type { Calls } from "../../core/calls.js";
 
 /** Where a record was appended: its `offset` and `timestampMs`, and whether it is a `duplicate`. */
 export type Receipt = Omit<BatchReceipt, "count">;
 
 /** Options of `produceBatch`, and of `produce`. */
-export interface AppendOptions {
-  /**
-   * Append only if the first record gets exactly this offset. If not, the call throws
-   * `expected-offset-mismatch`.
-   */
-  readonly expectedOffset?: number | undefined;
-  /**
-   * Append only if each of these keys still has its newest record at the given offset, or still has
-   * no record (`null`). If not, the call throws `key-changed` (fields `key` and `lastOffset`). The
-   * log must keep an index by key.
-   */
-  readonly ifUnchanged?: IfUnchanged | undefined;
-  /**
-   * How many members must have the records on disk before the call resolves: a `majority` of the
-   * voters (the default), `all` members, or a number of members from 2 up. If too few members have
-   * the records in time, the call throws `write-concern-timeout` (fields `offset` and `acks`). Even
-   * then, the records are in the log.
-   */
-  readonly w?: WriteConcern | undefined;
-  /**
-   * A record from a loop with a cursor. The append also moves the cursor past this record: both
-   * happen, or neither. If the cursor doesn't stand where the loop left it, the call throws
-   * `cursor-moved`.
-   */
-  readonly after?: CursorRecord | undefined;
+export interface AppendOptions extends AppendTerms<CursorRecord> {
   /**
    * The number of this append, only for a producer with an id. It must rise from append to append,
    * and may leave gaps.
    */
   readonly sequence?: number | undefined;
-  /**
-   * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
-   * the client or producer.
-   */
-  readonly timeoutMs?: number | undefined;
-  /**
-   * Aborts the call. If the append was sent, it may still be applied: the `outcome` of the error
-   * says what is known.
-   */
-  readonly signal?: AbortSignal | undefined;
 }
 
 /** Options of `produce`. */
@@ -110,7 +77,6 @@ export interface ProducerParts extends Omit<LinkParts, "limits" | "isNamed" | "i
   /** Only for the default log. */
   readonly keys?: KeysCheck | undefined;
   readonly hold: Hold;
-  readonly attend: Attend;
   readonly onClose: () => void;
   /** Finds the trace of a call. */
   readonly traceparent: TraceSource;
@@ -126,9 +92,7 @@ const messageBytesMax = 18 * 1024 * 1024 - 8192;
 /** Shortest time between two checks of the deadlines. */
 const sweepMsMin = 10;
 const idBytesMax = 126;
-const appendNames = [
-  ...["expectedOffset", "ifUnchanged", "w", "after", "sequence", "timeoutMs", "signal"],
-];
+const appendNames = ["sequence", ...termNames];
 const produceNames = ["key", "headers", ...appendNames];
 const recordNames = ["value", "key", "headers"];
 const isReady = Promise.resolve();
@@ -162,12 +126,11 @@ export class Producer implements AsyncDisposable {
   readonly #clock: Clock;
   readonly #keys: KeysCheck | undefined;
   readonly #hold: Hold;
-  readonly #attend: Attend;
+  readonly #calls: Calls;
   readonly #backlog: Backlog;
   readonly #link: ProducerLink;
   readonly #onClose: () => void;
   readonly #traceparent: TraceSource;
-  readonly #servers: Servers;
   #nextSequence: number | undefined;
   #sweep: { readonly atMs: number; cancel(): void } | undefined;
   #isClosed = false;
@@ -185,10 +148,9 @@ export class Producer implements AsyncDisposable {
     this.#clock = parts.clock;
     this.#keys = parts.keys;
     this.#hold = parts.hold;
-    this.#attend = parts.attend;
+    this.#calls = parts.log.calls;
     this.#onClose = parts.onClose;
     this.#traceparent = parts.traceparent;
-    this.#servers = parts.servers;
     this.#backlog = new Backlog(limits, (run) => parts.clock.defer(run));
     const link = { ...parts, limits: this.#limits, id: this.id, isNamed: this.#isNamed };
     this.#link = new ProducerLink(link, this.#backlog, (entry, result) =>
@@ -257,7 +219,7 @@ export class Producer implements AsyncDisposable {
       };
       const unlisten = signal === undefined ? undefined : onAbort(signal, abort);
     });
-    await this.#attend(room);
+    await this.#calls.attend(room);
   }
 
   /** Resolves when every append so far has succeeded or failed. It doesn't throw their errors. */
@@ -272,7 +234,7 @@ export class Producer implements AsyncDisposable {
       };
       for (const entry of open) (entry.onSettled ??= []).push(end);
     });
-    await this.#attend(ended);
+    await this.#calls.attend(ended);
   }
 
   /** The calls without an answer. */
@@ -310,7 +272,7 @@ export class Producer implements AsyncDisposable {
     const send = async (move: Promise<CursorMove>): Promise<BatchReceipt> =>
       this.#send(contents(), options, (receipt) => receipt, move);
     return CursorRecord.loopOf(after)
-      .append(after.offset + 1, this.#servers, send)
+      .append(after.offset + 1, this.#calls, send)
       .then(toResult);
   }
 
@@ -345,7 +307,7 @@ export class Producer implements AsyncDisposable {
     this.#armSweep(entry.deadlineMs);
     this.#link.wake();
     if (entry.isHeld) void this.#sendAfter(entry, move, check);
-    return this.#attend(settled);
+    return this.#calls.attend(settled);
   }
 
   /** The check that an append with conditions about keys must wait for, if any. */
@@ -478,16 +440,10 @@ function checkProducer({ id, sequence }: ProducerOptions): void {
 }
 
 function checkAppend(options: AppendOptions, isNamed: boolean): void {
-  const { expectedOffset, sequence, w } = options;
-  checkInteger("expectedOffset", expectedOffset);
+  const { sequence } = options;
+  checkTerms(options);
   checkInteger("sequence", sequence);
   if (sequence !== undefined && !isNamed) throw invalid("A sequence needs a producer with an id.");
-  checkTimeout(options);
-  if (w === undefined || w === "majority" || w === "all") return;
-  // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
-  if (!Number.isSafeInteger(w) || w < 2 || w >= 2 ** 32) {
-    throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
-  }
 }
 
 function checkMessage(bytes: number): void {
@@ -495,11 +451,6 @@ function checkMessage(bytes: number): void {
   const size = `The append has ${String(bytes)} bytes with the keys of ifUnchanged`;
   const detail = `${size}; the limit is ${String(messageBytesMax)}.`;
   throw new ProglogError("record-too-large", detail, { fields: { bytesMax: messageBytesMax } });
-}
-
-function checkInteger(name: string, value: number | undefined): void {
-  if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) return;
-  throw invalid(`Option ${name} must be an integer from 0 to 2^53-1.`);
 }
 
 function aborted(signal: AbortSignal): ProglogError {
@@ -510,8 +461,4 @@ function aborted(signal: AbortSignal): ProglogError {
 function withoutRetry(error: ProglogError): ProglogError {
   const { code, message, outcome, fields, cause } = error;
   return new ProglogError(code, message, { outcome, fields, cause, retryable: false });
-}
-
-function invalid(detail: string): ProglogError {
-  return new ProglogError("invalid-request", detail);
 }

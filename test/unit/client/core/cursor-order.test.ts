@@ -1,22 +1,21 @@
 /** The order in which a loop's commits, appends and renewals reach the cluster. */
 import { expect, test } from "vitest";
 
-import type { CursorCalls, CursorNode } from "../../../../src/client/grpc/cursor-calls.js";
 import { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";
-import { linkedAbort } from "../../../../src/client/core/linked-abort.js";
+import { LogLookup } from "../../../../src/client/core/log-lookup.js";
 import type { ErrorCode } from "../../../../src/common/errors.js";
 import type { CursorMove, CursorRequest } from "../../../../src/common/api/log-description.js";
-import { randomFrom } from "../../storage/simulated.js";
+import { callsOf } from "../answers.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
 import { watch } from "../fetch/http-desk.js";
 
-const place = { log: "orders", name: "till", id: 3 };
+const place = { log: "default", name: "till", id: 3 };
 const cursor = { ...place, offset: 10, lag: 0, holder: null, epoch: 7, movedAt: "" };
 const { signal } = new AbortController();
 
 /** A loop whose changes and appends wait until the test ends them. The cursor stands at 10. */
-function start(findCursor: CursorNode["findCursor"] = async () => Promise.resolve(cursor)) {
+function start(findCursor = async () => Promise.resolve(cursor)) {
   const clock = new HandClock();
   const sent: (CursorRequest | CursorMove)[] = [];
   const ends: ((code?: ErrorCode) => void)[] = [];
@@ -25,24 +24,8 @@ function start(findCursor: CursorNode["findCursor"] = async () => Promise.resolv
       sent.push(request);
       ends.push((code) => (code === undefined ? resolve(cursor) : reject(refusal(code))));
     });
-  const sizes = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, retentionMs: 0 };
-  const node: CursorNode = {
-    findLog: async (name) => Promise.resolve({ name, id: 1, ...sizes }),
-    findCursor,
-    listCursors: async () => Promise.resolve([]),
-    changeCursor: send,
-  };
-  const calls: CursorCalls = {
-    ask: async (_pace, _limits, ask) => ask(node, { timeoutMs: 1000 }),
-  };
-  const servers = {};
-  const loop = new CursorLoop({
-    ...{ log: place.log, name: place.name, calls, servers, reader: "test", clock },
-    operations: { begin: () => linkedAbort() },
-    attend: async (work) => work,
-    random: randomFrom(1),
-    timeoutMs: 1000,
-  });
+  const calls = callsOf(clock, { findCursor, changeCursor: send });
+  const loop = new CursorLoop(new LogLookup(place.log, calls), { ...place, reader: "test" });
   /** Ends the oldest change or append that is under way, with an error if there is a code. */
   const end = async (code?: ErrorCode): Promise<void> => {
     await turns();
@@ -51,7 +34,7 @@ function start(findCursor: CursorNode["findCursor"] = async () => Promise.resolv
     oldest(code);
     await turns();
   };
-  const append = (to: number) => watch(loop.append(to, servers, async (move) => send(await move)));
+  const append = (to: number) => watch(loop.append(to, calls, async (move) => send(await move)));
   const commit = (offset: number) => watch(loop.commit(offset));
   return { clock, loop, sent, end, append, commit };
 }

@@ -9,7 +9,6 @@ import { onTestFinished } from "vitest";
 
 import { PartedClient } from "../../../../src/client/client.js";
 import { HttpClient } from "../../../../src/client/http.js";
-import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
 import { Hold, unlessAborted } from "../../../../src/client/core/open-calls.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
@@ -28,6 +27,8 @@ import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.
 import { randomFrom } from "../../storage/simulated.js";
 import { statusOf } from "../grpc/fake-cluster.js";
 import { FakeWeb } from "../fetch/fake-web.js";
+import { nodeOf } from "../answers.js";
+import type { NodeAnswers } from "../answers.js";
 import { HandClock } from "../hand-clock.js";
 
 export const clientKinds = ["gRPC", "HTTP"] as const;
@@ -245,11 +246,11 @@ export class CursorWorld {
   #grpcClient(way: Way) {
     const address = "a:1";
     const member = { id: "1", name: "n1", rpcAddr: address, httpAddr: "", voter: true };
-    const node: Partial<NodeCalls> = {
+    const node: NodeAnswers = {
       address,
-      clusterStatus: async () => Promise.resolve(statusOf([{ ...member, isLeader: true }])),
+      status: async () => Promise.resolve(statusOf([{ ...member, isLeader: true }])),
       findLog: async (_, limits) => this.#call(way, "read", limits, () => this.#shownLog),
-      findCursor: async (_log, _name, limits) =>
+      findCursor: async (_, limits) =>
         this.#call(way, "read", limits, () => this.#describe(this.#known())),
       changeCursor: async (request, limits) =>
         this.#call(way, "write", limits, async (signal) => this.#change(request, signal)),
@@ -261,7 +262,7 @@ export class CursorWorld {
       consumeBatches: ({ offset }) => this.#batchesFrom(offset),
     };
     const channels = {
-      to: () => node as NodeCalls,
+      to: () => nodeOf(node),
       keepOnly: () => undefined,
       close: async () => Promise.resolve(),
     };

@@ -5,8 +5,7 @@ import { expect, test } from "vitest";
 
 import { KeyStream } from "../../../../src/client/core/key-stream.js";
 import { KeyTurns } from "../../../../src/client/core/key-lock.js";
-import { linkedAbort } from "../../../../src/client/core/linked-abort.js";
-import { randomFrom } from "../../storage/simulated.js";
+import { callsOf } from "../answers.js";
 import { HandClock, turns } from "../hand-clock.js";
 
 /** Takes turns for the key `a`, and notes who has had one. */
@@ -74,19 +73,19 @@ test("updates of a key follow each other without a pause, even after one that fa
   const { clock, keyTurns } = start();
   const records: { readonly offset: number }[] = [];
   const stream = new KeyStream<{ readonly offset: number }, number, object>("a", {
-    ...{ turns: keyTurns, clock, random: randomFrom(1), deliveryTimeoutMs: 5000 },
-    operations: { begin: (...signals) => linkedAbort(...signals) },
-    attend: async (work) => work,
-    inTurn: async () => Promise.reject(new Error("no call has the option after")),
-    readTimeoutMs: 1000,
+    turns: keyTurns,
+    calls: callsOf(clock, {}),
     async *consume() {
       await Promise.resolve();
       yield* records;
     },
-    append: async (values: readonly number[]) => {
-      const offset = records.length;
-      records.push(...values.map((_, at) => ({ offset: offset + at })));
-      return Promise.resolve({ offset, timestampMs: 0 });
+    appends: {
+      loopOf: () => expect.unreachable("no call has the option after"),
+      append: async (_key, values: readonly number[]) => {
+        const offset = records.length;
+        records.push(...values.map((_, at) => ({ offset: offset + at })));
+        return Promise.resolve({ offset, timestampMs: 0 });
+      },
     },
   });
   const fail = (): never => {

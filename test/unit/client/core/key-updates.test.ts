@@ -8,10 +8,10 @@ import type { IfUnchanged } from "../../../../src/client/core/key-options.js";
 import { KeyStream } from "../../../../src/client/core/key-stream.js";
 import type { KeyUpdateOptions } from "../../../../src/client/core/key-stream.js";
 import { KeyTurns } from "../../../../src/client/core/key-lock.js";
-import { linkedAbort } from "../../../../src/client/core/linked-abort.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { keyConditionsMax } from "../../../../src/common/api/keys.js";
 import { randomFrom } from "../../storage/simulated.js";
+import { callsOf } from "../answers.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
 import { watch } from "../fetch/http-desk.js";
@@ -31,19 +31,18 @@ function start(...errors: Error[]) {
   const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
   const stream = new KeyStream<{ readonly offset: number }, unknown, Terms>("a", {
     turns: new KeyTurns(clock),
-    ...{ clock, random: { ...randomFrom(1), next: () => 1 }, deliveryTimeoutMs: 5000 },
-    operations: { begin: (...signals) => linkedAbort(...signals) },
-    attend: async (work) => work,
-    inTurn: async () => Promise.reject(new Error("no call has the option after")),
-    readTimeoutMs: 1000,
+    calls: callsOf(clock, {}, { random: { ...randomFrom(1), next: () => 1 } }),
     async *consume(options) {
       reads.push(options);
       yield await Promise.resolve({ offset: 0 });
     },
-    append: async (values, terms) => {
-      appends.push({ ...terms, values });
-      const error = errors.shift();
-      return error === undefined ? { offset: 1, timestampMs: 0 } : Promise.reject(error);
+    appends: {
+      loopOf: () => expect.unreachable("no call has the option after"),
+      append: async (_key, values, terms) => {
+        appends.push({ ...terms, values });
+        const error = errors.shift();
+        return error === undefined ? { offset: 1, timestampMs: 0 } : Promise.reject(error);
+      },
     },
   });
   return { clock, stream, reads, appends };

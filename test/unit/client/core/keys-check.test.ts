@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 
 import { KeysCheck, passBeforeAppend } from "../../../../src/client/core/keys-check.js";
 import type { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
-import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
+import { nodeOf } from "../answers.js";
+import type { NodeAnswers } from "../answers.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
 import { failureOf, refusal } from "../grpc/fake-cluster.js";
 
@@ -12,8 +13,8 @@ const sizes = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, reten
 const log: LogDescription = { name: "default", id: 0, ...sizes };
 
 /** A check that asks one node, once. */
-function checkOf(calls: Partial<NodeCalls>): KeysCheck {
-  const node = calls as NodeCalls;
+function checkOf(calls: NodeAnswers): KeysCheck {
+  const node = nodeOf(calls);
   const reads: Pick<LogReads, "ask"> = { ask: async (_, ask) => ask(node, { timeoutMs: 1000 }) };
   return new KeysCheck(reads as LogReads, { to: () => node });
 }

@@ -69,7 +69,7 @@ test("an answer without the id of a log isn't taken for a lookup or a creation",
   await (await next(50)).refuse("unknown-log");
   await (await next()).refuse("unknown-log");
   await (await next()).answer({});
-  await (await next(100)).findLog(3);
+  await (await next(50)).answer({ id: 3 });
   expect(await next()).toMatchObject({ line: "a POST /logs/orders/data", query: { id: "3" } });
 });
 

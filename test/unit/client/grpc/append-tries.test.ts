@@ -119,7 +119,7 @@ describe("a stream of appends", () => {
   test("isn't opened for a producer that was closed while it looked for the leader", async () => {
     const nodes = new HandNodes();
     nodes.calls = () => ({
-      clusterStatus: async () =>
+      status: async () =>
         new Promise((resolve) => nodes.clock.setTimer(100, () => resolve(nodes.status()))),
     });
     const producer = nodes.client().producer();

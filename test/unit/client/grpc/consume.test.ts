@@ -9,7 +9,6 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import { Client, PartedClient } from "../../../../src/client/client.js";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
-import type { NodeCalls } from "../../../../src/client/grpc/node-calls.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Hold } from "../../../../src/client/core/open-calls.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
@@ -19,6 +18,8 @@ import { sleep } from "../../../../src/common/clock.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { requireAddress } from "../../../../src/wire/addresses.js";
 import { failureOf, FakeCluster, refusal, statusOf, until } from "./fake-cluster.js";
+import { nodeOf } from "../answers.js";
+import type { NodeAnswers } from "../answers.js";
 import { HandClock } from "../hand-clock.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
@@ -99,9 +100,9 @@ describe("read", () => {
 });
 
 /** A client whose nodes are plain objects with the given calls. */
-function clientOn(clock: HandClock, node: Partial<NodeCalls>): Client {
+function clientOn(clock: HandClock, node: NodeAnswers): Client {
   const channels = {
-    to: () => node as NodeCalls,
+    to: () => nodeOf(node),
     keepOnly: () => undefined,
     close: async () => Promise.resolve(),
   };
@@ -114,7 +115,7 @@ function clientOn(clock: HandClock, node: Partial<NodeCalls>): Client {
 test("a read ends at its timeout, even if no node has listed the members yet", async () => {
   const clock = new HandClock();
   const client = clientOn(clock, {
-    clusterStatus: async () => new Promise<never>(() => undefined),
+    status: async () => new Promise<never>(() => undefined),
     read: async () => Promise.reject(refusal("unavailable")),
   });
   let error: unknown;
@@ -130,7 +131,7 @@ test("a loop receives a batch even if the batch takes longer to arrive than a no
   const value = Buffer.from("large");
   const batch = { offset: 0, count: 1, timestampMs: 1, records: encodeRecords([{ value }]) };
   const client = clientOn(clock, {
-    clusterStatus: async () => Promise.resolve(statusOf([])),
+    status: async () => Promise.resolve(statusOf([])),
     read: async () => Promise.resolve({ offset: 0, timestampMs: 1, value }),
     consumeBatches: () => {
       const stream = new Readable({ objectMode: true, read: () => undefined });

@@ -76,7 +76,7 @@ test("the position of one cluster isn't sent to another", async () => {
   await nodes.appends.refuse(forgottenAt(70));
   await nodes.appends.apply(0);
   const status = { ...nodes.status(), clusterId: "another" };
-  nodes.calls = () => ({ clusterStatus: async () => Promise.resolve(status) });
+  nodes.calls = () => ({ status: async () => Promise.resolve(status) });
   await client.status();
   watch(client.produce("b"));
   await turns();

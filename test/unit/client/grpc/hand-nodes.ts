@@ -24,6 +24,8 @@ import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-er
 import type { BatchRequest, Together } from "../../../../src/wire/log-codec.js";
 import { separate } from "../../../../src/wire/log-codec.js";
 import { refusal, statusOf } from "./fake-cluster.js";
+import { nodeOf } from "../answers.js";
+import type { NodeAnswers } from "../answers.js";
 import { HandClock, turns } from "../hand-clock.js";
 
 /** How a stream ends: with a node's error, with a lost connection, or without an error. */
@@ -143,7 +145,7 @@ export class HandNodes implements ClientChannels {
   /** How long a node takes to accept a stream of appends. */
   acceptMs = 0;
   /** The calls of the node at an address, apart from its streams. */
-  calls: (address: string) => Partial<NodeCalls> = () => ({});
+  calls: (address: string) => NodeAnswers = () => ({});
 
   client(options: Partial<ClientOptions> = {}): Client {
     const { clock, hold } = this;
@@ -172,9 +174,9 @@ export class HandNodes implements ClientChannels {
   }
 
   to(address: string): NodeCalls {
-    const calls: Partial<NodeCalls> = {
+    const calls: NodeAnswers = {
       address,
-      clusterStatus: async () => Promise.resolve(this.status()),
+      status: async () => Promise.resolve(this.status()),
       produceBatch: () => {
         const stream = new AppendStream(address);
         this.appendStreams.push(stream);
@@ -190,7 +192,7 @@ export class HandNodes implements ClientChannels {
       },
       ...this.calls(address),
     };
-    return calls as NodeCalls;
+    return nodeOf(calls);
   }
 
   keepOnly(): void {

@@ -26,18 +26,18 @@ function start(id: number | undefined) {
     return Promise.resolve({ name, id: orders.id, ...places });
   };
   nodes.calls = () => ({
-    findLog: async (name) => {
+    findLog: async ({ log: name }) => {
       orders.lookups += 1;
       return orders.error === undefined ? shown(name) : Promise.reject(orders.error);
     },
-    putLog: async (name) => {
+    putLog: async ({ log: name }) => {
       orders.creations += 1;
       orders.id ??= 100;
-      return shown(name);
+      return { log: await shown(name), isNew: true };
     },
     deleteLog: async () => {
       orders.id = undefined;
-      return Promise.resolve();
+      return Promise.resolve(undefined);
     },
     read: async ({ log }) => {
       const end = refusal("offset-out-of-range", { fields: { endOffset: 0 } });
@@ -140,6 +140,7 @@ test("an append goes on if the answer to the creation of its log is lost", async
   nodes.calls = (address) => ({
     ...calls(address),
     putLog: async () => {
+      if (orders.id === 5) return { log: { id: 5 } as LogDescription, isNew: false };
       orders.id = 5;
       return Promise.reject(refusal("outcome-unknown"));
     },
@@ -166,7 +167,7 @@ test("every try of deleteLog names the log that had the name at first", async ()
   const deleted: number[] = [];
   nodes.calls = (address) => ({
     ...calls(address),
-    deleteLog: async (_name, id) => {
+    deleteLog: async ({ logId: id = -1 }) => {
       deleted.push(id);
       orders.id = 2;
       return Promise.reject(refusal(deleted.length === 1 ? "no-leader" : "unknown-log"));

@@ -25,7 +25,7 @@ function failingWith(...errors: readonly ProglogError[]) {
 
 describe("a read", () => {
   test.each([
-    ...(["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log"] as const),
+    ...(["invalid-request", "offset-trimmed", "offset-out-of-range"] as const),
     ...(["keys-not-kept", "unauthenticated", "permission-denied"] as const),
   ])("fails with %s without asking another node", async (code) => {
     const { nodes, tries, client } = failingWith(refusal(code));

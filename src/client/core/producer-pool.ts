@@ -5,8 +5,6 @@
  * is down. So each such append gets an idle producer, and doesn't delay other calls. Producers are
  * reused, because the log remembers only a limited number of them (ADR-0011). The gRPC client and
  * the HTTP client also use `IdleProducers` for appends with `ifUnchanged`.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
 
 /** Time that the client reserves for a node's answer, in case the wait for copies times out. */

@@ -8,11 +8,11 @@
  * without an answer, take at most `bufferedBytesMax` bytes. At most `waitingMax` entries wait for
  * room.
  */
-import type { Clock } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { checkEncodable } from "../../common/record.js";
-import { EncodedRecords } from "../grpc/produce/encoded-records.js";
-import type { ProduceCall } from "../grpc/produce/produce-call.js";
+import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import { checkEncodable } from "../../../common/record.js";
+import { EncodedRecords } from "./encoded-records.js";
+import type { ProduceCall } from "./produce-call.js";
 
 /** Maximum number of entries that wait for room. */
 const waitingMax = 65_536;

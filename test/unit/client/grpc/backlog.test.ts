@@ -7,7 +7,7 @@ import { runInNewContext } from "node:vm";
 
 import { expect, test } from "vitest";
 
-import { Backlog } from "../../../../src/client/core/backlog.js";
+import { Backlog } from "../../../../src/client/grpc/produce/backlog.js";
 import { ProduceCall } from "../../../../src/client/grpc/produce/produce-call.js";
 import { recordBytes } from "../../../../src/common/record.js";
 import { turns } from "../hand-clock.js";

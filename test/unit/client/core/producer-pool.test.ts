@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 
-import { IdleProducers } from "../../../../src/client/grpc/produce/producer-pool.js";
+import { IdleProducers } from "../../../../src/client/core/producer-pool.js";
 
 test("a producer is idle again after a call that failed", async () => {
   let made = 0;

@@ -5,9 +5,9 @@ import {
   HolderSearch,
   isThereAfter,
   reachesStill,
-} from "../../../../src/client/grpc/consume/find-record.js";
+} from "../../../../src/client/core/find-record.js";
 import type { ProglogError } from "../../../../src/common/errors.js";
-import { refusal } from "./fake-cluster.js";
+import { refusal } from "../grpc/fake-cluster.js";
 
 test.each([
   ["the first server that has the record", [true, true], "a", ["a"]],

@@ -1,4 +1,4 @@
-/** Calls that the leader answers: which are tried again, where, and for how long. */
+/** Unary calls over gRPC: which are tried again, where, and for how long. */
 import { expect, test } from "vitest";
 
 import type { Client } from "../../../../src/client/client.js";
@@ -12,7 +12,8 @@ import { HandNodes, leaderIs, watch } from "./hand-nodes.js";
 
 /** The calls with which a client finds the log that it deletes. */
 const findsLog = {
-  findLog: async (name: string) => Promise.resolve({ name, id: 1 } as LogDescription),
+  findLog: async ({ log }: { log: string }) =>
+    Promise.resolve({ id: log === "a" ? 1 : 0 } as LogDescription),
   read: async () => Promise.reject(refusal("offset-out-of-range", { fields: { endOffset: 0 } })),
 };
 
@@ -29,12 +30,14 @@ function failingWith(...errors: readonly ProglogError[]) {
     };
     // A deletion first looks up its cursor's id.
     const findCursor = async (...given: unknown[]): Promise<never> =>
-      given[1] === "known" ? ({ id: 1 } as never) : fail(...given);
+      Reflect.get(Object(given[0]) as object, "name") === "known"
+        ? ({ id: 1 } as never)
+        : fail(...given);
     const reads = { listLogs: fail, findCursor, listCursors: fail, explain: fail };
     return {
       ...reads,
       ...findsLog,
-      change: fail,
+      removeMember: fail,
       putLog: fail,
       deleteLog: fail,
       changeCursor: fail,
@@ -45,7 +48,6 @@ function failingWith(...errors: readonly ProglogError[]) {
 
 const changes: readonly (readonly [string, (client: Client) => Promise<unknown>])[] = [
   ["removeMember", async (client) => client.cluster.removeMember("m")],
-  ["createLog", async (client) => client.createLog("a")],
   ["deleteLog", async (client) => client.deleteLog("a")],
   ["setCursor", async (client) => client.setCursor("c", 1)],
   ["deleteCursor", async (client) => client.deleteCursor("known")],
@@ -65,14 +67,14 @@ test.each(changes)(
 
 test.each([
   ...(["not-leader", "no-leader", "no-quorum"] as const),
-  ...(["cannot-confirm", "unavailable", "overloaded"] as const),
+  ...(["cannot-confirm", "overloaded"] as const),
 ])("a change is tried again after %s, with pauses, and fails with it in the end", async (code) => {
   const { nodes, tries, client } = failingWith(refusal("no-leader"), refusal(code));
   const call = watch(client.deleteLog("a", { timeoutMs: 2000 }));
   await nodes.clock.advance(1999);
   expect(call.end).toBe("open");
   await nodes.clock.advance(1001);
-  expect(call.end).toMatchObject({ code, message: `It is ${code}.` });
+  expect(call.end).toMatchObject({ code, outcome: refusal(code).outcome });
   expect(tries.length).toBeLessThan(20);
 });
 
@@ -120,7 +122,7 @@ test("logs() reads all pages, and starts again without repeats if a page fails",
   const rest = { ...places, retentionBytes: 0, retentionMs: 0 };
   let pages = 0;
   nodes.calls = () => ({
-    listLogs: async ({ prefix, after }) => {
+    listLogs: async ({ prefix = "", after = "" }) => {
       pages += 1;
       if (pages === 2) throw refusal("unavailable");
       if (pages > 10) throw new Error("too many pages");
@@ -136,7 +138,7 @@ test("logs() reads all pages, and starts again without repeats if a page fails",
 test("status() fails if every node refuses the caller, and works once they accept it", async () => {
   const nodes = new HandNodes();
   const client = nodes.client();
-  nodes.calls = () => ({ clusterStatus: async () => Promise.reject(refusal("unauthenticated")) });
+  nodes.calls = () => ({ status: async () => Promise.reject(refusal("unauthenticated")) });
   await expect(client.status()).rejects.toMatchObject({ code: "unauthenticated" });
   nodes.calls = () => ({});
   expect(await client.status()).toMatchObject({ leader: { id: "a:1" } });

@@ -8,10 +8,8 @@
  * even if only one of many servers works. If no other server answers, the reader asks its own
  * server over a new connection, because a load balancer or a firewall may have forgotten the
  * connection of the stream.
- *
- * This file must not use Node's modules, because the client for browsers uses it too.
  */
-import { ProglogError } from "../../../common/errors.js";
+import { ProglogError } from "../../common/errors.js";
 
 /** Asks whether a server has the record, or had it before it was deleted; undefined if unknown. */
 export type AskForRecord = (

@@ -1,0 +1,69 @@
+/**
+ * The options of an append that both clients have, and their checks. A number that no node can take
+ * is refused here, because it would fail on each try, and delay other appends.
+ */
+import { invalid } from "./errors.js";
+import type { IfUnchanged } from "./key-options.js";
+import { checkTimeout } from "./read-options.js";
+
+/**
+ * How many members must have an append on disk before it is answered: a majority of the voters, all
+ * members, or this many.
+ */
+export type WriteConcern = "majority" | "all" | number;
+
+/** Options of every append. `CursorItem` is a record from a loop with a cursor. */
+export interface AppendTerms<CursorItem> {
+  /**
+   * Append only if the first record gets exactly this offset. If not, the call throws
+   * `expected-offset-mismatch`.
+   */
+  readonly expectedOffset?: number | undefined;
+  /**
+   * Append only if each of these keys still has its newest record at the given offset, or still has
+   * no record (`null`). If not, the call throws `key-changed` (fields `key` and `lastOffset`). The
+   * log must keep an index by key.
+   */
+  readonly ifUnchanged?: IfUnchanged | undefined;
+  /**
+   * How many members must have the records on disk before the call resolves: a `majority` of the
+   * voters (the default), `all` members, or a number of members from 2 up. If too few members have
+   * the records in time, the call throws `write-concern-timeout` (fields `offset` and `acks`). Even
+   * then, the records are in the log.
+   */
+  readonly w?: WriteConcern | undefined;
+  /**
+   * A record from a loop with a cursor. The append also moves the cursor past this record: both
+   * happen, or neither. If the cursor doesn't stand where the loop left it, the call throws
+   * `cursor-moved`.
+   */
+  readonly after?: CursorItem | undefined;
+  /**
+   * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
+   * the client or producer.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * Aborts the call. If the append was sent, it may still be applied: the `outcome` of the error
+   * says what is known.
+   */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export const termNames = ["expectedOffset", "ifUnchanged", "w", "after", "timeoutMs", "signal"];
+
+/** @throws ProglogError `invalid-request` */
+export function checkTerms(options: AppendTerms<unknown>): void {
+  const { expectedOffset, w = "all" } = options;
+  checkInteger("expectedOffset", expectedOffset);
+  checkTimeout(options);
+  // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
+  if (w === "majority" || w === "all" || (Number.isInteger(w) && w >= 2 && w < 2 ** 32)) return;
+  throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkInteger(name: string, value: number | undefined): void {
+  if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) return;
+  throw invalid(`Option ${name} must be an integer from 0 to 2^53-1.`);
+}

@@ -1,0 +1,163 @@
+/**
+ * The calls that a client has under way, and how they reach the cluster. Each call follows its row
+ * in the table of operations, whichever transport carries it.
+ *
+ * Browsers load this folder, so its files must not use Node's modules or types.
+ *
+ * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
+ * client closes.
+ */
+import type { In, Name, Out } from "../../common/api/operations.js";
+import { operations, waitMsOf } from "../../common/api/operations.js";
+import type { Clock } from "../../common/clock.js";
+import type { Random } from "../../common/random.js";
+import { closedError } from "./errors.js";
+import { refuseUnknownOptions } from "./known-options.js";
+import { onAbort, signalOf } from "./on-abort.js";
+import type { Hold } from "./open-calls.js";
+import { checkTimeout } from "./read-options.js";
+import type { Consistency } from "./read-options.js";
+import { withRetries } from "./retries.js";
+import type { Deadline, Route, Rules, Try } from "./retries.js";
+
+/** Options of a call that appends no records. */
+export interface CallOptions {
+  /** Ends the call, which throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long the client tries, in milliseconds; default `readTimeoutMs` of the client. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** The operations that clients call. */
+export type ClientName = Exclude<Name, "leave" | "outcome">;
+
+/** Carries the unary calls of a client: over gRPC, or through `fetch`. */
+export interface Transport {
+  /** Chooses the servers for one call. */
+  route(): Route;
+  /** Makes one try. @throws ProglogError; the signal's reason. */
+  call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
+  /** Finds the id of a log, with retries. Unless the read is `local`, the leader confirms it. */
+  idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number>;
+}
+
+/** Wraps the promise of each call. A simulation uses it to advance time while a caller waits. */
+export type Attend = <T>(work: Promise<T>) => Promise<T>;
+
+export interface CallsParts {
+  readonly transport: Transport;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly readTimeoutMs: number;
+  readonly deliveryTimeoutMs: number;
+  readonly hold?: Hold | undefined;
+  readonly attend?: Attend | undefined;
+}
+
+/** A call that is under way. */
+export interface OpenCall {
+  /** Aborts with the reason of the caller's signal, or with an error when the client is closed. */
+  readonly signal: AbortSignal;
+  end(): void;
+}
+
+export class Calls {
+  readonly parts: CallsParts;
+  readonly attend: Attend;
+  readonly #controllers = new Set<AbortController>();
+  #isClosed = false;
+
+  constructor(parts: CallsParts) {
+    this.parts = parts;
+    this.attend = parts.attend ?? ((work) => work);
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /**
+   * Starts a call or a loop.
+   *
+   * @param given Signals, each of which ends it.
+   * @throws a signal's reason if it has already aborted; ProglogError `unavailable` if the client
+   *   is closed, and `invalid-request` for anything that isn't a signal.
+   */
+  begin(...given: readonly (AbortSignal | undefined)[]): OpenCall {
+    if (this.#isClosed) throw closedError(null);
+    const signals = given.map(signalOf).filter((signal) => signal !== undefined);
+    for (const signal of signals) signal.throwIfAborted();
+    const controller = new AbortController();
+    const abort = (): void => controller.abort(signals.find(({ aborted }) => aborted)?.reason);
+    const forgets = signals.map((signal) => onAbort(signal, abort));
+    this.#controllers.add(controller);
+    this.parts.hold?.take();
+    return {
+      signal: controller.signal,
+      end: () => {
+        for (const forget of forgets) forget();
+        if (this.#controllers.delete(controller)) this.parts.hold?.give();
+      },
+    };
+  }
+
+  /** Runs the steps of a call, which share one deadline. */
+  async within<T>(options: CallOptions, steps: (limits: Deadline) => Promise<T>): Promise<T> {
+    const { clock, readTimeoutMs } = this.parts;
+    const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
+    const open = this.begin(options.signal);
+    try {
+      return await steps({ signal: open.signal, deadlineMs });
+    } finally {
+      open.end();
+    }
+  }
+
+  /**
+   * Like `within`, for a call that the program awaits.
+   *
+   * @param names The options that the call has besides `signal` and `timeoutMs`.
+   */
+  async run<T>(
+    options: CallOptions,
+    names: readonly string[],
+    steps: (limits: Deadline) => Promise<T>,
+  ): Promise<T> {
+    refuseUnknownOptions(options, [...names, "signal", "timeoutMs"]);
+    checkTimeout(options);
+    return this.attend(this.within(options, steps));
+  }
+
+  /** Like `run`, for a call that changes something. */
+  async change<T>(...[options, names, steps]: Parameters<typeof this.run<T>>): Promise<T> {
+    if (this.#isClosed) throw closedError("not_applied");
+    return this.run(options, names, steps);
+  }
+
+  /**
+   * Runs an operation, with retries.
+   *
+   * @param own Rules that differ from the table's, because the caller knows more about the request.
+   * @throws ProglogError; the signal's reason.
+   */
+  async ask<N extends ClientName>(
+    name: N,
+    request: In<N>,
+    limits: Deadline,
+    own: Pick<Partial<Rules>, "repeat" | "tryMsMax"> = {},
+  ): Promise<Out<N>> {
+    const { transport, clock } = this.parts;
+    const waitMs = waitMsOf(name, request);
+    return withRetries(
+      { clock, route: transport.route(), rules: { ...operations[name], ...own, waitMs } },
+      { ...limits, deadlineMs: limits.deadlineMs + waitMs },
+      async (server, one) => transport.call(server, name, request, one),
+    );
+  }
+
+  /** Ends all calls. */
+  close(): void {
+    this.#isClosed = true;
+    for (const controller of this.#controllers) controller.abort(closedError(null));
+  }
+}

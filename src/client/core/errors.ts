@@ -1,0 +1,57 @@
+/**
+ * The errors that both clients make themselves, and the questions that they ask about errors.
+ *
+ * Invariant: the `outcome` of an error is true for the whole call, not only for its last step.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { ErrorCode, Outcome } from "../../common/errors.js";
+
+export function invalid(detail: string, cause?: unknown): ProglogError {
+  return new ProglogError("invalid-request", detail, { cause });
+}
+
+const closedText = "The client is closed.";
+
+/** The error for a call that ended because the client was closed. */
+export function closedError(outcome: Outcome | null): ProglogError {
+  const code = outcome === "unknown" ? "outcome-unknown" : "unavailable";
+  return new ProglogError(code, closedText, { outcome, retryable: false });
+}
+
+export function isClosing(error: unknown): boolean {
+  return hasCode(error, "unavailable") && error.message === closedText;
+}
+
+export function hasCode(error: unknown, code: ErrorCode): error is ProglogError {
+  return error instanceof ProglogError && error.code === code;
+}
+
+/** Where the log starts, if the error is `offset-trimmed`; otherwise 0. */
+export function trimmedTo(error: unknown): number {
+  const startOffset = hasCode(error, "offset-trimmed") ? error.fields["startOffset"] : 0;
+  return typeof startOffset === "number" ? startOffset : 0;
+}
+
+/** Returns the error of a step as the error of the whole call, which has this outcome. */
+export function withOutcome(error: ProglogError, outcome: Outcome): ProglogError {
+  if (error.outcome === outcome) return error;
+  const { code, message, retryable, fields } = error;
+  return new ProglogError(code, message, { outcome, retryable, fields, cause: error });
+}
+
+/** The error for a change that failed in an earlier step, such as a lookup, and was never sent. */
+export function notApplied(cause: unknown): ProglogError {
+  const error = ProglogError.from(cause);
+  if (error.code !== "outcome-unknown") return withOutcome(error, "not_applied");
+  return new ProglogError("unavailable", error.message, { fields: error.fields, cause });
+}
+
+/** Waits for a step before a change. @throws what the step throws, with a true outcome. */
+export async function beforeChange<T>(step: Promise<T>): Promise<T> {
+  try {
+    return await step;
+  } catch (error) {
+    // Anything else is the reason of the caller's signal.
+    throw error instanceof ProglogError ? notApplied(error) : error;
+  }
+}

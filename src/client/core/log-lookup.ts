@@ -1,0 +1,120 @@
+/**
+ * The id of a log, which requests carry in addition to its name. The default log is log 0.
+ *
+ * Invariant: the id is looked up on first use and never changes. If the log is deleted and a new
+ * log gets its name, nothing that was meant for the old log reaches the new one. Requests carry the
+ * name too, because a new cluster at the same addresses may give the id to another log.
+ */
+import { present } from "../../common/assert.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Calls } from "./calls.js";
+import { hasCode } from "./errors.js";
+import type { Consistency } from "./read-options.js";
+import type { Deadline } from "./retries.js";
+
+/** The name of the log that every cluster has. */
+export const defaultLogName = "default";
+
+export class LogLookup {
+  readonly name: string;
+  readonly calls: Calls;
+  /** True: the first append creates the log if it doesn't exist. */
+  mayCreate = false;
+  #id: number | undefined;
+  /** True once the leader has confirmed that the log exists. */
+  #isConfirmed = false;
+  readonly #listeners: (() => void)[] = [];
+
+  constructor(name: string, calls: Calls) {
+    this.name = name;
+    this.calls = calls;
+    if (name === defaultLogName) this.#id = 0;
+  }
+
+  /** Read the id only after it was found. */
+  get id(): number {
+    return present(this.#id, "a log is found before it is used");
+  }
+
+  /** True if the log has been found, and its id differs from `id`. */
+  isOther(id: number): boolean {
+    return this.#id !== undefined && this.#id !== id;
+  }
+
+  /** Calls a function each time it turns out that the log was deleted. */
+  onMissing(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Tells the listeners that the log was deleted. */
+  miss(): void {
+    if (this.#id !== 0) for (const listener of this.#listeners) listener();
+  }
+
+  /** Hears the error of a call. A log that was never found isn't missing: it may yet be created. */
+  note(error: unknown): void {
+    if (this.#id !== undefined && hasCode(error, "unknown-log")) this.miss();
+  }
+
+  /** Notes the error of a call about this log. */
+  async watch<T>(call: Promise<T>): Promise<T> {
+    return call.catch((error: unknown) => {
+      this.note(error);
+      throw error;
+    });
+  }
+
+  /** Called if a node doesn't know the log. Makes the next call look up the log again. */
+  doubt(): void {
+    this.#isConfirmed = false;
+  }
+
+  /**
+   * Finds the id, unless it is known.
+   *
+   * @param use With `local`, a node may answer without the leader. For an `append`, the log is
+   *   created if that is allowed.
+   * @throws ProglogError `unknown-log` if the log doesn't exist; the signal's reason.
+   */
+  async find(limits: Deadline, use: Consistency | "append" = "linearizable"): Promise<number> {
+    const isLocal = use === "local";
+    if (this.#id === 0 || this.#isConfirmed || (isLocal && this.#id !== undefined)) return this.id;
+    const { name, calls } = this;
+    try {
+      const found = await calls.parts.transport
+        .idOf(name, isLocal ? use : "linearizable", limits)
+        .catch(async (error: unknown) => {
+          const mayCreate = this.mayCreate && use === "append" && this.#id === undefined;
+          if (!mayCreate || !hasCode(error, "unknown-log")) throw error;
+          return (await calls.ask("putLog", { log: name, settings: {} }, limits)).log.id;
+        });
+      // Another call may have found the log first.
+      this.#id ??= found;
+      if (found !== this.#id) throw this.#replaced();
+      if (!isLocal) this.#isConfirmed = true;
+      return found;
+    } catch (error) {
+      this.note(error);
+      throw error;
+    }
+  }
+
+  /** Finds the log, and returns the fields that name it in a request. */
+  async place(limits: Deadline): Promise<{ readonly log: string; readonly logId: number }> {
+    return { log: this.name, logId: await this.find(limits) };
+  }
+
+  /** Asks where the log starts. @throws ProglogError `unknown-log` if a later log has its name. */
+  async startOffset(limits: Deadline): Promise<number> {
+    const { id, startOffset } = await this.calls.ask("findLog", { log: this.name }, limits);
+    // A lower id only means that the node is behind.
+    if (id > this.id) throw this.#replaced();
+    return startOffset;
+  }
+
+  #replaced(): ProglogError {
+    const name = JSON.stringify(this.name);
+    const detail = `The log ${name} was deleted, and another one has its name.`;
+    return new ProglogError("unknown-log", detail);
+  }
+}

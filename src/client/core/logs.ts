@@ -1,0 +1,118 @@
+/**
+ * Opens, lists, creates and deletes the logs of a client.
+ *
+ * Invariant: once a log is known to be deleted, its name gives a new object, because a new log may
+ * get the name.
+ */
+import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
+import type { CallOptions, Calls } from "./calls.js";
+import { beforeChange, invalid } from "./errors.js";
+import { refuseUnknownOptions } from "./known-options.js";
+import { LogLookup } from "./log-lookup.js";
+
+/** Options of `client.log()`. */
+export interface LogOptions {
+  /**
+   * True: the first append creates the log if it doesn't exist. The caller then needs the right
+   * `admin`. Default false.
+   */
+  readonly create?: boolean | undefined;
+}
+
+/**
+ * Options of `client.createLog()`. If `retentionBytes` or `retentionMs` is left out, a new log
+ * takes that setting from the leader's options. Without `keys`, a new log has no index by key.
+ */
+export interface CreateLogOptions extends LogSettings, CallOptions {}
+
+/** Options of `client.logs()`. */
+export interface ListLogsOptions extends CallOptions {
+  /** Only logs whose names start with this. */
+  readonly prefix?: string | undefined;
+}
+
+const retentionNames = ["retentionBytes", "retentionMs"] as const;
+
+export class Logs<Log> {
+  readonly #calls: Calls;
+  readonly #make: (lookup: LogLookup) => Log;
+  /** The logs that the program uses, by name. */
+  readonly #open = new Map<string, { readonly log: Log; readonly lookup: LogLookup }>();
+
+  /** @param log The default log, whose lookup is `lookup`. */
+  constructor(log: Log, lookup: LogLookup, make: (lookup: LogLookup) => Log) {
+    this.#calls = lookup.calls;
+    this.#make = make;
+    this.#open.set(lookup.name, { log, lookup });
+  }
+
+  open(name: string, options: LogOptions): Log {
+    refuseUnknownOptions(options, ["create"]);
+    checkName(name);
+    let known = this.#open.get(name);
+    if (known === undefined) {
+      const lookup = new LogLookup(name, this.#calls);
+      known = { lookup, log: this.#make(lookup) };
+      this.#open.set(name, known);
+      lookup.onMissing(() => {
+        if (this.#open.get(name)?.lookup === lookup) this.#open.delete(name);
+      });
+    }
+    if (options.create === true) known.lookup.mayCreate = true;
+    return known.log;
+  }
+
+  async list(options: ListLogsOptions): Promise<LogDescription[]> {
+    return this.#calls.run(options, ["prefix"], async (limits) => {
+      const { prefix = "" } = options;
+      checkName(prefix);
+      const logs: LogDescription[] = [];
+      for (;;) {
+        const after = logs.at(-1)?.name ?? "";
+        const page = await this.#calls.ask("listLogs", { prefix, after }, limits);
+        logs.push(...page.logs);
+        if (!page.hasMore) return logs;
+      }
+    });
+  }
+
+  async create(name: string, options: CreateLogOptions): Promise<LogDescription> {
+    return this.#calls.change(options, [...retentionNames, "keys"], async (limits) => {
+      const { retentionBytes, retentionMs, keys } = options;
+      const settings = { retentionBytes, retentionMs, keys };
+      checkName(name);
+      checkSettings(settings);
+      const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
+      const known = this.#open.get(name)?.lookup;
+      if (known?.isOther(log.id) === true) known.miss();
+      return log;
+    });
+  }
+
+  async delete(name: string, options: CallOptions): Promise<void> {
+    await this.#calls.change(options, [], async (limits) => {
+      checkName(name);
+      // With the log's id, a request that arrives late can't delete a later log. The lookup also
+      // finds a server that answers, because an unanswered deletion can't be repeated.
+      const logId = await beforeChange(new LogLookup(name, this.#calls).find(limits));
+      await this.#calls.ask("deleteLog", { log: name, logId }, limits);
+      this.#open.get(name)?.lookup.miss();
+    });
+  }
+}
+
+/** @throws ProglogError `invalid-request` */
+function checkName(name: unknown): void {
+  if (typeof name !== "string") throw invalid("The name of a log must be a string.");
+}
+
+/** @throws ProglogError `invalid-request` */
+function checkSettings(settings: LogSettings): void {
+  const { keys = false } = settings as { readonly keys?: unknown };
+  if (typeof keys !== "boolean") throw invalid("Option keys must be true or false.");
+  for (const name of retentionNames) {
+    const value: unknown = settings[name];
+    if (value === undefined || (Number.isSafeInteger(value) && Number(value) >= 0)) continue;
+    throw invalid(`Option ${name} must be an integer from 0 up.`);
+  }
+}

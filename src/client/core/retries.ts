@@ -1,0 +1,113 @@
+/**
+ * Tries a call at one server after another, until one answers or refuses permanently. Every unary
+ * call of both clients goes through this loop. A `Route` chooses the servers and the pauses.
+ *
+ * Invariants: a change is sent again only if it certainly wasn't made, or if making it twice does
+ * no harm. If any try may have made it, the error has the outcome `unknown`.
+ */
+import type { Limits, Operation } from "../../common/api/operations.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { closedError, isClosing, withOutcome } from "./errors.js";
+import { pauseBeforeTry } from "./try-pause.js";
+
+/** How long a call may take, including all its tries. */
+export interface Deadline {
+  readonly signal: AbortSignal;
+  /** The deadline, on the monotonic clock. */
+  readonly deadlineMs: number;
+  /** The trace that the calls belong to, if it isn't that of the calling code. */
+  readonly traceparent?: string | undefined;
+  /** Hears why the call is still under way, for a caller who may give up before the deadline. */
+  readonly onFailure?: (error: ProglogError) => void;
+}
+
+/** The limits of one try. */
+export interface Try extends Deadline, Omit<Limits, "signal"> {}
+
+/** Chooses the servers for the tries of one call. */
+export interface Route {
+  /** Returns the server for the next try. @throws ProglogError if there is none. */
+  next(limits: Deadline): string | Promise<string>;
+  /** Hears how a try has ended. `error` is undefined after a success. */
+  note(server: string, error: ProglogError | undefined): void;
+  /** How long to pause after a failed try: 0 for no pause, and Infinity to give up. */
+  pauseMs(attempt: number): number;
+  /** Replaces the usual rule for errors: throws the error, unless a later try may succeed. */
+  check?(error: ProglogError, limits: Deadline): Promise<void>;
+}
+
+/** What the table of operations says about a call. */
+export interface Rules extends Pick<Operation, "kind" | "repeat" | "isSlow"> {
+  /** How long the server may hold the call on purpose. */
+  readonly waitMs?: number;
+  /** Limits the try of a call that is never repeated. By default, it may take all the time. */
+  readonly tryMsMax?: number;
+}
+
+export const readRules: Rules = { kind: "read", repeat: "safe" };
+
+/** How long a try may take. The first is short, in case the server hangs. Each next one doubles. */
+const tryMs = { baseMs: 1000, slowMs: 4000, maxMs: 8000 };
+
+/** Refusals of a change that may go away soon, or at another server. */
+const passing: ReadonlySet<string> = new Set([
+  ...["not-leader", "no-leader", "no-quorum", "cannot-confirm", "unavailable", "overloaded"],
+]);
+
+/** @param ask Makes one try. @throws ProglogError; the signal's reason. */
+export async function withRetries<T>(
+  { clock, route, rules }: { readonly clock: Clock; readonly route: Route; readonly rules: Rules },
+  limits: Deadline,
+  ask: (server: string, limits: Try) => Promise<T>,
+): Promise<T> {
+  const { signal, deadlineMs, traceparent } = limits;
+  const isWrite = rules.kind === "write";
+  let last: ProglogError | undefined;
+  /** The error of a try that may have made the change. Later refusals don't undo the change. */
+  let unsure: ProglogError | undefined;
+  let server: string | undefined;
+  try {
+    for (let attempt = 0; ; attempt += 1) {
+      try {
+        const next = await route.next(limits);
+        signal.throwIfAborted();
+        server = next;
+        const timeoutMs = Math.min(Math.max(1, deadlineMs - clock.now()), tryMsOf(rules, attempt));
+        const answer = await ask(server, { timeoutMs, signal, deadlineMs, traceparent });
+        route.note(server, undefined);
+        return answer;
+      } catch (error) {
+        signal.throwIfAborted();
+        if (!(error instanceof ProglogError)) throw error;
+        if (server !== undefined) route.note(server, error);
+        server = undefined;
+        if (isWrite && error.outcome === "unknown") unsure = error;
+        if (route.check !== undefined) await route.check(error, limits);
+        else if (!isPassing(error, rules)) throw unsure ? withOutcome(error, "unknown") : error;
+        // A node's answer explains more than a silence, and so does a try that wasn't cut short.
+        const isKept = last?.code !== "unavailable" || clock.now() >= deadlineMs;
+        last = isKept && error.code === "unavailable" ? (last ?? error) : error;
+        limits.onFailure?.(last);
+      }
+      const pauseMs = route.pauseMs(attempt);
+      if (pauseMs === 0 && clock.now() < deadlineMs) continue;
+      const goesOn = pauseMs < Infinity && (await pauseBeforeTry(clock, pauseMs, limits));
+      if (!goesOn) throw unsure ?? last;
+    }
+  } catch (error) {
+    if (!isWrite || !isClosing(error)) throw error;
+    throw closedError(server === undefined && unsure === undefined ? "not_applied" : "unknown");
+  }
+}
+
+function tryMsOf({ repeat, isSlow, waitMs = 0, tryMsMax }: Rules, attempt: number): number {
+  if (repeat === "never") return waitMs + (tryMsMax ?? Infinity);
+  const baseMs = isSlow === true ? tryMs.slowMs : tryMs.baseMs;
+  return waitMs + Math.min(tryMs.maxMs, baseMs * 2 ** Math.min(attempt, 10));
+}
+
+function isPassing({ code, outcome, retryable }: ProglogError, { kind, repeat }: Rules): boolean {
+  if (kind === "read") return retryable;
+  return outcome === "unknown" ? repeat === "safe" : passing.has(code);
+}

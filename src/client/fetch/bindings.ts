@@ -1,0 +1,111 @@
+/**
+ * How each operation (common/api/operations.ts) travels over HTTP: its method, its path, its fields
+ * and its answer. docs/reference/http.md describes the routes.
+ */
+import type { LogDescription } from "../../common/api/log-description.js";
+import type { In, Out } from "../../common/api/operations.js";
+import type { ClientName } from "../core/calls.js";
+import { invalid } from "../core/errors.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import { notOfNode } from "./errors.js";
+import type { Asked } from "./servers.js";
+
+/** A method, a path, and the fields of the body, or of the query if the method has no body. */
+type Sent = readonly [method: string, path: string, fields?: object];
+
+interface Binding<N extends ClientName> {
+  readonly send: (request: In<N>) => Sent;
+  /** Converts the JSON of the answer. By default, the JSON is the answer. */
+  readonly take?: (json: object, response: Response) => Out<N>;
+}
+
+/** The fields and parameters that release 0.2.0 refuses. */
+export const newerNames = ["logId", "from"];
+
+const cursorRoutes = {
+  put: ["PUT", ""],
+  delete: ["DELETE", ""],
+  claim: ["POST", "/claim"],
+  release: ["DELETE", "/claim"],
+} as const;
+
+const nothing = (): undefined => undefined;
+const memberPath = (id: string): string => `/cluster/members/${segment(id)}`;
+const cursorPath = (log: string, name: string): string =>
+  `${logPath(log)}/cursors/${segment(name)}`;
+
+/** The binding of each operation. */
+export const bindings: { readonly [N in ClientName]: Binding<N> } = {
+  findLog: { send: ({ log }) => ["GET", logPath(log)] },
+  listLogs: {
+    send: (page) => ["GET", "/logs", page],
+    take: (json) => ({ logs: listIn(json, "logs"), hasMore: "next" in json && json.next !== null }),
+  },
+  putLog: {
+    send: ({ log, settings }) => ["PUT", logPath(log), settings],
+    take: (json, { status }) => {
+      if (!("id" in json)) throw notOfNode();
+      return { log: json as LogDescription, isNew: status === 201 };
+    },
+  },
+  deleteLog: { send: ({ log, logId }) => ["DELETE", logPath(log), { id: logId }], take: nothing },
+  findCursor: { send: ({ log, name, logId }) => ["GET", cursorPath(log, name), { logId }] },
+  listCursors: {
+    send: ({ log, logId }) => ["GET", `${logPath(log)}/cursors`, { logId }],
+    take: (json) => listIn(json, "cursors"),
+  },
+  // The answer to a release or a deletion is empty.
+  changeCursor: {
+    send: ({ type, log, name, ...fields }) => {
+      const [method, suffix] = cursorRoutes[type];
+      // An epoch of 0 means that there is no claim.
+      const isFree = "epoch" in fields && fields.epoch === 0;
+      const sent = isFree ? { ...fields, epoch: undefined } : fields;
+      return [method, cursorPath(log, name) + suffix, sent];
+    },
+  },
+  status: { send: () => ["GET", "/cluster"] },
+  explain: { send: () => ["GET", "/cluster/explain"] },
+  addMember: { send: (member) => ["POST", "/cluster/members", member] },
+  removeMember: { send: ({ id }) => ["DELETE", memberPath(id)], take: nothing },
+  promoteMember: { send: ({ id }) => ["PATCH", memberPath(id), { voter: true }], take: nothing },
+  demoteMember: { send: ({ id }) => ["PATCH", memberPath(id), { voter: false }], take: nothing },
+  transferLeader: { send: (to) => ["POST", "/cluster/leader", to], take: nothing },
+};
+
+/** @param isOld True for a server that refuses `newerNames`. */
+export function requestOf(sent: Sent, isOld: boolean): Pick<Asked, "path" | "init"> {
+  const [method, path, fields = {}] = sent;
+  const given = Object.entries(fields).filter(
+    ([name, value]) => value !== undefined && !(isOld && newerNames.includes(name)),
+  );
+  if (method !== "GET" && method !== "DELETE") {
+    const headers = { "content-type": "application/json" };
+    return { path, init: { method, headers, body: JSON.stringify(Object.fromEntries(given)) } };
+  }
+  const query = new URLSearchParams(given as [string, string][]).toString();
+  return { path: query === "" ? path : `${path}?${query}`, init: { method } };
+}
+
+/** @throws ProglogError `invalid-request` */
+export function logPath(log: string): string {
+  return `/logs/${segment(log)}`;
+}
+
+/** The path for the records of a log that has been found. Release 0.1.0 has only `/Data`. */
+export function dataPath({ name, id }: LogLookup, query = ""): string {
+  if (id === 0) return query === "" ? "/Data" : `/Data?${query}`;
+  return `${logPath(name)}/data?id=${String(id)}${query === "" ? "" : `&${query}`}`;
+}
+
+/** Refuses names that would change the path of a request. The server checks all other names. */
+function segment(name: string): string {
+  if (!/^\.{0,2}$|\p{Surrogate}/u.test(name)) return encodeURIComponent(name);
+  throw invalid("A name has 1 to 249 characters: letters, digits, dots, hyphens and _.");
+}
+
+function listIn<Item>(json: object, field: string): readonly Item[] {
+  const list: unknown = Reflect.get(json, field);
+  if (Array.isArray(list)) return list as Item[];
+  throw notOfNode();
+}

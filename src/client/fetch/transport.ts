@@ -1,0 +1,90 @@
+/**
+ * Carries the unary calls of a client through `fetch`. Every call starts at the client's current
+ * server, and moves on after a failure that another server may not have.
+ */
+import type { In, Out } from "../../common/api/operations.js";
+import { operations } from "../../common/api/operations.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { backoffMs } from "../../common/random.js";
+import type { ClientName, Transport } from "../core/calls.js";
+import { hasCode } from "../core/errors.js";
+import type { Consistency } from "../core/read-options.js";
+import { readRules, withRetries } from "../core/retries.js";
+import type { Deadline, Route, Try } from "../core/retries.js";
+import { bindings, logPath, newerNames, requestOf } from "./bindings.js";
+import { asError, notOfNode } from "./errors.js";
+import type { HttpServers } from "./servers.js";
+
+export interface FetchParts {
+  readonly servers: HttpServers;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+const backoff = { baseMs: 50, maxMs: 1000 };
+
+export class FetchTransport implements Transport {
+  readonly #parts: FetchParts;
+
+  constructor(parts: FetchParts) {
+    this.#parts = parts;
+  }
+
+  route(): Route {
+    const { servers, random } = this.#parts;
+    return {
+      next: () => servers.current,
+      note: (server, error) => {
+        if (error?.retryable === true || error?.outcome === "unknown") servers.failed(server);
+      },
+      pauseMs: (attempt) => backoffMs(random, attempt, backoff),
+    };
+  }
+
+  async call<N extends ClientName>(to: string, name: N, asked: In<N>, one: Try): Promise<Out<N>> {
+    const { servers } = this.#parts;
+    const { send, take = (json) => json as Out<N> } = bindings[name];
+    const sent = send(asked);
+    const read = async (response: Response): Promise<Out<N>> =>
+      take(response.status === 204 ? {} : (Object(await response.json()) as object), response);
+    try {
+      return await servers.withNewer(to, newerNames, async (isOld) =>
+        servers.ask(to, { ...requestOf(sent, isOld), ...one }, read),
+      );
+    } catch (thrown) {
+      const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");
+      if (operations[name].kind === "read" || error.outcome !== "unknown") throw error;
+      const detail = `The change may or may not have been made: ${error.message}`;
+      throw new ProglogError("outcome-unknown", detail, { cause: error });
+    }
+  }
+
+  /** Reads at the end of the log, because a server confirms such a read with the leader. */
+  async idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number> {
+    const path = `${logPath(log)}/data?from=latest&limit=1&consistency=${consistency}`;
+    const ask = async (): Promise<number> =>
+      this.get(path, limits, async (response) => {
+        const id = response.headers.get("x-proglog-log");
+        await response.body?.cancel();
+        if (id === null) throw notOfNode();
+        return Number(id);
+      });
+    // The server may have just learnt that the log was deleted and that a new log has its name.
+    return ask().catch(async (error: unknown) => {
+      if (hasCode(error, "unknown-log")) return ask();
+      throw error;
+    });
+  }
+
+  /** Reads a path, with retries. @param take If it throws, another server is asked. */
+  async get<T>(path: string, limits: Deadline, take: (from: Response) => Promise<T>): Promise<T> {
+    const { servers, clock } = this.#parts;
+    return withRetries({ clock, route: this.route(), rules: readRules }, limits, async (to, one) =>
+      servers.ask(to, { path, ...one }, take).catch((thrown: unknown) => {
+        throw asError(thrown, null);
+      }),
+    );
+  }
+}

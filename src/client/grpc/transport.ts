@@ -1,0 +1,69 @@
+/**
+ * Carries the unary calls of a client over gRPC.
+ *
+ * Any node accepts any call, and relays it if it must. The client still asks the leader first,
+ * which saves a hop and knows the newest state. It follows the hint if a node names another leader.
+ */
+import type { In, Limits, Out } from "../../common/api/operations.js";
+import { backoffMs } from "../../common/random.js";
+import type { ClientName, Transport } from "../core/calls.js";
+import { hasCode } from "../core/errors.js";
+import type { Consistency } from "../core/read-options.js";
+import type { Deadline, Route } from "../core/retries.js";
+import { endOf } from "./consume/log-reads.js";
+import type { LogReads } from "./consume/log-reads.js";
+import type { ClientChannels } from "./node-calls.js";
+
+const backoff = { baseMs: 25, maxMs: 1000 };
+
+export class GrpcTransport implements Transport {
+  readonly #reads: LogReads;
+  readonly #channels: ClientChannels;
+
+  /** @param reads The reads of the default log, which know the members. */
+  constructor(reads: LogReads, channels: ClientChannels) {
+    this.#reads = reads;
+    this.#channels = channels;
+  }
+
+  route(): Route {
+    const { servers, random } = this.#reads.parts;
+    let isFirst = true;
+    return {
+      next: async (limits) => {
+        const isKnown = isFirst && servers.leader !== undefined && !servers.isStale;
+        isFirst = false;
+        const hasAnswer = isKnown || (await servers.learn(limits).catch(() => false));
+        if (!hasAnswer) throw servers.noAnswer({});
+        return servers.writeTarget();
+      },
+      note: (address, error) => {
+        if (error === undefined) servers.succeeded(address);
+        else if (error.leader !== undefined) servers.learnLeader(error.leader);
+        else if (error.code === "unavailable") servers.failed(address);
+      },
+      pauseMs: (attempt) => (attempt === 0 ? 0 : backoffMs(random, attempt, backoff)),
+    };
+  }
+
+  call<N extends ClientName>(to: string, name: N, request: In<N>, one: Limits): Promise<Out<N>> {
+    return this.#channels.to(to).call(name, request, one);
+  }
+
+  async idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number> {
+    return this.#reads.ask(limits, async ({ address }, one) => {
+      const node = this.#channels.to(address);
+      const { id } = await node.call("findLog", { log }, one);
+      if (consistency === "local") return id;
+      try {
+        // The node may not know yet that the log was deleted. The node is up to date once the
+        // leader has confirmed where the log ends.
+        await endOf(node, { log: id, logName: log, consistency }, one);
+        return id;
+      } catch (error) {
+        if (!hasCode(error, "unknown-log")) throw error;
+        return (await node.call("findLog", { log }, one)).id;
+      }
+    });
+  }
+}

@@ -1,0 +1,37 @@
+/** Answers to the operations of the table, which stand in for a node or for a whole transport. */
+import { Calls } from "../../../src/client/core/calls.js";
+import type { CallsParts } from "../../../src/client/core/calls.js";
+import type { NodeCalls, RecordCalls } from "../../../src/client/grpc/node-calls.js";
+import type { Call, In, Limits, Name, Out } from "../../../src/common/api/operations.js";
+import type { Clock } from "../../../src/common/clock.js";
+import { randomFrom } from "../storage/simulated.js";
+
+export type Answers = { readonly [N in Name]?: (request: In<N>, one: Limits) => Promise<Out<N>> };
+
+/** What a node answers: to operations, and to the calls about records. */
+export type NodeAnswers = Answers & Partial<RecordCalls>;
+
+function callOf(answers: Answers): Call {
+  return async (name, request, limits) => {
+    const answer: Answers[typeof name] = answers[name];
+    return answer?.(request, limits) ?? Promise.reject(new Error(`${name} has no answer`));
+  };
+}
+
+export function nodeOf(answers: NodeAnswers): NodeCalls {
+  return { ...answers, call: callOf(answers) } as unknown as NodeCalls;
+}
+
+/** The calls of a client that makes a single try of each. */
+export function callsOf(clock: Clock, answers: Answers, more: Partial<CallsParts> = {}): Calls {
+  const call = callOf(answers);
+  return new Calls({
+    ...{ clock, random: randomFrom(1), readTimeoutMs: 1000, deliveryTimeoutMs: 5000 },
+    transport: {
+      route: () => ({ next: () => "a", note: () => undefined, pauseMs: () => Infinity }),
+      call: async (_, ...asked) => call(...asked),
+      idOf: async () => Promise.resolve(1),
+    },
+    ...more,
+  });
+}
