@@ -113,6 +113,8 @@ export interface NodeLimits {
   readonly replica?: Partial<Pick<ReplicaOptions, "clockPatienceMs" | "recentKeysMax">>;
   /** How long the claim of a cursor lasts without a renewal. */
   readonly claimMs?: number;
+  /** How often a leader looks for records to trim. */
+  readonly retentionLookMs?: number;
   /** Maximum number of cursors. */
   readonly cursorsMax?: number;
   /** How many producers are remembered. Must be equal on all nodes. */
@@ -414,17 +416,14 @@ export class NodeCore {
   #startRetention(): void {
     const { clock, logger, options } = this.#parts;
     const { replica } = this;
-    const { commitLog } = replica;
     const retention = new Retention({
-      commitLog,
       replica,
       trims: new LogTrims(replica.logs, clock),
       clock,
       logger,
       signal: this.#stopping.signal,
-      bytes: options.retentionBytes,
-      ageMs: options.retentionMs,
-      intervalMs: retentionLookMs,
+      options: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
+      intervalMs: this.#parts.limits?.retentionLookMs ?? retentionLookMs,
     });
     retention.start();
   }

@@ -18,7 +18,7 @@ export function readingOf(
 ): NodeReading {
   const { replica, history, damagedCount } = core;
   const { term, role, leaderId, commitIndex, lastIndex } = replica.status();
-  const { startOffset, endOffset } = replica.commitLog;
+  const { startOffset, endOffset } = replica.logs.at(0);
   const { appliedIndex, raftLogBytes, pendingAppendBytes, isDiskLow, diskFreeBytes } = replica;
   return {
     term,

@@ -333,7 +333,7 @@ class Node implements RunningNode {
     const transport = new PeerTransport({
       self: () => this.#self,
       clusterId: () => this.clusterId ?? undefined,
-      format: () => this.#core?.replica.appliedFormat ?? 1,
+      format: () => this.#core?.replica.formats.applied ?? 1,
       clock,
       random,
       logger: this.#logger,
@@ -401,7 +401,7 @@ class Node implements RunningNode {
         replica: core.replica,
         sending: core.snapshots,
       }),
-      logNameOf: (log) => core.replica.logTable.row(log)?.name,
+      logNameOf: (log) => core.replica.logTable.nameOf(log),
       clock,
       logger: this.#logger,
       options: {

@@ -37,16 +37,18 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../common/assert.js";
+import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import {
   allocateFrame,
   controlFrame,
+  frameBody,
+  framePreamble,
   frameHeaderBytes,
   frameKinds,
   framePreambleBytesMax,
   sealFrame,
 } from "../storage/frame.js";
-import type { CursorChange, CursorStep } from "./cursor-table.js";
-import type { LogChanges } from "./log-table.js";
+import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
 
 const placeBytes = 20;
@@ -69,8 +71,7 @@ export const producerIdBytesMax = 128;
  * (machine/producers.ts).
  */
 export interface Append {
-  /** Number of the log; undefined for the default log. */
-  readonly log?: number | undefined;
+  readonly log: number;
   /** Encoded and validated. */
   readonly records: Buffer;
   readonly count: number;
@@ -120,10 +121,12 @@ export interface Part {
   readonly appends: readonly Append[];
 }
 
-/**
- * Makes the frame of one entry with appends to the default log. The entry's index and term are set
- * later, when the core has assigned them.
- */
+/** The default log has entries of its own, which every release can read. */
+export function mayShareEntry(log: number, other: number): boolean {
+  return (log === 0) === (other === 0);
+}
+
+/** Makes the frame of one entry with appends to the default log. */
 export function encodeAppends(appends: readonly Append[], timestampMs: number): Buffer {
   const { bodyBytes, preambleBytes } = sizesOf(appends);
   const frame = allocateFrame(preambleBytes, bodyBytes);
@@ -134,8 +137,12 @@ export function encodeAppends(appends: readonly Append[], timestampMs: number): 
   return frame;
 }
 
-/** Makes the frame of one entry with appends to named logs. */
+/**
+ * Makes the frame of one entry with appends. The entry's index and term are set later, when the
+ * core has assigned them.
+ */
 export function encodeParts(parts: readonly Part[], timestampMs: number): Buffer {
+  if (parts[0]?.log === 0) return encodeAppends(parts[0].appends, timestampMs);
   const sizes = parts.map(({ appends }) => sizesOf(appends));
   const bodyBytes = sizes.reduce((sum, size) => sum + size.bodyBytes, 0);
   const preambleBytes = sizes.reduce((sum, size) => sum + partBytes + size.preambleBytes, 0);
@@ -206,7 +213,13 @@ export interface DecodedPart {
  * @throws InvariantError if the preamble is invalid. It has passed its checksum, so our code wrote
  * it.
  */
-export function decodeParts(preamble: Buffer, body: Buffer): DecodedPart[] {
+export function decodeParts(frame: Buffer, header: FrameHeader): DecodedPart[] {
+  const preamble = framePreamble(frame, 0, header);
+  const body = frameBody(frame, 0, header);
+  if (header.kind === frameKinds.records) {
+    const { count, bodyCrc: recordsCrc } = header;
+    return [{ log: 0, count, records: body, recordsCrc, conditions: preamble }];
+  }
   const parts: DecodedPart[] = [];
   let position = 0;
   for (let at = 0; at < preamble.length;) {
@@ -321,61 +334,17 @@ function decodeCondition(block: Buffer): Condition {
   };
 }
 
+/** Makes the frame of a command that isn't an append. Its body is JSON. */
+export function encodeCommand(kind: FrameKind, value: object, timestampMs: number): Buffer {
+  return controlFrame(kind, { key: 0, term: 0, timestampMs }, Buffer.from(JSON.stringify(value)));
+}
+
+/** The value of such a command. It has passed its checksum, so our code wrote it. */
+export function decodeCommand(frame: Buffer, header: FrameHeader): unknown {
+  return JSON.parse(frameBody(frame, 0, header).toString());
+}
+
 /** Makes the frame of the founder's settings. */
 export function encodeSettings(settings: Settings, timestampMs: number): Buffer {
-  const body = Buffer.from(JSON.stringify(settings));
-  return controlFrame(frameKinds.settings, { key: 0, term: 0, timestampMs }, body);
-}
-
-/** @throws InvariantError */
-export function decodeSettings(body: Buffer): Settings {
-  const value = JSON.parse(body.toString()) as Partial<Settings>;
-  const { clusterId, segmentBytes, format } = value;
-  assert(typeof clusterId === "string" && clusterId !== "", "settings name the cluster");
-  assert(Number.isSafeInteger(segmentBytes), "settings name the segment size");
-  return { clusterId, segmentBytes: segmentBytes ?? 0, format };
-}
-
-/** Makes the frame of a command that raises the disk format. */
-export function encodeFormat(format: number, timestampMs: number): Buffer {
-  const body = Buffer.from(JSON.stringify({ format }));
-  return controlFrame(frameKinds.format, { key: 0, term: 0, timestampMs }, body);
-}
-
-export function decodeFormat(body: Buffer): number {
-  return (JSON.parse(body.toString()) as { readonly format: number }).format;
-}
-
-/** Makes the frame of a command that changes logs. */
-export function encodeLogChanges(changes: LogChanges, timestampMs: number): Buffer {
-  const body = Buffer.from(JSON.stringify(changes));
-  return controlFrame(frameKinds.logs, { key: 0, term: 0, timestampMs }, body);
-}
-
-export function decodeLogChanges(body: Buffer): LogChanges {
-  return JSON.parse(body.toString()) as LogChanges;
-}
-
-/** Makes the frame of a command that changes cursors. */
-export function encodeCursorChanges(changes: readonly CursorChange[], timestampMs: number): Buffer {
-  const body = Buffer.from(JSON.stringify(changes));
-  return controlFrame(frameKinds.cursors, { key: 0, term: 0, timestampMs }, body);
-}
-
-export function decodeCursorChanges(body: Buffer): readonly CursorChange[] {
-  return JSON.parse(body.toString()) as readonly CursorChange[];
-}
-
-/** Makes the frame of a command that drops the default log's records below an offset. */
-export function encodeTrim(startOffset: number, timestampMs: number): Buffer {
-  const body = Buffer.from(JSON.stringify({ startOffset }));
-  return controlFrame(frameKinds.trim, { key: 0, term: 0, timestampMs }, body);
-}
-
-/** @throws InvariantError */
-export function decodeTrim(body: Buffer): number {
-  const { startOffset = -1 } = JSON.parse(body.toString()) as { readonly startOffset?: number };
-  const isOffset = Number.isSafeInteger(startOffset) && startOffset >= 0;
-  assert(isOffset, "a trim names an offset");
-  return startOffset;
+  return encodeCommand(frameKinds.settings, settings, timestampMs);
 }

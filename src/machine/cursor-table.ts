@@ -9,16 +9,13 @@
  *
  * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
  * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
- * Changing a row must create a new object, because a checkpoint compares the objects to find out
- * what has changed.
  */
-import type { CursorRow } from "../storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../storage/checkpoint/rows.js";
 
 /** A change of a cursor. Changes from the same turn of the event loop share an entry. */
 export type CursorChange =
   | {
       readonly type: "create";
-      /** Number of the log; 0 is the default log. */
       readonly log: number;
       readonly name: string;
       readonly offset: number;
@@ -156,8 +153,11 @@ export class CursorTable {
     this.#numbers.delete(keyOf(row.log, row.name));
   }
 
-  /** Deletes the cursors of a log that is deleted. */
-  deleteOf(log: number): void {
+  capture(): { readonly cursors: CursorRow[] } {
+    return { cursors: this.rows() };
+  }
+
+  dropLog(log: number): void {
     for (const row of this.#rows.values()) if (row.log === log) this.#delete(row);
   }
 

@@ -1,5 +1,5 @@
 /**
- * The named logs of a cluster: their names, numbers and retention.
+ * The logs of a cluster: their names, numbers and retention.
  *
  * All members apply the same changes in the same order. So the table is the same on every node, and
  * nothing here may depend on a clock or on chance. Changing a row must create a new object, because
@@ -20,12 +20,13 @@ export type Retention = Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">;
 export interface LogChanges {
   /** If a log already has the name, no log is created. */
   readonly create?: readonly (Retention & { readonly name: string })[];
-  /** Log 0 is the default log. */
   readonly change?: readonly (Partial<Retention> & { readonly log: number })[];
   readonly delete?: readonly number[];
-  /** The number of a log, and the first offset to keep. */
-  readonly trim?: readonly (readonly [log: number, startOffset: number])[];
+  readonly trim?: readonly LogTrim[];
 }
+
+/** A log and the first offset to keep. */
+export type LogTrim = readonly [log: number, startOffset: number];
 
 export class LogTable {
   #nextLog: number;
@@ -51,25 +52,36 @@ export class LogTable {
     return this.#rows.size;
   }
 
-  /** By rising number. */
+  /** The named logs, by rising number. */
   rows(): IterableIterator<LogRow> {
     return this.#rows.values();
   }
 
-  /** Numbers of the logs that keep an index by key. The default log is 0. */
+  /** Numbers of the logs that keep an index by key. */
   withKeys(): number[] {
-    const logs = this.#defaultRetention.keys === true ? [0] : [];
-    for (const { log, keys } of this.#rows.values()) if (keys === true) logs.push(log);
-    return logs;
-  }
-
-  row(log: number): LogRow | undefined {
-    return this.#rows.get(log);
+    return this.all().filter((log) => this.settingsOf(log)?.keys === true);
   }
 
   /** The number of the log with this name. */
   find(name: string): number | undefined {
-    return this.#numbers.get(name);
+    return name === defaultLogName ? 0 : this.#numbers.get(name);
+  }
+
+  nameOf(log: number): string | undefined {
+    return log === 0 ? defaultLogName : this.#rows.get(log)?.name;
+  }
+
+  /**
+   * The settings that entries have given to a log. The nodes' options stand in for missing ones.
+   * The object is replaced when they change.
+   */
+  settingsOf(log: number): Partial<Retention> | undefined {
+    return log === 0 ? this.#defaultRetention : this.#rows.get(log);
+  }
+
+  /** The numbers of all logs, rising. */
+  all(): number[] {
+    return [0, ...this.#rows.keys()];
   }
 
   #set(row: LogRow): void {

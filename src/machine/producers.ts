@@ -23,8 +23,8 @@
  */
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import type { ProducerRow } from "../storage/checkpoint/checkpoint.js";
-import { compareProducers, positionOf } from "../storage/checkpoint/checkpoint.js";
+import type { ProducerRow } from "../storage/checkpoint/rows.js";
+import { compareProducers, positionOf } from "../storage/checkpoint/rows.js";
 
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {
@@ -52,8 +52,8 @@ const keyPattern = /^k\d*\//;
 const clientPattern = /^p\d*\/~/;
 
 /** The id of a log's producer in the table: `k7/order` for `k/order` in log 7. */
-export function idIn(log: number | undefined, id: string): string {
-  return log === undefined ? id : `${id.slice(0, 1)}${String(log)}${id.slice(1)}`;
+export function idIn(log: number, id: string): string {
+  return log === 0 ? id : `${id.slice(0, 1)}${String(log)}${id.slice(1)}`;
 }
 /**
  * Maximum number of remembered producers. The one whose last append is oldest is forgotten first.

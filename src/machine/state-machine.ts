@@ -10,29 +10,24 @@
  */
 import { crc32 } from "node:zlib";
 
-import { InvariantError, assert } from "../common/assert.js";
+import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import type { Checkpoint, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { FrameHeader } from "../storage/frame.js";
-import { frameBody, frameKinds, framePreamble, readHeader } from "../storage/frame.js";
-import type { Condition } from "./command.js";
-import {
-  decodeConditions,
-  decodeCursorChanges,
-  decodeFormat,
-  decodeLogChanges,
-  decodeParts,
-  decodeSettings,
-  decodeTrim,
-} from "./command.js";
+import { frameKinds, readHeader } from "../storage/frame.js";
+import type { Condition, DecodedPart, Settings } from "./command.js";
+import { decodeCommand, decodeConditions, decodeParts } from "./command.js";
 import type { CursorAnswer } from "./cursor-table.js";
 import { CursorTable } from "./cursor-table.js";
 import type { LogChanges } from "./log-table.js";
 import { LogTable } from "./log-table.js";
 import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
 import { Producers, idIn } from "./producers.js";
+import type { Table, Tables } from "./table.js";
+import { tableOf } from "./table.js";
 
 /** A Raft entry, as far as the state machine needs it. */
 export type Input =
@@ -81,44 +76,33 @@ export type Repeat =
   /** Its producer may have been forgotten since the first try. */
   | { readonly type: "forgotten"; readonly position: number };
 
-/** The result of an entry, or of its part for one log. */
+/** The result of an entry. */
 export interface Applied {
+  /** For an entry with appends: the result for each of its logs. */
+  readonly parts?: readonly AppliedPart[];
+  /** Logs that were trimmed or deleted. */
+  readonly changed?: readonly number[];
+  /** For an entry with changes of a table: the answer to each. */
+  readonly answers?: readonly unknown[];
+}
+
+export interface AppliedPart {
+  readonly log: number;
+  /** True if the log had been deleted, so nothing was added. */
+  readonly isGone: boolean;
   /** Offset of the first record that was added. */
   readonly offset: number;
   readonly timestampMs: number;
   readonly dropped: readonly Dropped[];
-  /** For an entry with appends to named logs: the result of each of its parts. */
-  readonly parts?: readonly AppliedPart[];
-  /** Named logs that were trimmed or deleted. */
-  readonly changed?: readonly number[];
-  /** For an entry with changes of cursors: the result of each. */
-  readonly cursors?: readonly CursorAnswer[];
 }
 
-export interface AppliedPart extends Applied {
-  readonly log: number;
-  /** True if the log had been deleted, so nothing was added. */
-  readonly isGone: boolean;
-}
-
-const nothingApplied: Applied = { offset: 0, timestampMs: 0, dropped: [] };
-
-/** Records for one log, from one entry. */
-interface LogRecords {
-  /** Number of the log; undefined for the default log. */
-  readonly log: number | undefined;
-  readonly count: number;
-  readonly records: Buffer;
-  readonly recordsCrc: number;
-  /** Condition blocks. */
-  readonly conditions: Buffer;
-  readonly term: number;
-}
+const nothingApplied: Applied = {};
 
 export class StateMachine {
   readonly #logs: CommitLogs;
   readonly #table: LogTable;
   readonly #cursors: CursorTable;
+  readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
    * logs or cursors, because until then it equals the end of the default log.
@@ -143,8 +127,9 @@ export class StateMachine {
     this.#logs = logs;
     this.#table = new LogTable(checkpoint.named);
     this.#position = checkpoint.named?.position;
-    const { cursors = [], nextCursor = 1 } = checkpoint.named ?? {};
-    this.#cursors = new CursorTable(cursors, nextCursor, (log) => this.#endOf(log));
+    const { nextCursor = 1 } = checkpoint.named ?? {};
+    this.#cursors = new CursorTable(checkpoint.cursors, nextCursor, (log) => this.#endOf(log));
+    this.#tables = { cursors: this.#cursors };
     this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#appliedIndex = checkpoint.appliedIndex;
     this.#appliedTerm = checkpoint.appliedTerm;
@@ -183,8 +168,7 @@ export class StateMachine {
     return this.#timestampMs;
   }
 
-  /** The named logs. */
-  get table(): Pick<LogTable, "rows" | "row" | "find" | "size" | "defaultRetention" | "withKeys"> {
+  get table(): Omit<LogTable, "create" | "change" | "delete"> {
     return this.#table;
   }
 
@@ -194,16 +178,13 @@ export class StateMachine {
 
   /** Where a log ends; undefined if there is no log with this number. */
   #endOf(log: number): number | undefined {
-    if (log === 0) return this.#logs.default.endOffset;
     return this.#logs.has(log) ? this.#logs.stateOf(log).endOffset : undefined;
   }
 
   /**
    * What happened to an append with a producer, according to the entries applied so far.
-   *
-   * @param log Number of the log; undefined for the default log.
    */
-  settlementOf({ id, sequence }: ProducerSequence, log: number | undefined): Settlement {
+  settlementOf({ id, sequence }: ProducerSequence, log: number): Settlement {
     return this.#producers.settlementOf({ id: idIn(log, id), sequence });
   }
 
@@ -211,7 +192,7 @@ export class StateMachine {
    * Why an append with this producer would add nothing after the entries applied so far; undefined
    * if it's new.
    */
-  repeatOf(producer: ProducerSequence, log: number | undefined): Repeat | undefined {
+  repeatOf(producer: ProducerSequence, log: number): Repeat | undefined {
     const position = this.#position ?? this.#logs.default.endOffset;
     return this.#repeatOf(producerIn(log, producer), { position, isVoid: false });
   }
@@ -250,7 +231,7 @@ export class StateMachine {
     const { segments, startOffset, endOffset } = this.#logs.default.state();
     const named = this.#captureNamed();
     const { epochFloor: epoch } = this.#cursors;
-    return {
+    const checkpoint = {
       appliedIndex: this.#appliedIndex,
       appliedTerm: this.#appliedTerm,
       configurationIndex: this.#configurationIndex,
@@ -260,11 +241,14 @@ export class StateMachine {
       timestampMs: this.#timestampMs,
       segmentBytes: this.#segmentBytes,
       clusterId: this.#clusterId,
+      ...noRows,
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
       ...(epoch === undefined ? {} : { floors: { epoch, position: this.#producers.floor } }),
     };
+    for (const table of Object.values(this.#tables)) Object.assign(checkpoint, table.capture());
+    return checkpoint;
   }
 
   #captureNamed(): NamedLogs | undefined {
@@ -275,8 +259,7 @@ export class StateMachine {
       state: this.#logs.stateOf(row.log),
     }));
     const { nextCursor } = this.#cursors;
-    const cursors = this.#cursors.rows();
-    return { nextLog, position: this.#position, defaultRetention, logs, nextCursor, cursors };
+    return { nextLog, position: this.#position, defaultRetention, logs, nextCursor };
   }
 
   /** Applies the next entry. @throws InvariantError if it isn't the next one or is unknown */
@@ -306,42 +289,46 @@ export class StateMachine {
     const header = readHeader(frame, 0);
     assert(header !== undefined, "a committed command has a valid header");
     switch (header.kind) {
-      case frameKinds.records: {
-        this.#noteTime(header);
-        const { count, bodyCrc: recordsCrc } = header;
-        const records = frameBody(frame, 0, header);
-        const conditions = framePreamble(frame, 0, header);
-        return this.#append({ log: undefined, count, records, recordsCrc, conditions, term });
-      }
+      case frameKinds.records:
       case frameKinds.logRecords:
-        return this.#applyParts(frame, header, term);
+        assert(this.#segmentBytes > 0, "the settings come before the first record");
+        this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
+        return { parts: decodeParts(frame, header).map((part) => this.#append(part, term)) };
       case frameKinds.logs:
-        return this.#changeLogs(decodeLogChanges(frameBody(frame, 0, header)));
-      case frameKinds.cursors: {
         this.#position ??= this.#logs.default.endOffset;
-        const changes = decodeCursorChanges(frameBody(frame, 0, header));
-        const cursors = changes.map((change) => this.#cursors.apply(change, header.timestampMs));
-        return { ...nothingApplied, cursors };
+        return this.#changeLogs(decodeCommand(frame, header) as LogChanges);
+      case frameKinds.trim: {
+        const { startOffset } = decodeCommand(frame, header) as { readonly startOffset: number };
+        assert(Number.isSafeInteger(startOffset) && startOffset >= 0, "a trim names an offset");
+        return this.#changeLogs({ trim: [[0, startOffset]] });
       }
-      case frameKinds.settings: {
-        // Only the founder writes settings, and it does so once.
-        assert(this.#clusterId === "", "a cluster gets its settings once");
-        const settings = decodeSettings(frameBody(frame, 0, header));
-        this.#clusterId = settings.clusterId;
-        this.#segmentBytes = settings.segmentBytes;
-        this.#raiseFormat(settings.format ?? 1);
+      case frameKinds.settings:
+        this.#found(decodeCommand(frame, header) as Settings);
         return nothingApplied;
-      }
       case frameKinds.format:
-        this.#raiseFormat(decodeFormat(frameBody(frame, 0, header)));
-        return nothingApplied;
-      case frameKinds.trim:
-        // The commit log clamps the offset to its own range, which depends only on earlier entries.
-        this.#logs.default.trim(decodeTrim(frameBody(frame, 0, header)));
+        this.#raiseFormat((decodeCommand(frame, header) as { readonly format: number }).format);
         return nothingApplied;
       default:
-        throw new InvariantError(`a command of kind ${String(header.kind)} is known`);
+        return this.#changeTable(frame, header);
     }
+  }
+
+  #changeTable(frame: Buffer, header: FrameHeader): Applied {
+    const name = present(tableOf(header.kind), `a command of kind ${header.kind} is known`);
+    const table: Table<never, unknown> = this.#tables[name];
+    this.#position ??= this.#logs.default.endOffset;
+    const changes = decodeCommand(frame, header) as readonly never[];
+    return { answers: changes.map((change) => table.apply(change, header.timestampMs)) };
+  }
+
+  /** Only the founder writes settings, and it does so once. */
+  #found({ clusterId, segmentBytes, format = 1 }: Settings): void {
+    assert(this.#clusterId === "", "a cluster gets its settings once");
+    assert(typeof clusterId === "string" && clusterId !== "", "settings name the cluster");
+    assert(Number.isSafeInteger(segmentBytes), "settings name the segment size");
+    this.#clusterId = clusterId;
+    this.#segmentBytes = segmentBytes;
+    this.#raiseFormat(format);
   }
 
   /** Format 2 needs no such step. It starts with the first change of logs or cursors. */
@@ -352,26 +339,9 @@ export class StateMachine {
     this.#producers.separateClients();
   }
 
-  #noteTime({ timestampMs }: FrameHeader): void {
-    assert(this.#segmentBytes > 0, "the settings come before the first record");
-    this.#timestampMs = Math.max(this.#timestampMs, timestampMs);
-  }
-
-  #applyParts(frame: Buffer, header: FrameHeader, term: number): Applied {
-    this.#noteTime(header);
-    const preamble = framePreamble(frame, 0, header);
-    const parts = decodeParts(preamble, frameBody(frame, 0, header)).map((part) => {
-      const { log } = part;
-      if (!this.#logs.has(log)) return { ...nothingApplied, log, isGone: true };
-      const applied = this.#append({ ...part, term });
-      this.#logs.appended(log);
-      return { ...applied, log, isGone: false };
-    });
-    return { ...nothingApplied, parts };
-  }
-
-  #append(added: LogRecords): Applied {
-    const { log, term } = added;
+  #append(added: DecodedPart, term: number): AppliedPart {
+    const { log } = added;
+    if (!this.#logs.has(log)) return { log, isGone: true, offset: 0, timestampMs: 0, dropped: [] };
     const commitLog = this.#logs.at(log);
     const timestampMs = this.#timestampMs;
     const offset = commitLog.endOffset;
@@ -384,8 +354,7 @@ export class StateMachine {
       const isWhole = dropped.length === 0;
       const records = isWhole ? added.records : withoutRanges(added.records, dropped);
       const recordsCrc = isWhole ? added.recordsCrc : crc32(records);
-      // Frames of the default log have no position, so that they stay as they were in 0.1.0.
-      const position = log === undefined ? undefined : this.#position;
+      const position = this.#position;
       commitLog.append(
         { count, term, timestampMs, records, recordsCrc, position },
         this.#segmentBytes,
@@ -393,11 +362,11 @@ export class StateMachine {
       if (this.#position !== undefined) this.#position += count;
       this.#logs.recorded(log, { offset, count, timestampMs, records });
     }
-    return { offset, timestampMs, dropped };
+    this.#logs.appended(log);
+    return { log, isGone: false, offset, timestampMs, dropped };
   }
 
   #changeLogs(changes: LogChanges): Applied {
-    this.#position ??= this.#logs.default.endOffset;
     const changed: number[] = [];
     for (const wanted of changes.create ?? []) {
       const log = this.#table.create(wanted);
@@ -407,25 +376,20 @@ export class StateMachine {
     for (const log of changes.delete ?? []) {
       if (!this.#table.delete(log)) continue;
       this.#logs.delete(log);
-      this.#cursors.deleteOf(log);
+      for (const table of Object.values(this.#tables)) table.dropLog(log);
       changed.push(log);
     }
     for (const [log, startOffset] of changes.trim ?? []) {
-      if (log === 0) this.#logs.default.trim(startOffset);
-      else if (this.#logs.has(log)) {
-        this.#logs.trim(log, startOffset);
-        changed.push(log);
-      }
+      if (!this.#logs.has(log)) continue;
+      // The commit log clamps the offset to its own range, which depends only on earlier entries.
+      this.#logs.trim(log, startOffset);
+      changed.push(log);
     }
-    return { ...nothingApplied, changed };
+    return { changed };
   }
 
   /** Returns the appends that add nothing. The others are remembered if they have a producer. */
-  #unmet(
-    log: number | undefined,
-    conditions: readonly Condition[],
-    offset: number,
-  ): (Condition & Dropped)[] {
+  #unmet(log: number, conditions: readonly Condition[], offset: number): (Condition & Dropped)[] {
     const unmet: (Condition & Dropped)[] = [];
     let droppedCount = 0;
     for (const condition of conditions) {
@@ -454,7 +418,7 @@ export class StateMachine {
    * producer and returns undefined. Otherwise, returns why the append adds nothing.
    */
   #judge(
-    log: number | undefined,
+    log: number,
     condition: Condition,
     { offset, position }: { readonly offset: number; readonly position: number | undefined },
   ): Dropped["why"] | undefined {
@@ -480,8 +444,7 @@ export class StateMachine {
 }
 
 /** The producer, with the id that it has in the table that all logs share. */
-function producerIn(log: number | undefined, producer: ProducerSequence): ProducerSequence {
-  if (log === undefined) return producer;
+function producerIn(log: number, producer: ProducerSequence): ProducerSequence {
   return { id: idIn(log, producer.id), sequence: producer.sequence, since: producer.since };
 }
 

@@ -17,7 +17,7 @@ import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 
 export interface ApplierParts {
   readonly raft: Pick<Raft, "entry" | "termAt">;
-  readonly logs: Pick<CommitLogs, "isBehind" | "hasTrimmed" | "default">;
+  readonly logs: Pick<CommitLogs, "isBehind" | "hasTrimmed">;
   readonly clock: Clock;
   /** Reads durable entries from an index on. Returns none if the log no longer has them. */
   readonly read: (from: number, bytesMax: number) => Promise<Entry[]>;
@@ -144,11 +144,9 @@ export class Applier {
 
   #applyEntry(entry: Entry): void {
     const { logs, onEntry, onTrimmed } = this.#parts;
-    const { startOffset } = logs.default;
     const applied = this.#machine.apply(inputOf(entry));
     onEntry(entry, applied);
-    const isChanged = applied.changed !== undefined && applied.changed.length > 0;
-    if ((isChanged && logs.hasTrimmed) || logs.default.startOffset > startOffset) onTrimmed();
+    if ((applied.changed?.length ?? 0) > 0 && logs.hasTrimmed) onTrimmed();
   }
 }
 

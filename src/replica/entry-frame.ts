@@ -60,16 +60,12 @@ export function decodeEntry(
       if (configuration === undefined) return undefined;
       return { entry: { index, term, kind: "configuration", configuration, data: noData }, end };
     }
-    case frameKinds.records:
-    case frameKinds.settings:
-    case frameKinds.trim:
-    case frameKinds.logRecords:
-    case frameKinds.logs:
-    case frameKinds.cursors:
-    case frameKinds.format:
-      return { entry: { index, term, kind: "command", data: buffer.subarray(position, end) }, end };
-    default:
+    case frameKinds.hardState:
+    case frameKinds.truncate:
+    case frameKinds.barrier:
       return undefined;
+    default:
+      return { entry: { index, term, kind: "command", data: buffer.subarray(position, end) }, end };
   }
 }
 

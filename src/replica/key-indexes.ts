@@ -71,7 +71,7 @@ export class KeyIndexes {
 
   start(): void {
     this.#parts.logs.onRecords((log, batch) => {
-      this.#added(log ?? 0, batch);
+      this.#added(log, batch);
     });
     this.#lookLater();
   }
@@ -161,19 +161,18 @@ export class KeyIndexes {
   async #open(log: number): Promise<KeyIndex> {
     if (this.#isClosed) throw new ProglogError("unavailable", "The node is stopping.");
     const { disk, logs } = this.#parts;
-    const number = log === 0 ? undefined : log;
     try {
       const index = await KeyIndex.open({
         disk,
         directory: directoryOf(log),
         log: {
           get startOffset() {
-            return logs.has(log) || log === 0 ? logs.at(number).startOffset : 0;
+            return logs.has(log) ? logs.at(log).startOffset : 0;
           },
           get endOffset() {
-            return logs.has(log) || log === 0 ? logs.at(number).endOffset : 0;
+            return logs.has(log) ? logs.at(log).endOffset : 0;
           },
-          read: async (offset, bytesMax) => logs.at(number).read(offset, bytesMax),
+          read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
         },
         recentMax: this.#parts.options.recentKeysMax,
         turns: this.#turns,

@@ -77,9 +77,9 @@ export class ReplicaLoop {
   readonly changeListeners = new Set<() => void>();
   /** Called when entries have been applied, once for all that were applied together. */
   readonly applyListeners = new Set<() => void>();
-  /** Called when a named log has changed. The key is the log's number. */
+  /** Called when a log has changed. The key is the log's number. */
   readonly logListeners = new Map<number, Set<() => void>>();
-  /** Named logs that were changed by entries since the listeners were last called. */
+  /** Logs that were changed by entries since the listeners were last called. */
   readonly #changedLogs = new Set<number>();
   readonly #parts: ReplicaParts;
   readonly #outbox: Outbox;

@@ -15,11 +15,11 @@ import type { Append, Part } from "../machine/command.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
-  encodeAppends,
   encodeParts,
+  mayShareEntry,
   partBytes,
 } from "../machine/command.js";
-import type { Applied, Dropped, Repeat } from "../machine/state-machine.js";
+import type { Applied, AppliedPart, Dropped, Repeat } from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, refusalError, stopping, unknownLog } from "./refusals.js";
 
@@ -64,7 +64,7 @@ interface Pending {
 
 /** The appends of one entry. */
 interface Group {
-  /** Appends for named logs are sorted by log, and each log has its own part in the entry. */
+  /** The appends are sorted by log, and each log has its own part in the entry. */
   readonly pending: readonly Pending[];
   readonly times: { -readonly [Key in keyof EntryTimes]: EntryTimes[Key] };
   /** Set once the entry has its place in the log. */
@@ -160,19 +160,11 @@ export class Proposals {
     return this.#waiting.length === 1;
   }
 
-  /**
-   * Turns the appends that have arrived into entries. Appends for the default log share one entry,
-   * and appends for all named logs share another, as far as they fit.
-   */
+  /** Turns the appends that have arrived into as few entries as possible. */
   take(): Proposal[] {
     const waiting = this.#waiting.filter((pending) => !pending.isDone);
     this.#waiting = [];
-    const hasNamed = waiting.some(({ append }) => append.log !== undefined);
-    if (!hasNamed) return this.#entriesOf(waiting);
-    const isNamed = ({ append }: Pending): boolean => append.log !== undefined;
-    const named = waiting.filter(isNamed).sort((one, other) => logOf(one) - logOf(other));
-    const others = waiting.filter((pending) => !isNamed(pending));
-    return [...this.#entriesOf(others), ...this.#entriesOf(named)];
+    return this.#entriesOf(waiting.sort((one, other) => one.append.log - other.append.log));
   }
 
   #entriesOf(waiting: readonly Pending[]): Proposal[] {
@@ -186,13 +178,7 @@ export class Proposals {
       const arrivedMs = group.reduce((ms, pending) => Math.min(ms, pending.arrivedMs), Infinity);
       const times = { arrivedMs, takenMs: this.#clock.now() };
       this.#proposed.set(id, { pending: group, times, index: 0, term: 0 });
-      const parts = partsOf(group);
-      const [first] = parts;
-      const data =
-        first?.log === 0
-          ? encodeAppends(first.appends, this.#stampMs())
-          : encodeParts(parts, this.#stampMs());
-      proposals.push({ id, data });
+      proposals.push({ id, data: encodeParts(partsOf(group), this.#stampMs()) });
     }
     return proposals;
   }
@@ -201,11 +187,12 @@ export class Proposals {
     const group: Pending[] = [];
     let bytes = 0;
     let conditionBytes = 0;
-    let log: number | undefined;
+    let log = 0;
     for (let at = from; at < waiting.length; at += 1) {
       const pending = present(waiting[at], "at is in range");
       bytes += pending.append.records.length;
       conditionBytes += conditionBytesOf(pending.append);
+      if (group.length > 0 && !mayShareEntry(log, pending.append.log)) break;
       if (pending.append.log !== log) conditionBytes += partBytes;
       log = pending.append.log;
       const isFull = bytes > this.#limits.entryBytesMax || conditionBytes > conditionBytesMax;
@@ -280,12 +267,11 @@ export class Proposals {
       for (const pending of group.pending) this.#finish(pending, superseded());
       return undefined;
     }
-    if (result.parts === undefined) this.#answer(group.pending, result, group.times);
-    else this.#answerParts(group, result.parts);
+    this.#answerParts(group, result.parts ?? []);
     return group.times;
   }
 
-  #answerParts(group: Group, parts: NonNullable<Applied["parts"]>): void {
+  #answerParts(group: Group, parts: readonly AppliedPart[]): void {
     let from = 0;
     for (const part of parts) {
       let to = from;
@@ -298,7 +284,7 @@ export class Proposals {
   }
 
   /** Answers appends to one log. */
-  #answer(appends: readonly Pending[], result: Applied, times: EntryTimes): void {
+  #answer(appends: readonly Pending[], result: AppliedPart, times: EntryTimes): void {
     let droppedCount = 0;
     let nextDrop = 0;
     for (const pending of appends) {
@@ -380,16 +366,12 @@ export class Proposals {
   }
 }
 
-function logOf({ append }: Pending): number {
-  return append.log ?? 0;
-}
-
 /** Groups sorted appends by log. Numbers the records of each part. */
 function partsOf(group: readonly Pending[]): Part[] {
   const parts: (Part & { readonly appends: Append[] })[] = [];
   let records = 0;
   for (const pending of group) {
-    const log = logOf(pending);
+    const { log } = pending.append;
     if (parts.at(-1)?.log !== log) {
       parts.push({ log, appends: [] });
       records = 0;

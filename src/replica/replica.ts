@@ -4,21 +4,21 @@
  * It answers questions from the current state, and hands appends, reads and changes to the loop
  * (loop.ts), which runs the Raft core.
  */
+import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import type { Append } from "../machine/command.js";
-import {
-  encodeCursorChanges,
-  encodeFormat,
-  encodeLogChanges,
-  encodeTrim,
-} from "../machine/command.js";
-import type { CursorAnswer, CursorChange } from "../machine/cursor-table.js";
-import type { LogChanges } from "../machine/log-table.js";
+import { encodeCommand } from "../machine/command.js";
+import type { LogChanges, LogTrim } from "../machine/log-table.js";
+import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
+import { tableEntries } from "../machine/table.js";
+import type { FrameKind } from "../storage/frame.js";
+import { frameKinds } from "../storage/frame.js";
+import { Formats } from "./formats.js";
 import type { ProducerSequence, Settlement } from "../machine/producers.js";
 import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
 import { hasQuorum } from "../raft/index.js";
-import type { CommitLog } from "../storage/commit-log/commit-log.js";
+import { formatWithLogs } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { AddressBook } from "./address-book.js";
 import type { CopyWaits } from "./copy-waits.js";
@@ -43,7 +43,16 @@ export interface Contact {
   readonly hasQuorum: boolean;
 }
 
+interface Batch {
+  readonly changes: unknown[];
+  readonly applied: Promise<Applied | undefined>;
+}
+
+/** Keeps an entry quick to apply. */
+const changesPerEntry = 1000;
+
 export class Replica {
+  readonly formats: Formats;
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
   readonly failed: Promise<Error>;
   /** Appends that wait for more durable copies than their commit needed. */
@@ -64,8 +73,8 @@ export class Replica {
    * once, so that a caller that retries without a pause can't block the event loop.
    */
   #mayHurry = false;
-  /** The format that this node has decided to use as the leader of a term. */
-  #expected = { term: 0, format: 1 };
+  /** The changes of each table that wait for the end of this turn. */
+  readonly #batches = new Map<TableName, Batch>();
   /** The number of changes of logs that wait for their answer. */
   #logChangeCount = 0;
   /** Changes of logs whose outcome was unknown in this term are at or below this index. */
@@ -78,6 +87,10 @@ export class Replica {
     this.copies = this.#loop.copies;
     this.lag = this.#loop.lag;
     this.addresses = this.#loop.addresses;
+    this.formats = new Formats(this.#loop, async (format) => {
+      await this.#command(frameKinds.format, { format });
+      parts.logger.info({ format }, "format-raised");
+    });
     this.keys = new KeyIndexes({ ...parts, kept: () => this.logTable.withKeys() });
   }
 
@@ -112,17 +125,12 @@ export class Replica {
     return answerSegment(this.#parts.logs, request);
   }
 
-  /** The records of the default log. */
-  get commitLog(): CommitLog {
-    return this.#parts.logs.default;
-  }
-
   /** The records of all logs. */
   get logs(): CommitLogs {
     return this.#parts.logs;
   }
 
-  /** The names and settings of the named logs. */
+  /** The names and settings of the logs. */
   get logTable(): StateMachine["table"] {
     return this.#loop.applier.machine.table;
   }
@@ -132,29 +140,6 @@ export class Replica {
     const { term, index } = this.#unsure;
     const isSure = term !== this.term || this.appliedIndex >= index;
     return this.#logChangeCount === 0 && isSure && this.hasAppliedInTerm;
-  }
-
-  /** The disk format of the entries that are applied here. */
-  get appliedFormat(): number {
-    return this.#loop.applier.machine.format;
-  }
-
-  /** The disk format that a member has to know, including what this leader is about to write. */
-  get format(): number {
-    const { term, format } = this.#expected;
-    return Math.max(this.appliedFormat, term === this.term ? format : 1);
-  }
-
-  /** Notes that this leader is about to propose an entry of this format. */
-  expectFormat(format: number): void {
-    this.#expected = { term: this.term, format: Math.max(format, this.format) };
-  }
-
-  /** Raises the disk format. Resolves when that is committed and applied here. */
-  async raiseFormat(format: number): Promise<void> {
-    this.expectFormat(format);
-    await this.#command(encodeFormat(format, this.#parts.clock.wallNow()));
-    this.#parts.logger.info({ format }, "format-raised");
   }
 
   /** True if messages from this member have arrived in the last two election timeouts. */
@@ -191,15 +176,13 @@ export class Replica {
 
   /**
    * What became of a producer's append, judged by the entries applied here.
-   *
-   * @param log Number of the log; undefined for the default log.
    */
-  settlementOf(producer: ProducerSequence, log: number | undefined): Settlement {
+  settlementOf(producer: ProducerSequence, log: number): Settlement {
     return this.#loop.applier.machine.settlementOf(producer, log);
   }
 
   /** Why an append isn't new, judged by the entries applied here; undefined if it's new. */
-  repeatOf(producer: ProducerSequence, log: number | undefined): Repeat | undefined {
+  repeatOf(producer: ProducerSequence, log: number): Repeat | undefined {
     return this.#loop.applier.machine.repeatOf(producer, log);
   }
 
@@ -274,7 +257,7 @@ export class Replica {
   /**
    * Calls back when entries have been applied, once for each group applied together.
    *
-   * @param log Number of a named log. The listener is then only called when that log has changed.
+   * @param log Number of a log. The listener is then only called when that log has changed.
    */
   onApplied(listener: () => void, log?: number): () => void {
     const { applyListeners, logListeners } = this.#loop;
@@ -371,14 +354,17 @@ export class Replica {
   }
 
   /**
-   * Deletes the default log's records below an offset on all nodes. Resolves when that is committed
-   * and applied here. A trim is accepted even while the disk is too full for appends, because it
-   * frees space.
+   * Deletes the records of logs below an offset on all nodes. Resolves when that is committed and
+   * applied here. A trim is accepted even while the disk is too full for appends, because it frees
+   * space.
    *
    * @throws ProglogError
    */
-  async trim(startOffset: number): Promise<void> {
-    await this.#command(encodeTrim(startOffset, this.#parts.clock.wallNow()));
+  async trim(trim: readonly LogTrim[]): Promise<void> {
+    const [[log, startOffset] = []] = trim;
+    // A cluster that has only the default log stays in format 1.
+    if (trim.length > 1 || log !== 0) await this.#command(frameKinds.logs, { trim });
+    else await this.#command(frameKinds.trim, { startOffset });
   }
 
   /**
@@ -387,9 +373,10 @@ export class Replica {
    * @throws ProglogError
    */
   async changeLogs(changes: LogChanges): Promise<void> {
+    this.formats.require(formatWithLogs);
     this.#logChangeCount += 1;
     try {
-      await this.#command(encodeLogChanges(changes, this.#parts.clock.wallNow()));
+      await this.#command(frameKinds.logs, changes);
     } catch (error) {
       this.#unsure = { term: this.term, index: this.status().lastIndex };
       throw error;
@@ -410,17 +397,41 @@ export class Replica {
   }
 
   /**
-   * Changes cursors. Resolves with the result of each change, when the changes are committed and
-   * applied here.
+   * Changes a table. Resolves with the answer, when the change is committed and applied here.
+   * Changes in the same turn of the event loop share an entry, and are applied in order.
    *
-   * @throws ProglogError
+   * @throws ProglogError; `unsafe-change` while a member is too old for the table.
    */
-  async changeCursors(changes: readonly CursorChange[]): Promise<readonly CursorAnswer[]> {
-    const applied = await this.#command(encodeCursorChanges(changes, this.#parts.clock.wallNow()));
-    return applied?.cursors ?? [];
+  async change<Name extends TableName>(
+    name: Name,
+    change: ChangeOf<Name>,
+  ): Promise<AnswerOf<Name>> {
+    const { kind, format } = tableEntries[name];
+    this.formats.require(format);
+    let batch = this.#batches.get(name);
+    if (batch === undefined || batch.changes.length >= changesPerEntry) {
+      const { term } = this;
+      const changes: unknown[] = [];
+      const applied = new Promise<void>((resolve) => this.#parts.clock.defer(resolve)).then(
+        async () => {
+          if (this.#batches.get(name)?.changes === changes) this.#batches.delete(name);
+          // The caller has decided on the change as the leader of that term.
+          if (term !== this.term) throw refusalError("leadership-lost");
+          return this.#command(kind, changes);
+        },
+      );
+      batch = { changes, applied };
+      this.#batches.set(name, batch);
+    }
+    const at = batch.changes.push(change) - 1;
+    return present(
+      (await batch.applied)?.answers?.[at],
+      "each change has an answer",
+    ) as AnswerOf<Name>;
   }
 
-  async #command(data: Buffer): Promise<Applied | undefined> {
+  async #command(kind: FrameKind, value: object): Promise<Applied | undefined> {
+    const data = encodeCommand(kind, value, this.#parts.clock.wallNow());
     return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }
 

@@ -253,7 +253,7 @@ export class Invariants {
   #checkApplied(node: SimulatedNode, seen: Seen): void {
     const replica = seen.life.core.replica;
     const { appliedIndex } = replica;
-    const { endOffset } = replica.commitLog;
+    const { endOffset } = replica.logs.default;
     if (appliedIndex < seen.appliedIndex) {
       this.#broken("I8", node, `applied index fell from ${seen.appliedIndex} to ${appliedIndex}`);
     }
@@ -268,7 +268,7 @@ export class Invariants {
   /** I4: logs with the same applied index start at the same offset, and a start never falls. */
   #checkStartOffset(node: SimulatedNode, seen: Seen): void {
     const { replica } = seen.life.core;
-    const { startOffset, endOffset } = replica.commitLog;
+    const { startOffset, endOffset } = replica.logs.default;
     const isSettled = replica.appliedIndex === seen.appliedIndex;
     if (startOffset === seen.startOffset && isSettled) {
       if (startOffset > 0 || this.#world.hasNamedLogs) this.#checkNamed(node);

@@ -82,7 +82,7 @@ export class Recording {
     this.names.set(life.self.id, node.name);
     const { replica } = life.core;
     const { role, term, commitIndex, lastIndex } = replica.status();
-    return { role, term, commitIndex, lastIndex, endOffset: replica.commitLog.endOffset };
+    return { role, term, commitIndex, lastIndex, endOffset: replica.logs.default.endOffset };
   }
 
   #lookAtLinks(step: number, atMs: number): void {

@@ -6,7 +6,7 @@ import { crc32 } from "node:zlib";
 
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { Logger } from "../../src/observability/logger.js";
-import { encodeCheckpoint } from "../../src/replica/snapshot/snapshot-parts.js";
+import { encodeCheckpoint } from "../../src/storage/checkpoint/checkpoint-text.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { SimulatedDisk } from "../../src/testing/simulated/disk.js";
 import { SimulatedNetwork } from "../../src/testing/simulated/network.js";

@@ -4,18 +4,13 @@
  * It applies nothing, so it can't know which appends are repeats or will be refused. It counts them
  * all, and its results are upper limits.
  */
-import { decodeLogChanges, decodeParts } from "../../machine/command.js";
+import { decodeCommand, decodeParts } from "../../machine/command.js";
+import type { LogChanges } from "../../machine/log-table.js";
 import { LogTable } from "../../machine/log-table.js";
 import type { Entry } from "../../raft/index.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../../storage/disk/disk-space.js";
-import {
-  frameBody,
-  frameBytes,
-  frameKinds,
-  framePreamble,
-  readHeader,
-} from "../../storage/frame.js";
+import { frameBytes, frameKinds, readHeader } from "../../storage/frame.js";
 
 /** How far a log reaches on one node. */
 export interface Reach {
@@ -38,7 +33,7 @@ const newLog: LogState = { segments: [], startOffset: 0, endOffset: 0 };
 
 export class HeldLogs {
   readonly #table: LogTable;
-  /** By number. The default log is 0. */
+  /** By number. */
   readonly #states: Map<number, LogState>;
   /** Records after the checkpoint, by the number of their log. */
   readonly #added = new Map<number, number>();
@@ -54,14 +49,11 @@ export class HeldLogs {
   note({ data: frame }: Entry): void {
     const header = readHeader(frame, 0);
     if (header === undefined) return;
-    const body = frameBody(frame, 0, header);
-    if (header.kind === frameKinds.records) this.#add(0, header.count, body);
-    else if (header.kind === frameKinds.logRecords) {
-      for (const { log, count, records } of decodeParts(framePreamble(frame, 0, header), body)) {
+    if (header.kind === frameKinds.records || header.kind === frameKinds.logRecords) {
+      for (const { log, count, records } of decodeParts(frame, header))
         this.#add(log, count, records);
-      }
     } else if (header.kind === frameKinds.logs) {
-      const changes = decodeLogChanges(body);
+      const changes = decodeCommand(frame, header) as LogChanges;
       for (const wanted of changes.create ?? []) this.#table.create(wanted);
       for (const log of changes.delete ?? []) this.#table.delete(log);
     }

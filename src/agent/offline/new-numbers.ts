@@ -7,7 +7,8 @@
 import { assert } from "../../common/assert.js";
 import type { Random } from "../../common/random.js";
 import { randomInteger } from "../../common/random.js";
-import type { Checkpoint, CursorRow, NamedLogs } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, NamedLogs } from "../../storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
 
 /** More logs and cursors than the lost cluster is expected to have created since. */
 const skipMin = 2 ** 16;
@@ -19,7 +20,7 @@ const epochSkip = 2 ** 20;
 /** Epochs are at least the seconds since then, so they also rise if a state is restored twice. */
 const epochZeroMs = Date.UTC(2020, 0, 1);
 
-const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1, cursors: [] };
+const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1 };
 
 /**
  * The state in format 3, with no claims, and with numbers and epochs that skip ahead. Existing logs
@@ -32,7 +33,7 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
     assert(number < numberMax, "a new cluster has numbers left for logs and cursors");
     return number;
   };
-  const highest = named.cursors.reduce(
+  const highest = checkpoint.cursors.reduce(
     (epoch, row) => Math.max(epoch, row.epoch),
     checkpoint.floors?.epoch ?? 0,
   );
@@ -42,8 +43,8 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
       ...named,
       nextLog: skipped(named.nextLog),
       nextCursor: skipped(named.nextCursor),
-      cursors: named.cursors.map(released),
     },
+    cursors: checkpoint.cursors.map(released),
     floors: {
       epoch: Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
       // Older formats don't say which producers they have forgotten.

@@ -134,7 +134,7 @@ function summaryOf(checkpoint: Checkpoint): Omit<Recovered, "nodeId"> {
     startOffset: state.startOffset,
     endOffset: state.endOffset,
   }));
-  const cursorCount = named?.cursors.length ?? 0;
+  const cursorCount = checkpoint.cursors.length;
   return { formerClusterId, clusterId, startOffset, endOffset, logs, cursorCount };
 }
 

@@ -32,7 +32,7 @@ export async function writeCluster(
   checkpoint: Checkpoint,
 ): Promise<Checkpoint> {
   const { disk } = writing;
-  await writeSegments(writing, undefined, checkpoint.segments);
+  await writeSegments(writing, 0, checkpoint.segments);
   await disk.makeDirectory(namedDirectory);
   for (const { row, state } of checkpoint.named?.logs ?? []) {
     if (state.segments.length > 0) await writeSegments(writing, row.log, state.segments);
@@ -43,7 +43,7 @@ export async function writeCluster(
 
 async function writeSegments(
   { disk, backup, beforeWrite }: RestoreWriting,
-  log: number | undefined,
+  log: number,
   segments: readonly SegmentRef[],
 ): Promise<void> {
   await disk.makeDirectory(logDirectory(log));
@@ -77,7 +77,7 @@ export async function writeLog(
 ): Promise<Checkpoint> {
   const { disk, clock, backup, beforeWrite } = writing;
   const named = present(start.named, "a restored cluster has its own numbers");
-  const log = saved.name === defaultLogName ? undefined : named.nextLog;
+  const log = saved.name === defaultLogName ? 0 : named.nextLog;
   const empty = withLog(start, saved, await emptyLog(writing, log));
   const failing = new Failing();
   const options = { ...commitLogDefaults, tailCacheBytes: 0 };
@@ -90,11 +90,10 @@ export async function writeLog(
       beforeWrite();
       const { count, timestampMs, bodyCrc: recordsCrc } = header;
       const records = frameBody(frame, 0, header);
-      const append = { count, term: restoredTerm, timestampMs, records, recordsCrc };
-      const placed = log === undefined ? append : { ...append, position };
-      const offset = logs.at(log).append(placed, start.segmentBytes);
+      const append = { count, term: restoredTerm, timestampMs, records, recordsCrc, position };
+      const offset = logs.at(log).append(append, start.segmentBytes);
       assert(offset === header.key, "a restored record keeps its offset");
-      if (log !== undefined) logs.appended(log);
+      logs.appended(log);
       position += count;
       newestMs = Math.max(newestMs, timestampMs);
       unsynced += frame.length;
@@ -115,11 +114,13 @@ export async function writeLog(
 }
 
 /** A log without records. In the default log, an empty segment marks a start above 0. */
-async function emptyLog(writing: RestoreWriting, log: number | undefined): Promise<LogState> {
+async function emptyLog(writing: RestoreWriting, log: number): Promise<LogState> {
   const { startOffset } = writing.backup.origin;
   const ends = { startOffset, endOffset: startOffset };
-  if (log !== undefined || startOffset === 0) return { ...ends, segments: [] };
-  const segments = [{ baseOffset: startOffset, endOffset: startOffset, bytes: 0, checksum: 0 }];
+  if (log !== 0 || startOffset === 0) return { ...ends, segments: [] };
+  const segments = [
+    { log, baseOffset: startOffset, endOffset: startOffset, bytes: 0, checksum: 0 },
+  ];
   await writeSegments(writing, log, segments);
   return { ...ends, segments };
 }

@@ -84,12 +84,12 @@ export class Scrub {
   }
 
   /** @returns The number of segments. */
-  async #readLog(log: number | undefined): Promise<number> {
+  async #readLog(log: number): Promise<number> {
     const { logs, signal } = this.#parts;
     let last = -1;
     for (let count = 0; ; count += 1) {
       signal.throwIfAborted();
-      if (log !== undefined && !logs.has(log)) return count;
+      if (!logs.has(log)) return count;
       // A resting log isn't woken unless it has sealed segments
       // (storage/commit-log/commit-logs.ts).
       const hasSealed = logs.stateOf(log).segments.length > 1;
@@ -105,7 +105,7 @@ export class Scrub {
   }
 
   /** The newest segment is all that a small log has. It has another length on each member. */
-  async #readNewest(log: number | undefined): Promise<void> {
+  async #readNewest(log: number): Promise<void> {
     const { logs, signal } = this.#parts;
     // Opening a file counts as a read of some bytes, so that many tiny logs are read slowly too.
     let owedBytes = logs.stateOf(log).segments.length === 0 ? 0 : openBytes;
@@ -122,8 +122,7 @@ export class Scrub {
   async #isWhole(ref: SegmentRef): Promise<boolean> {
     const { logs, signal } = this.#parts;
     const { log, baseOffset } = ref;
-    const isGone = (): boolean =>
-      (log !== undefined && !logs.has(log)) || logs.at(log).isTrimmed(baseOffset);
+    const isGone = (): boolean => !logs.has(log) || logs.at(log).isTrimmed(baseOffset);
     let checksum = 0;
     try {
       for (let position = 0; position < ref.bytes;) {
@@ -162,7 +161,7 @@ export class Scrub {
   async #judge(own: SegmentRef, all: readonly Member[]): Promise<void> {
     const { logs, onMismatch, onOutvoted } = this.#parts;
     const votes = await askMembers(this.#parts, all, own);
-    if (own.log !== undefined && !logs.has(own.log)) return;
+    if (!logs.has(own.log)) return;
     const now = logs.at(own.log).sealedSegment(own.baseOffset);
     const differs = votes.some(({ ref }) => !isSameSegment(ref, own));
     // The segment may have been repaired in the meantime, on this node or on another one.

@@ -41,7 +41,7 @@ export async function answerSegment(
   logs: CommitLogs,
   { log, baseOffset, position, bytes, isActive = false }: SegmentRequest,
 ): Promise<SegmentAnswer> {
-  if (log !== undefined && !logs.has(log)) return { ref: undefined, data: Buffer.alloc(0) };
+  if (!logs.has(log)) return { ref: undefined, data: Buffer.alloc(0) };
   const commitLog = logs.at(log);
   // A named log may keep its newest records in memory for long. Only bytes in files are served.
   if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);

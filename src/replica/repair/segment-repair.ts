@@ -75,7 +75,7 @@ export class SegmentRepair {
   /** True if the segment was trimmed, or its log deleted. */
   #isGone({ log, baseOffset }: SegmentId): boolean {
     const { logs } = this.#parts;
-    const isDeleted = log !== undefined && !logs.has(log);
+    const isDeleted = !logs.has(log);
     return isDeleted || logs.at(log).isTrimmed(baseOffset);
   }
 

@@ -1,24 +1,30 @@
 /**
- * Decides where each named log should start, according to its retention.
+ * Decides where each log should start, according to its retention.
  *
  * Retention by size deletes whole segments, as long as the remaining ones still hold
  * `retentionBytes`. Retention by age deletes individual records, because a small log may never fill
- * a segment. A log's records are only read when its first record may have expired, so checking many
- * logs costs little.
+ * a segment. The default log loses only whole segments, as in 0.1.0. Records are only read when its
+ * first record may have expired, so checking many logs costs little.
  *
  * If a leader's clock was ahead, records have timestamps in the future, and seem newer than they
  * are. So records are also deleted once this node has had them for the retention time.
  */
 import type { Clock } from "../../common/clock.js";
-import type { LogRow } from "../../storage/checkpoint/checkpoint.js";
+import type { LogTrim } from "../../machine/log-table.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 
-/** A log and the first offset to keep. */
-export type LogTrim = readonly [log: number, startOffset: number];
+/** The least that a log keeps; 0 keeps everything. */
+export interface Kept {
+  readonly log: number;
+  readonly retentionBytes: number;
+  readonly retentionMs: number;
+}
 
-/** Records may exceed their retention time by this share, so that many are trimmed together. */
-const delayShare = 1 / 100;
+/** Single records may exceed their retention time a little, so that many are trimmed together. */
+function lateMs(log: number, retentionMs: number): number {
+  return log === 0 ? retentionMs : retentionMs * 1.01;
+}
 
 export class LogTrims {
   readonly #logs: CommitLogs;
@@ -34,15 +40,14 @@ export class LogTrims {
   }
 
   /** The logs to trim now. The timestamps of a damaged log are ignored until it is repaired. */
-  async wanted(rows: Iterable<LogRow>): Promise<LogTrim[]> {
+  async wanted(rows: readonly Kept[]): Promise<LogTrim[]> {
     const trims: LogTrim[] = [];
     const seen = new Set<number>();
-    for (const row of [...rows]) {
+    for (const row of rows) {
       seen.add(row.log);
-      const { startOffset } = this.#logs.has(row.log)
-        ? this.#logs.stateOf(row.log)
-        : { startOffset: 0 };
       const byTimestamps = await this.#byTimestamps(row).catch(zeroIfDamaged);
+      if (!this.#logs.has(row.log)) continue;
+      const { startOffset } = this.#logs.stateOf(row.log);
       const wanted = Math.max(this.#byBytes(row), this.#byTimeHeld(row), byTimestamps);
       if (wanted > startOffset) trims.push([row.log, wanted]);
     }
@@ -52,8 +57,8 @@ export class LogTrims {
     return trims;
   }
 
-  #byBytes({ log, retentionBytes }: LogRow): number {
-    if (retentionBytes === 0 || !this.#logs.has(log)) return 0;
+  #byBytes({ log, retentionBytes }: Kept): number {
+    if (retentionBytes === 0) return 0;
     const { segments } = this.#logs.stateOf(log);
     let left = segments.reduce((sum, { bytes }) => sum + bytes, 0);
     let startOffset = 0;
@@ -65,23 +70,24 @@ export class LogTrims {
     return startOffset;
   }
 
-  #byTimeHeld({ log, retentionMs }: LogRow): number {
-    if (retentionMs === 0 || !this.#logs.has(log)) return 0;
-    const { startOffset, endOffset } = this.#logs.stateOf(log);
+  #byTimeHeld({ log, retentionMs }: Kept): number {
+    if (retentionMs === 0) return 0;
+    const { startOffset } = this.#logs.stateOf(log);
+    const endOffset = this.#cutAt(log, this.#logs.stateOf(log).endOffset);
     const nowMs = this.#clock.now();
     const earlier = this.#earlier.get(log);
     if (earlier === undefined || earlier.endOffset <= startOffset) {
       this.#earlier.set(log, { endOffset, atMs: nowMs });
       return 0;
     }
-    return nowMs - earlier.atMs >= retentionMs * (1 + delayShare) ? earlier.endOffset : 0;
+    return nowMs - earlier.atMs >= lateMs(log, retentionMs) ? earlier.endOffset : 0;
   }
 
-  async #byTimestamps({ log, retentionMs }: LogRow): Promise<number> {
+  async #byTimestamps({ log, retentionMs }: Kept): Promise<number> {
     const nowMs = this.#clock.wallNow();
     if (retentionMs === 0 || !this.#logs.has(log)) return 0;
     const { startOffset, endOffset } = this.#logs.stateOf(log);
-    const expiresMs = (this.#oldestMs.get(log) ?? -Infinity) + retentionMs * (1 + delayShare);
+    const expiresMs = (this.#oldestMs.get(log) ?? -Infinity) + lateMs(log, retentionMs);
     if (startOffset === endOffset || nowMs < expiresMs) return 0;
     const commitLog = this.#logs.at(log);
     const wanted = await commitLog.offsetAt(nowMs - retentionMs);
@@ -89,7 +95,14 @@ export class LogTrims {
     // If the log has to be trimmed, its first timestamp isn't noted. The trim may fail, and then
     // the next check must look again.
     if (wanted <= startOffset) this.#oldestMs.set(log, next?.timestampMs ?? nowMs);
-    return wanted;
+    return this.#cutAt(log, wanted);
+  }
+
+  /** The last place at or before an offset where a log may be cut. */
+  #cutAt(log: number, offset: number): number {
+    if (log !== 0) return offset;
+    const { segments } = this.#logs.stateOf(log);
+    return segments.findLast(({ baseOffset }) => baseOffset <= offset)?.baseOffset ?? 0;
   }
 }
 

@@ -90,9 +90,9 @@ export class SnapshotReceiving implements SnapshotPort {
    * a busy log could grow by a whole segment while the node fetches the newest one, and the node
    * would never catch up.
    */
-  async #beginActive(incoming: IncomingSegments, log: number | undefined): Promise<void> {
+  async #beginActive(incoming: IncomingSegments, log: number): Promise<void> {
     const { logs, signal } = this.#parts;
-    if (log !== undefined && !logs.has(log)) return;
+    if (!logs.has(log)) return;
     const active = logs.at(log).activeSegment();
     if (active === undefined || active.writtenBytes === 0) return;
     const { baseOffset, writtenBytes } = active;
@@ -180,9 +180,9 @@ export class SnapshotReceiving implements SnapshotPort {
     return this.#parts.logs.all().flatMap((log) => this.#ownSealedOf(log));
   }
 
-  #ownSealedOf(log: number | undefined): SegmentRef[] {
+  #ownSealedOf(log: number): SegmentRef[] {
     const { logs } = this.#parts;
-    if (log !== undefined && !logs.has(log)) return [];
+    if (!logs.has(log)) return [];
     const sealed = logs.stateOf(log).segments.slice(0, -1);
     return sealed.filter((ref) => !this.#doubted.has(segmentPath(ref)));
   }

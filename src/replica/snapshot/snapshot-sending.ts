@@ -100,7 +100,7 @@ export async function* sendSnapshot(
       const isEnd = position + data.length === ref.bytes;
       if (isEnd && isSentWhole && checksum !== ref.checksum) {
         // The receiver would notice the damage too, but this call starts the repair on this node.
-        if (log === undefined || logs.has(log)) await logs.at(log).findDamage(baseOffset);
+        if (logs.has(log)) await logs.at(log).findDamage(baseOffset);
         throw new ProglogError(
           "data-damaged",
           "A segment is damaged on this node. Ask another node.",

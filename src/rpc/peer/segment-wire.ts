@@ -11,13 +11,7 @@ import type {
   SegmentRequest,
   SegmentSource,
 } from "../../replica/repair/segment-exchange.js";
-import type { SegmentId } from "../../storage/commit-log/segment.js";
 import type { PeerTransport } from "./peer-transport.js";
-
-/** The id of a segment in a message, where the default log has the number 0. */
-export function segmentIdOf(log: number, baseOffset: bigint): SegmentId {
-  return log === 0 ? { baseOffset: Number(baseOffset) } : { log, baseOffset: Number(baseOffset) };
-}
 
 /** Answers a peer's request for a piece of a segment. @throws ProglogError */
 export type SegmentHandler = (request: ReadSegmentRequest) => Promise<ReadSegmentResponse>;
@@ -27,8 +21,13 @@ export function segmentHandler(
   read: (request: SegmentRequest) => Promise<SegmentAnswer>,
 ): SegmentHandler {
   return async ({ log, baseOffset, position, bytes, isActive }) => {
-    const id = segmentIdOf(log, baseOffset);
-    const request = { ...id, position: Number(position), bytes, isActive };
+    const request = {
+      log,
+      baseOffset: Number(baseOffset),
+      position: Number(position),
+      bytes,
+      isActive,
+    };
     const { ref, data } = await read(request);
     const checksum = crc32(data);
     if (ref === undefined) return { segment: undefined, endOffset: 0n, data, checksum };
@@ -44,7 +43,7 @@ export function segmentHandler(
 
 /** Returns a source that reads from peers over the transport. */
 export function segmentSource(transport: PeerTransport): SegmentSource {
-  return async (peer, { log = 0, baseOffset, position, bytes, isActive = false }, signal) => {
+  return async (peer, { log, baseOffset, position, bytes, isActive = false }, signal) => {
     const request = {
       group: 0,
       bytes,
@@ -64,7 +63,8 @@ export function segmentSource(transport: PeerTransport): SegmentSource {
     }
     if (segment === undefined) return { ref: undefined, data };
     const ref = {
-      ...segmentIdOf(segment.log, segment.baseOffset),
+      log: segment.log,
+      baseOffset: Number(segment.baseOffset),
       endOffset: Number(endOffset),
       bytes: Number(segment.bytes),
       checksum: segment.checksum,

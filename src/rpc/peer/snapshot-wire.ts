@@ -20,19 +20,13 @@ import type {
   SnapshotRequest,
   SnapshotSource,
 } from "../../replica/snapshot/snapshot-parts.js";
-import { checkpointTexts, decodeInSteps } from "../../replica/snapshot/snapshot-parts.js";
+import { CheckpointReader, checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { PeerTransport } from "./peer-transport.js";
-import { segmentIdOf } from "./segment-wire.js";
 import type { SnapshotHandler } from "./snapshot-stream.js";
 
 /** The largest piece of a checkpoint in one message. */
 const pieceBytesMax = 1024 * 1024;
-/**
- * The receiver accepts at most this many pieces of a checkpoint. This is enough for two million
- * segments.
- */
-const pieceCountMax = 256;
 
 /** Returns a handler that sends snapshots of the replica. */
 export function snapshotHandler(
@@ -55,32 +49,33 @@ export function snapshotSource(
   clock: Pick<Clock, "defer">,
 ): SnapshotSource {
   return async function* fetch(peer, request, signal) {
-    const held = request.held.map(({ log = 0, baseOffset, bytes, checksum }) => ({
+    const held = request.held.map(({ log, baseOffset, bytes, checksum }) => ({
       baseOffset: BigInt(baseOffset),
       bytes: BigInt(bytes),
       checksum,
       log,
     }));
     const message = { group: 0, indexMin: BigInt(request.indexMin), held };
-    let pieces: Buffer[] = [];
+    let reader: CheckpointReader | undefined;
     for await (const { part } of transport.fetchSnapshot(peer, message, signal)) {
       if (part?.$case === "checkpoint") {
-        pieces.push(part.value);
-        if (pieces.length > pieceCountMax) throw damaged();
+        reader ??= new CheckpointReader();
+        await inTurns(reader.add(part.value), clock);
         continue;
       }
-      if (pieces.length > 0) yield await checkpointOf(pieces, clock);
-      pieces = [];
+      if (reader) yield { kind: "checkpoint", checkpoint: await inTurns(reader.finish(), clock) };
+      reader = undefined;
       if (part === undefined) throw damaged();
       yield chunkOf(part.value);
     }
-    if (pieces.length > 0) yield await checkpointOf(pieces, clock);
+    if (reader) yield { kind: "checkpoint", checkpoint: await inTurns(reader.finish(), clock) };
   };
 }
 
 function requestOf(message: FetchSnapshotRequest): SnapshotRequest {
   const held = message.held.map(({ log, baseOffset, bytes, checksum }) => ({
-    ...segmentIdOf(log, baseOffset),
+    log,
+    baseOffset: Number(baseOffset),
     bytes: Number(bytes),
     checksum,
   }));
@@ -123,7 +118,7 @@ async function* partToWire(
     }
     return;
   }
-  const { log = 0, baseOffset, position, data } = part.chunk;
+  const { log, baseOffset, position, data } = part.chunk;
   const value = {
     baseOffset: BigInt(baseOffset),
     position: BigInt(position),
@@ -134,20 +129,20 @@ async function* partToWire(
   yield { part: { $case: "chunk", value } };
 }
 
-async function checkpointOf(
-  pieces: readonly Buffer[],
-  clock: Pick<Clock, "defer">,
-): Promise<SnapshotPart> {
-  const steps = decodeInSteps(Buffer.concat(pieces));
-  let step = steps.next();
-  for (; step.done !== true; step = steps.next()) await nextTurn(clock);
-  if (step.value === undefined) throw damaged();
-  return { kind: "checkpoint", checkpoint: step.value };
+/** Takes one step of reading a checkpoint in each turn of the event loop. */
+async function inTurns<T>(steps: Generator<undefined, T>, clock: Pick<Clock, "defer">): Promise<T> {
+  try {
+    let step = steps.next();
+    for (; step.done !== true; step = steps.next()) await nextTurn(clock);
+    return step.value;
+  } catch {
+    throw damaged();
+  }
 }
 
 function chunkOf({ log, baseOffset, position, data, checksum }: SegmentChunk): SnapshotPart {
   if (crc32(data) !== checksum) throw damaged();
-  const chunk = { ...segmentIdOf(log, baseOffset), position: Number(position), data };
+  const chunk = { log, baseOffset: Number(baseOffset), position: Number(position), data };
   return { kind: "chunk", chunk };
 }
 

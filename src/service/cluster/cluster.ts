@@ -116,7 +116,7 @@ export class Cluster implements ClusterService {
     const { replica, self } = this.#parts;
     const raft = replica.status();
     const { hasQuorum } = replica.contact();
-    const { startOffset, endOffset } = replica.commitLog;
+    const { startOffset, endOffset } = replica.logs.at(0);
     return {
       clusterId: this.#parts.clusterId(),
       node: { id: self.id, name: self.name },
@@ -267,8 +267,8 @@ export class Cluster implements ClusterService {
    */
   #refuseOld({ name, format = 1 }: Introduction): void {
     const { replica } = this.#parts;
-    if (format < replica.format) {
-      const needed = `disk format ${String(replica.format)}, which this cluster uses`;
+    if (format < replica.formats.needed) {
+      const needed = `disk format ${String(replica.formats.needed)}, which this cluster uses`;
       const detail = `Node ${name} runs a release without ${needed}. Upgrade it first.`;
       throw new ProglogError("unsafe-change", detail, { retryable: false });
     }

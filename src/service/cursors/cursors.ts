@@ -5,8 +5,6 @@
  * A holder that doesn't renew its claim loses it. The leader notes when it last heard from each
  * holder, but only in memory. To end a claim, the leader appends an entry. A new leader restarts
  * the timeout of each claim, so a change of leader alone never ends a claim.
- *
- * Changes that come in the same turn of the event loop share an entry.
  */
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
@@ -14,7 +12,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
 import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { CursorRow } from "../../storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import type { PeerCalls } from "../peer-calls.js";
@@ -41,15 +39,8 @@ export interface CursorsParts {
   readonly cursorsMax?: number | undefined;
 }
 
-interface Gathered {
-  readonly change: CursorChange;
-  readonly resolve: (answer: CursorAnswer) => void;
-  readonly reject: (error: unknown) => void;
-}
-
 export class Cursors implements CursorsService {
   readonly #parts: CursorsParts;
-  #gathered: Gathered[] = [];
   /**
    * By the number of a cursor: when its holder was last heard from, and the epoch of the claim.
    * Only the leader fills this map.
@@ -98,10 +89,7 @@ export class Cursors implements CursorsService {
   #describe(log: string, row: CursorRow): CursorDescription {
     const { logs } = this.#parts.replica;
     const { name, offset, epoch, holder, movedMs } = row;
-    const exists = row.log === 0 || logs.has(row.log);
-    const { endOffset } = exists
-      ? logs.stateOf(row.log === 0 ? undefined : row.log)
-      : { endOffset: offset };
+    const endOffset = logs.has(row.log) ? logs.stateOf(row.log).endOffset : offset;
     const lag = Math.max(0, endOffset - offset);
     const movedAt = new Date(movedMs).toISOString();
     return {
@@ -128,7 +116,7 @@ export class Cursors implements CursorsService {
       return peers.changeCursor(leader, request, signal);
     }
     await logs.catchUp();
-    await logs.formats.raise();
+    await replica.formats.raise();
     return this.#describe(request.log, await this.#change(request, signal));
   }
 
@@ -199,7 +187,7 @@ export class Cursors implements CursorsService {
     if (known === undefined && (reset ? row.offset === offset : row.offset >= offset)) return row;
     const { cursor } = row;
     if (reset) return this.#apply({ type: "set", cursor, offset, epoch });
-    if (from === undefined || this.#parts.replica.appliedFormat >= 3) {
+    if (from === undefined || this.#parts.replica.formats.applied >= 3) {
       return this.#apply({ type: "move", cursor, offset, epoch, from });
     }
     // Older members would ignore `from`, so the leader checks it alone.
@@ -209,9 +197,8 @@ export class Cursors implements CursorsService {
   }
 
   async #create(change: CursorChange & { readonly type: "create" }): Promise<CursorRow> {
-    const { logs, replica, cursorsMax = cursorCountMax } = this.#parts;
+    const { replica, cursorsMax = cursorCountMax } = this.#parts;
     checkName(change.name, "cursor");
-    logs.formats.requireLogs();
     const key = `${String(change.log)}/${change.name}`;
     const other = this.#creating.get(key);
     if (other === undefined && replica.cursors.size + this.#creating.size >= cursorsMax) {
@@ -296,23 +283,7 @@ export class Cursors implements CursorsService {
   }
 
   async #tryApply(change: CursorChange): Promise<CursorAnswer> {
-    return new Promise((resolve, reject) => {
-      this.#gathered.push({ change, resolve, reject });
-      if (this.#gathered.length === 1) this.#parts.clock.defer(() => void this.#propose());
-    });
-  }
-
-  async #propose(): Promise<void> {
-    const gathered = this.#gathered;
-    this.#gathered = [];
-    try {
-      const answers = await this.#parts.replica.changeCursors(gathered.map(({ change }) => change));
-      for (const [at, { resolve }] of gathered.entries()) {
-        resolve(present(answers[at], "each change has an answer"));
-      }
-    } catch (error) {
-      for (const { reject } of gathered) reject(error);
-    }
+    return this.#parts.replica.change("cursors", change);
   }
 
   #noteHeard({ cursor, epoch }: CursorRow): void {

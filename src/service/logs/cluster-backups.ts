@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
-import { decodeCheckpoint, encodeCheckpoint } from "../../replica/snapshot/snapshot-parts.js";
+import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
@@ -117,7 +117,7 @@ export interface ClusterCounts {
 
 /** Counts what a checkpoint holds. */
 export function countsOf(checkpoint: Checkpoint): ClusterCounts {
-  const { logs = [], cursors = [] } = checkpoint.named ?? {};
+  const { cursors, named: { logs = [] } = {} } = checkpoint;
   const states = [checkpoint, ...logs.map(({ state }) => state)];
   const count = states.reduce((sum, state) => sum + state.endOffset - state.startOffset, 0);
   return { logCount: states.length, cursorCount: cursors.length, count };

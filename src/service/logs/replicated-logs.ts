@@ -18,7 +18,6 @@ import type {
   LogsService,
   PutLog,
 } from "../api.js";
-import { Formats } from "./formats.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { confirmLead, leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
@@ -34,7 +33,6 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
 }
 
 export class ReplicatedLogs implements LogsService {
-  readonly formats: Formats;
   readonly #parts: ReplicatedLogsParts;
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
@@ -43,7 +41,6 @@ export class ReplicatedLogs implements LogsService {
   constructor(parts: ReplicatedLogsParts) {
     this.#parts = { guard: new KeyGuard(parts.replica, parts.clock), ...parts };
     this.#default = new ReplicatedLog(this.#parts);
-    this.formats = new Formats(parts.replica);
   }
 
   /** The records of the default log. */
@@ -52,14 +49,15 @@ export class ReplicatedLogs implements LogsService {
   }
 
   records(id: number, name?: string): LogService {
-    return id === 0 ? this.#default : new ReplicatedLog(this.#parts, id, name);
+    return new ReplicatedLog(this.#parts, id, name);
   }
 
   async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
     for (;;) {
       const { logTable } = this.#parts.replica;
-      const named = Array.from(logTable.rows(), ({ name }) => name);
-      const wanted = [defaultLogName, ...named]
+      const wanted = logTable
+        .all()
+        .flatMap((log) => logTable.nameOf(log) ?? [])
         .filter((name) => name.startsWith(prefix) && name > after)
         .sort((one, other) => (one < other ? -1 : 1));
       const page = wanted.slice(0, limit);
@@ -74,14 +72,11 @@ export class ReplicatedLogs implements LogsService {
   #describe(name: string): LogDescription | undefined {
     const { replica, retention } = this.#parts;
     const { logTable, logs } = replica;
-    const id = name === defaultLogName ? 0 : logTable.find(name);
+    const id = logTable.find(name);
     // While a snapshot is being installed, the table still has the earlier logs.
-    if (id === undefined || (id !== 0 && !logs.has(id))) return undefined;
-    const { retentionBytes, retentionMs, keys } = logTable.row(id) ?? {
-      ...retention,
-      ...logTable.defaultRetention,
-    };
-    const { segments, startOffset, endOffset } = logs.stateOf(id === 0 ? undefined : id);
+    if (id === undefined || !logs.has(id)) return undefined;
+    const { retentionBytes, retentionMs, keys } = { ...retention, ...logTable.settingsOf(id) };
+    const { segments, startOffset, endOffset } = logs.stateOf(id);
     const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
     const retained = { retentionBytes, retentionMs };
     const indexed = keys === true ? { keys } : {};
@@ -108,7 +103,7 @@ export class ReplicatedLogs implements LogsService {
     await this.catchUp();
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || this.#has(name, settings)) await this.confirmLead();
-    if (!this.#has(name, settings)) await this.formats.raise();
+    if (!this.#has(name, settings)) await replica.formats.raise();
     const isNew = this.#describe(name) === undefined && (await this.#create(name, settings));
     const log = this.#describe(name);
     if (log === undefined) {
@@ -118,7 +113,6 @@ export class ReplicatedLogs implements LogsService {
     // Even a new log may have different settings from the requested ones, because somebody else may
     // have created it at the same time.
     if (!this.#has(name, settings)) {
-      this.formats.requireLogs();
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
     }
     const changed = this.#describe(name);
@@ -131,8 +125,7 @@ export class ReplicatedLogs implements LogsService {
    */
   #has(name: string, { keys, ...retention }: LogSettings): boolean {
     const { logTable } = this.#parts.replica;
-    const stored =
-      name === defaultLogName ? logTable.defaultRetention : logTable.row(logTable.find(name) ?? 0);
+    const stored = logTable.settingsOf(logTable.find(name) ?? -1);
     if (stored === undefined || (keys !== undefined && keys !== (stored.keys ?? false)))
       return false;
     const { retentionBytes = stored.retentionBytes, retentionMs = stored.retentionMs } = retention;
@@ -147,7 +140,6 @@ export class ReplicatedLogs implements LogsService {
       await other;
       return false;
     }
-    this.formats.requireLogs();
     if (replica.logTable.size + this.#creating.size >= logsMax)
       return this.#createLast(name, settings);
     const creating = replica.changeLogs({ create: [{ name, ...retention, ...given(settings) }] });
@@ -185,7 +177,7 @@ export class ReplicatedLogs implements LogsService {
     if (!replica.isLeader) return peers.deleteLog(this.#leader(), name, wanted);
     await this.catchUp();
     const { id } = await this.find(name, wanted).catch(notApplied);
-    await this.formats.raise();
+    await replica.formats.raise();
     // The entry names the log by its id, so it can't delete a later log with the same name.
     return replica.changeLogs({ delete: [id] });
   }

@@ -28,8 +28,7 @@ import { proposeVoid } from "./outcome.js";
 import { waitFor, waitForCall } from "../waiting.js";
 
 export interface GuardedAppend {
-  /** Number of the log; undefined for the default log. */
-  readonly log: number | undefined;
+  readonly log: number;
   readonly records: Buffer;
   readonly producer: ProducerSequence | undefined;
   readonly ifUnchanged: readonly KeyCondition[] | undefined;
@@ -118,23 +117,23 @@ export class KeyGuard {
    *   wait for before deciding.
    */
   #decide(
-    log: number | undefined,
+    log: number,
     conditions: readonly (KeyCondition & { readonly rawKey: string })[],
   ): Blocker | ProglogError | undefined {
     const replica = this.#replica;
     if (!replica.isLeader) throw refusalError("not-leader");
-    if (log !== undefined && !replica.logs.has(log)) throw unknownLog("The log was deleted.");
+    if (!replica.logs.has(log)) throw unknownLog("The log was deleted.");
     // Without an index, other appends with these keys don't come through here.
     requireKeys(replica, log);
     const table = this.#table();
     const settings = settingsOf(replica, log);
-    if (this.#tracked.get(log ?? 0) !== settings) {
-      const tracking = this.#tracking.get(log ?? 0) ?? this.#track(log, settings);
-      this.#tracking.set(log ?? 0, tracking);
+    if (this.#tracked.get(log) !== settings) {
+      const tracking = this.#tracking.get(log) ?? this.#track(log, settings);
+      this.#tracking.set(log, tracking);
       return tracking;
     }
-    const index = replica.keys.find(log ?? 0);
-    if (index === undefined) return replica.keys.open(log ?? 0);
+    const index = replica.keys.find(log);
+    if (index === undefined) return replica.keys.open(log);
     if (index.to < replica.logs.at(log).endOffset) return index.follow();
     const unknown: string[] = [];
     for (const { rawKey, key, lastOffset } of conditions) {
@@ -181,12 +180,12 @@ export class KeyGuard {
    *
    * @throws ProglogError if that append fails.
    */
-  async #track(log: number | undefined, settings: Settings | undefined): Promise<void> {
+  async #track(log: number, settings: Settings | undefined): Promise<void> {
     const tracked = this.#tracked;
     const result = await proposeVoid(this.#replica, { log }, trackMs);
-    this.#tracking.delete(log ?? 0);
+    this.#tracking.delete(log);
     if (result instanceof ProglogError) throw result;
-    if (settings !== undefined) tracked.set(log ?? 0, settings);
+    if (settings !== undefined) tracked.set(log, settings);
   }
 
   #table(): Map<string, Underway> {
@@ -268,8 +267,8 @@ async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<vo
   }
 }
 
-function nameOf(log: number | undefined, rawKey: string): string {
-  return `${String(log ?? 0)}/${rawKey}`;
+function nameOf(log: number, rawKey: string): string {
+  return `${String(log)}/${rawKey}`;
 }
 
 function keyChanged(key: string, lastOffset: number | null): ProglogError {
@@ -282,7 +281,7 @@ function keyChanged(key: string, lastOffset: number | null): ProglogError {
 }
 
 /** @throws ProglogError `keys-not-kept` */
-export function requireKeys(replica: Replica, log: number | undefined): void {
+export function requireKeys(replica: Replica, log: number): void {
   if (!keepsKeys(replica, log)) throw keysNotKept();
 }
 
@@ -291,13 +290,13 @@ export function keysNotKept(): ProglogError {
   return new ProglogError("keys-not-kept", detail);
 }
 
-export function keepsKeys(replica: Replica, log: number | undefined): boolean {
+export function keepsKeys(replica: Replica, log: number): boolean {
   return settingsOf(replica, log)?.keys === true;
 }
 
 /** The log's settings. A change makes a new object, so it's enough to compare the objects. */
-function settingsOf({ logTable }: Replica, log: number | undefined): Settings | undefined {
-  return log === undefined ? logTable.defaultRetention : logTable.row(log);
+function settingsOf({ logTable }: Replica, log: number): Settings | undefined {
+  return logTable.settingsOf(log);
 }
 
 /** @throws ProglogError `invalid-request` */

@@ -22,7 +22,7 @@ const noRecords = Buffer.alloc(0);
 export function knownOutcome(
   replica: Replica,
   producer: ProducerSequence,
-  log: number | undefined,
+  log: number,
 ): AppendOutcome | undefined {
   return outcomeOf(replica.settlementOf(producer, log));
 }
@@ -35,7 +35,7 @@ export function knownOutcome(
 export async function decidedOutcome(
   replica: Replica,
   producer: ProducerSequence,
-  { timeoutMs, log }: { readonly timeoutMs: number; readonly log: number | undefined },
+  { timeoutMs, log }: { readonly timeoutMs: number; readonly log: number },
 ): Promise<AppendOutcome> {
   // If many appends are unapplied, the append in question may be one of them. It could then be
   // applied and forgotten before the void append is applied. So everything that is already in the
@@ -69,7 +69,7 @@ export async function decidedOutcome(
 /** Proposes a void append. Once it is applied, everything that came before it is applied, too. */
 export async function proposeVoid(
   replica: Replica,
-  taking: { readonly producer?: ProducerSequence; readonly log: number | undefined },
+  taking: { readonly producer?: ProducerSequence; readonly log: number },
   timeoutMs: number,
 ): Promise<Appended | ProglogError> {
   return new Promise((resolve) => {

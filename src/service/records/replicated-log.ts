@@ -1,5 +1,5 @@
 /**
- * A log as clients use it, on top of this node's replica: the default log, or a named one.
+ * A log as clients use it, on top of this node's replica.
  *
  * A record that this node has (a hit) is returned at once, because committed records never change.
  * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
@@ -13,7 +13,6 @@ import { countRecords, decodeBatch, decodeRecord } from "../../common/record.js"
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { repeatAnswer } from "../../replica/proposals.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
-import { defaultLogName } from "../../machine/log-table.js";
 import { cursorError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { Span } from "../../observability/tracing.js";
@@ -85,8 +84,7 @@ export interface ReplicatedLogParts {
 }
 
 export class ReplicatedLog implements LogService {
-  /** Number of the log; undefined for the default log. */
-  readonly #log: number | undefined;
+  readonly #log: number;
   /** The name by which the caller knows the log, if the caller has said so. */
   readonly #meantName: string | undefined;
   readonly #replica: Replica;
@@ -98,7 +96,7 @@ export class ReplicatedLog implements LogService {
   readonly #onDamage: (error: DamageError) => void;
   readonly #onAppend: (seconds: number, outcome: string, count: number) => void;
 
-  constructor(parts: ReplicatedLogParts, log?: number, name?: string) {
+  constructor(parts: ReplicatedLogParts, log = 0, name?: string) {
     this.#log = log;
     this.#meantName = name;
     this.#replica = parts.replica;
@@ -198,19 +196,19 @@ export class ReplicatedLog implements LogService {
 
   /** The producer as an entry can hold it. Members of older releases don't know `since`. */
   #storable(producer: ProducerSequence | undefined): ProducerSequence | undefined {
-    if (producer?.since === undefined || this.#replica.appliedFormat >= 3) return producer;
+    if (producer?.since === undefined || this.#replica.formats.applied >= 3) return producer;
     return { id: producer.id, sequence: producer.sequence };
   }
 
-  /** The name of a named log, if this node knows it. */
+  /** The name of the log, if this node knows it. */
   get #name(): string | undefined {
-    return this.#log === undefined ? undefined : this.#replica.logTable.row(this.#log)?.name;
+    return this.#replica.logTable.nameOf(this.#log);
   }
 
   /** undefined if this node doesn't know the cursor. */
   #stepOf({ log, name, id, from, to, epoch = 0 }: CursorMove): CursorStep | undefined {
     const { logTable, cursors } = this.#replica;
-    const row = cursors.find(log === defaultLogName ? 0 : (logTable.find(log) ?? -1), name);
+    const row = cursors.find(logTable.find(log) ?? -1, name);
     const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
     return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
   }
@@ -343,7 +341,7 @@ export class ReplicatedLog implements LogService {
 
   /** True if the log was deleted, or isn't here yet. */
   get #isGone(): boolean {
-    return this.#log !== undefined && (!this.#replica.logs.has(this.#log) || this.#isOther);
+    return !this.#replica.logs.has(this.#log) || this.#isOther;
   }
 
   /** True if the caller has the number from another cluster, in which it meant another log. */
@@ -574,7 +572,7 @@ export class ReplicatedLog implements LogService {
 
   async #openIndex(): Promise<KeyIndex> {
     try {
-      return await this.#replica.keys.open(this.#log ?? 0);
+      return await this.#replica.keys.open(this.#log);
     } catch (error) {
       // When the index is opened, it's compared with the log, whose records may be damaged.
       throw this.#reported(error, "The log");

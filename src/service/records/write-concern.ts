@@ -57,7 +57,6 @@ export function exceedsMembers(replica: Replica, { writeConcern }: AppendRequest
 /**
  * How many copies the leader has to wait for.
  *
- * @param log Number of the log; undefined for the default log.
  * @throws ProglogError write-concern-unsatisfiable, overloaded; write-concern-timeout if the append
  *   repeats one that is in the log, and the cluster now has fewer members than the requested
  *   copies.
@@ -65,7 +64,7 @@ export function exceedsMembers(replica: Replica, { writeConcern }: AppendRequest
 export function copiesOf(
   replica: Replica,
   { writeConcern = "majority", producer }: Pick<AppendRequest, "writeConcern" | "producer">,
-  log: number | undefined,
+  log: number,
 ): Copies {
   if (writeConcern === "majority") return "majority";
   const { voters, learners } = replica.status().configuration;

@@ -6,6 +6,8 @@
  * previous checkpoint. The node checks this when it starts.
  */
 import type { SegmentRef } from "../commit-log/segment.js";
+import type { Rows } from "./rows.js";
+import { noRows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
 export const formatVersionMax = 3;
@@ -37,24 +39,7 @@ export interface LogState {
   readonly endOffset: number;
 }
 
-/** A cursor (machine/cursor-table.ts). Never changed in place. */
-export interface CursorRow {
-  /** Its number, which is never used again. */
-  readonly cursor: number;
-  /** Number of the log; 0 is the default log. */
-  readonly log: number;
-  readonly name: string;
-  /** The next offset to read. */
-  readonly offset: number;
-  /** Rises with each claim and release. */
-  readonly epoch: number;
-  /** Who has claimed the cursor; empty if nobody has. */
-  readonly holder: string;
-  /** When the cursor was last moved. */
-  readonly movedMs: number;
-}
-
-/** Everything about named logs and cursors. */
+/** The named logs, and the counters that format 2 adds. */
 export interface NamedLogs {
   /** The number that the next log gets. */
   readonly nextLog: number;
@@ -65,42 +50,6 @@ export interface NamedLogs {
   readonly logs: readonly { readonly row: LogRow; readonly state: LogState }[];
   /** The number that the next cursor gets. */
   readonly nextCursor: number;
-  /** By rising number. */
-  readonly cursors: readonly CursorRow[];
-}
-
-/** What the state machine remembers about a producer (machine/producers.ts). */
-export interface ProducerRow {
-  readonly id: string;
-  /**
-   * Position of the producer's newest append among the records of all logs. Missing if there was
-   * only the default log, in which case the position equals the offset.
-   */
-  readonly position?: number | undefined;
-  /** Oldest first. */
-  readonly appends: readonly {
-    readonly sequence: number;
-    readonly offset: number;
-    readonly count: number;
-    readonly timestampMs: number;
-  }[];
-}
-
-/** The position of a producer's newest append among the records of all logs. */
-export function positionOf({ position, appends }: ProducerRow): number {
-  return position ?? appends.at(-1)?.offset ?? 0;
-}
-
-/**
- * Orders producers by the position of their newest append. An append without records (a void
- * append, machine/producers.ts) has the position at which the previous append ended. So several
- * producers can have the same position. Such producers are ordered by id, so that the order is the
- * same on every node.
- */
-export function compareProducers(one: ProducerRow, other: ProducerRow): number {
-  const apart = positionOf(one) - positionOf(other);
-  if (apart !== 0) return apart;
-  return one.id < other.id ? -1 : Number(one.id > other.id);
 }
 
 /** What format 3 adds to the state. */
@@ -111,7 +60,7 @@ export interface Floors {
   readonly position: number;
 }
 
-export interface Checkpoint {
+export interface Checkpoint extends Rows {
   /** The last entry that was applied. */
   readonly appliedIndex: number;
   readonly appliedTerm: number;
@@ -142,8 +91,6 @@ export interface Checkpoint {
    * checkpoint that is sent to a peer doesn't have this field.
    */
   readonly raftFile?: number | undefined;
-  /** In any order, because the state machine sorts them. A row is never changed in place. */
-  readonly producers: readonly ProducerRow[];
   /** Oldest first. The last one is active, so its file may be longer than `bytes`. */
   readonly segments: readonly SegmentRef[];
   /** Missing until the first change of logs or cursors, or of the default log's settings. */
@@ -174,17 +121,22 @@ export const emptyCheckpoint: Checkpoint = Object.freeze({
   timestampMs: 0,
   segmentBytes: 0,
   clusterId: "",
-  producers: [],
+  ...noRows,
   segments: [],
 });
 
 /** A stored checkpoint. Old versions, which couldn't trim, stored no `startOffset`. */
 export type StoredCheckpoint = Omit<Checkpoint, "startOffset"> & { readonly startOffset?: number };
 
-/** Adds a missing `startOffset`: such a log starts with its first segment. */
-export function withStart(stored: StoredCheckpoint): Checkpoint {
+/** Adds what isn't stored. A log without `startOffset` starts with its first segment. */
+export function fromStored(stored: StoredCheckpoint): Checkpoint {
   const startOffset = stored.startOffset ?? stored.segments[0]?.baseOffset ?? 0;
-  return { ...stored, startOffset };
+  return { ...stored, startOffset, segments: stored.segments.map((ref) => ({ ...ref, log: 0 })) };
+}
+
+/** A segment of the default log is stored without the number of its log. */
+export function storedRef({ log, ...ref }: SegmentRef): object {
+  return log === 0 ? ref : { log, ...ref };
 }
 
 export interface CheckpointStore {

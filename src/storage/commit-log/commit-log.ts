@@ -41,8 +41,7 @@ import { WriteBehind, WriteLoad } from "./write-behind.js";
 import type { WriteBehindOptions } from "./write-behind.js";
 
 export interface CommitLogOptions extends WriteBehindOptions {
-  /** Number of a named log; undefined for the default log. */
-  readonly log?: number | undefined;
+  readonly log: number;
   readonly tailCacheBytes: number;
   /** If more than this many bytes are unwritten, `isBehind` tells the state machine to wait. */
   readonly unwrittenBytesMax: number;
@@ -53,7 +52,8 @@ export interface CommitLogOptions extends WriteBehindOptions {
 }
 
 export const commitLogDefaults: Omit<CommitLogOptions, "tailCacheBytes"> = Object.freeze({
-  directory: logDirectory(undefined),
+  log: 0,
+  directory: logDirectory(0),
   writeBytesMax: 1024 * 1024,
   writeBytesMin: 256 * 1024,
   writeDelayMs: 10,
@@ -300,10 +300,11 @@ export class CommitLog {
         key: offset,
         term,
         fileId: segment.baseOffset,
-        barrier: append.position ?? 0,
+        // Frames of the default log have no position, so that they stay as they were in 0.1.0.
+        barrier: this.#options.log === 0 ? 0 : (append.position ?? 0),
         timestampMs,
         count,
-        log: this.#options.log ?? 0,
+        log: this.#options.log,
       },
       append.recordsCrc,
     );
@@ -346,7 +347,7 @@ export class CommitLog {
     }
     await this.#settleBefore(segment);
     const { directory, log } = this.#options;
-    if (log !== undefined && !this.#hasDirectory) {
+    if (log !== 0 && !this.#hasDirectory) {
       await this.#disk.makeDirectory(directory);
       this.#shares.hasNewDirectories = true;
       this.#hasDirectory = true;
@@ -429,7 +430,7 @@ export class CommitLog {
     this.#startOffset = Math.max(this.#startOffset, Math.min(startOffset, this.#endOffset));
     this.#state = undefined;
     const kept = this.#segments.findIndex((segment) => segment.endOffset > this.#startOffset);
-    const all = this.#segments.length - (this.#options.log === undefined ? 1 : 0);
+    const all = this.#segments.length - (this.#options.log === 0 ? 1 : 0);
     const count = kept >= 0 ? kept : all;
     if (count <= 0) return;
     // The next append starts a new segment.
@@ -519,7 +520,7 @@ export class CommitLog {
 
   /** Counts a file that a read opens. There may be too many named logs to keep each one's open. */
   #use(segment: Segment): void {
-    if (segment.isSealed || this.#options.log === undefined) {
+    if (segment.isSealed || this.#options.log === 0) {
       this.#open.use(segment);
       return;
     }
@@ -633,7 +634,7 @@ export class CommitLog {
   async replaceSegment(ref: SegmentRef, write: SegmentWriter): Promise<void> {
     // Syncs a segment that isn't durable yet, so that no later sync goes to the replaced file.
     if (this.#segmentAt(ref.baseOffset)?.isAtRest !== true) await this.sync();
-    if (this.#options.log !== undefined) await this.#restoreDirectory();
+    if (this.#options.log !== 0) await this.#restoreDirectory();
     const segment = this.#segmentAt(ref.baseOffset);
     const canReplace = !this.#isClosed && !this.#writes.hasFailed && !this.#isInstalling;
     if (this.isTrimmed(ref.baseOffset)) throw segmentTrimmed();

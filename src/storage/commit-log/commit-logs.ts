@@ -1,5 +1,6 @@
 /**
- * All commit logs of a node: the default log, and one for each named log.
+ * All commit logs of a node, by number. The default log is log 0. Its files are as in disk format
+ * 1, so it has another directory, never rests, and writes by itself. Callers see no difference.
  *
  * A named log has a directory of its own. Most logs are unused most of the time: they "rest". A
  * resting log has no open file and no object of its own, only the state from which it continues
@@ -67,7 +68,7 @@ export class CommitLogs {
   #onDamage: DamageListener = () => undefined;
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
   #damaged: [SegmentId, DamageError][] = [];
-  #onRecords: ((log: number | undefined, batch: RecordBatch) => void) | undefined;
+  #onRecords: ((log: number, batch: RecordBatch) => void) | undefined;
   #syncing: Promise<void> | undefined;
   /**
    * True if there may be leftover files that no log needs: after a start, and after a snapshot has
@@ -100,7 +101,7 @@ export class CommitLogs {
     const refs = (named?.logs ?? []).map((log) => log.state.segments);
     await checkAtStart(disk, refs, (ref, error) => {
       if (!options.isRepairable || !isRepairable(error)) throw error;
-      damaged.push([{ log: ref.log, baseOffset: ref.baseOffset }, error]);
+      damaged.push([ref, error]);
     });
     const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
     const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares);
@@ -149,32 +150,29 @@ export class CommitLogs {
     }
   }
 
-  /** Numbers of the named logs. */
-  numbers(): number[] {
-    return [...this.#resting.keys(), ...this.#awake.keys()].sort((one, other) => one - other);
-  }
-
-  /** All logs: undefined for the default log, then the numbers of the others. */
-  all(): (number | undefined)[] {
-    return [undefined, ...this.numbers()];
+  /** The numbers of all logs, rising. */
+  all(): number[] {
+    return [0, ...this.#resting.keys(), ...this.#awake.keys()].sort((one, other) => one - other);
   }
 
   has(log: number): boolean {
-    return this.#awake.has(log) || this.#resting.has(log);
+    return log === 0 || this.#awake.has(log) || this.#resting.has(log);
   }
 
-  /** The log with this number; undefined means the default log. The log must exist. */
-  at(log: number | undefined): CommitLog {
-    if (log === undefined) return this.default;
+  /** The log with this number, which must exist. */
+  at(log: number): CommitLog {
+    if (log === 0) return this.default;
     this.#used.add(log);
     return this.#awake.get(log) ?? this.#wake(log);
   }
 
   /** A log's segments, and its start and end offsets. Doesn't wake the log. */
-  stateOf(log: number | undefined): LogState {
-    if (log === undefined) return this.default.state();
-    const state = this.#awake.get(log)?.state() ?? this.#resting.get(log);
-    return present(state, "the log exists");
+  stateOf(log: number): LogState {
+    return present(this.#ifAwake(log)?.state() ?? this.#resting.get(log), "the log exists");
+  }
+
+  #ifAwake(log: number): CommitLog | undefined {
+    return log === 0 ? this.default : this.#awake.get(log);
   }
 
   #wake(log: number): CommitLog {
@@ -246,17 +244,18 @@ export class CommitLogs {
   }
 
   /** Sets the function that is called with all records that are appended to any log. */
-  onRecords(listener: (log: number | undefined, batch: RecordBatch) => void): void {
+  onRecords(listener: (log: number, batch: RecordBatch) => void): void {
     this.#onRecords = listener;
   }
 
   /** Called with the records of each append, after they were added. */
-  recorded(log: number | undefined, batch: RecordBatch): void {
+  recorded(log: number, batch: RecordBatch): void {
     this.#onRecords?.(log, batch);
   }
 
-  /** Called after each append to a named log. Writes all named logs once enough data is waiting. */
+  /** Called after each append. Writes all named logs once enough data is waiting. */
   appended(log: number): void {
+    if (log === 0) return;
     this.#unsynced.add(log);
     this.#writeLoad();
   }
@@ -314,7 +313,7 @@ export class CommitLogs {
   }
 
   /** Writes what a log has in memory to its files. */
-  async write(log: number | undefined): Promise<void> {
+  async write(log: number): Promise<void> {
     const commitLog = this.at(log);
     if (this.#awake.size <= openLogsMax) {
       await commitLog.write();
@@ -325,10 +324,10 @@ export class CommitLogs {
   }
 
   /** Drops the records of a log below an offset. */
-  trim(log: number | undefined, startOffset: number): void {
+  trim(log: number, startOffset: number): void {
     const commitLog = this.at(log);
     commitLog.trim(startOffset);
-    if (log !== undefined && commitLog.hasTrimmed) this.#trimmed.add(log);
+    if (log !== 0 && commitLog.hasTrimmed) this.#trimmed.add(log);
   }
 
   /** True if so much is waiting to be written that no more entries should be applied. */
@@ -441,8 +440,7 @@ export class CommitLogs {
 
   /** Reads bytes of a segment as they are in its file, even if its log was deleted just now. */
   async readRaw({ log, baseOffset }: SegmentId, position: number, bytes: number): Promise<Buffer> {
-    const deleted = log === undefined ? undefined : this.#deleted.get(log);
-    return (deleted ?? this.at(log)).readRaw(baseOffset, position, bytes);
+    return (this.#deleted.get(log) ?? this.at(log)).readRaw(baseOffset, position, bytes);
   }
 
   /**
@@ -480,7 +478,7 @@ export class CommitLogs {
   onDamage(listener: DamageListener): void {
     this.#onDamage = listener;
     this.default.onDamage((baseOffset, damage) => {
-      listener({ baseOffset }, damage);
+      listener({ log: 0, baseOffset }, damage);
     });
     for (const [segment, damage] of this.#damaged.splice(0)) listener(segment, damage);
   }
@@ -491,21 +489,17 @@ export class CommitLogs {
    *
    * @throws DiskError; what `pace` throws.
    */
-  async checkNewest(
-    log: number | undefined,
-    pace: (bytes: number) => Promise<void>,
-  ): Promise<void> {
+  async checkNewest(log: number, pace: (bytes: number) => Promise<void>): Promise<void> {
     const ref = this.stateOf(log).segments.at(-1);
     if (ref === undefined) return;
-    const awake = log === undefined ? this.default : this.#awake.get(log);
-    const writtenBytes = awake?.activeSegment()?.writtenBytes ?? ref.bytes;
+    const writtenBytes = this.#ifAwake(log)?.activeSegment()?.writtenBytes ?? ref.bytes;
     try {
       await checkFrames(this.#ports.disk, ref, { writtenBytes, pace });
     } catch (error) {
       if (!(error instanceof DamageError)) throw error;
       // The segment may have been trimmed in the meantime, or its log deleted.
       const { baseOffset } = ref;
-      const segments = log === undefined || this.has(log) ? this.stateOf(log).segments : [];
+      const segments = this.has(log) ? this.stateOf(log).segments : [];
       const isHeld = segments.some((held) => held.baseOffset === baseOffset);
       if (isHeld && !this.#isClosed) this.#onDamage({ log, baseOffset }, error);
     }
@@ -521,10 +515,8 @@ export class CommitLogs {
     fetched: ReadonlySet<string>,
   ): Promise<void> {
     const { disk } = this.#ports;
-    const own = new Set(segments.map(({ baseOffset }) => baseOffset));
-    const fetchedOwn = new Set(
-      [...own].filter((baseOffset) => fetched.has(incomingName({ baseOffset }))),
-    );
+    const own = segments.filter((ref) => fetched.has(incomingName(ref)));
+    const fetchedOwn = new Set(own.map(({ baseOffset }) => baseOffset));
     await this.default.install({ segments, startOffset, endOffset }, incoming, fetchedOwn);
     for (const awake of this.#awake.values()) await awake.retire();
     this.#awake.clear();

@@ -25,8 +25,7 @@ import { SparseIndex } from "./sparse-index.js";
 
 /** Identifies a segment among those of all logs. */
 export interface SegmentId {
-  /** Number of its log; undefined for the default log. */
-  readonly log?: number | undefined;
+  readonly log: number;
   readonly baseOffset: number;
 }
 
@@ -67,30 +66,29 @@ export function filesOf({ baseOffset }: Pick<SegmentId, "baseOffset">): string[]
 /** Where a log keeps its segments. */
 export interface SegmentPlace {
   readonly directory: string;
-  /** Number of the log; undefined for the default log. */
-  readonly log?: number | undefined;
+  readonly log: number;
 }
 
 /** The directory of the named logs' directories. */
 export const namedDirectory = "logs";
 
 /** Directory of a log's segments: `logs/0000000007` for log 7. */
-export function logDirectory(log: number | undefined): string {
-  return log === undefined ? "log" : `${namedDirectory}/${String(log).padStart(10, "0")}`;
+export function logDirectory(log: number): string {
+  return log === 0 ? "log" : `${namedDirectory}/${String(log).padStart(10, "0")}`;
 }
 
 /** File name of a segment that is being received from another node. */
 export function incomingName({ log, baseOffset }: SegmentId): string {
   const name = storeName(baseOffset);
-  return log === undefined ? name : `${String(log).padStart(10, "0")}-${name}`;
+  return log === 0 ? name : `${String(log).padStart(10, "0")}-${name}`;
 }
 
 /** The segment that a name from `incomingName` stands for, or undefined for any other name. */
 export function incomingSegment(name: string): SegmentId | undefined {
   const match = /^(?:(\d{10})-)?(\d{20})\.log$/.exec(name);
   if (match === null) return undefined;
-  const [, log, baseOffset] = match;
-  return { ...(log === undefined ? {} : { log: Number(log) }), baseOffset: Number(baseOffset) };
+  const [, log = 0, baseOffset] = match;
+  return { log: Number(log), baseOffset: Number(baseOffset) };
 }
 
 /** Path of a segment's store in the data directory. */
@@ -100,7 +98,7 @@ export function segmentPath({ log, baseOffset }: SegmentId): string {
 
 /** A segment's name in log events. It contains the directory only if the log is a named one. */
 export function segmentName(id: SegmentId): string {
-  return id.log === undefined ? storeName(id.baseOffset) : segmentPath(id);
+  return id.log === 0 ? storeName(id.baseOffset) : segmentPath(id);
 }
 
 /** The base offset in a store's name, or undefined for any other name. */
@@ -163,9 +161,7 @@ export class Segment {
 
   get ref(): SegmentRef {
     const { baseOffset, endOffset, bytes, checksum } = this;
-    const { log } = this.#place;
-    const ref = { baseOffset, endOffset, bytes, checksum };
-    return log === undefined ? ref : { log, ...ref };
+    return { log: this.#place.log, baseOffset, endOffset, bytes, checksum };
   }
 
   /** The store, if it is open. */
@@ -429,7 +425,7 @@ export class Segment {
 }
 
 /** True if this is the header of a records frame in this segment. */
-export function isFrameOf({ log = 0, baseOffset }: SegmentId, header: FrameHeader): boolean {
+export function isFrameOf({ log, baseOffset }: SegmentId, header: FrameHeader): boolean {
   const isOurs = header.fileId === baseOffset && header.log === log;
   return isOurs && header.kind === frameKinds.records;
 }

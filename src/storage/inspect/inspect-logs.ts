@@ -27,7 +27,7 @@ export async function inspectLogs(
   report: Report,
   checkpoint: Checkpoint = emptyCheckpoint,
 ): Promise<void> {
-  await inspectLog(disk, report, undefined, checkpoint);
+  await inspectLog(disk, report, 0, checkpoint);
   const named = checkpoint.named?.logs ?? [];
   for (const { row, state } of named) {
     const { startOffset, endOffset } = state;
@@ -46,7 +46,7 @@ export async function inspectLogs(
 async function inspectLog(
   disk: Disk,
   report: Report,
-  log: number | undefined,
+  log: number,
   { segments, startOffset }: LogState,
 ): Promise<void> {
   const directory = logDirectory(log);

@@ -104,7 +104,7 @@ async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint
       `${String(segments.length)} segments, ` +
       `segment size ${String(segmentBytes)}, cluster ${clusterId === "" ? "none yet" : clusterId}`,
   );
-  const { logs = [], cursors = [] } = loaded.named ?? {};
+  const { cursors, named: { logs = [] } = {} } = loaded;
   report.say(
     `checkpoint: ${String(logs.length)} named logs, ` +
       `${String(allSegments(loaded).length)} segments in all logs, ` +

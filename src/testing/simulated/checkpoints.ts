@@ -7,7 +7,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { decodeCheckpoint, encodeCheckpoint } from "../../replica/snapshot/snapshot-parts.js";
+import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";

@@ -8,7 +8,8 @@
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
-import type { Checkpoint, CursorRow } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
 import type { Simulation } from "../../../src/testing/simulation.js";
 
@@ -170,7 +171,7 @@ export class Ledger {
       log.records[offset] = record;
       this.byValue.set(record.value, [...(this.byValue.get(record.value) ?? []), record]);
     }
-    this.#noteCursors(state.named?.cursors ?? [], moment);
+    this.#noteCursors(state.cursors, moment);
   }
 
   #logOf(id: number): TrueLog {

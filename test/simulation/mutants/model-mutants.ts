@@ -74,8 +74,8 @@ export const modelMutants: readonly Mutant[] = [
     name: "all-members-asked-for-each-log",
     rule: "R-L1",
     why: "after a restart with one node down, nobody can create a log or a cursor",
-    file: "src/service/logs/formats.ts",
-    find: "if (replica.format >= formatWithLogs) return;",
+    file: "src/replica/formats.ts",
+    find: "if ((format === formatWithLogs ? this.needed : this.applied) >= format) return;",
     replace: "",
   },
   {

@@ -10,11 +10,9 @@ export const retentionMutants: readonly Mutant[] = [
     why: "one node still serves records that another has trimmed, and their checkpoints differ",
     file: "src/replica/retention/retention.ts",
     find:
-      "      if (startOffset !== undefined && isCurrent) {\n" +
-      "        await replica.trim(startOffset);\n",
-    replace:
-      "      if (startOffset !== undefined) {\n" +
-      "        this.#parts.commitLog.trim(startOffset);\n",
+      "    if (trim.length === 0 || !replica.isLeader || !replica.isLogTableSettled) return;\n" +
+      "    await replica.trim(trim);\n",
+    replace: "    for (const [log, startOffset] of trim) replica.logs.trim(log, startOffset);\n",
     also: [
       {
         file: "src/replica/retention/retention.ts",
@@ -28,8 +26,8 @@ export const retentionMutants: readonly Mutant[] = [
     rule: "R-S9",
     why: "a deposed leader has dropped records that all others keep",
     file: "src/replica/replica.ts",
-    find: "    await this.#command(encodeTrim(",
-    replace: "    this.commitLog.trim(startOffset);\n    await this.#command(encodeTrim(",
+    find: "    // A cluster that has only the default log",
+    replace: "    for (const [one, offset] of trim) this.logs.trim(one, offset);\n    //",
   },
   {
     name: "trimmed-bytes-gone-before-the-checkpoint",
@@ -38,7 +36,7 @@ export const retentionMutants: readonly Mutant[] = [
     file: "src/replica/checkpointer.ts",
     find: "    await checkpoints.save({ ...checkpoint, raftFile });\n",
     replace:
-      "    await commitLog.removeTrimmed(checkpoint.startOffset);\n" +
+      "    await logs.removeTrimmed(checkpoint);\n" +
       "    await checkpoints.save({ ...checkpoint, raftFile });\n",
   },
   {

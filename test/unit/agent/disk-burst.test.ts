@@ -66,7 +66,7 @@ class Scene {
 
   append(): void {
     const { replica } = present(this.#node.life, "it runs").core;
-    replica.propose({ records, count: 1 }, 3000, (done) => {
+    replica.propose({ log: 0, records, count: 1 }, 3000, (done) => {
       const answer = done instanceof Error ? done.code : "applied";
       this.answers.set(answer, (this.answers.get(answer) ?? 0) + 1);
     });

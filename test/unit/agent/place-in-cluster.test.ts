@@ -242,7 +242,7 @@ test("a member that is asked to leave while it has no leader leaves once there i
   await world.pass(1000);
   // The third node lacks an entry that the others have, so it can't become the leader.
   third.crash("kill");
-  void coreOf(first).replica.trim(0);
+  void coreOf(first).replica.trim([[0, 0]]);
   await world.pass(500);
   for (const node of [first, second]) node.crash("kill");
   third.start();

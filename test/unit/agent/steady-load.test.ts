@@ -63,7 +63,7 @@ class World {
 
 function append(node: SimulatedNode, bytes: number): void {
   const records = encodeRecords([{ value: Buffer.alloc(bytes, 120) }]);
-  replicaOf(node).propose({ records, count: 1 }, 3000, () => undefined);
+  replicaOf(node).propose({ log: 0, records, count: 1 }, 3000, () => undefined);
 }
 
 function replicaOf({ life }: SimulatedNode) {

@@ -99,7 +99,7 @@ test("a cursor's number is never used again, and a deleted log loses its cursors
   const create = (log: number, name: string) =>
     table.apply({ type: "create", log, name, offset: 3 }, 1).row?.cursor;
   expect([create(0, "a"), create(1, "a"), create(1, "b"), create(0, "a")]).toEqual([1, 2, 3, 1]);
-  table.deleteOf(1);
+  table.dropLog(1);
   expect(table.rows().map(({ cursor }) => cursor)).toEqual([1]);
   expect(create(1, "a")).toBe(4);
   // A cursor that exists stays where it is.
@@ -124,10 +124,10 @@ test("an append carries the cursor that it moves, with or without other conditio
   const cursor = { cursor: 7, from: 2 ** 40, to: 2 ** 40 + 5, epoch: 3 };
   const producer = { id: "p/till", sequence: 9 };
   const appends: Append[] = [
-    { records, count: 1, cursor },
-    { records, count: 1, cursor, expectedOffset: 4 },
-    { records, count: 1, cursor, expectedOffset: 4, producer },
-    { records, count: 1, cursor, producer },
+    { log: 0, records, count: 1, cursor },
+    { log: 0, records, count: 1, cursor, expectedOffset: 4 },
+    { log: 0, records, count: 1, cursor, expectedOffset: 4, producer },
+    { log: 0, records, count: 1, cursor, producer },
   ];
   const frame = encodeAppends(appends, 1);
   const header = readHeader(frame, 0);

@@ -3,20 +3,15 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
-import {
-  encodeAppends,
-  encodeCursorChanges,
-  encodeFormat,
-  encodeLogChanges,
-  encodeSettings,
-} from "../../../src/machine/command.js";
-import type { CursorChange } from "../../../src/machine/cursor-table.js";
+import { encodeAppends, encodeSettings } from "../../../src/machine/command.js";
+import { encodeCursorChanges, encodeFormat, encodeLogChanges } from "./commands.js";
+import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
 import type { ProducerSequence } from "../../../src/machine/producers.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import {
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../src/replica/snapshot/snapshot-parts.js";
+} from "../../../src/storage/checkpoint/checkpoint-text.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
@@ -42,11 +37,12 @@ async function start(format: number | undefined, restarts: boolean) {
   return {
     apply,
     machine: () => machine,
-    change: (change: CursorChange) => apply(encodeCursorChanges([change], 1)).cursors?.[0],
+    change: (change: CursorChange) =>
+      apply(encodeCursorChanges([change], 1)).answers?.[0] as CursorAnswer | undefined,
     /** @returns Why the append added nothing; undefined if it was added. */
     append: (id: string, sequence = 0, since?: ProducerSequence["since"]) =>
-      apply(encodeAppends([{ records, count: 1, producer: { id, sequence, since } }], 1)).dropped[0]
-        ?.why,
+      apply(encodeAppends([{ log: 0, records, count: 1, producer: { id, sequence, since } }], 1))
+        .parts?.[0]?.dropped[0]?.why,
   };
 }
 

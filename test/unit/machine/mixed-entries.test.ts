@@ -6,14 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import type { Append, Part } from "../../../src/machine/command.js";
-import {
-  encodeAppends,
-  encodeCursorChanges,
-  encodeLogChanges,
-  encodeParts,
-  encodeSettings,
-  encodeTrim,
-} from "../../../src/machine/command.js";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/machine/command.js";
+import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "./commands.js";
 import type { Applied } from "../../../src/machine/state-machine.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -50,7 +44,7 @@ async function started(...names: readonly string[]) {
 
 function appendOf(texts: readonly string[], conditions: Partial<Append> = {}): Append {
   const records = encodeRecords(texts.map((text) => ({ value: Buffer.from(text) })));
-  return { records, count: texts.length, ...conditions };
+  return { log: 0, records, count: texts.length, ...conditions };
 }
 
 function partOf(log: number, ...appends: readonly Append[]): Part {
@@ -88,7 +82,7 @@ test("the same producer or key has an append of its own in each log", async () =
   apply(encodeAppends(appends, 2));
   expect(apply(encodeParts(parts, 3)).parts).toMatchObject([{ dropped: [] }, { dropped: [] }]);
   const key = { id: "k/a", sequence: 1 };
-  expect([undefined, 1, 2].map((log) => machine.settlementOf(key, log))).toMatchObject([
+  expect([0, 1, 2].map((log) => machine.settlementOf(key, log))).toMatchObject([
     { offset: 1, timestampMs: 2 },
     { offset: 2, timestampMs: 3 },
     { offset: 1, timestampMs: 3 },
@@ -143,7 +137,7 @@ test("entries without records don't move the time of later records", async () =>
   apply(encodeLogChanges({ create: [{ name: "a", ...retention }] }, 9000));
   apply(encodeCursorChanges([{ type: "create", log: 0, name: "till", offset: 0 }], 9000));
   apply(encodeTrim(0, 9000));
-  expect(apply(encodeAppends([appendOf(["x"])], 20)).timestampMs).toBe(20);
+  expect(apply(encodeAppends([appendOf(["x"])], 20)).parts?.[0]?.timestampMs).toBe(20);
 });
 
 test("records are stored with the term of their own entry", async () => {
@@ -177,7 +171,7 @@ test("a change of logs that has no effect doesn't hold up the later ones of its 
     { log: 5, name: "e", retentionBytes: 70, retentionMs: 4 },
   ]);
   expect(machine.table.defaultRetention).toEqual({});
-  expect(logs.numbers()).toEqual([1, 4, 5]);
+  expect(logs.all().slice(1)).toEqual([1, 4, 5]);
   expect(logs.stateOf(1)).toMatchObject({ startOffset: 1, endOffset: 2 });
 });
 
@@ -199,7 +193,7 @@ test("a cursor is limited by the end of its own log, and stays put if its append
   apply(encodeParts([partOf(1, appendOf(["x"])), partOf(2, appendOf(["x", "x", "x"]))], 2));
   apply(encodeLogChanges({ delete: [3] }, 3));
   const changes = [3, 1].map((log) => ({ type: "create", log, name: "pipe", offset: 0 }) as const);
-  expect(apply(encodeCursorChanges(changes, 4)).cursors).toMatchObject([
+  expect(apply(encodeCursorChanges(changes, 4)).answers).toMatchObject([
     { fault: "unknown" },
     { row: { cursor: 1, log: 1 } },
   ]);

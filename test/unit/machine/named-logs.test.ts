@@ -7,12 +7,8 @@ import { afterEach, expect, test } from "vitest";
 import { systemClock } from "../../../src/common/system.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import type { Append } from "../../../src/machine/command.js";
-import {
-  encodeAppends,
-  encodeLogChanges,
-  encodeParts,
-  encodeSettings,
-} from "../../../src/machine/command.js";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/machine/command.js";
+import { encodeLogChanges } from "./commands.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Applied } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -92,7 +88,7 @@ class Node {
     });
   }
 
-  async texts(log: number | undefined): Promise<string[]> {
+  async texts(log: number): Promise<string[]> {
     const found: string[] = [];
     const commitLog = this.logs.at(log);
     for (let next = commitLog.startOffset; next < commitLog.endOffset;) {
@@ -179,7 +175,7 @@ test.each([1, 2, 3, 4])(
     }
     for (const isAfterCrash of [false, true]) {
       if (isAfterCrash) await node.crash();
-      expect(node.logs.numbers()).toEqual([...model.keys()]);
+      expect(node.logs.all().slice(1)).toEqual([...model.keys()]);
       for (const [log, { texts, start }] of model) {
         expect(node.logs.at(log).startOffset, `log ${String(log)}`).toBe(start);
         expect(await node.texts(log), `log ${String(log)}`).toEqual(texts.slice(start));
@@ -197,11 +193,11 @@ test.each([1, 2, 3, 4])(
 
 test("the positions of records rise across all logs, in the order of the entries", async () => {
   const node = await started();
-  node.apply(encodeAppends([{ ...appendOf(0, "before"), log: undefined }], 2));
+  node.apply(encodeAppends([{ ...appendOf(0, "before"), log: 0 }], 2));
   node.apply(created("a"));
   node.apply(created("b"));
   node.apply(encodeParts([{ log: 1, appends: [appendOf(1, "x", "y")] }], 3));
-  node.apply(encodeAppends([{ ...appendOf(0, "between"), log: undefined }], 4));
+  node.apply(encodeAppends([{ ...appendOf(0, "between"), log: 0 }], 4));
   node.apply(encodeParts([{ log: 2, appends: [appendOf(2, "z")] }], 5));
   await node.save();
   const positionOf = (log: number): number | undefined => {
@@ -211,7 +207,7 @@ test("the positions of records rise across all logs, in the order of the entries
   expect([positionOf(1), positionOf(2)]).toEqual([1, 4]);
 });
 
-test.each([undefined, 1])(
+test.each([0, 1])(
   "whoever follows new records hears exactly those that were added (log %s)",
   async (log) => {
     const node = await started();
@@ -224,11 +220,7 @@ test.each([undefined, 1])(
       heard.push([from, batch.timestampMs, records]);
     });
     const apply = (timestampMs: number, ...appends: readonly Append[]): void => {
-      const isNamed = log !== undefined;
-      const frame = isNamed
-        ? encodeParts([{ log, appends }], timestampMs)
-        : encodeAppends(appends, timestampMs);
-      node.apply(frame);
+      node.apply(encodeParts([{ log, appends }], timestampMs));
     };
     const refused = { ...appendOf(1, "x", "x"), expectedOffset: 99 };
     apply(7, appendOf(1, "a", "b"), refused, appendOf(1, "c"), refused, appendOf(1, "d"));
@@ -265,7 +257,7 @@ test("named logs don't change the files of the default log", async () => {
   other.apply(created("a"));
   for (const node of [plain, other]) {
     for (let at = 0; at < 60; at += 1) {
-      const append = { ...appendOf(0, `${String(at)}${"-".repeat(100)}`), log: undefined };
+      const append = { ...appendOf(0, `${String(at)}${"-".repeat(100)}`), log: 0 };
       node.apply(encodeAppends([append], at));
       if (node === other) node.apply(encodeParts([{ log: 1, appends: [appendOf(1, "x")] }], at));
     }
@@ -336,7 +328,7 @@ test("producers are remembered in the order of their records in all logs, even i
     expect(applied.parts?.[0]?.dropped).toHaveLength(1);
     const other = {
       ...appendOf(0, "d"),
-      log: undefined,
+      log: 0,
       ...producer(`p/other-${String(round)}`, 1),
     };
     node.apply(encodeAppends([other], 4));
@@ -349,5 +341,5 @@ test("producers are remembered in the order of their records in all logs, even i
   await node.crash();
   expect(node.machine.capture().producers).toEqual(producers);
   expect(node.machine.settlementOf({ id: "p/new-3", sequence: 1 }, 1)).toMatchObject({ offset: 6 });
-  expect(node.machine.settlementOf({ id: "p/new-3", sequence: 1 }, undefined)).toBe("open");
+  expect(node.machine.settlementOf({ id: "p/new-3", sequence: 1 }, 0)).toBe("open");
 });

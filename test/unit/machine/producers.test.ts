@@ -12,7 +12,7 @@ import {
   keyCountMax,
   producerCountMax,
 } from "../../../src/machine/producers.js";
-import type { ProducerRow } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { ProducerRow } from "../../../src/storage/checkpoint/rows.js";
 
 let offset = 0;
 

@@ -6,13 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import {
-  encodeAppends,
-  encodeCursorChanges,
-  encodeLogChanges,
-  encodeParts,
-  encodeSettings,
-} from "../../../src/machine/command.js";
+import { encodeAppends, encodeParts, encodeSettings } from "../../../src/machine/command.js";
+import { encodeCursorChanges, encodeLogChanges } from "./commands.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -22,7 +17,7 @@ import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
 
 const records = encodeRecords(["a", "b", "c"].map((text) => ({ value: Buffer.from(text) })));
-const append = { records, count: 3 };
+const append = { log: 0, records, count: 3 };
 const place = { retentionBytes: 0, retentionMs: 0 };
 const claimed = { cursor: 2, epoch: 1 };
 
@@ -65,7 +60,7 @@ const entries: readonly (readonly [(timestampMs: number) => Buffer, object])[] =
         },
         at,
       ),
-    { applied: { changed: [1] }, starts: [1, 2] },
+    { applied: { changed: [0, 1] }, starts: [1, 2] },
   ],
   [
     (at) => encodeLogChanges({ delete: [1] }, at),

@@ -6,14 +6,10 @@ import { expect, test } from "vitest";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import type { Append } from "../../../src/machine/command.js";
-import {
-  encodeAppends,
-  encodeCursorChanges,
-  encodeSettings,
-  encodeTrim,
-} from "../../../src/machine/command.js";
+import { encodeAppends, encodeSettings } from "../../../src/machine/command.js";
+import { firstPart, encodeCursorChanges, encodeTrim } from "./commands.js";
 import { appendCountMax } from "../../../src/machine/producers.js";
-import type { Applied, Input } from "../../../src/machine/state-machine.js";
+import type { Input } from "../../../src/machine/state-machine.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
@@ -61,15 +57,21 @@ async function settled(): Promise<Node> {
 
 function appendOf(texts: readonly string[], expectedOffset?: number): Append {
   const records = encodeRecords(texts.map((text) => ({ value: Buffer.from(text) })));
-  return { records, count: texts.length, expectedOffset };
+  return { log: 0, records, count: texts.length, expectedOffset };
 }
 
 function command(index: number, appends: readonly Append[], timestampMs = 10): Input {
   return { index, term: 1, kind: "command", frame: encodeAppends(appends, timestampMs) };
 }
 
-function apply(node: Node, appends: readonly Append[], timestampMs = 10): Applied {
-  return node.machine.apply(command(node.machine.appliedIndex + 1, appends, timestampMs));
+function apply(
+  node: Node,
+  appends: readonly Append[],
+  timestampMs = 10,
+): ReturnType<typeof firstPart> {
+  return firstPart(
+    node.machine.apply(command(node.machine.appliedIndex + 1, appends, timestampMs)),
+  );
 }
 
 async function texts({ log }: Node): Promise<string[]> {
@@ -93,13 +95,24 @@ test("records get offsets in the order of the entries, without gaps", async () =
   expect(await texts(node)).toEqual(["a", "b", "c", "d"]);
 });
 
+test.each([{}, { clusterId: "c", segmentBytes: 0.5 }])(
+  "settings like %j stop the node",
+  async (settings) => {
+    const { machine } = await open(quickDisk());
+    const frame = encodeSettings(settings as Parameters<typeof encodeSettings>[0], 1);
+    expect(() => machine.apply({ index: 1, term: 1, kind: "command", frame })).toThrow(
+      "settings name",
+    );
+  },
+);
+
 test("no-ops and configurations take no offset", async () => {
   const node = await settled();
   apply(node, [appendOf(["a"])]);
   node.machine.apply({ index: 3, term: 2, kind: "noop" });
   node.machine.apply({ index: 4, term: 2, kind: "configuration", configuration: "{}" });
   const next = { ...command(5, [appendOf(["b"])]), term: 2 } as Input;
-  expect(node.machine.apply(next)).toMatchObject({ offset: 1 });
+  expect(firstPart(node.machine.apply(next))).toMatchObject({ offset: 1 });
   expect(node.machine.capture()).toMatchObject({
     appliedIndex: 5,
     appliedTerm: 2,
@@ -296,10 +309,10 @@ test("segments are the same bytes on every node, whatever the timing of its disk
 test("a void append adds no record, and neither does a late append with its sequence", async () => {
   const node = await settled();
   const producer = { id: "p/a", sequence: 4 };
-  const nothing = { records: Buffer.alloc(0), count: 0, producer };
+  const nothing = { log: 0, records: Buffer.alloc(0), count: 0, producer };
   apply(node, [appendOf(["a"])]);
   expect(apply(node, [nothing])).toMatchObject({ offset: 1, dropped: [] });
-  expect(node.machine.settlementOf(producer, undefined)).toBe("never");
+  expect(node.machine.settlementOf(producer, 0)).toBe("never");
   const late = apply(node, [{ ...appendOf(["late"]), producer }, appendOf(["b"])]);
   expect(late.dropped).toMatchObject([{ firstRecord: 0, count: 1, why: { type: "void" } }]);
   const again = apply(node, [nothing]);
@@ -316,11 +329,11 @@ test("a void append finds an append that is already in the log", async () => {
   const node = await settled();
   const producer = { id: "p/a", sequence: 4 };
   apply(node, [{ ...appendOf(["a", "b"]), producer }]);
-  const { dropped } = apply(node, [{ records: Buffer.alloc(0), count: 0, producer }]);
+  const { dropped } = apply(node, [{ log: 0, records: Buffer.alloc(0), count: 0, producer }]);
   expect(dropped).toMatchObject([
     { why: { type: "duplicate", original: { offset: 0, count: 2 } } },
   ]);
-  expect(node.machine.settlementOf(producer, undefined)).toMatchObject({ offset: 0, count: 2 });
+  expect(node.machine.settlementOf(producer, 0)).toMatchObject({ offset: 0, count: 2 });
 });
 
 test("a cursor moves with its append, and stays where it is if the append adds nothing", async () => {

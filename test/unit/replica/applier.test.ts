@@ -5,7 +5,6 @@
 import { expect, test } from "vitest";
 
 import type { StateMachine } from "../../../src/machine/state-machine.js";
-import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
 import type { Entry } from "../../../src/raft/index.js";
 import { Applier } from "../../../src/replica/applier.js";
 import { manualClock, settled } from "../storage/simulated.js";
@@ -57,7 +56,6 @@ function applierAt(index: number, held: readonly number[] = []): Bench {
   const applier: Applier = new Applier(machineAt(index), {
     raft: { entry: (at) => (held.includes(at) ? noop(at) : undefined), termAt: () => 1 },
     logs: {
-      default: commitLog as unknown as CommitLog,
       get hasTrimmed() {
         return commitLog.hasTrimmed;
       },
@@ -165,19 +163,7 @@ test("announces what it has applied before it waits for the disk or the commit l
   expect(behind.announced).toEqual([1]);
 });
 
-test("reports each entry that moves the start of the log", () => {
-  const { applier, commitLog, trims } = applierAt(0, [1, 2, 3]);
-  const { machine } = applier;
-  const apply = machine.apply.bind(machine);
-  machine.apply = (input) => {
-    if (input.index === 2) commitLog.startOffset = 1;
-    return apply(input);
-  };
-  applier.committed(3);
-  expect(trims).toEqual([2]);
-});
-
-test("reports each change of named logs that leaves files to delete", () => {
+test("reports each change of logs that leaves files to delete", () => {
   const { applier, commitLog, trims } = applierAt(0, [1, 2, 3]);
   const { machine } = applier;
   const apply = machine.apply.bind(machine);

@@ -19,7 +19,7 @@ const noData = Buffer.alloc(0);
 
 function commandAt(index: number, term: number, text = "a"): Entry {
   const records = encodeRecords([{ value: Buffer.from(text), key: "k" }]);
-  const data = encodeAppends([{ records, count: 1, expectedOffset: 4 }], 9);
+  const data = encodeAppends([{ log: 0, records, count: 1, expectedOffset: 4 }], 9);
   const entry: Entry = { index, term, kind: "command", data };
   numberCommand(entry);
   return entry;

@@ -72,7 +72,7 @@ async function works(disk: SimulatedDisk, what: string): Promise<void> {
   await until(() => (replica.status().isReady ? true : undefined));
   const records = encodeRecords([{ value: Buffer.from("a") }]);
   const result = await new Promise((resolve) => {
-    replica.propose({ records, count: 1 }, 5000, resolve);
+    replica.propose({ log: 0, records, count: 1 }, 5000, resolve);
   });
   expect(result, what).toMatchObject({ offset: 0 });
   expect(replica.clusterId, what).toBe("c1");

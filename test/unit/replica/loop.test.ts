@@ -51,7 +51,8 @@ class Machine {
   apply({ index, frame }: { readonly index: number; readonly frame?: Buffer }): object {
     this.appliedIndex = index;
     this.stampMs = frame && readHeader(frame, 0)?.timestampMs;
-    return { offset: index, timestampMs: 0, dropped: [], ...this.results.get(index) };
+    const part = { log: 0, isGone: false, offset: index, timestampMs: 0, dropped: [] };
+    return { parts: [part], ...this.results.get(index) };
   }
 
   capture(): object {
@@ -243,7 +244,7 @@ class Bench {
     const records = encodeRecords([{ value: Buffer.from("x") }]);
     return new Promise((resolve, reject) => {
       this.replica.propose(
-        { records, count: 1, expectedOffset: undefined },
+        { log: 0, records, count: 1, expectedOffset: undefined },
         timeoutMs,
         (result) => {
           if (result instanceof ProglogError) reject(result);
@@ -293,7 +294,7 @@ test("a stop ends every request, refuses later ones, and leaves no timer", async
   expect(bench.clock.pendingCount).toBe(0);
   bench.follow("append", bench.append());
   bench.follow("read", replica.confirm());
-  bench.follow("change", replica.trim(1));
+  bench.follow("change", replica.trim([[0, 1]]));
   await settled();
   expect(bench.ends).toMatchObject({
     append: "unavailable not_applied",
@@ -309,7 +310,7 @@ test("a leader that loses its followers ends every request soon, whatever its ti
   bench.follow("copies", bench.copies(2));
   bench.follow("append", bench.append());
   bench.follow("read", bench.replica.confirm());
-  bench.follow("change", bench.replica.trim(1));
+  bench.follow("change", bench.replica.trim([[0, 1]]));
   await bench.pass(4 * electionMs, () => !bench.replica.isLeader);
   expect(bench.ends).toMatchObject({ append: "waits", change: "waits" });
   await bench.pass(2 * electionMs);
@@ -324,10 +325,10 @@ test("requests end at their time limits, even if the node still leads", async ()
   await bench.lead();
   // The others answer, but their disks are very slow, and have many entries to write first.
   for (const id of ["b", "c"]) bench.alive.set(id, 1);
-  for (let nth = 0; nth < 30; nth += 1) bench.replica.trim(0).catch(() => undefined);
+  for (let nth = 0; nth < 30; nth += 1) bench.replica.trim([[0, 0]]).catch(() => undefined);
   bench.follow("copies", bench.copies(2, 300));
   bench.follow("append", bench.append(300));
-  bench.follow("change", bench.replica.trim(1));
+  bench.follow("change", bench.replica.trim([[0, 1]]));
   await bench.pass(290);
   expect(bench.ends).toEqual({ copies: "waits", append: "waits", change: "waits" });
   await bench.pass(20);
@@ -439,7 +440,7 @@ test("a snapshot ends the writes that it overtakes, and wakes the reads that wai
   await bench.lead();
   bench.alive.clear();
   bench.follow("append", bench.append());
-  bench.follow("change", replica.trim(1));
+  bench.follow("change", replica.trim([[0, 1]]));
   await settled();
   let isHeld = true;
   const install = async (): Promise<never> => {
@@ -475,7 +476,7 @@ test("a full disk refuses appends, but not the trims that free it", async () => 
   for (const log of [bench.raftLog, bench.commitLog]) {
     log.isFull = true;
     bench.follow("append", bench.append());
-    bench.follow("trim", bench.replica.trim(1));
+    bench.follow("trim", bench.replica.trim([[0, 1]]));
     await bench.pass(5 * tickMs);
     expect(bench.ends).toEqual({ append: "disk-full not_applied", trim: "done" });
     log.isFull = false;
@@ -602,7 +603,7 @@ test("a leader may forget an append until it has applied in its term, and while 
     mayForgetUnapplied: true,
   });
   await bench.lead();
-  const append = { records: encodeRecords([{ value: Buffer.from("x") }]), count: 1 };
+  const append = { log: 0, records: encodeRecords([{ value: Buffer.from("x") }]), count: 1 };
   for (let at = 1; at < producerCountMax; at += 1) replica.propose(append, 1000, () => undefined);
   expect(replica.mayForgetUnapplied).toBe(false);
   replica.propose(append, 1000, () => undefined);
@@ -625,7 +626,7 @@ test("accepted appends count against the free space at once, and refused ones do
     await bench.lead();
     const refusals: string[] = [];
     for (let at = 0; at < 5; at += 1) {
-      bench.replica.propose({ records, count: 1 }, 1000, (result) => {
+      bench.replica.propose({ log: 0, records, count: 1 }, 1000, (result) => {
         if (result instanceof ProglogError) refusals.push(result.code);
       });
     }

@@ -23,11 +23,7 @@ async function createLogs(leader: Replica, count: number): Promise<number[]> {
 }
 
 /** Appends one record to each of the logs, all in the same turn. @returns Their offsets. */
-async function addToAll(
-  leader: Replica,
-  logs: readonly (number | undefined)[],
-  text: string,
-): Promise<number[]> {
+async function addToAll(leader: Replica, logs: readonly number[], text: string): Promise<number[]> {
   const records = encodeRecords([{ value: Buffer.from(text) }]);
   const appends = logs.map(
     async (log) =>
@@ -66,7 +62,7 @@ test("a snapshot of many logs is completed under constant trims, and all nodes h
   const leader = await net.startVoters();
   const late = net.replica("n3");
   const named = await createLogs(leader, 10);
-  const all = [undefined, ...named];
+  const all = [0, ...named];
   const long = "x".repeat(1500);
   await addToAll(leader, all, long);
   net.cut("n3");
@@ -122,7 +118,7 @@ function isLevel({ appliedIndex }: Replica): boolean {
 }
 
 /** The sealed segments of a log on a node, by what the node knows and what its disk has. */
-async function sealedOf(id: string, log: number | undefined): Promise<unknown[]> {
+async function sealedOf(id: string, log: number): Promise<unknown[]> {
   const { logs } = net.replica(id);
   await logs.sync();
   return logs

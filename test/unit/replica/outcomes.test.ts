@@ -68,7 +68,7 @@ test("an append that only reached its cut-off leader is never reported as applie
   net.heal();
   const result = await pending;
   expect(result).toBeInstanceOf(ProglogError);
-  await until(() => (leader.commitLog.endOffset === 2 ? true : undefined));
+  await until(() => (leader.logs.default.endOffset === 2 ? true : undefined));
   expect(await texts(leader)).toEqual(["before", "after"]);
   expect(await texts(next)).toEqual(["before", "after"]);
 });
@@ -159,14 +159,14 @@ test("every append is answered exactly once while leaders come and go", async ()
   expect([...counts.values()].every((count) => count === 1)).toBe(true);
   const last = await net.leader();
   await append(last, ["end"]);
-  const end = last.commitLog.endOffset;
+  const end = last.logs.default.endOffset;
   const found = await texts(last);
   for (const [text, offset] of acked) expect(found[offset]).toBe(text);
   for (const text of refused) expect(found).not.toContain(text);
   expect(new Set(found).size).toBe(found.length);
   for (const { id } of net.members) {
     const replica = net.replica(id);
-    await until(() => (replica.commitLog.endOffset >= end ? true : undefined));
+    await until(() => (replica.logs.default.endOffset >= end ? true : undefined));
     expect((await texts(replica)).slice(0, end)).toEqual(found);
   }
 }, 60_000);
@@ -198,9 +198,9 @@ test("a power cut after any disk call loses no acknowledged record", async () =>
       net.disk(victim).onCall = undefined;
       const leader = await net.leader();
       await append(leader, ["last"]);
-      const end = leader.commitLog.endOffset;
+      const end = leader.logs.default.endOffset;
       const replica = net.replica(victim);
-      await until(() => (replica.commitLog.endOffset >= end ? true : undefined));
+      await until(() => (replica.logs.default.endOffset >= end ? true : undefined));
       const found = await texts(replica);
       const what = `${victim} after ${String(calls)} calls`;
       expect(
@@ -250,6 +250,6 @@ test("a follower with a full disk holds up nobody, and catches up when there is 
   expect(durableIndex).toBe(lastIndex);
   expect(full.status().durableIndex).toBeLessThan(lastIndex);
   disk.capacityBytes = Number.MAX_SAFE_INTEGER;
-  await until(() => (full.commitLog.endOffset === 60 ? true : undefined));
+  await until(() => (full.logs.default.endOffset === 60 ? true : undefined));
   expect(await texts(full)).toEqual(await texts(leader));
 });

@@ -12,6 +12,7 @@ import {
   decodeConditions,
 } from "../../../src/machine/command.js";
 import type { Appended } from "../../../src/replica/proposals.js";
+import type { Applied, AppliedPart } from "../../../src/machine/state-machine.js";
 import { Proposals } from "../../../src/replica/proposals.js";
 import { refusalError } from "../../../src/replica/refusals.js";
 import { framePreamble, readHeader } from "../../../src/storage/frame.js";
@@ -29,8 +30,12 @@ beforeEach(() => {
   answers = [];
 });
 
+function ofDefault(part: Omit<AppliedPart, "log" | "isGone">): Applied {
+  return { parts: [{ ...part, log: 0, isGone: false }] };
+}
+
 function appendOf(text: string, fields: Partial<Append> = {}): Append {
-  return { records: encodeRecords([{ value: Buffer.from(text) }]), count: 1, ...fields };
+  return { log: 0, records: encodeRecords([{ value: Buffer.from(text) }]), count: 1, ...fields };
 }
 
 function add(name: string, timeoutMs = 1000, fields: Partial<Append> = {}): boolean {
@@ -60,7 +65,7 @@ test("appends that arrive together share an entry, and are answered in order wit
   expect(others).toEqual([]);
   expect(readHeader(proposal?.data ?? Buffer.alloc(0), 0)).toMatchObject({ count: 2 });
   proposals.accepted(proposal?.id ?? 0, 5, 1);
-  proposals.applied(5, 1, nothingDropped);
+  proposals.applied(5, 1, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a 10", "b 11"]);
   expect(proposals.isEmpty).toBe(true);
   expect(proposals.pendingBytes).toBe(0);
@@ -71,7 +76,7 @@ test("a repeated append gets the place of the first one", () => {
   place(5, 1);
   const original = { sequence: 1, offset: 4, count: 1, timestampMs: 3 };
   const dropped = [{ firstRecord: 0, count: 1, why: { type: "duplicate", original } as const }];
-  proposals.applied(5, 1, { offset: 10, timestampMs: 7, dropped });
+  proposals.applied(5, 1, ofDefault({ offset: 10, timestampMs: 7, dropped }));
   expect(answers[0]?.result).toEqual({ offset: 4, count: 1, timestampMs: 3, isDuplicate: true });
 });
 
@@ -80,7 +85,7 @@ test("an append of several records moves the offsets of the appends behind it", 
   add("first", 1000, { records: many, count: 3 });
   add("second");
   place(1, 1);
-  proposals.applied(1, 1, nothingDropped);
+  proposals.applied(1, 1, ofDefault(nothingDropped));
   expect(codes()).toEqual(["first 10", "second 13"]);
   expect(answers[0]?.result).toMatchObject({ count: 3, timestampMs: 7 });
 });
@@ -92,7 +97,7 @@ test("the error of a dropped append has the offset that the next append then get
   place(1, 1);
   const why = { type: "mismatch", actualOffset: 11 } as const;
   const dropped = [{ firstRecord: 1, count: 1, why }];
-  proposals.applied(1, 1, { ...nothingDropped, dropped });
+  proposals.applied(1, 1, ofDefault({ ...nothingDropped, dropped }));
   expect(codes()).toEqual(["a 10", "b expected-offset-mismatch not_applied", "c 11"]);
   expect(answers[1]?.result).toMatchObject({ fields: { actualOffset: 11 } });
 });
@@ -106,7 +111,7 @@ test("an append above the size of an entry goes alone, and doesn't hold up the o
   expect(counts).toEqual([1, 1, 1]);
   taken.forEach(({ id }, ordinal) => proposals.accepted(id, ordinal + 1, 1));
   taken.forEach((_taken, ordinal) => {
-    proposals.applied(ordinal + 1, 1, { ...nothingDropped, offset: ordinal });
+    proposals.applied(ordinal + 1, 1, ofDefault({ ...nothingDropped, offset: ordinal }));
   });
   expect(answers.map(({ name }) => name[0])).toEqual(["a", "b", "c"]);
 });
@@ -153,7 +158,7 @@ test("ignores answers for ids that it didn't assign", () => {
 test("an append is not applied if an entry of another term is applied at its index", () => {
   add("a");
   place(5, 1);
-  proposals.applied(5, 2, nothingDropped);
+  proposals.applied(5, 2, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a no-leader not_applied"]);
 });
 
@@ -163,7 +168,7 @@ test("an append that the next leader commits is answered as applied", () => {
   proposals.leadershipLost(100);
   clock.advance(50);
   proposals.expire();
-  proposals.applied(5, 1, nothingDropped);
+  proposals.applied(5, 1, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a 10"]);
 });
 
@@ -173,7 +178,7 @@ test("the outcome is unknown for an append whose entry was cut and replaced on t
   place(6, 1);
   add("b");
   place(6, 3);
-  proposals.applied(6, 3, nothingDropped);
+  proposals.applied(6, 3, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a outcome-unknown unknown", "b 10"]);
 });
 
@@ -234,7 +239,7 @@ test("an append that runs out of time in the log has an unknown outcome, and is 
   proposals.expire();
   clock.advance(10);
   proposals.expire();
-  proposals.applied(5, 1, nothingDropped);
+  proposals.applied(5, 1, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a outcome-unknown unknown", "b 11"]);
 });
 
@@ -255,7 +260,7 @@ test("a snapshot makes outcomes up to its index unknown, and later ones are stil
   place(6, 1);
   proposals.overtaken(5);
   expect(codes()).toEqual(["a outcome-unknown unknown"]);
-  proposals.applied(6, 1, nothingDropped);
+  proposals.applied(6, 1, ofDefault(nothingDropped));
   expect(codes()).toEqual(["a outcome-unknown unknown", "b 10"]);
 });
 
@@ -282,7 +287,7 @@ test("refuses appends at once above the limit, and accepts them again when some 
   expect(add(half)).toBe(false);
   expect(answers[0]?.result).toMatchObject({ code: "overloaded", outcome: "not_applied" });
   place(1, 1);
-  proposals.applied(1, 1, nothingDropped);
+  proposals.applied(1, 1, ofDefault(nothingDropped));
   expect(add(half)).toBe(true);
 });
 
@@ -322,10 +327,14 @@ test("a void append, which has no records, gets its own entry and its own answer
   const taken = proposals.take();
   expect(taken.map(({ data }) => readHeader(data, 0)?.count)).toEqual([1, 0, 1]);
   for (const [at, { id }] of taken.entries()) proposals.accepted(id, at + 1, 1);
-  proposals.applied(1, 1, nothingDropped);
-  proposals.applied(2, 1, { ...nothingDropped, offset: 11 });
+  proposals.applied(1, 1, ofDefault(nothingDropped));
+  proposals.applied(2, 1, ofDefault({ ...nothingDropped, offset: 11 }));
   const why = { type: "mismatch", actualOffset: 11 } as const;
-  proposals.applied(3, 1, { ...nothingDropped, dropped: [{ firstRecord: 0, count: 1, why }] });
+  proposals.applied(
+    3,
+    1,
+    ofDefault({ ...nothingDropped, dropped: [{ firstRecord: 0, count: 1, why }] }),
+  );
   expect(codes()).toEqual(["a 10", "void 11", "b expected-offset-mismatch not_applied"]);
 });
 
@@ -350,7 +359,7 @@ test("counts the appends that may still be applied in a term, even if they are a
   clock.advance(10);
   proposals.expire();
   expect(proposals.unappliedCount(2)).toBe(7);
-  proposals.applied(6, 2, nothingDropped);
+  proposals.applied(6, 2, ofDefault(nothingDropped));
   expect(proposals.unappliedCount(2)).toBe(5);
 });
 
@@ -365,7 +374,7 @@ test("appends to several logs are each answered from the part of their own log",
     { ...nothingDropped, log: 9, isGone: true },
     { ...nothingDropped, log: 10, offset: 1000, isGone: false, dropped },
   ];
-  proposals.applied(5, 1, { ...nothingDropped, parts });
+  proposals.applied(5, 1, { parts });
   expect(codes()).toEqual([
     ...["b 200", "e 202", "d unknown-log not_applied", "f unknown-log not_applied"],
     ...["a 1000", "c expected-offset-mismatch not_applied", "g 1002"],

@@ -351,12 +351,13 @@ export async function append(
 ): Promise<Appended | ProglogError> {
   const records = encodeRecords(texts.map((text) => ({ value: Buffer.from(text) })));
   return new Promise((resolve) => {
-    replica.propose({ records, count: texts.length, expectedOffset }, 5000, resolve);
+    replica.propose({ log: 0, records, count: texts.length, expectedOffset }, 5000, resolve);
   });
 }
 
 /** The values of all records that a replica has applied. */
-export async function texts({ commitLog }: Replica): Promise<string[]> {
+export async function texts({ logs }: Replica): Promise<string[]> {
+  const commitLog = logs.at(0);
   const found: string[] = [];
   let offset = commitLog.startOffset;
   while (offset < commitLog.endOffset) {

@@ -28,7 +28,7 @@ test("a single node assigns consecutive offsets, and remembers them after a powe
   net.crash("n1");
   await net.start("n1");
   const again = await net.leader();
-  await until(() => (again.commitLog.endOffset === 3 ? true : undefined));
+  await until(() => (again.logs.default.endOffset === 3 ? true : undefined));
   expect(await texts(again)).toEqual(["a", "b", "c"]);
 });
 
@@ -71,7 +71,7 @@ test("three nodes hold the same records, even after a power cut on each of them"
   acked.push("last");
   for (const { id } of net.members) {
     const replica = net.replica(id);
-    await until(() => (replica.commitLog.endOffset === acked.length ? true : undefined));
+    await until(() => (replica.logs.default.endOffset === acked.length ? true : undefined));
     expect(await texts(replica)).toEqual(acked);
   }
 });
@@ -84,7 +84,7 @@ test("a confirmed read on a follower sees what was acknowledged before it", asyn
     expect(result).toMatchObject({ offset: at });
     for (const { id } of net.members) {
       await net.replica(id).confirm();
-      expect(net.replica(id).commitLog.endOffset).toBeGreaterThan(at);
+      expect(net.replica(id).logs.default.endOffset).toBeGreaterThan(at);
     }
   }
 });
@@ -102,7 +102,7 @@ test("checkpoints shorten the Raft log, and a start continues from the last one"
     await net.start(id);
   }
   const next = await net.leader();
-  await until(() => (next.commitLog.endOffset === 400 ? true : undefined));
+  await until(() => (next.logs.default.endOffset === 400 ? true : undefined));
   expect((await texts(next)).map((text) => Number(text.split(" ")[0]))).toEqual(
     Array.from({ length: 400 }, (_, at) => at),
   );
@@ -126,14 +126,14 @@ test("§7: a new node takes a snapshot if the log can't serve it any more, and g
   if (member === undefined) throw new Error("there are two members");
   const learner = await net.start(member.id);
   await leader.changeConfiguration({ type: "addLearner", member });
-  await until(() => (learner.commitLog.endOffset === 400 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 400 ? true : undefined));
   expect(await append(leader, ["after"])).toMatchObject({ offset: 400 });
-  await until(() => (learner.commitLog.endOffset === 401 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 401 ? true : undefined));
   expect(await texts(learner)).toEqual(await texts(leader));
   expect(learner.clusterId).toBe("c1");
   net.crash(member.id);
   const again = await net.start(member.id);
-  await until(() => (again.commitLog.endOffset === 401 ? true : undefined));
+  await until(() => (again.logs.default.endOffset === 401 ? true : undefined));
   expect(await texts(again)).toEqual(await texts(leader));
 });
 
@@ -144,7 +144,7 @@ test("a snapshot transfer that breaks continues where it stopped", async () => {
   net.snapshotPartsMax = 4;
   const learner = await net.start(member.id);
   await leader.changeConfiguration({ type: "addLearner", member });
-  await until(() => (learner.commitLog.endOffset === 400 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 400 ? true : undefined));
   expect(await texts(learner)).toEqual(await texts(leader));
   // 2 MB in chunks of 256 KiB, plus a checkpoint for each try: nothing was sent twice.
   expect(net.snapshotParts).toBeLessThan(20);

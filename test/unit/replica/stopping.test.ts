@@ -44,7 +44,7 @@ test("a node stops even if what it applied isn't on its own disk yet", async () 
   expect(await within(net.stop("n2"))).toBe("ended");
   isSlow = false;
   const again = await net.start("n2");
-  await until(() => (again.commitLog.endOffset === 5 ? true : undefined));
+  await until(() => (again.logs.default.endOffset === 5 ? true : undefined));
 });
 
 test("a node stops while a checkpoint waits for its disk, even after that disk has failed", async () => {
@@ -155,6 +155,6 @@ test("a clean stop leaves a checkpoint of everything that was applied", async ()
   await net.stop("n1");
   expect(net.checkpoint("n1")).toMatchObject({ appliedIndex, endOffset: 2 });
   const again = await net.start("n1");
-  expect(again.commitLog.endOffset).toBe(2);
+  expect(again.logs.default.endOffset).toBe(2);
   expect(again.appliedIndex).toBe(appliedIndex);
 });

@@ -286,7 +286,7 @@ test("if an entry is refused, all callers whose changes it has are told", async 
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");
   await node.cursors.change({ ...billing, type: "put", offset: 0 });
-  net.replica("n1").changeCursors = async () => {
+  net.replica("n1").change = async () => {
     throw new ProglogError("overloaded", "Too much is waiting.");
   };
   const puts = [1, 2, 3].map(async () =>
@@ -537,7 +537,7 @@ test("no cursor is created and no log is changed while a member runs a release t
   await expect(cursor).rejects.toMatchObject(refusal);
   const setting = node.logs.put("default", { retentionMs: 1000 });
   await expect(setting).rejects.toMatchObject(refusal);
-  expect(replica.format).toBe(1);
+  expect(replica.formats.needed).toBe(1);
 });
 
 test("10 000 cursors that move in one turn share an entry", async () => {

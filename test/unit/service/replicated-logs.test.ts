@@ -440,26 +440,26 @@ test("the first change after every member runs the newest release raises the for
   if (second === undefined || third === undefined) throw new Error("there are three nodes");
   replica.hearAddress(second);
   await leader.put("a", {});
-  expect(replica.appliedFormat).toBe(2);
+  expect(replica.formats.applied).toBe(2);
   replica.hearAddress(third);
   net.cut("n3");
   await until(() => !replica.isHeard("n3") || undefined);
   await leader.put("b", {});
-  expect(replica.appliedFormat).toBe(2);
+  expect(replica.formats.applied).toBe(2);
   net.heal();
   await until(() => replica.isHeard("n3") || undefined);
   await leader.put("b", {});
-  expect(replica.appliedFormat).toBe(2);
+  expect(replica.formats.applied).toBe(2);
   await leader.put("c", {});
   for (const { id } of net.members) {
-    await until(() => net.replica(id).appliedFormat === 3 || undefined);
+    await until(() => net.replica(id).formats.applied === 3 || undefined);
   }
 });
 
 test("a leader counts a format as needed as soon as it proposes an entry of it", async () => {
-  const leader = leaderOf(await cluster(1));
+  await cluster(1);
   const replica = net.replica("n1");
-  const raising = leader.formats.raise();
-  expect([replica.appliedFormat, replica.format]).toEqual([1, 3]);
+  const raising = replica.formats.raise();
+  expect([replica.formats.applied, replica.formats.needed]).toEqual([1, 3]);
   await raising;
 });

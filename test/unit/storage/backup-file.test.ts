@@ -248,7 +248,13 @@ describe("a backup of a cluster", () => {
     const reader = await BackupReader.open("b", Readable.from([bytes]));
     const found: unknown[] = [reader.contents];
     for (const data of segments) {
-      const ref = { baseOffset: 0, endOffset: 1, bytes: data.length, checksum: crc32(data) };
+      const ref = {
+        log: 0,
+        baseOffset: 0,
+        endOffset: 1,
+        bytes: data.length,
+        checksum: crc32(data),
+      };
       for await (const chunk of reader.segment(ref)) found.push(chunk.toString());
     }
     await reader.finish();

@@ -123,8 +123,8 @@ describe("docs/reference/formats.md", () => {
 
   test("describes the condition block", () => {
     const records = encodeRecords([{ value: Buffer.from("x") }]);
-    const first = { records, count: 1 };
-    const frame = encodeAppends([first, { records, count: 1, expectedOffset: 77 }], 5);
+    const first = { log: 0, records, count: 1 };
+    const frame = encodeAppends([first, { log: 0, records, count: 1, expectedOffset: 77 }], 5);
     expect(decodedBy("### Condition block", frame.subarray(frameHeaderBytes))).toEqual({
       "bytes of the block": 28,
       flags: 1,

@@ -82,7 +82,7 @@ test("a log that has had a trillion records works like a new one", async () => {
   const startOffset = 2 ** 40 + 3;
   const firstMs = 1_700_000_000_000;
   const disk = quickDisk();
-  const empty = { baseOffset: startOffset, endOffset: startOffset, bytes: 0, checksum: 0 };
+  const empty = { log: 0, baseOffset: startOffset, endOffset: startOffset, bytes: 0, checksum: 0 };
   const start = { segments: [empty], startOffset, endOffset: startOffset };
   await disk.makeDirectory("log");
   await syncFile(await disk.create(segmentPath(empty)));

@@ -16,11 +16,11 @@ const old: Checkpoint = {
     defaultRetention: { keys: true },
     logs: [],
     nextCursor: 9,
-    cursors: [
-      { ...cursor, cursor: 2, name: "held", epoch: 41, holder: "worker" },
-      { ...cursor, cursor: 8, name: "free", epoch: 4, holder: "" },
-    ],
   },
+  cursors: [
+    { ...cursor, cursor: 2, name: "held", epoch: 41, holder: "worker" },
+    { ...cursor, cursor: 8, name: "free", epoch: 4, holder: "" },
+  ],
 };
 
 describe("the numbers of a new cluster", () => {
@@ -36,7 +36,7 @@ describe("the numbers of a new cluster", () => {
   });
 
   it("stay the same for existing cursors, which lose their claims", () => {
-    expect(withNewNumbers(old, always(0), 0).named?.cursors).toEqual([
+    expect(withNewNumbers(old, always(0), 0).cursors).toEqual([
       { ...cursor, cursor: 2, name: "held", epoch: 42, holder: "" },
       { ...cursor, cursor: 8, name: "free", epoch: 4, holder: "" },
     ]);

@@ -109,7 +109,7 @@ async function started(disk: SimulatedDisk, isAlone: boolean) {
   if (node?.life === undefined) throw new Error("it did not start");
   const { core } = node.life;
   const found: string[] = [];
-  const { commitLog } = core.replica;
+  const commitLog = core.replica.logs.default;
   for (let offset = commitLog.startOffset; offset < commitLog.endOffset;) {
     for (const batch of await commitLog.read(offset, mebibyte)) {
       for (const record of decodeBatch(batch)) found.push(record.value.toString());

@@ -122,7 +122,7 @@ async function startOn(disk: SimulatedDisk): Promise<Started> {
 }
 
 async function recordsOf({ life }: Started): Promise<LogRecord[]> {
-  const { commitLog } = life.core.replica;
+  const commitLog = life.core.replica.logs.default;
   const found: LogRecord[] = [];
   for (let offset = commitLog.startOffset; offset < commitLog.endOffset;) {
     for (const batch of await commitLog.read(offset, mebibyte)) {
@@ -396,7 +396,7 @@ describe("a backup of a cluster", () => {
     const [doomed = 0, orders = 0] = ["doomed", "orders"].map((name) =>
       replica.logTable.find(name),
     );
-    await replica.trim(11);
+    await replica.trim([[0, 11]]);
     await replica.changeLogs({ delete: [doomed], trim: [[orders, 12]] });
   }
 
@@ -492,7 +492,7 @@ describe("a log that is added to a restored directory", () => {
 
   async function recordsIn({ life }: Started, name: string): Promise<LogRecord[]> {
     const { logTable, logs } = life.core.replica;
-    const log = logs.at(logTable.find(name));
+    const log = logs.at(logTable.find(name) ?? -1);
     const found: LogRecord[] = [];
     for (let offset = log.startOffset; offset < log.endOffset;) {
       for (const batch of await log.read(offset, mebibyte)) {

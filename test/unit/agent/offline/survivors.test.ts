@@ -28,7 +28,7 @@ function members(...ids: string[]) {
 
 function records(index: number, term: number, count: number) {
   const contents = Array.from({ length: count }, () => ({ value: Buffer.from("x") }));
-  const frame = encodeAppends([{ records: encodeRecords(contents), count }], 1000);
+  const frame = encodeAppends([{ log: 0, records: encodeRecords(contents), count }], 1000);
   stampSlot(frame, index, term);
   return { index, term, frame };
 }

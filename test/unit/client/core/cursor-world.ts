@@ -22,7 +22,7 @@ import { problemAnswer } from "../../../../src/http/response/problem.js";
 import { CursorTable } from "../../../../src/machine/cursor-table.js";
 import type { CursorChange } from "../../../../src/machine/cursor-table.js";
 import { cursorError } from "../../../../src/replica/refusals.js";
-import type { CursorRow } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { CursorRow } from "../../../../src/storage/checkpoint/rows.js";
 import { PulledBatches } from "../../../../src/testing/simulated/pulled-batches.js";
 import { randomFrom } from "../../storage/simulated.js";
 import { statusOf } from "../grpc/fake-cluster.js";

@@ -11,7 +11,7 @@ import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import { add, openCommitLog } from "../../storage/commit-log/commit-log-bench.js";
 import { quickDisk } from "../../storage/simulated.js";
 
-const own = { baseOffset: 0, endOffset: 9, bytes: 900, checksum: 1 };
+const own = { log: 0, baseOffset: 0, endOffset: 9, bytes: 900, checksum: 1 };
 
 function vote(id: string, checksum: number, endOffset = 9) {
   const member = { id, name: id, rpcAddr: id, httpAddr: id };
@@ -54,7 +54,7 @@ test("a member answers with the bytes that it has, sealed or not, up to a limit"
     const { baseOffset } = ref;
     const whole = disk.snapshotBytes(`log/${storeName(baseOffset)}`)?.subarray(0, ref.bytes);
     const read = async (position: number, bytes: number) =>
-      answerSegment(logs, { baseOffset, position, bytes, isActive });
+      answerSegment(logs, { log: 0, baseOffset, position, bytes, isActive });
     const answer = await read(0, segmentReadBytesMax * 2);
     expect(answer.data).toEqual(whole);
     expect(answer.ref).toEqual(isActive ? undefined : ref);
@@ -64,7 +64,7 @@ test("a member answers with the bytes that it has, sealed or not, up to a limit"
     expect((await read(0, 0)).data).toHaveLength(0);
   }
   const { baseOffset } = active;
-  const unasked = await answerSegment(logs, { baseOffset, position: 0, bytes: 100 });
+  const unasked = await answerSegment(logs, { log: 0, baseOffset, position: 0, bytes: 100 });
   expect(unasked).toEqual({ ref: undefined, data: Buffer.alloc(0) });
   await log.close();
 });

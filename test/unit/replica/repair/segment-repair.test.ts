@@ -314,7 +314,7 @@ test("damage in a named log is repaired, and the other logs answer in the meanti
   const whole = disk.snapshotBytes(segmentPath(ref));
   disk.corrupt(segmentPath(ref), 3000, 2);
   expect(await outcomeOf(readAll(damaged, 0))).toBeInstanceOf(DamageError);
-  for (const log of [undefined, 2]) {
+  for (const log of [0, 2]) {
     expect(await readAll(logs.at(log), 0)).toBe(logs.at(log).endOffset);
   }
   await pass(10_000, () => counts.repaired > 0);
@@ -551,7 +551,7 @@ describe("the order of repairs", () => {
 
   test("a failed repair waits twice as long each time, up to 30 seconds, and ends at a stop", async () => {
     const { repair, own, askedAfter } = await waitingRepair();
-    repair.request({ baseOffset: 0 }, damage);
+    repair.request({ log: 0, baseOffset: 0 }, damage);
     expect(await askedAfter(0)).toEqual([0]);
     for (let attempt = 0; attempt < 10; attempt += 1) {
       expect(await askedAfter(Math.min(30_000, 200 * 2 ** attempt) - 1)).toEqual([]);
@@ -564,10 +564,10 @@ describe("the order of repairs", () => {
   test("damage that is found during a repair waits for its end", async () => {
     const { repair, own, sealed, askedAfter } = await waitingRepair();
     const baseOffset = sealed[1]?.baseOffset ?? 0;
-    repair.request({ baseOffset: 0 }, damage);
+    repair.request({ log: 0, baseOffset: 0 }, damage);
     own.advance(0);
     await settled();
-    repair.request({ baseOffset }, damage);
+    repair.request({ log: 0, baseOffset }, damage);
     const timerCount = own.pendingCount;
     const asked = [await askedAfter(0), await askedAfter(0)];
     expect([timerCount, asked]).toEqual([0, [[0], [baseOffset]]]);
@@ -577,7 +577,7 @@ describe("the order of repairs", () => {
     const { repair, sealed } = await waitingRepair();
     const { logs, log } = at(0);
     logs.create(1);
-    for (const number of [undefined, 1, 1]) repair.request({ log: number, baseOffset: 0 }, damage);
+    for (const number of [0, 1, 1]) repair.request({ log: number, baseOffset: 0 }, damage);
     expect(repair.damagedCount).toBe(2);
     logs.delete(1);
     expect(repair.damagedCount).toBe(1);

@@ -1,7 +1,9 @@
 /** Retention: which of the oldest segments the leader trims, and which it keeps. */
 import { expect, test } from "vitest";
 
-import type { LogTrim } from "../../../../src/replica/retention/log-trims.js";
+import type { LogTrim } from "../../../../src/machine/log-table.js";
+import { LogTrims } from "../../../../src/replica/retention/log-trims.js";
+import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { Retention } from "../../../../src/replica/retention/retention.js";
 import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
@@ -54,22 +56,16 @@ async function bench(
     namedTrims: [],
     removalCount: 0,
   };
-  const rows = [1, 2, 3, 4, 5, 6, 7].map((log) => ({
-    log,
-    name: `log-${String(log)}`,
-    retentionBytes: 1,
-    retentionMs: 0,
-  }));
+  const named = { retentionBytes: 1, retentionMs: 0 };
   const stop = new AbortController();
   const silent = { debug: () => undefined, info: () => undefined };
+  const logs = { has: (number: number) => number === 0, stateOf: () => log.state(), at: () => log };
+  const ofDefault = new LogTrims(logs as unknown as CommitLogs, clock);
   const retention = new Retention({
-    commitLog: log,
-    trims: { wanted: async () => Promise.resolve(cluster.named) },
+    trims: { wanted: async (rows) => [...(await ofDefault.wanted(rows)), ...cluster.named] },
     clock,
     signal: stop.signal,
-    bytes: 0,
-    ageMs: 0,
-    ...keep,
+    options: { retentionBytes: keep.bytes ?? 0, retentionMs: keep.ageMs ?? 0 },
     intervalMs: lookMs,
     logger: { ...silent, warn: () => undefined, error: () => undefined },
     replica: {
@@ -79,27 +75,20 @@ async function bench(
       get isLogTableSettled() {
         return leader.isSettled;
       },
-      trim: (startOffset) => {
-        if (leader.fails) return Promise.reject(new Error("it doesn't lead"));
-        trims.push(startOffset);
-        log.trim(startOffset);
-        return Promise.resolve();
+      trim: async (wanted) => {
+        if (leader.fails) throw new Error("it doesn't lead");
+        for (const [number, startOffset] of wanted) {
+          if (number === 0) trims.push(startOffset);
+          if (number === 0) log.trim(startOffset);
+          else cluster.namedTrims.push([[number, startOffset]]);
+        }
       },
       retryRemoval: () => {
         cluster.removalCount += 1;
       },
       logTable: {
-        get defaultRetention() {
-          return cluster.defaultRetention;
-        },
-        get size() {
-          return cluster.named.length;
-        },
-        rows: () => rows,
-      },
-      changeLogs: async ({ trim }) => {
-        cluster.namedTrims.push(trim);
-        return Promise.resolve();
+        all: () => [0, 1, 7],
+        settingsOf: (number) => (number === 0 ? cluster.defaultRetention : named),
       },
     },
   });

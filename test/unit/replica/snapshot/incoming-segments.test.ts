@@ -12,13 +12,16 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import { incomingName } from "../../../../src/storage/commit-log/segment.js";
 import { quickDisk } from "../../storage/simulated.js";
 
-const id = { log: undefined, baseOffset: 0 };
+const id = { log: 0, baseOffset: 0 };
 const whole = Buffer.from(Array.from({ length: 300 }, (_, at) => at % 251));
 
 /** A checkpoint whose only segment has the first bytes of `whole`. */
 function checkpointWith(bytes: number): Checkpoint {
   const checksum = crc32(whole.subarray(0, bytes));
-  return { ...emptyCheckpoint, segments: [{ baseOffset: 0, endOffset: 9, bytes, checksum }] };
+  return {
+    ...emptyCheckpoint,
+    segments: [{ log: 0, baseOffset: 0, endOffset: 9, bytes, checksum }],
+  };
 }
 
 async function open() {
@@ -76,7 +79,7 @@ test.each([
     const { incoming, stored } = await open();
     await incoming.follow(checkpointWith(200));
     await incoming.take({ ...id, position: 0, data: whole.subarray(0, 100) });
-    const chunk = { baseOffset, position, data: whole.subarray(position, end) };
+    const chunk = { log: 0, baseOffset, position, data: whole.subarray(position, end) };
     await expect(incoming.take(chunk)).rejects.toThrow("does not follow");
     expect(stored()).toEqual(whole.subarray(0, 100));
   },

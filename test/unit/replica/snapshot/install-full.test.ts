@@ -26,14 +26,14 @@ test("a full disk only delays a snapshot that is being put in force", async () =
     for (let at = 0; at < count; at += 1) await append(leader, [big]);
   };
   await write(20);
-  await until(() => (learner.commitLog.endOffset === 20 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 20 ? true : undefined));
 
   // From here on the commit log has no room, but a snapshot's segments still do.
   let isFull = true;
   net.disk(member.id).onCall = ({ operation, path }) =>
     isFull && operation === "write" && path.startsWith("log/") ? "full" : "ok";
   await write(5);
-  await until(() => (learner.commitLog.isFull ? true : undefined));
+  await until(() => (learner.logs.default.isFull ? true : undefined));
   net.cut(member.id);
   await write(300);
   await until(() => (leader.status().snapshotIndex > 100 ? true : undefined));
@@ -42,9 +42,9 @@ test("a full disk only delays a snapshot that is being put in force", async () =
     isFull = false;
   }, 3000);
   await until(() =>
-    failure !== undefined || learner.commitLog.endOffset === 325 ? true : undefined,
+    failure !== undefined || learner.logs.default.endOffset === 325 ? true : undefined,
   );
   clearTimeout(room);
   expect(failure).toBeUndefined();
-  expect(learner.commitLog.endOffset).toBe(325);
+  expect(learner.logs.default.endOffset).toBe(325);
 }, 60_000);

@@ -55,7 +55,7 @@ test("runs one transfer at a time, however often the leader offers a newer snaps
   const until800 = performance.now() + 800;
   await until(() => (performance.now() > until800 ? true : undefined));
   isHeld = false;
-  await until(() => (learner.commitLog.endOffset === 600 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 600 ? true : undefined));
   expect(runningMax).toBe(1);
   expect(leader.status().term).toBe(term);
   expect(await texts(learner)).toEqual(await texts(leader));
@@ -71,7 +71,7 @@ async function behind(seed: number): Promise<{ leader: Replica; member: Member }
   const learner = await net.start(member.id);
   await leader.changeConfiguration({ type: "addLearner", member });
   await write(leader, 0, 307);
-  await until(() => (learner.commitLog.endOffset === 307 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 307 ? true : undefined));
   net.cut(member.id);
   await write(leader, 307, 393);
   await until(() => (leader.status().snapshotIndex > 400 ? true : undefined));
@@ -91,9 +91,9 @@ test("readers find every existing record while a snapshot is put in force", asyn
   await until(() => (isInstalling ? true : undefined));
   const starts = new Set<number>();
   const faults = new Set<string>();
-  while (learner.commitLog.endOffset < 700) {
-    starts.add(learner.commitLog.startOffset);
-    await learner.commitLog.read(7, 1).then(
+  while (learner.logs.default.endOffset < 700) {
+    starts.add(learner.logs.default.startOffset);
+    await learner.logs.default.read(7, 1).then(
       ([batch]) => starts.add((batch?.offset ?? -1) === 7 ? 0 : -1),
       (error: unknown) => faults.add((error as Error).name),
     );
@@ -120,9 +120,9 @@ test("R-S3: a stop while a snapshot is put in force loses nothing", async () => 
     await net.stop(member.id);
     net.disk(member.id).onCall = undefined;
     const again = await net.start(member.id);
-    expect(again.commitLog.startOffset, delayedCall).toBe(0);
-    expect(again.commitLog.endOffset, delayedCall).toBeGreaterThanOrEqual(307);
-    await until(() => (again.commitLog.endOffset === 700 ? true : undefined));
+    expect(again.logs.default.startOffset, delayedCall).toBe(0);
+    expect(again.logs.default.endOffset, delayedCall).toBeGreaterThanOrEqual(307);
+    await until(() => (again.logs.default.endOffset === 700 ? true : undefined));
     expect(await texts(again), delayedCall).toEqual(await texts(leader));
     await net.close();
   }
@@ -133,7 +133,7 @@ test("R-D5: a node that loses its newest checkpoint after a snapshot reports dam
   const older = net.checkpoint(member.id);
   const learner = net.replica(member.id);
   net.heal();
-  await until(() => (learner.commitLog.endOffset === 700 ? true : undefined));
+  await until(() => (learner.logs.default.endOffset === 700 ? true : undefined));
   await until(() => (learner.status().durableIndex > 700 ? true : undefined));
   net.crash(member.id);
   // LevelDB returns the previous value if the end of its own log is damaged.
@@ -162,13 +162,13 @@ test("R-S3: after a power cut at any disk call of a snapshot, the node starts an
     };
     const learner = net.replica(member.id);
     net.heal();
-    await until(() => (isCut || learner.commitLog.endOffset === 700 ? true : undefined));
+    await until(() => (isCut || learner.logs.default.endOffset === 700 ? true : undefined));
     isDone = !isCut;
     if (isCut) await until(() => (net.isUp(member.id) ? undefined : true));
     disk.onCall = undefined;
     const again = isCut ? await net.start(member.id) : learner;
-    expect(again.commitLog.startOffset, `after ${String(after)} calls`).toBe(0);
-    await until(() => (again.commitLog.endOffset === 700 ? true : undefined));
+    expect(again.logs.default.startOffset, `after ${String(after)} calls`).toBe(0);
+    await until(() => (again.logs.default.endOffset === 700 ? true : undefined));
     expect(await texts(again), `after ${String(after)} calls`).toEqual(await texts(leader));
     await net.close();
   }

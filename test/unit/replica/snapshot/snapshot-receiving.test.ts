@@ -19,11 +19,16 @@ import { DiskError } from "../../../../src/storage/disk/disk.js";
 import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.js";
 
 const data = Buffer.from("the bytes of a segment");
-const segments = [{ baseOffset: 0, endOffset: 1, bytes: data.length, checksum: crc32(data) }];
+const segments = [
+  { log: 0, baseOffset: 0, endOffset: 1, bytes: data.length, checksum: crc32(data) },
+];
 const head: SnapshotPart = { kind: "checkpoint", checkpoint: { ...emptyCheckpoint, segments } };
 
 function chunk(position: number, end?: number): SnapshotPart {
-  return { kind: "chunk", chunk: { baseOffset: 0, position, data: data.subarray(position, end) } };
+  return {
+    kind: "chunk",
+    chunk: { log: 0, baseOffset: 0, position, data: data.subarray(position, end) },
+  };
 }
 
 /** @param transfers For each member, the parts that it sends, and the error with which it ends. */

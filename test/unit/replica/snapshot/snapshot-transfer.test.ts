@@ -352,7 +352,7 @@ describe("a snapshot", () => {
 describe("the rate of a node's snapshots", () => {
   const chunk: SnapshotPart = {
     kind: "chunk",
-    chunk: { baseOffset: 0, position: 0, data: Buffer.alloc(1000) },
+    chunk: { log: 0, baseOffset: 0, position: 0, data: Buffer.alloc(1000) },
   };
 
   test("is shared by all receivers, and reported as it is used", async () => {

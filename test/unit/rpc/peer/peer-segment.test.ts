@@ -15,8 +15,14 @@ import { startNode } from "./peer-net.js";
 type Node = Awaited<ReturnType<typeof startNode>>;
 const cleanups: (() => Promise<void>)[] = [];
 const never = new AbortController().signal;
-const request: SegmentRequest = { baseOffset: 2 ** 40, position: 7, bytes: 100 };
-const ref = { baseOffset: 2 ** 40, endOffset: 2 ** 40 + 9, bytes: 5000, checksum: 0xfedcba98 };
+const request: SegmentRequest = { log: 0, baseOffset: 2 ** 40, position: 7, bytes: 100 };
+const ref = {
+  log: 0,
+  baseOffset: 2 ** 40,
+  endOffset: 2 ** 40 + 9,
+  bytes: 5000,
+  checksum: 0xfedcba98,
+};
 
 afterEach(async () => {
   for (const cleanup of cleanups.splice(0).reverse()) await cleanup();

@@ -116,7 +116,7 @@ describe("fetching a snapshot", () => {
         await write(chunk(0));
       },
     });
-    const held = [{ baseOffset: 1, endOffset: 9, bytes: 2, checksum: 3 }];
+    const held = [{ log: 0, baseOffset: 1, endOffset: 9, bytes: 2, checksum: 3 }];
     const fetch = async (): Promise<void> => {
       const parts = snapshotSource(a.transport, systemClock)(
         b.member,
@@ -160,6 +160,7 @@ describe("fetching a snapshot", () => {
 
   test("works with a checkpoint that's larger than a message", async () => {
     const segments = Array.from({ length: 120_000 }, (_, at) => ({
+      log: 0,
       baseOffset: at * 1000,
       endOffset: (at + 1) * 1000,
       bytes: 1_048_576,
@@ -169,7 +170,7 @@ describe("fetching a snapshot", () => {
     const data = Buffer.from("bytes");
     const parts: SnapshotPart[] = [
       { kind: "checkpoint", checkpoint },
-      { kind: "chunk", chunk: { baseOffset: 0, position: 0, data } },
+      { kind: "chunk", chunk: { log: 0, baseOffset: 0, position: 0, data } },
     ];
     const a = await node();
     for (const count of [1, 2]) {

@@ -12,7 +12,7 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { encodeCheckpoint } from "../../../../src/replica/snapshot/snapshot-parts.js";
+import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-text.js";
 import type { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
@@ -37,9 +37,9 @@ async function fetched(
 }
 
 test("the request and the parts arrive once and unchanged, with the logs of their segments", async () => {
-  const held = { baseOffset: 2 ** 40, bytes: 2 ** 33, checksum: 0xfedcba98 };
+  const held = { log: 0, baseOffset: 2 ** 40, bytes: 2 ** 33, checksum: 0xfedcba98 };
   const request = { indexMin: 2 ** 41, held: [held, { ...held, log: 7 }] };
-  const chunk = { baseOffset: 2 ** 40, position: 2 ** 33, data: Buffer.from("bytes") };
+  const chunk = { log: 0, baseOffset: 2 ** 40, position: 2 ** 33, data: Buffer.from("bytes") };
   const parts: SnapshotPart[] = [
     { kind: "checkpoint", checkpoint: emptyCheckpoint },
     { kind: "chunk", chunk },

@@ -16,7 +16,7 @@ const records = encodeRecords([{ value: Buffer.from("x") }]);
 async function append(replica: Replica, key: string): Promise<Appended | ProglogError> {
   const producer = { id: `k/${key}`, sequence: 0 };
   return new Promise((resolve) => {
-    replica.propose({ records, count: 1, producer }, 60_000, resolve);
+    replica.propose({ log: 0, records, count: 1, producer }, 60_000, resolve);
   });
 }
 
@@ -41,7 +41,7 @@ test("never answers `never` for an append that was applied and forgotten just be
     { id: "k/mine", sequence: 0 },
     {
       timeoutMs: 60_000,
-      log: undefined,
+      log: 0,
     },
   );
   net.passes = () => true;
@@ -65,7 +65,9 @@ test("a leader doesn't count appends that were cut from its log while another no
   });
   net.heal();
   await appendTexts(second, ["after"]);
-  await until(() => (first.commitLog.endOffset === second.commitLog.endOffset ? true : undefined));
+  await until(() =>
+    first.logs.default.endOffset === second.logs.default.endOffset ? true : undefined,
+  );
   await second.transfer("n1");
   await until(() => (first.status().isReady ? true : undefined));
   const asked = decidedOutcome(
@@ -73,7 +75,7 @@ test("a leader doesn't count appends that were cut from its log while another no
     { id: "k/unheard of", sequence: 0 },
     {
       timeoutMs: 60_000,
-      log: undefined,
+      log: 0,
     },
   );
   expect(await asked).toEqual({ type: "never" });

@@ -193,7 +193,7 @@ test("a stream that starts within a batch continues with the batch after it", as
 test("serves the intact records before damaged ones, and reports the damage once it is reached", async () => {
   await one(20, ["a", "b", "c"]);
   const replica = await net.leader();
-  const { commitLog } = replica;
+  const commitLog = replica.logs.default;
   const read = commitLog.read.bind(commitLog);
   commitLog.read = async (offset, bytesMax) => {
     if (offset < 2 && bytesMax === 1) return read(offset, bytesMax);
@@ -577,7 +577,7 @@ test("recognizes a repeated append among others that share its batch, and after 
     code: "sequence-reused",
     fields: { offset: 1 },
   });
-  await (await net.leader()).trim(4);
+  await (await net.leader()).trim([[0, 4]]);
   expect(await log.produce(repeat)).toMatchObject({ offset: 1, count: 2, isDuplicate: true });
   expect(log.bounds().endOffset).toBe(4);
 });
@@ -598,7 +598,7 @@ describe("a log that is trimmed", () => {
 
   test("is read from its new start unless an offset is given, and refuses offsets before the start", async () => {
     const { log, leader } = await five(31);
-    await leader.trim(2);
+    await leader.trim([[0, 2]]);
     expect(log.bounds()).toEqual({ startOffset: 2, endOffset: 5 });
     await expect(log.read(1)).rejects.toMatchObject(trimmedTo(2));
     const from = { kind: "offset", offset: 1 } as const;
@@ -627,7 +627,7 @@ describe("a log that is trimmed", () => {
     expect((await reading.next()).value).toMatchObject({ offset: 0 });
     // What was already read is still returned. The records after that are gone.
     for (const text of ["f", "g", "h"]) await log.produce(request(text));
-    await leader.trim(7);
+    await leader.trim([[0, 7]]);
     const rest = async (): Promise<number[]> => {
       const offsets: number[] = [];
       for (;;) {
@@ -645,7 +645,7 @@ describe("a log that is trimmed", () => {
     const from = { kind: "latest" } as const;
     const reading = log.stream({ from, follow: true, signal: stop.signal });
     const first = reading.next();
-    await leader.trim(5);
+    await leader.trim([[0, 5]]);
     await log.produce(request("f"));
     expect((await first).value).toMatchObject({ offset: 5 });
     stop.abort();
@@ -658,9 +658,11 @@ describe("a log that is trimmed", () => {
     const [follower] = net.members
       .map(({ id }) => net.replica(id))
       .filter((each) => !each.isLeader);
-    await expect(follower?.trim(3)).rejects.toMatchObject({ code: "no-leader" });
-    await leader.trim(3);
-    await until(() => net.members.every(({ id }) => net.replica(id).commitLog.startOffset === 3));
+    await expect(follower?.trim([[0, 3]])).rejects.toMatchObject({ code: "no-leader" });
+    await leader.trim([[0, 3]]);
+    await until(() =>
+      net.members.every(({ id }) => net.replica(id).logs.default.startOffset === 3),
+    );
   });
 });
 
@@ -681,7 +683,7 @@ test("a page skips records that are trimmed meanwhile, but fails if the request 
   const limits = { limit: 10, bytesMax: 1000 };
   const pageFrom = async (from: RangeStart) => {
     const log = await one(1, ["a", "b", "c"]);
-    const { commitLog } = await net.leader();
+    const commitLog = (await net.leader()).logs.default;
     const read = commitLog.read.bind(commitLog);
     commitLog.read = async (offset, bytesMax) => {
       commitLog.trim(2);

@@ -205,13 +205,13 @@ test.each([
   "with %d voters and %d learners, the commit is enough only if w is at most a majority of the voters",
   (voters, learners, expected) => {
     const leader = leaderOf(voters, learners);
-    expect(expected.map((_, at) => copiesOf(leader, { writeConcern: at + 1 }, undefined))).toEqual(
+    expect(expected.map((_, at) => copiesOf(leader, { writeConcern: at + 1 }, 0))).toEqual(
       expected,
     );
-    expect(copiesOf(leader, { writeConcern: "all" }, undefined)).toBe("all");
-    expect(copiesOf(leader, {}, undefined)).toBe("majority");
+    expect(copiesOf(leader, { writeConcern: "all" }, 0)).toBe("all");
+    expect(copiesOf(leader, {}, 0)).toBe("majority");
     const tooMany = { writeConcern: voters + learners + 1 };
-    expect(() => copiesOf(leader, tooMany, undefined)).toThrow(`has ${voters + learners} members`);
+    expect(() => copiesOf(leader, tooMany, 0)).toThrow(`has ${voters + learners} members`);
   },
 );
 

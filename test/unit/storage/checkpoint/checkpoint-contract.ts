@@ -4,10 +4,8 @@
  */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-import {
-  compareProducers,
-  emptyCheckpoint,
-} from "../../../../src/storage/checkpoint/checkpoint.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
 import type {
   Checkpoint,
   CheckpointStore,
@@ -24,6 +22,7 @@ export interface CheckpointPlace {
 /** A checkpoint with this many segments, of which the last is active. */
 export function checkpointWith(segmentCount: number, appliedIndex = segmentCount): Checkpoint {
   const segments = Array.from({ length: segmentCount }, (_, at) => ({
+    log: 0,
     baseOffset: at * 100,
     endOffset: at * 100 + (at === segmentCount - 1 ? appliedIndex % 100 : 100),
     bytes: 5000 + at,
@@ -44,7 +43,9 @@ export function checkpointWith(segmentCount: number, appliedIndex = segmentCount
 }
 
 /** Named logs with these numbers. Each has three segments, and a cursor with the same number. */
-export function namedWith(numbers: readonly number[]): NamedLogs {
+export function namedWith(
+  numbers: readonly number[],
+): Pick<Checkpoint, "cursors"> & { named: NamedLogs } {
   const logs = numbers.map((log) => ({
     row: { log, name: `log-${log}`, retentionBytes: 5, retentionMs: 6, keys: true },
     state: {
@@ -59,7 +60,10 @@ export function namedWith(numbers: readonly number[]): NamedLogs {
     return { cursor: log, log, name: "reader", offset: 20, epoch: 2, holder: "me", movedMs: 9 };
   });
   const defaultRetention = { retentionMs: 8 };
-  return { nextLog: 200, position: 40_000, defaultRetention, logs, nextCursor: 300, cursors };
+  return {
+    named: { nextLog: 200, position: 40_000, defaultRetention, logs, nextCursor: 300 },
+    cursors,
+  };
 }
 
 /** Declares the contract tests. */
@@ -186,7 +190,8 @@ export function checkpointContract(name: string, makePlace: () => Promise<Checkp
         for (let save = 0; save < 3; save += 1) {
           checkpoint = {
             ...checkpointWith(2),
-            named: { ...common, logs: some(logs), cursors: some(cursors) },
+            named: { ...common, logs: some(logs) },
+            cursors: some(cursors),
           };
           await store.save(checkpoint);
         }
@@ -196,7 +201,7 @@ export function checkpointContract(name: string, makePlace: () => Promise<Checkp
     });
 
     test("returns named logs, their segments and cursors in the order of their numbers", async () => {
-      const checkpoint = { ...checkpointWith(2), named: namedWith([2, 10, 100]) };
+      const checkpoint = { ...checkpointWith(2), ...namedWith([2, 10, 100]) };
       const store = await place.open();
       await store.save(checkpoint);
       await store.close();
@@ -204,7 +209,7 @@ export function checkpointContract(name: string, makePlace: () => Promise<Checkp
     });
 
     test("keeps the records that a named log gets while its settings stay the same", async () => {
-      const named = namedWith([1]);
+      const { named } = namedWith([1]);
       const logs = named.logs.map(({ row, state }) => {
         const segments = state.segments.map((ref) => ({ ...ref, bytes: 6000 }));
         return { row, state: { ...state, segments, startOffset: 13 } };

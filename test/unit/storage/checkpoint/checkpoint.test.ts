@@ -1,12 +1,9 @@
 /** What follows from a checkpoint: the order of its producers, its segments and its start. */
 import { expect, test } from "vitest";
 
-import {
-  allSegments,
-  compareProducers,
-  withStart,
-} from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { ProducerRow } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { allSegments, fromStored } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
+import type { ProducerRow } from "../../../../src/storage/checkpoint/rows.js";
 import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
 import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
 import { quickDisk } from "../simulated.js";
@@ -40,15 +37,15 @@ test("producers are ordered by the position of their newest append, and then by 
 });
 
 test("the segments of a checkpoint include every segment of every named log", () => {
-  const checkpoint = { ...checkpointWith(1), named: namedWith([4, 5]) };
+  const checkpoint = { ...checkpointWith(1), ...namedWith([4, 5]) };
   const logs = allSegments(checkpoint).map(({ log }) => log);
-  expect(logs).toEqual([undefined, 4, 4, 4, 5, 5, 5]);
+  expect(logs).toEqual([0, 4, 4, 4, 5, 5, 5]);
 });
 
 test("a checkpoint without a start offset starts with its first segment", () => {
   const { startOffset: _start, segments, ...rest } = checkpointWith(3);
   const stored = { ...rest, segments: segments.slice(1) };
-  expect(withStart(stored).startOffset).toBe(100);
-  expect(withStart({ ...stored, segments: [] }).startOffset).toBe(0);
-  expect(withStart({ ...stored, startOffset: 130 }).startOffset).toBe(130);
+  expect(fromStored(stored).startOffset).toBe(100);
+  expect(fromStored({ ...stored, segments: [] }).startOffset).toBe(0);
+  expect(fromStored({ ...stored, startOffset: 130 }).startOffset).toBe(130);
 });

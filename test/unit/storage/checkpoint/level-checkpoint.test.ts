@@ -23,7 +23,7 @@ function withAllRows(numbers: readonly number[]): Checkpoint {
     id: `p${offset}`,
     appends: [{ sequence: 1, offset, count: 1, timestampMs: 9 }],
   }));
-  return { ...checkpointWith(numbers.length), producers, named: namedWith(numbers) };
+  return { ...checkpointWith(numbers.length), producers, ...namedWith(numbers) };
 }
 
 /** What the store uses of LevelDB's batches. */
@@ -119,7 +119,7 @@ describe("a LevelCheckpointStore", () => {
     const ends = { nextLog: 5_000, position: 0, defaultRetention: {}, nextCursor: 0 };
     const store = await LevelCheckpointStore.open(directory, systemClock);
     setImmediate(count);
-    await store.save({ ...checkpointWith(1), named: { ...ends, logs, cursors: [] } });
+    await store.save({ ...checkpointWith(1), named: { ...ends, logs } });
     isSaving = false;
     await store.close();
     expect(Math.max(...Object.values(encoded))).toBeLessThan(1_000);
@@ -212,10 +212,10 @@ describe("a LevelCheckpointStore", () => {
   });
 
   test("refuses a checkpoint that lacks the row of a log without segments", async () => {
-    const named = namedWith([1]);
+    const { named, cursors } = namedWith([1]);
     const state = { segments: [], startOffset: 0, endOffset: 0 };
     const logs = named.logs.map(({ row }) => ({ row, state }));
-    await save({ ...checkpointWith(1), named: { ...named, logs } });
+    await save({ ...checkpointWith(1), cursors, named: { ...named, logs } });
     await withLevel(async (level) => level.del("log/0000000001"));
     await expect(load()).rejects.toThrow("the checkpoint is incomplete");
   });

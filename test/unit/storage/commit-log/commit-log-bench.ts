@@ -23,6 +23,7 @@ export const segmentBytes = 16 * 1024;
 const valueBytes = 180;
 
 export const smallLog: CommitLogOptions = {
+  log: 0,
   directory: "log",
   tailCacheBytes: 2048,
   writeBytesMax: 4096,

@@ -17,7 +17,7 @@ import { gatedDisk } from "../gated-disk.js";
 import { manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
 import type { ManualClock } from "../simulated.js";
 
-const path = segmentPath({ baseOffset: 0 });
+const path = segmentPath({ log: 0, baseOffset: 0 });
 
 interface Opened {
   readonly log: CommitLog;

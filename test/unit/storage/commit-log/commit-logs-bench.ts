@@ -89,10 +89,13 @@ export async function textsOf({ logs }: Node, log: number): Promise<string[]> {
 
 /** What a checkpoint would hold now. */
 export function checkpointOf({ logs }: Node): Checkpoint {
-  const named = logs.numbers().map((log) => ({
-    row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
-    state: logs.stateOf(log),
-  }));
+  const named = logs
+    .all()
+    .slice(1)
+    .map((log) => ({
+      row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
+      state: logs.stateOf(log),
+    }));
   const common = { nextLog: 99, position: 0, defaultRetention: {}, nextCursor: 1, cursors: [] };
   return { ...emptyCheckpoint, ...logs.default.state(), named: { ...common, logs: named } };
 }

@@ -76,7 +76,7 @@ class Changes {
 
 /** The logs have the records that were appended, except the trimmed ones. */
 async function expectRecords({ logs }: Node, texts: Texts): Promise<void> {
-  expect(logs.numbers()).toEqual([...texts.keys()]);
+  expect(logs.all().slice(1)).toEqual([...texts.keys()]);
   for (const [log, expected] of texts) {
     const { startOffset, endOffset } = logs.stateOf(log);
     const found: string[] = [];
@@ -92,9 +92,12 @@ async function expectRecords({ logs }: Node, texts: Texts): Promise<void> {
 /** The disk has the files of all segments, and no others. */
 async function expectFiles({ disk, logs }: Node): Promise<void> {
   const directories = await disk.list("logs");
-  const known = logs.numbers().map((log) => logDirectory(log));
+  const known = logs
+    .all()
+    .slice(1)
+    .map((log) => logDirectory(log));
   expect(known).toEqual(expect.arrayContaining(directories.map((name) => `logs/${name}`)));
-  for (const log of logs.numbers()) {
+  for (const log of logs.all().slice(1)) {
     const directory = logDirectory(log);
     const bases = logs.stateOf(log).segments.map(({ baseOffset }) => baseOffset);
     const names = known.includes(directory) ? await disk.list(directory) : [];
@@ -109,7 +112,7 @@ async function expectFiles({ disk, logs }: Node): Promise<void> {
 
 /** Appends until the node would apply no more entries. @returns The number of appends. */
 function fill(node: Node): number {
-  const [log = 0] = node.logs.numbers();
+  const [log = 0] = node.logs.all().slice(1);
   let count = 0;
   for (; !node.logs.isBehind && count < 100; count += 1) add(node, log, "x".repeat(100));
   return count;

@@ -42,7 +42,12 @@ function fill(node: Node, logs: readonly number[], ...texts: string[]): void {
 /** The records of all named logs after a power cut at this moment. */
 async function survivors(node: Node): Promise<string[][]> {
   const after = await open(node.disk.fork("lose-unsynced"), checkpointOf(node));
-  return Promise.all(after.logs.numbers().map(async (log) => textsOf(after, log)));
+  return Promise.all(
+    after.logs
+      .all()
+      .slice(1)
+      .map(async (log) => textsOf(after, log)),
+  );
 }
 
 test.each(["sync", "syncDirectory"])(
@@ -120,7 +125,7 @@ test("the size, the numbers and the count of unsynced logs cover all logs, awake
   add(node, 2, long);
   addBatch(node.logs.default, 1);
   expect(node.logs.bytes).toBe(7 * frameBytes + 256);
-  expect(node.logs.all()).toEqual([undefined, 2, 9, 10]);
+  expect(node.logs.all()).toEqual([0, 2, 9, 10]);
   node.logs.delete(9);
   expect(node.logs.bytes).toBe(5 * frameBytes + 256);
 });
@@ -207,7 +212,7 @@ test("a snapshot replaces logs that are awake or resting, and closes their files
   fill(node, [1], "a");
   node.logs.create(2);
   await node.logs.install(emptyCheckpoint, "incoming", new Set());
-  expect([node.logs.numbers(), openCount()]).toEqual([[], 0]);
+  expect([node.logs.all().slice(1), openCount()]).toEqual([[], 0]);
 });
 
 test("closed logs leave no open file and no timer, even if one was deleted and the disk is full", async () => {

@@ -145,7 +145,7 @@ test("a start with 10 000 logs reads only the files that exist", async () => {
   const files = [1, 5000, 10_000].map((log) => segmentPath({ log, baseOffset: 0 }));
   expect([...paths].sort()).toEqual(["", "log", "logs", ...files]);
   expect(disk.callCount - callCount).toBeLessThan(10 + 2 * files.length);
-  expect(after.logs.numbers()).toHaveLength(10_000);
+  expect(after.logs.all().slice(1)).toHaveLength(10_000);
   expect(await textsOf(after, 5000)).toEqual(["kept"]);
 });
 

@@ -39,10 +39,13 @@ function add(logs: CommitLogs, log: number, text: string): void {
 
 async function stop(logs: CommitLogs): Promise<Checkpoint> {
   await logs.sync();
-  const named = logs.numbers().map((log) => ({
-    row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
-    state: logs.stateOf(log),
-  }));
+  const named = logs
+    .all()
+    .slice(1)
+    .map((log) => ({
+      row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
+      state: logs.stateOf(log),
+    }));
   await logs.close();
   const common = { nextLog: 999, position: 0, defaultRetention: {}, nextCursor: 1, cursors: [] };
   return { ...emptyCheckpoint, named: { ...common, logs: named } };
@@ -131,7 +134,7 @@ test("reading many small logs, as a snapshot does, keeps few files open", async 
   const first = await open();
   for (let log = 1; log <= 200; log += 1) add(first.logs, log, "a");
   const { logs, openCount } = await open(first.disk, await stop(first.logs));
-  for (const log of logs.numbers()) await logs.readRaw({ log, baseOffset: 0 }, 0, 8);
+  for (const log of logs.all().slice(1)) await logs.readRaw({ log, baseOffset: 0 }, 0, 8);
   await settled();
   expect(openCount()).toBeLessThanOrEqual(commitLogDefaults.openFilesMax);
   add(logs, 1, "b");

@@ -40,10 +40,13 @@ function add(logs: CommitLogs, log: number, text: string): void {
 }
 
 function checkpointOf(logs: CommitLogs): Checkpoint {
-  const named = logs.numbers().map((log) => ({
-    row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
-    state: logs.stateOf(log),
-  }));
+  const named = logs
+    .all()
+    .slice(1)
+    .map((log) => ({
+      row: { log, name: String(log), retentionBytes: 0, retentionMs: 0 },
+      state: logs.stateOf(log),
+    }));
   const common = { nextLog: 99, position: 0, defaultRetention: {}, nextCursor: 1, cursors: [] };
   return { ...emptyCheckpoint, ...logs.default.state(), named: { ...common, logs: named } };
 }

@@ -32,7 +32,7 @@ async function restore(
     if (!faults.has(baseOffset)) faults.set(baseOffset, error);
   };
   const counted = countingOpenFiles(disk);
-  const parts = { disk: counted.disk, place: { directory: "log" }, accept };
+  const parts = { disk: counted.disk, place: { directory: "log", log: 0 }, accept };
   const segments = await restoreSegments(parts, refs, kept);
   expect(counted.openCountMax()).toBe(1);
   for (const segment of segments) await segment.close();

@@ -20,7 +20,7 @@ import { outcomeOf, quickDisk, settled } from "../simulated.js";
 
 /** Size of a frame with one record. A segment has 64 of them. */
 const frameBytes = 256;
-const path = segmentPath({ baseOffset: 0 });
+const path = segmentPath({ log: 0, baseOffset: 0 });
 
 /** Writes a log of eight segments. The time of each record is its offset. */
 async function stored(disk: SimulatedDisk): Promise<CommitLogState> {
@@ -150,9 +150,9 @@ test("a read that fails while a snapshot closes its file reports no damage", asy
 test("all damage that is found at a start is reported, and only once", async () => {
   const disk = quickDisk();
   const state = await stored(disk);
-  await disk.remove(segmentPath({ baseOffset: 64 }));
-  disk.truncateFile(segmentPath({ baseOffset: 192 }), 10);
-  disk.corrupt(segmentPath({ baseOffset: 448 }), 100, 1);
+  await disk.remove(segmentPath({ log: 0, baseOffset: 64 }));
+  disk.truncateFile(segmentPath({ log: 0, baseOffset: 192 }), 10);
+  disk.corrupt(segmentPath({ log: 0, baseOffset: 448 }), 100, 1);
   const { log, damaged } = await opened(disk, state, true);
   log.onDamage((baseOffset) => damaged.push(baseOffset));
   expect(damaged).toEqual([64, 192, 448]);
@@ -165,7 +165,7 @@ test("a read starts near its offset in any segment, so earlier damage doesn't st
   await log.sync();
   const bases = log.state().segments.map(({ baseOffset }) => baseOffset);
   for (const baseOffset of bases) {
-    disk.corrupt(segmentPath({ baseOffset }), 15 * frameBytes + 100, 1);
+    disk.corrupt(segmentPath({ log: 0, baseOffset }), 15 * frameBytes + 100, 1);
   }
   for (const baseOffset of bases) {
     expect(await log.read(baseOffset + 16, 1)).toMatchObject([{ offset: baseOffset + 16 }]);
@@ -190,12 +190,17 @@ test("the segments that were read last stay open", async () => {
       }
     }
   }
-  expect(opens).toEqual([0, 1, 2, 3, 4, 5, 6].map((at) => segmentPath({ baseOffset: at * 64 })));
+  expect(opens).toEqual(
+    [0, 1, 2, 3, 4, 5, 6].map((at) => segmentPath({ log: 0, baseOffset: at * 64 })),
+  );
   expect(await readAll(log, 0)).toBe(log.endOffset);
 });
 
 test("the name of an incoming file tells its log and segment, and other names tell nothing", () => {
-  for (const id of [{ baseOffset: 0 }, { log: 12, baseOffset: 2 ** 50 }]) {
+  for (const id of [
+    { log: 0, baseOffset: 0 },
+    { log: 12, baseOffset: 2 ** 50 },
+  ]) {
     const name = incomingName(id);
     expect(incomingSegment(name)).toStrictEqual(id);
     for (const other of [`${name}.tmp`, `x${name}`, name.replace(".log", ".index")]) {

@@ -382,7 +382,7 @@ describe("damage", () => {
       const value = Buffer.alloc(randomInteger(random, index % 50 === 0 ? 100_000 : 300));
       const producer = { id: "p".repeat(1 + randomInteger(random, 60)), sequence: index };
       const records = encodeRecords([{ value }]);
-      const frame = encodeAppends([{ records, count: 1, producer }], 5);
+      const frame = encodeAppends([{ log: 0, records, count: 1, producer }], 5);
       stampSlot(frame, index, 1);
       log.append({ frames: [{ index, term: 1, frame }] }, () => undefined);
       if (index % 100 === 0) await settled();

@@ -2,9 +2,10 @@
 import { expect, test } from "vitest";
 
 import {
+  CheckpointReader,
   decodeCheckpoint,
   encodeCheckpoint,
-} from "../../../../src/replica/snapshot/snapshot-parts.js";
+} from "../../../../src/storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 
 const checkpoint: Checkpoint = {
@@ -17,8 +18,9 @@ const checkpoint: Checkpoint = {
   timestampMs: 99,
   segmentBytes: 4096,
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
+  cursors: [],
   clusterId: "c1",
-  segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
+  segments: [{ log: 0, baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
 };
 
 test("a checkpoint is decoded as it was encoded", () => {
@@ -35,7 +37,7 @@ test.each([
   ["a segment that isn't an object", { segments: [null] }],
   ["a segment without a checksum", { segments: [{ baseOffset: 0, endOffset: 7, bytes: 640 }] }],
 ])("refuses a checkpoint with %s", (_what, fields) => {
-  const bytes = Buffer.from(JSON.stringify({ ...checkpoint, ...fields }));
+  const bytes = Buffer.from(JSON.stringify({ ...checkpoint, producers: [], ...fields }));
   expect(decodeCheckpoint(bytes)).toBeUndefined();
 });
 
@@ -58,9 +60,10 @@ const row = { log: 1, name: "orders", retentionBytes: 0, retentionMs: 5, keys: t
 const ref = { log: 1, baseOffset: 0, endOffset: 4, bytes: 320, checksum: 2 ** 32 - 1 };
 const state = { startOffset: 0, endOffset: 4, segments: [ref] };
 const cursor = { cursor: 1, log: 0, name: "till", offset: 0, epoch: 0, holder: "", movedMs: 0 };
+const floors = { epoch: 3, position: 4 };
 const named = {
   ...{ nextLog: 2, position: 11, defaultRetention: { retentionMs: 0 } },
-  ...{ logs: [{ row, state }], nextCursor: 2, cursors: [cursor] },
+  ...{ logs: [{ row, state }], nextCursor: 2 },
 };
 
 test("named logs, cursors and the positions of producers arrive unchanged, even if they are 0", () => {
@@ -73,12 +76,14 @@ test("named logs, cursors and the positions of producers arrive unchanged, even 
     { id: "p/b", position: 9, appends },
     { id: "p/c", appends },
   ];
-  const full = { ...checkpoint, named, producers };
-  expect(decodeCheckpoint(encodeCheckpoint(full))).toStrictEqual(full);
+  const full = { ...checkpoint, named, producers, cursors: [cursor] };
+  for (const one of [full, { ...full, floors }]) {
+    expect(decodeCheckpoint(encodeCheckpoint(one))).toStrictEqual(one);
+  }
 });
 
 test("refuses a checkpoint in which any field that a node relies on is missing", () => {
-  const text = encodeCheckpoint({ ...checkpoint, named }).toString();
+  const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
   const accepted: string[] = [];
   for (const { 1: name = "", index } of text.matchAll(/"(\w+)":/g)) {
     const renamed = `${text.slice(0, index + 1)}_${text.slice(index + 1)}`;
@@ -98,4 +103,31 @@ test.each([
   expect(
     decodeCheckpoint(Buffer.from(JSON.stringify({ ...checkpoint, producers }))),
   ).toBeUndefined();
+});
+
+test("format 3 has its rows in short lines, which may arrive cut anywhere", () => {
+  const cursors = Array.from({ length: 5000 }, (_, at) => ({ ...cursor, cursor: at, name: "ä\n" }));
+  const large = { ...checkpoint, named, floors, cursors };
+  const bytes = encodeCheckpoint(large);
+  const lines = bytes.toString().split("\n");
+  expect(lines.length).toBeGreaterThan(3);
+  expect(Math.max(...lines.map(({ length }) => length))).toBeLessThan(200_000);
+  const reader = new CheckpointReader();
+  for (let at = 0; at < bytes.length; at += 997)
+    Array.from(reader.add(bytes.subarray(at, at + 997)));
+  const steps = reader.finish();
+  steps.next();
+  expect(steps.next().value).toEqual(large);
+  expect(decodeCheckpoint(Buffer.from(lines.slice(0, -1).join("\n")))).toBeUndefined();
+});
+
+test("older formats are one text, in the form that their releases read", () => {
+  const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
+  const { cursors: _, ...rest } = checkpoint;
+  expect(JSON.parse(text)).toEqual({
+    ...rest,
+    segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
+    producers: [["p/a", [1, 2, 1, 3]]],
+    named: { ...named, cursors: [cursor] },
+  });
 });

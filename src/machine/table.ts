@@ -1,0 +1,45 @@
+/**
+ * Tables: the parts of the state that consist of rows, and that entries of their own kind change.
+ * The state machine and the replica treat all of them alike.
+ *
+ * Invariants: nothing in a table depends on a clock or on chance. Changing a row creates a new
+ * object, because a checkpoint compares the objects to find out what has changed.
+ */
+import type { Rows } from "../storage/checkpoint/rows.js";
+import type { FrameKind } from "../storage/frame.js";
+import { frameKinds } from "../storage/frame.js";
+import type { CursorAnswer, CursorChange } from "./cursor-table.js";
+
+/** The changes that each table takes, and its answer to each. */
+interface Shapes {
+  readonly cursors: [CursorChange, CursorAnswer];
+}
+
+export type TableName = keyof Shapes;
+export type ChangeOf<Name extends TableName> = Shapes[Name][0];
+export type AnswerOf<Name extends TableName> = Shapes[Name][1];
+
+export interface Table<Change, Answer> {
+  /** @param timestampMs The leader's time when it made the entry. */
+  apply(change: Change, timestampMs: number): Answer;
+  /** Its rows, for a checkpoint. */
+  capture(): Partial<Rows>;
+  /** Drops the rows of a deleted log. */
+  dropLog(log: number): void;
+}
+
+export type Tables = { readonly [Name in TableName]: Table<ChangeOf<Name>, AnswerOf<Name>> };
+
+/** The kind of each table's entries, and the disk format that every member must know for them. */
+export const tableEntries: Readonly<
+  Record<TableName, { readonly kind: FrameKind; readonly format: number }>
+> = {
+  cursors: { kind: frameKinds.cursors, format: 2 },
+};
+
+/** The table that entries of this kind change. */
+export function tableOf(kind: FrameKind): TableName | undefined {
+  return (Object.keys(tableEntries) as TableName[]).find(
+    (name) => tableEntries[name].kind === kind,
+  );
+}

@@ -1,0 +1,92 @@
+/**
+ * Decides, on the leader, when a cluster starts to use a newer disk format (ADR-0029).
+ *
+ * Invariants:
+ * - An entry of a newer format is proposed only if every member can read it.
+ * - From then on, nobody has to be asked again, so a majority is enough.
+ */
+import { ProglogError } from "../common/errors.js";
+import type { Member } from "../raft/index.js";
+import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import type { ReplicaLoop } from "./loop.js";
+
+export class Formats {
+  readonly #loop: ReplicaLoop;
+  readonly #propose: (format: number) => Promise<void>;
+  #raising: Promise<void> | undefined;
+  /** The format that this node has decided to use as the leader of a term. */
+  #expected = { term: 0, format: 1 };
+
+  /** @param propose Resolves when an entry that raises the format is applied. */
+  constructor(loop: ReplicaLoop, propose: (format: number) => Promise<void>) {
+    this.#loop = loop;
+    this.#propose = propose;
+  }
+
+  /** The disk format of the entries that are applied here. */
+  get applied(): number {
+    return this.#loop.applier.machine.format;
+  }
+
+  /** The disk format that a member has to know, including what this leader is about to write. */
+  get needed(): number {
+    const { term, format } = this.#expected;
+    return Math.max(this.applied, term === this.#loop.raft.term ? format : 1);
+  }
+
+  #expect(format: number): void {
+    this.#expected = { term: this.#loop.raft.term, format: Math.max(format, this.needed) };
+  }
+
+  /**
+   * Raises the format to the newest one, if every member runs now and knows it. A member that is
+   * down may be on its way back to an older release.
+   *
+   * @throws ProglogError `unavailable`. The caller hasn't proposed its own change yet.
+   */
+  async raise(): Promise<void> {
+    if (this.applied >= formatVersionMax) return;
+    if (this.#raising === undefined && this.#refusal(formatVersionMax) !== undefined) return;
+    this.#expect(formatVersionMax);
+    this.#raising ??= this.#propose(formatVersionMax).finally(() => {
+      this.#raising = undefined;
+    });
+    try {
+      await this.#raising;
+    } catch (cause) {
+      const detail = "The cluster couldn't raise its disk format in time. Retry.";
+      throw new ProglogError("unavailable", detail, { cause });
+    }
+  }
+
+  /**
+   * Call this before an entry of a format is proposed, and `raise` before that.
+   *
+   * @throws ProglogError `unsafe-change` if a member might not know such entries.
+   */
+  require(format: number): void {
+    // Format 2 starts with its first entry. Later ones start with an entry of their own.
+    if ((format === formatWithLogs ? this.needed : this.applied) >= format) return;
+    const refusal = this.#refusal(format);
+    if (refusal !== undefined) throw refusal;
+    if (format > formatWithLogs)
+      throw new ProglogError("unavailable", "The format isn't raised yet. Retry.");
+    this.#expect(format);
+  }
+
+  /** Names a member that might not know a format. */
+  #refusal(wanted: number): ProglogError | undefined {
+    const { raft, addresses } = this.#loop;
+    const { id: own, configuration } = raft.status();
+    const formatOf = ({ id }: Member): number | undefined =>
+      wanted === formatWithLogs || this.#loop.isHeard(id) ? addresses.heard(id)?.format : undefined;
+    const members = [...configuration.voters, ...configuration.learners];
+    const other = members.find((member) => member.id !== own && (formatOf(member) ?? 0) < wanted);
+    if (other === undefined) return undefined;
+    const isSilent = formatOf(other) === undefined;
+    const detail = isSilent
+      ? `The leader hasn't heard from member ${other.name} yet. Start it, or retry.`
+      : `Member ${other.name} runs a release that is too old for this. Upgrade it first.`;
+    return new ProglogError("unsafe-change", detail, { retryable: isSilent });
+  }
+}

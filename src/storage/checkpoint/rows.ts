@@ -1,0 +1,108 @@
+/**
+ * The rows of a checkpoint's tables, and how they are stored. The store and snapshots loop over the
+ * codecs, so a new table needs only its row and its codec here.
+ *
+ * Invariant: a row is never changed in place.
+ */
+
+/** A cursor (machine/cursor-table.ts). */
+export interface CursorRow {
+  /** Its number, which is never used again. */
+  readonly cursor: number;
+  readonly log: number;
+  readonly name: string;
+  /** The next offset to read. */
+  readonly offset: number;
+  /** Rises with each claim and release. */
+  readonly epoch: number;
+  /** Who has claimed the cursor; empty if nobody has. */
+  readonly holder: string;
+  /** When the cursor was last moved. */
+  readonly movedMs: number;
+}
+
+/** What the state machine remembers about a producer (machine/producers.ts). */
+export interface ProducerRow {
+  readonly id: string;
+  /**
+   * Position of the producer's newest append among the records of all logs. Missing if there was
+   * only the default log, in which case the position equals the offset.
+   */
+  readonly position?: number | undefined;
+  /** Oldest first. */
+  readonly appends: readonly {
+    readonly sequence: number;
+    readonly offset: number;
+    readonly count: number;
+    readonly timestampMs: number;
+  }[];
+}
+
+/** The position of a producer's newest append among the records of all logs. */
+export function positionOf({ position, appends }: ProducerRow): number {
+  return position ?? appends.at(-1)?.offset ?? 0;
+}
+
+/**
+ * Orders producers by the position of their newest append. An append without records (a void
+ * append, machine/producers.ts) has the position at which the previous append ended. So several
+ * producers can have the same position. Such producers are ordered by id, so that the order is the
+ * same on every node.
+ */
+export function compareProducers(one: ProducerRow, other: ProducerRow): number {
+  const apart = positionOf(one) - positionOf(other);
+  if (apart !== 0) return apart;
+  return one.id < other.id ? -1 : Number(one.id > other.id);
+}
+
+export interface Rows {
+  /** In any order, because the state machine sorts them. */
+  readonly producers: readonly ProducerRow[];
+  /** By rising number. */
+  readonly cursors: readonly CursorRow[];
+}
+
+export const noRows: Rows = { producers: [], cursors: [] };
+
+export interface RowCodec<Row = object> {
+  /** The start of its keys in the store. */
+  readonly prefix: string;
+  /** The rest of a row's key. Rows are loaded in the order of their keys. */
+  key(row: Row): string;
+  /** Checks a row that comes from outside the process. */
+  isRow(row: Partial<Row>): boolean;
+}
+
+const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = {
+  producers: {
+    prefix: "producer/",
+    key: ({ id }) => id,
+    isRow: ({ id, position = 0, appends = [] }) =>
+      typeof id === "string" &&
+      isCount(position) &&
+      appends.length > 0 &&
+      appends.every((one) => [one.sequence, one.offset, one.count, one.timestampMs].every(isCount)),
+  },
+  cursors: {
+    prefix: "cursor/",
+    key: ({ cursor }) => digits(cursor),
+    isRow: (row) =>
+      [row.name, row.holder].every(isText) &&
+      [row.cursor, row.log, row.offset, row.epoch, row.movedMs].every(isCount),
+  },
+};
+
+export const rowCodecs = Object.entries(codecs) as readonly (readonly [keyof Rows, RowCodec])[];
+
+/** A number as part of a key, so that the keys are in the order of the numbers. */
+export function digits(number: number, count = 10): string {
+  return String(number).padStart(count, "0");
+}
+
+export function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
+export function isText(value: unknown): value is string {
+  return typeof value === "string";
+}
