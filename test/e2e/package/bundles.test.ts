@@ -15,14 +15,12 @@ interface Manifest {
 const manifestOf = (directory: string): Manifest =>
   JSON.parse(read(join(directory, "package.json"))) as Manifest;
 
-/** The directories of the packages whose code is in dist, as the source maps tell. */
+/** The directories of the packages whose code is in dist, as esbuild's comments tell. */
 function bundled(): string[] {
   const directories = readdirSync(join(root, "dist"), { recursive: true, encoding: "utf8" })
-    .filter((path) => path.endsWith(".js.map"))
-    .flatMap((path) => (JSON.parse(read(join("dist", path))) as { sources: string[] }).sources)
-    .flatMap(
-      (source) => /node_modules\/(?:.*node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(source) ?? [],
-    );
+    .filter((path) => path.endsWith(".js"))
+    .flatMap((path) => read(join("dist", path)).match(/(?<=^\/\/ )node_modules\/.*/gm) ?? [])
+    .flatMap((source) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(source) ?? []);
   return [...new Set(directories)];
 }
 

@@ -1,60 +1,54 @@
 /**
- * The package as a user gets it: installed from a git repository into an empty project, and run.
- *
- * The repository holds the files of this directory as they are, committed or not.
+ * The package as a user gets it: packed, installed into a fresh project, and used from ES modules,
+ * CommonJS, TypeScript, test runners and a bundler. All tests share one install.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
+import { build } from "esbuild";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { filesUnder, read, root } from "../../repo/tidy/tree.js";
+import { read, root } from "../../repo/tidy/tree.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
+import { skipWithout } from "../../support/needs.js";
+import { installTimeoutMs, makeProject } from "./project.js";
 
 const run = promisify(execFile);
-/** npm installs the compiler and builds the package: a minute, and more on a busy machine. */
-const installTimeoutMs = 280_000;
 const noRegistry = /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT)\b/;
 
 let directory: string;
 let app: string;
+let jest: string;
 /** Why nothing could be installed, if that isn't the package's fault. */
 let missing: string | undefined;
 
-/** Commits this directory's files to a new repository, and returns its address. */
-async function commitFiles(repository: string): Promise<string> {
-  for (const path of filesUnder(".")) cpSync(join(root, path), join(repository, path));
-  const settings = ["user.name=test", "user.email=test@localhost", "commit.gpgsign=false"];
-  const git = async (...words: readonly string[]): Promise<unknown> =>
-    run("git", [...settings.flatMap((setting) => ["-c", setting]), ...words], { cwd: repository });
-  await git("init", "--quiet");
-  await git("add", "--all");
-  await git("commit", "--quiet", "--no-verify", "--message", "All files");
-  return `git+${pathToFileURL(repository).href}`;
-}
-
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "proglog-package-"));
-  app = join(directory, "app");
-  mkdirSync(app);
-  const address = await commitFiles(join(directory, "repository"));
-  await run("npm", ["init", "-y"], { cwd: app });
-  const flags = ["--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"];
   const start = performance.now();
   try {
-    await run("npm", ["install", ...flags, address], { cwd: app, timeout: installTimeoutMs });
+    ({ directory: app, jest } = await makeProject(directory));
+    cpSync(join(import.meta.dirname, "programs"), app, { recursive: true });
   } catch (error) {
     if (!noRegistry.test(String(error))) throw error;
     missing = "no package registry can be reached";
   }
-  report(`installed from git in ${Math.round((performance.now() - start) / 1000)} s`);
+  report(`packed from git and installed in ${Math.round((performance.now() - start) / 1000)} s`);
 }, installTimeoutMs + 20_000);
 
 beforeEach((context) => {
@@ -65,12 +59,26 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-/** The README's program in TypeScript, which is JavaScript too, for a node at `rpcAddr`. */
-function readmeProgram(rpcAddr: string): string {
-  const program = /^```ts\n([\s\S]*?)^```$/m.exec(read("README.md"))?.[1] ?? "";
+function installed(path: string): string {
+  return join(app, "node_modules", "proglog", path);
+}
+
+/** Runs Node.js in the project, and returns all that it prints. Rejects unless it exits with 0. */
+async function node(...words: readonly string[]): Promise<string> {
+  const env = { ...process.env, NO_COLOR: "1" };
+  const { stdout, stderr } = await run(process.execPath, words, { cwd: app, env });
+  return stdout + stderr;
+}
+
+/** Saves and runs the README's program as the README says. Only the address is another. */
+async function runReadmeProgram(rpcAddr: string): Promise<string> {
+  const steps = /`(hello\.\w+)`[^]*?`node \1`[^]*?^```[jt]s\n([^]*?)^```$/m;
+  const [, name = "", program = ""] =
+    steps.exec(readFileSync(installed("README.md"), "utf8")) ?? [];
   const servers = /servers: \[.*\]/;
   expect(program).toMatch(servers);
-  return program.replace(servers, `servers: ["${rpcAddr}"]`);
+  writeFileSync(join(app, name), program.replace(servers, `servers: ["${rpcAddr}"]`));
+  return node(name);
 }
 
 test("the installed commands and the README's program append to a node and read it", async () => {
@@ -87,41 +95,135 @@ test("the installed commands and the README's program append to a node and read 
   const { version } = JSON.parse(about) as { readonly version: string };
   expect((await run("npx", ["proglog-node", "--version"], inApp)).stdout.trim()).toBe(version);
   const command = join(app, "node_modules", ".bin", "proglog-node");
-  const node = spawn(command, [], { ...inApp, stdio: "ignore" });
-  const ended = once(node, "exit");
+  const child = spawn(command, [], { ...inApp, stdio: "ignore" });
+  const ended = once(child, "exit");
   try {
     const produced = await until("an append", async () => {
       return (await run("npx", ["proglog", "produce", "first"], inApp)).stdout;
     });
     expect(produced).toBe("0\n");
     expect((await run("npx", ["proglog", "consume"], inApp)).stdout).toBe("first\n");
-    const program = ["--input-type=module", "-e", readmeProgram(rpc)];
-    expect((await run(process.execPath, program, inApp)).stdout).toBe("1 hello\n");
+    expect(await runReadmeProgram(rpc)).toBe("1 hello\n");
   } finally {
-    node.kill("SIGTERM");
+    child.kill("SIGTERM");
     expect(await ended).toEqual([0, null]);
   }
 });
 
-test("a program can import each entry point of the package", async () => {
-  const program = `
-    const { Client, startNode } = await import("proglog");
-    const { HttpClient } = await import("proglog/http");
-    const { TestCluster } = await import("proglog/testing");
-    console.log([Client, startNode, HttpClient, TestCluster].map((it) => typeof it).join());`;
-  const flags = ["--input-type=module", "-e", program];
-  const { stdout } = await run(process.execPath, flags, { cwd: app });
-  expect(stdout.trim()).toBe("function,function,function,function");
+const required = `
+const scenario = require("./scenario.cjs");
+const entryPoints = [require("proglog"), require("proglog/http"), require("proglog/testing")];
+`;
+const imported = `
+import * as proglog from "proglog";
+import * as http from "proglog/http";
+import * as testing from "proglog/testing";
+import scenario from "./scenario.cjs";
+const entryPoints = [proglog, http, testing];
+`;
+
+test("Jest uses each entry point without settings", async () => {
+  const body = `test("it", () => scenario(...entryPoints), 120_000);`;
+  writeFileSync(join(app, "jest.test.js"), required + body);
+  expect(await node(jest, "jest.test.js")).toMatch(/^Tests: +1 passed, 1 total$/m);
 });
 
-test("the package holds the program, its types and its documents, and nothing else", async () => {
-  const { stdout } = await run("npm", ["pack", "--dry-run", "--json"], { cwd: root });
-  const [packed] = JSON.parse(stdout) as [
-    { readonly size: number; readonly files: readonly { readonly path: string }[] },
-  ];
-  const topLevel = new Set(packed.files.map(({ path }) => path.split("/")[0]));
-  expect([...topLevel].sort()).toEqual(
-    ["CHANGELOG.md", "LICENSE", "README.md", "bin", "dist", "package.json", "proto"].sort(),
+test("Vitest uses each entry point from an ES module", async () => {
+  const body = `test("it", () => scenario(...entryPoints), 120_000);`;
+  writeFileSync(join(app, "vitest.test.mjs"), `import { test } from "vitest";${imported}${body}`);
+  const vitest = join(root, "node_modules", "vitest", "vitest.mjs");
+  expect(await node(vitest, "run", "vitest.test.mjs")).toMatch(/Tests +1 passed \(1\)/);
+});
+
+test("node:test uses each entry point from CommonJS", async () => {
+  const body = `require("node:test").test("it", () => scenario(...entryPoints));`;
+  writeFileSync(join(app, "node.test.js"), required + body);
+  expect(await node("--test-reporter=tap", "node.test.js")).toMatch(/^# pass 1$/m);
+});
+
+test.each([
+  { copies: 1, flags: [] },
+  { copies: 2, flags: ["--no-experimental-require-module"] },
+])("import and require share errors and JSON values (copies: $copies)", async (way) => {
+  expect(await node(...way.flags, "both-ways.mjs")).toBe(`${way.copies}\n`);
+});
+
+const typed = `
+import { Client, json } from "proglog";
+import { HttpClient } from "proglog/http";
+import { TestCluster } from "proglog/testing";
+const client: Client = new Client({ servers: ["127.0.0.1:1"] });
+const text: string = client; // the only error
+console.log(json(1), HttpClient, TestCluster, text);
+`;
+
+// The project is CommonJS, so main.ts is too. One run also checks the package's own declarations.
+test.each([
+  ["commonjs --moduleResolution node10 --ignoreDeprecations 6.0 --skipLibCheck", ["main.ts"]],
+  ["node16", ["main.mts", "main.ts"]],
+  ["nodenext --skipLibCheck", ["main.mts", "main.ts"]],
+])("TypeScript finds the types with --module %s", async (settings, files) => {
+  for (const file of files) writeFileSync(join(app, file), typed);
+  const compiler = join(root, "node_modules", "typescript", "bin", "tsc");
+  const types = ["--typeRoots", join(root, "node_modules", "@types"), "--types", "node"];
+  const flags = `--noEmit --strict --target es2023 --skipDefaultLibCheck --module ${settings}`;
+  const printed = await node(compiler, ...flags.split(" "), ...types, ...files).catch(
+    (error: unknown) => (error as { readonly stdout: string }).stdout,
   );
-  report(`${packed.files.length} files, ${Math.round(packed.size / 1024)} KiB packed`);
+  expect(printed.match(/^.*error TS\d+/gm)).toEqual(
+    files.map((file) => `${file}(6,7): error TS2322`),
+  );
+});
+
+test("a node runs from one file that a bundler made, with only its native part beside it", async () => {
+  const place = join(directory, "bundled");
+  const level = join(app, "node_modules", "classic-level");
+  mkdirSync(join(place, "node_modules"), { recursive: true });
+  symlinkSync(level, join(place, "node_modules", "classic-level"));
+  const contents = `
+    import { startNode } from "proglog";
+    const any = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+    startNode({ dataDir: "data", ...any }).then(async (node) => {
+      console.log((await node.client.produce("first")).offset);
+      await node.close();
+    });`;
+  await build({
+    stdin: { contents, resolveDir: app },
+    outfile: join(place, "node.cjs"),
+    bundle: true,
+    platform: "node",
+    external: ["classic-level"],
+    logLevel: "error",
+  });
+  const { stdout } = await run(process.execPath, ["node.cjs"], { cwd: place });
+  expect(stdout).toBe("0\n");
+});
+
+test("the package holds the program, its types and its documents, and nothing else", () => {
+  const documents = ["CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "README.md", "deploy", "docs"];
+  const names = readdirSync(installed(".")).filter((name) => name !== "node_modules");
+  expect(names.sort()).toEqual([...documents, "bin", "dist", "package.json", "proto"].sort());
+});
+
+test("the links of the installed README lead to installed files", () => {
+  const links = [...readFileSync(installed("README.md"), "utf8").matchAll(/\]\((?!\w+:)([^)#]+)/g)];
+  expect(links).not.toEqual([]);
+  expect(links.map(([, path = ""]) => path).filter((path) => !existsSync(installed(path)))).toEqual(
+    [],
+  );
+});
+
+test("the library imports each dependency and no other package", () => {
+  const imports = readdirSync(installed("dist"), { recursive: true, encoding: "utf8" })
+    .filter((path) => path.endsWith(".js") && !/^(bin|commonjs)\//.test(path))
+    .map((path) => readFileSync(installed(join("dist", path)), "utf8"))
+    .flatMap((text) => [
+      ...text.matchAll(/^(?:import .*|\}) from "(?!\.|node:)((?:@[\w-]+\/)?[\w-]+)/gm),
+    ])
+    .map(([, name = ""]) => name)
+    .filter((name) => !isBuiltin(name));
+  const { dependencies } = JSON.parse(read("package.json")) as { readonly dependencies: object };
+  expect([...new Set(imports)].sort()).toEqual(Object.keys(dependencies));
+  const lock = readFileSync(join(app, "package-lock.json"), "utf8");
+  report(`${lock.match(/^ {4}"node_modules\//gm)?.length} packages are installed, with proglog`);
 });
