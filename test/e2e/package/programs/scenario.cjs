@@ -25,7 +25,7 @@ async function useRealNode({ ProglogError, StartError, json, startNode }, { Http
     await node.client.produce("over gRPC");
     const http = new HttpClient({ servers: [`http://${node.httpAddr}`] });
     assert.equal((await http.produce(json({ order: 8 }))).offset, 1);
-    assert.equal((await http.read(0)).text(), "over gRPC");
+    assert.equal((await http.read(0)).message, "over gRPC");
     assert.equal((await node.client.read(1)).json().order, 8);
     await assert.rejects(http.read(9), ProglogError);
     await assert.rejects(startNode(options), StartError);
