@@ -14,6 +14,7 @@ import type { TestContext } from "vitest";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { post, readAll } from "../../support/cluster/http-client.js";
+import { calmFlags } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
@@ -77,7 +78,7 @@ test(`a cluster works on Node.js ${versions.join(", ")} at the same time`, async
   programs.push(process.execPath);
   const nodes: { readonly program: string; readonly node: NodeProcess }[] = [];
   for (const program of programs) {
-    const node = await cluster.prepare([], { launch: { program } });
+    const node = await cluster.prepare(calmFlags, { launch: { program } });
     node.start();
     nodes.push({ program, node });
   }
