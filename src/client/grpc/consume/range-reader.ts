@@ -11,7 +11,7 @@
  *
  * Invariant: the batches cover the range exactly, without a gap or a repeat.
  */
-import { sleep } from "../../../common/clock.js";
+import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
@@ -238,7 +238,8 @@ export class RangeReader {
         finish();
       };
       const abort = (): void => end(() => reject(signal.reason as Error));
-      const timer = this.#reads.parts.clock.setTimer(patienceMs, () => end(() => resolve(true)));
+      const quiet = (): void => end(() => resolve(true));
+      const timer = setRoutineTimer(this.#reads.parts.clock, patienceMs, quiet);
       signal.addEventListener("abort", abort, { once: true });
       const stop = reader.onNext(() => end(() => resolve(false)));
     });
