@@ -8,6 +8,6 @@ export type { LogImage, TermRun } from "./log.js";
 export * from "./message.js";
 export { hasQuorum, quorumCount } from "./quorum.js";
 export { Raft } from "./raft.js";
-export type { FollowerStatus, RaftStatus } from "./raft.js";
+export type { RaftStatus } from "./raft.js";
 export { raftDefaults } from "./state.js";
-export type { ConfigurationAt, InitialState, RaftOptions, Role } from "./state.js";
+export type { ConfigurationAt, RaftOptions } from "./state.js";
