@@ -514,6 +514,8 @@ export class ProducerLink {
    * the log doesn't exist. Rejects all waiting entries. Later calls try again.
    */
   #refuseAll(error: ProglogError): void {
+    // The refusal says nothing about later calls.
+    this.#lastError = undefined;
     for (const frame of this.#frames) this.#refused(frame, error);
     for (let { first } = this.#backlog; first !== undefined; { first } = this.#backlog) {
       this.#settle(first, error);

@@ -211,3 +211,14 @@ test("all logs and producers of a client share one stream, which outlasts a refu
   await nodes.clock.advance(200);
   expect(nodes.appendStreams).toMatchObject([{ address: "a:1", isCancelled: false }]);
 });
+
+test("an append that runs out of time isn't told that a log is missing because it once was", async () => {
+  const { nodes, orders } = start(undefined);
+  const log = nodes.client({ deliveryTimeoutMs: 50 }).log("orders");
+  await expect(log.produce("early")).rejects.toMatchObject({ code: "unknown-log" });
+  orders.id = 1;
+  nodes.acceptMs = 10_000;
+  const call = watch(log.produce("late"));
+  await nodes.clock.advance(200);
+  expect(call.end).toMatchObject({ code: "unavailable", outcome: "not_applied" });
+});
