@@ -62,3 +62,21 @@ test("waits twice as long if it leads again soon, because the link may only be s
   const held = core.raft.status().lastIndex - 1;
   expect(ticksAsLeader(core, () => held)).toBe(10 * electionTicks + 1);
 });
+
+test("steps down even if the other follower waits for a snapshot", () => {
+  const core = new LoneCore().win();
+  core.appendAnswer({ from: "2", index: 1 });
+  core.step({ type: "applied", index: 1 });
+  core.step({ type: "compact", index: 1 });
+  core.propose(1);
+  core.sync();
+  const tick = (): void => {
+    core.tick();
+    core.appendAnswer({ from: "2", index: 1 });
+    core.appendAnswer({ from: "3", index: 0 });
+  };
+  for (let count = 0; count < 3 * electionTicks; count += 1) tick();
+  expect(core.raft.status().followers[1]).toMatchObject({ state: "snapshot" });
+  for (let count = 0; count < 3 * electionTicks; count += 1) tick();
+  expect(core.raft.role).toBe("follower");
+});
