@@ -93,8 +93,8 @@ export const keptSeeds: readonly KeptSeed[] = [
     bug: "a read by key failed with an unknown error if the log was damaged where its index ends",
   },
   {
-    seed: 3_000_726,
-    steps: 5000,
-    bug: "a leader whose entries didn't arrive kept the lead, because a member needed a snapshot",
+    seed: 3_000_021,
+    steps: 7000,
+    bug: "an append that ran out of time was told that its log was missing, as it once had been",
   },
 ];

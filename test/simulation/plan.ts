@@ -23,7 +23,7 @@ export const firstLogSeed = 2_000_000;
 export const firstModelSeed = 3_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
-export const modelSteps = 5000;
+export const modelSteps = 7000;
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [

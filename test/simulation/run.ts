@@ -31,7 +31,7 @@ export interface RunOptions {
   readonly seed: number;
   /** Number of steps with faults. Healing and the checks take some more. */
   readonly steps: number;
-  readonly nodeCount?: number;
+  readonly nodeCount?: number | undefined;
   /** Ends the run after this step, before anything is healed. */
   readonly until?: number;
   /** Number of the last events to keep for the report. */
@@ -624,7 +624,7 @@ class Run {
       ...this.#counts(),
       leaders: this.#invariants.leaderCount,
       repaired: this.#world.repairedCount,
-      trims: this.#invariants.trimCount,
+      trims: this.#model?.ledger.trimCount ?? this.#invariants.trimCount,
       committedIndex: this.#invariants.committedIndex,
       violation,
       events: trace.events,

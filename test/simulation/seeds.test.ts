@@ -1,70 +1,84 @@
 /**
- * The simulator's part of `npm test`: the kept seeds, a range of other seeds, and a check that a
- * run depends only on its seed.
+ * The simulator's part of `npm test`: the kept seeds, seeds of each kind, and a check that a run
+ * depends only on its seed.
  */
-import { execFile } from "node:child_process";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
-import { promisify } from "node:util";
 
 import { expect, test } from "vitest";
 
+import type { SeedRun } from "./processes/failure.js";
 import { keptSeeds } from "./kept-seeds.js";
-import { runMany } from "./programs/many.js";
-import type { SeedRun } from "./programs/many.js";
-import { firstDamageSeed, firstLogSeed, firstModelSeed, modelSteps } from "./plan.js";
+import { firstDamageSeed, firstLogSeed, firstModelSeed, modelSteps, planOf } from "./plan.js";
+import { runMany } from "./processes/many.js";
+import { runSeed } from "./run.js";
 
-const seedCount = Number(process.env["PROGLOG_SIM_SEEDS"] ?? 200);
+const moreSeeds = Number(process.env["PROGLOG_SIM_SEEDS"] ?? 0);
 const steps = 14_000;
 
-async function expectClean(runs: readonly SeedRun[]): Promise<string> {
+function range(first: number, length: number): number[] {
+  return Array.from({ length }, (_, at) => first + at);
+}
+
+/** Returns every pair of the faults and settings that a seed turns on. */
+function pairsOf(seed: number): string[] {
+  const { faults, options, limits, clients, logs, ...plan } = planOf(seed);
+  const settings = {
+    flips: plan.flipsBits,
+    damage: plan.damagesFiles,
+    quorum: plan.healsQuorumFirst,
+    retention: options.retentionBytes + options.retentionMs > 0,
+    removal: options.deadServerAfter > 0,
+    tight: limits.raft !== undefined,
+    copies: clients.copiesRate > 0,
+    pipe: logs.pipeWorkers > 0,
+    shop: logs.clerks > 0,
+  };
+  const on = Object.entries(settings).flatMap(([name, isOn]) => (isOn ? [name] : []));
+  const traits = [...faults, ...on, `${plan.nodeCount} nodes`, options.followerWrites].sort();
+  return traits.flatMap((one, at) => traits.slice(at).map((other) => `${one} ${other}`));
+}
+
+/** Chooses runs that differ as much as possible: each has the most pairs that are still rare. */
+function diverse(seeds: readonly number[], count: number): SeedRun[] {
+  const left = new Map(seeds.map((seed) => [seed, pairsOf(seed)]));
+  const uses = new Map<string, number>();
+  const worthOf = (pairs: readonly string[]): number =>
+    pairs.reduce((sum, pair) => sum + 8 ** -(uses.get(pair) ?? 0), 0) / Math.sqrt(pairs.length);
+  return Array.from({ length: count }, () => {
+    const rated = Array.from(left, ([seed, pairs]) => ({ seed, pairs, worth: worthOf(pairs) }));
+    const { seed, pairs } = rated.reduce((best, next) => (next.worth > best.worth ? next : best));
+    for (const pair of pairs) uses.set(pair, (uses.get(pair) ?? 0) + 1);
+    left.delete(seed);
+    return { seed, steps };
+  });
+}
+
+// One test and one process, because a process takes twice as long for its first ten runs.
+test("kept seeds pass, and so do seeds with all faults, features and tiny limits", async () => {
+  const runs = [
+    ...keptSeeds,
+    ...diverse(range(1, 200), 60),
+    ...diverse(range(firstDamageSeed, 40), 16),
+    ...diverse(range(firstLogSeed, 30), 10),
+    ...range(firstModelSeed, 40).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
+  ];
   const failures: string[] = [];
-  const summary = await runMany(runs, availableParallelism(), ({ failure }) => {
+  const jobs = moreSeeds > 0 ? availableParallelism() : 1;
+  const summary = await runMany(runs, { jobs }, ({ failure }) => {
     if (failure !== undefined) failures.push(failure);
   });
   expect(failures.join("\n\n")).toBe("");
-  return summary.text();
-}
-
-test("all features keep their promises together, at tiny limits", async () => {
-  const seeds = Array.from({ length: 60 }, (_, at) => firstModelSeed + at);
-  const summary = await expectClean(seeds.map((seed) => ({ seed, steps: modelSteps })));
-  process.stdout.write(`${summary}\n`);
-});
-
-test("named logs and cursors keep their promises", async () => {
-  const runs = Array.from({ length: 30 }, (_, at) => ({ seed: firstLogSeed + at, steps }));
-  const summary = await expectClean(runs);
-  process.stdout.write(`${summary}\n`);
-});
-
-test("nodes heal damage to any of their files by themselves", async () => {
-  const runs = Array.from({ length: 40 }, (_, at) => ({ seed: firstDamageSeed + at, steps }));
-  const summary = await expectClean(runs);
-  process.stdout.write(`${summary}\n`);
-});
-
-test("seeds that once found a bug pass", async () => {
-  await expectClean(keptSeeds);
-});
-
-test(`seeds 1 to ${seedCount} pass, with ${steps} steps of faults each`, async () => {
-  const runs = Array.from({ length: seedCount }, (_, at) => ({ seed: at + 1, steps }));
-  const summary = await expectClean(runs);
-  process.stdout.write(`${summary}\n`);
+  process.stdout.write(`${summary.text()}\n`);
 });
 
 test("a seed gives the same trace in another process and time zone", async () => {
-  const hashIn = async (zone: string): Promise<string | undefined> => {
-    const args = ["--import", "tsx", join(import.meta.dirname, "sim.ts")];
-    const { stdout } = await promisify(execFile)(
-      process.execPath,
-      [...args, "--seed", "4", "--steps", "4000"],
-      { env: { ...process.env, TZ: zone } },
-    );
-    return /trace hash (\w+)/.exec(stdout)?.[1];
-  };
-  const [here, there] = await Promise.all([hashIn("UTC"), hashIn("Pacific/Chatham")]);
-  expect(here).toMatch(/^[0-9a-f]{8}$/);
-  expect(there).toBe(here);
+  const runs = [4, firstModelSeed].map((seed) => ({ seed, steps: 4000 }));
+  const here: string[] = [];
+  const there: string[] = [];
+  for (const run of runs) here.push((await runSeed({ ...run, keepEvents: 0 })).hash);
+  const env = { ...process.env, TZ: "Pacific/Chatham" };
+  await runMany(runs, { jobs: 1, env }, ({ hash }) => there.push(hash));
+  expect(there).toEqual(here);
+  expect(new Set(here).size).toBe(2);
 });

@@ -12,11 +12,10 @@ import { parseArgs } from "node:util";
 import type { RunReport } from "./run.js";
 import { runSeed } from "./run.js";
 import { htmlOf } from "../../scripts/viewer/html.js";
-import type { SeedRun } from "./programs/many.js";
-import { replayCommand, runMany } from "./programs/many.js";
-import type { SeedResult } from "./summary.js";
-import { Summary, resultOf } from "./summary.js";
-import { formatEvent } from "./trace.js";
+import { failureText, replayCommand } from "./processes/failure.js";
+import type { SeedRun } from "./processes/failure.js";
+import { runMany } from "./processes/many.js";
+import { Summary, resultOf } from "./processes/summary.js";
 
 const help = `npm run sim -- [options]
   --seed N         run one seed
@@ -39,7 +38,6 @@ const { values: options } = parseArgs({
     events: { type: "string" },
     html: { type: "string" },
     jobs: { type: "string" },
-    child: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
   },
 });
@@ -64,23 +62,9 @@ async function run({ seed, steps, nodeCount }: SeedRun, keepEvents: number): Pro
     steps,
     keepEvents,
     isRecorded: options.html !== undefined,
-    ...(nodeCount === undefined ? {} : { nodeCount }),
+    nodeCount,
     ...(options.until === undefined ? {} : { until: wholeNumber("until", options.until) }),
   });
-}
-
-/** Describes a failure for the developer who has to find its cause. */
-function failureText(run: SeedRun, report: RunReport, eventCount: number): string {
-  const { violation, plan, steps: step } = report;
-  const lines = report.events.slice(-eventCount).map(formatEvent);
-  lines.push(
-    "",
-    `seed ${plan.seed}, step ${step}: ${violation?.invariant ?? "no violation"}`,
-    violation?.message ?? "",
-    `${plan.nodeCount} nodes; faults: ${[...plan.faults].join(", ")}`,
-    `repeat it with: ${replayCommand(run)}`,
-  );
-  return lines.join("\n");
 }
 
 async function runOne(seed: number): Promise<boolean> {
@@ -99,28 +83,11 @@ async function runOne(seed: number): Promise<boolean> {
   return !hasFailed;
 }
 
-/** A child process: runs the seeds that it receives, one at a time, and reports each result. */
-function serve(): void {
-  process.on("message", (asked: SeedRun) => {
-    run(asked, 60).then(
-      (report) => {
-        const failure = report.violation === undefined ? undefined : failureText(asked, report, 60);
-        const result: SeedResult = { ...resultOf(report), failure };
-        process.send?.(result);
-      },
-      (error: unknown) => {
-        process.stderr.write(`seed ${asked.seed}: ${String((error as Error).stack)}\n`);
-        process.exit(1);
-      },
-    );
-  });
-}
-
 async function runRange(from: number, to: number): Promise<boolean> {
   const jobs = options.jobs === undefined ? availableParallelism() : Number(options.jobs);
   const runs = Array.from({ length: to - from + 1 }, (_, at) => runOf(from + at));
   const startMs = performance.now();
-  const summary = await runMany(runs, jobs, ({ failure }) => {
+  const summary = await runMany(runs, { jobs }, ({ failure }) => {
     if (failure !== undefined) process.stdout.write(`\n${failure}\n`);
   });
   const seconds = (performance.now() - startMs) / 1000;
@@ -140,5 +107,4 @@ async function main(): Promise<boolean> {
   return runRange(wholeNumber("seeds", from), wholeNumber("seeds", to));
 }
 
-if (options.child) serve();
-else process.exitCode = (await main()) ? 0 : 1;
+process.exitCode = (await main()) ? 0 : 1;

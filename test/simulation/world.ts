@@ -11,7 +11,7 @@ import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { SimulatedDisk } from "../../src/testing/simulated/disk.js";
 import { SimulatedNetwork } from "../../src/testing/simulated/network.js";
 import { SimulatedNode } from "../../src/testing/simulated/node.js";
-import type { EventOwner, SimulatedEvent } from "../../src/testing/simulation.js";
+import type { AfterMicrotasks, EventOwner, SimulatedEvent } from "../../src/testing/simulation.js";
 import { Simulation } from "../../src/testing/simulation.js";
 import { ObservedLog } from "./observed-log.js";
 import type { Plan } from "./plan.js";
@@ -45,9 +45,26 @@ class DiskOwner implements EventOwner {
   }
 }
 
+/**
+ * Like `setImmediate`, but without a turn of the event loop for each step. Node runs all microtasks
+ * between two immediates of the same turn too.
+ */
+function immediates(): AfterMicrotasks {
+  const waiting: (() => void)[] = [];
+  let spareCount = 0;
+  const next = (): void => {
+    spareCount -= 1;
+    waiting.shift()?.();
+  };
+  return (run) => {
+    if (waiting.push(run) <= spareCount) return;
+    for (; spareCount < waiting.length + 100; spareCount += 1) setImmediate(next);
+  };
+}
+
 export class World {
   readonly plan: Plan;
-  readonly simulation = new Simulation(setImmediate);
+  readonly simulation = new Simulation(immediates());
   readonly network: SimulatedNetwork;
   readonly nodes: SimulatedNode[] = [];
   readonly trace: Trace;

@@ -22,7 +22,7 @@ export function appends(scene: Scene): Feature {
   };
   const burst = async (program: Program): Promise<unknown> => {
     const handle = program.anyHandle();
-    const length = program.random.integer(2, 6);
+    const length = program.random.integer(2, 12);
     return Promise.all(Array.from({ length }, async () => append(program, handle)));
   };
   const expect = async (program: Program): Promise<unknown> => {
@@ -36,7 +36,7 @@ export function appends(scene: Scene): Feature {
   return {
     actions: {
       append: { weight: 14, run: async (program) => append(program, program.anyHandle()) },
-      burst: { weight: 3, run: burst },
+      burst: { weight: 5, run: burst },
       expect: { weight: 1, run: expect },
       waitForAll: { weight: 1, run: waitForAll },
       named: { weight: 4, run: async (program) => named.append(program) },

@@ -39,8 +39,9 @@ export class CursorReader {
   /** Runs the loop. `finish` makes a call that moves the cursor past the record. */
   async run(finish: (record: CursorRecord) => Promise<Call>): Promise<void> {
     const { handle, name } = this;
-    const { random } = this.#program;
-    const options = { cursor: name, exclusive: random.chance(0.5), follow: random.chance(0.4) };
+    const { random, plan } = this.#program;
+    const exclusive = random.chance(plan.exclusiveRate);
+    const options = { cursor: name, exclusive, follow: random.chance(0.7) };
     const what = `loop ${JSON.stringify(options)} through ${String(handle)}`;
     const call = this.#program.begin(what, this.#loop(options, finish));
     this.#scene.moves.all.push({ type: "loop", handle, name, call });
@@ -56,7 +57,7 @@ export class CursorReader {
     const { random } = this.#program;
     const signal = this.#program.signalFor(random.between(200, 2500));
     const [awaitRate, finishRate] = [random.pick([0, 0.5, 1]), random.pick([0.2, 0.7])];
-    let left = random.integer(1, 8);
+    let left = random.integer(1, 16);
     const filter = cursorFilters[this.name];
     for await (const record of this.handle.api.consume({ ...options, ...filter, signal })) {
       this.#reading.got(record);

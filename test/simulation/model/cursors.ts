@@ -23,8 +23,8 @@ export function cursors(scene: Scene): Feature {
       run(program, program.anyHandle(), program.random.pick(program.plan.cursorNames));
   return {
     actions: {
-      commit: { weight: 5, run: commit },
-      set: { weight: 3, run: onAny(async (...terms) => operator.set(...terms)) },
+      commit: { weight: 7, isLong: true, run: commit },
+      set: { weight: 5, run: onAny(async (...terms) => operator.set(...terms)) },
       show: { weight: 1, run: onAny(async (...terms) => operator.show(...terms)) },
       delete: { weight: 1.5, run: onAny(async (...terms) => operator.delete(...terms)) },
     },
@@ -70,7 +70,13 @@ class Operator {
   async set(program: Program, handle: Handle, name: string): Promise<boolean> {
     const { random } = program;
     const { startOffset = 0, records = [] } = handle.likelyLog ?? {};
-    const to = random.integer(startOffset, records.length);
+    // Half of the calls rewind, to read records again.
+    const stands = this.#scene.ledger
+      .liveCursors()
+      .find((cursor) => cursor.name === name && cursor.log === handle.likelyLog)
+      ?.states.at(-1)?.offset;
+    const limit = random.pick([stands ?? 0, records.length]);
+    const to = random.integer(startOffset, Math.max(startOffset, limit));
     const reset = random.chance(0.6);
     const what = `${reset ? "reset" : "move"} of ${name} to ${to} through ${String(handle)}`;
     const call = program.begin(what, handle.api.setCursor(name, to, { reset }));

@@ -23,6 +23,8 @@ export interface Scene {
 export interface Action {
   /** How often programs choose this action, compared with others. Each seed varies that. */
   readonly weight: number;
+  /** True for a loop. Loops cost steps for each record, so a program runs one of each kind. */
+  readonly isLong?: boolean;
   /** Makes calls, and checks their answers. It must end soon after the program is stopped. */
   readonly run: (program: Program) => Promise<unknown>;
 }

@@ -93,6 +93,8 @@ export class Ledger {
   readonly peaks = { logs: 0, cursors: 0 };
   /** When the cluster got disk format 3. Some promises hold only from then on. */
   raisedAt = Infinity;
+  /** How often any log was trimmed. */
+  trimCount = 0;
   readonly #simulation: Simulation;
   #index = 0;
 
@@ -186,6 +188,7 @@ export class Ledger {
     for (const { row, state } of [{ ...first, state: { startOffset } }, ...rows]) {
       const log = this.logs.get(row.log) ?? new TrueLog(row.log, row.name, this.now);
       this.logs.set(row.log, log);
+      if (state.startOffset > log.startOffset) this.trimCount += 1;
       log.startOffset = state.startOffset;
       log.hasHadRetention ||= (row.retentionBytes ?? 0) + (row.retentionMs ?? 0) > 0;
     }

@@ -12,15 +12,10 @@ export function logs(scene: Scene): Feature {
   const keeper = new Keeper(scene);
   return {
     actions: {
-      create: { weight: 3, run: async (program) => keeper.createAny(program) },
-      replace: { weight: 0.7, run: async (program) => keeper.replace(program) },
+      create: { weight: 1.5, run: async (program) => keeper.createAny(program) },
+      replace: { weight: 0.4, run: async (program) => keeper.replace(program) },
     },
-    prepare: async (program) =>
-      Promise.all(
-        program.plan.logNames.map(async (name) =>
-          keeper.create(program, name, anySettings(program)),
-        ),
-      ),
+    prepare: async (program) => keeper.prepare(program),
     probe: async (program) => keeper.probe(program),
     judge: () => keeper.judge(),
   };
@@ -34,7 +29,7 @@ export function needsAllMembers({ ledger, world }: Scene): boolean {
 
 function anySettings({ random, plan }: Program): LogSettings {
   const retention = random.chance(plan.retentionRate)
-    ? random.pick([{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 1000 }])
+    ? random.pick([{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 600 }])
     : random.pick([{}, { retentionBytes: 0, retentionMs: 0 }]);
   return { ...retention, keys: random.chance(0.95) };
 }
@@ -46,6 +41,23 @@ class Keeper {
 
   constructor(scene: Scene) {
     this.#scene = scene;
+  }
+
+  async prepare(program: Program): Promise<void> {
+    const { logNames } = program.plan;
+    await Promise.all(
+      logNames.map(async (name) => this.create(program, name, anySettings(program))),
+    );
+    await this.#keepOne(program);
+  }
+
+  /** Without any log, the other features have nothing to work with. */
+  async #keepOne(program: Program): Promise<void> {
+    const isLive = (name: string): boolean => this.#scene.ledger.liveLog(name) !== undefined;
+    while (!program.isStopped && !program.plan.logNames.some(isLive)) {
+      await this.createAny(program);
+      await program.pause(50);
+    }
   }
 
   async createAny(program: Program): Promise<void> {
@@ -74,6 +86,7 @@ class Keeper {
     if (name === "default") return;
     await this.#delete(program, name);
     if (program.random.chance(0.8)) await this.create(program, name, anySettings(program));
+    await this.#keepOne(program);
   }
 
   async #delete(program: Program, name: string): Promise<void> {

@@ -30,8 +30,9 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   results,
 };
 
-/** Maximum number of actions that a program has under way. */
-const actionsMax = 10;
+/** A program skips a wave while this many actions are under way. Mere retries show little. */
+const actionsMax = 12;
+const sleepy = { waveMs: 300, waveActionsMax: 2 };
 const probePauseMs = 200;
 
 export class Model {
@@ -56,7 +57,7 @@ export class Model {
     // Each seed leaves out some actions and prefers others, as it does with faults.
     this.#actions = this.#features
       .flatMap(([, { actions }]) => Object.values(actions))
-      .map(({ weight, run }) => ({ weight: weight * random.pick([0, 1, 1, 1, 4]), run }));
+      .map((action) => ({ ...action, weight: action.weight * random.pick([0, 1, 1, 1, 4]) }));
     const [first = "", ...others] = plan.programs;
     const onlyHost = (): string | undefined =>
       random.chance(0.25) ? random.pick(["n1", random.pick(world.nodes).host]) : undefined;
@@ -73,18 +74,31 @@ export class Model {
     await Promise.all(this.#programs.map(async (program) => this.#work(program)));
   }
 
+  /**
+   * All programs start their actions in waves, at the same moments. So calls race with each other,
+   * and share messages and syncs, which take most steps.
+   */
   async #work(program: Program): Promise<void> {
     const { random } = program;
+    const { simulation } = this.#scene.world;
+    const isSleeper = this.plan.sleepers.includes(program.name);
+    const { waveMs, waveActionsMax } = isSleeper ? sleepy : this.plan;
     const total = this.#actions.reduce((sum, { weight }) => sum + weight, 0);
-    const lane = async (): Promise<void> => {
-      for (;;) {
-        await program.pause(random.exponential(this.plan.thinkMs * actionsMax));
-        if (program.isStopped) return;
-        let left = random.between(0, total);
-        await this.#actions.find(({ weight }) => (left -= weight) < 0)?.run(program);
-      }
+    const underWay = new Map<Promise<unknown>, Action>();
+    const startAny = (): void => {
+      let left = random.between(0, total);
+      const action = this.#actions.find(({ weight }) => (left -= weight) < 0);
+      if (action === undefined) return;
+      if (action.isLong === true && [...underWay.values()].includes(action)) return;
+      const work: Promise<unknown> = action.run(program).then(() => underWay.delete(work));
+      underWay.set(work, action);
     };
-    await Promise.all(Array.from({ length: actionsMax }, lane));
+    while (!program.isStopped) {
+      const count = underWay.size < actionsMax ? random.integer(0, waveActionsMax) : 0;
+      for (let nth = 0; nth < count; nth += 1) startAny();
+      await program.pause(waveMs - (simulation.nowMs % waveMs) + 0.01);
+    }
+    await Promise.all(underWay.keys());
   }
 
   stop(): void {

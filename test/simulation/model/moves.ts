@@ -75,17 +75,19 @@ function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Mov
   });
 }
 
-/** A loop that has just created its cursor moves it along if the log is trimmed meanwhile. */
+/** A loop that has just created its cursor moves it along each time that the log is trimmed. */
 function followsStart(
   earlier: readonly CursorState[],
   { offset, startOffset }: CursorState,
   moves: readonly Move[],
 ): boolean {
   const [first] = earlier;
-  if (first === undefined || earlier.some((state) => state.offset !== first.offset)) return false;
+  if (first === undefined || earlier.some((state) => state.offset > state.startOffset))
+    return false;
   const isCreator = ({ type, call }: Move): boolean =>
     type === "loop" && call.beganAt <= first.at && first.at <= call.endedAt;
-  return first.offset < offset && offset <= startOffset && moves.some(isCreator);
+  const isForward = earlier.every((state) => state.offset < offset);
+  return isForward && offset <= startOffset && moves.some(isCreator);
 }
 
 /** One entry can hold the changes of several calls, so this follows all chains of them. */

@@ -9,14 +9,20 @@ import type { FaultClass, Plan } from "../plan.js";
 export interface ModelPlan {
   /** The hosts of the programs. */
   readonly programs: readonly string[];
-  /** Mean pause of a program between the starts of two actions. */
-  readonly thinkMs: number;
+  /** Those that seldom act, so that what they know of the cluster gets old. */
+  readonly sleepers: readonly string[];
+  /** Time between two waves of actions. */
+  readonly waveMs: number;
+  /** Maximum number of actions that a program starts in a wave. */
+  readonly waveActionsMax: number;
   readonly logNames: readonly string[];
   readonly cursorNames: readonly string[];
   /** Share of the changes of a log that make it trim its records. */
   readonly retentionRate: number;
   /** Share of the calls of `client.log` with the option `create`. */
   readonly createRate: number;
+  /** Share of the loops with a cursor that claim it. */
+  readonly exclusiveRate: number;
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
@@ -32,14 +38,14 @@ export function modelPlan(plan: Plan, nodeCount: number | undefined): Plan {
   return {
     ...plan,
     model,
-    nodeCount: nodeCount ?? random.pick([3, 3, 3, 3, 4, 5]),
+    nodeCount: nodeCount ?? random.pick([3, 3, 3, 3, 3, 3, 3, 3, 4, 5]),
     // With fewer classes, the cluster works for long enough to combine its features.
     faults: new Set([
       ...[...plan.faults].filter(() => random.chance(0.5)),
       ...own.filter(() => random.chance(0.7)),
     ]),
     faultMeanMs: random.pick([400, 800, 1500]),
-    link: { ...link, lossRate: Math.min(link.lossRate, 0.03), gridMs: random.pick([0, 0, 5, 20]) },
+    link: { ...link, lossRate: Math.min(link.lossRate, 0.03), gridMs: random.pick([0, 2, 5, 10]) },
     healsQuorumFirst: random.chance(0.6),
     clients: {
       ...plan.clients,
@@ -63,7 +69,8 @@ export function modelPlan(plan: Plan, nodeCount: number | undefined): Plan {
     limits: {
       ...limits,
       ...model.limits,
-      replica: { ...limits.replica, recentKeysMax: random.pick([3, 30, 1000]) },
+      replica: { ...limits.replica, recentKeysMax: random.pick([3, 8, 1000]) },
+      retentionLookMs: random.pick([150, 400]),
       claimMs: random.pick([300, 1500, 30_000]),
     },
   };
@@ -71,13 +78,20 @@ export function modelPlan(plan: Plan, nodeCount: number | undefined): Plan {
 
 function planPrograms(random: SeededRandom): ModelPlan {
   const producers = { named: random.pick([1, 3, 100]), clients: random.pick([1, 2, 6]), keys: 1 };
+  const sleepers = ["s1", "s2", "s3"];
   return {
-    programs: ["p1", "p2", "p3", "p4"].slice(0, random.integer(3, 4)),
-    thinkMs: random.pick([50, 120, 250]),
+    programs: [...["p1", "p2", "p3"].slice(0, random.integer(2, 3)), ...sleepers],
+    sleepers,
+    ...random.pick([
+      { waveMs: 60, waveActionsMax: 3 },
+      { waveMs: 150, waveActionsMax: 8 },
+      { waveMs: 300, waveActionsMax: 16 },
+    ]),
     logNames: random.pick([["a"], ["a"], ["a", "default"], ["a", "b"], ["a", "b", "default"]]),
     cursorNames: random.pick([["all"], ["some"], ["all", "some"]]),
-    retentionRate: random.pick([0, 0.3, 0.9]),
+    retentionRate: random.pick([0, 0.6, 1]),
     createRate: random.pick([0, 0, 0.1]),
+    exclusiveRate: random.pick([0, 0.3, 0.7]),
     restartsQuorum: random.chance(0.4),
     limits: {
       ...(random.chance(0.6) ? { producers } : {}),

@@ -87,13 +87,18 @@ export class Program {
     });
   }
 
-  /** Returns any log's object. Often it is one that the program got earlier. */
+  /**
+   * Returns any log's object. Sometimes it is one that the program got earlier, or one for a log
+   * that is missing.
+   */
   anyHandle(): Handle {
     const { random, plan } = this;
-    if (this.#handles.size > 0 && random.chance(0.2)) {
+    if (this.#handles.size > 0 && random.chance(0.1)) {
       return random.pick([...this.#handles.values()].slice(-4));
     }
-    return this.handle(random.pick(plan.logNames), { create: random.chance(plan.createRate) });
+    const live = plan.logNames.filter((name) => this.#scene.ledger.liveLog(name) !== undefined);
+    const names = live.length > 0 && random.chance(0.95) ? live : plan.logNames;
+    return this.handle(random.pick(names), { create: random.chance(plan.createRate) });
   }
 
   handle(name: string, options = { create: false }): Handle {

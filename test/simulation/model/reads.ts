@@ -11,8 +11,16 @@ import { Reading } from "./reading.js";
 export function reads(scene: Scene): Feature {
   return {
     actions: {
-      read: { weight: 3, run: async (program) => read(scene, program, { follow: false }) },
-      follow: { weight: 2, run: async (program) => read(scene, program, { follow: true }) },
+      read: {
+        weight: 3,
+        isLong: true,
+        run: async (program) => read(scene, program, { follow: false }),
+      },
+      follow: {
+        weight: 4,
+        isLong: true,
+        run: async (program) => read(scene, program, { follow: true }),
+      },
       end: { weight: 2, run: async (program) => askEnd(scene, program, program.anyHandle()) },
     },
     probe: async (program) => askEnd(scene, program, program.handle("default")),
@@ -30,14 +38,14 @@ async function read(
   const endOffset = handle.likelyLog?.records.length ?? 0;
   const from = random.chance(0.3) ? undefined : Math.max(0, endOffset - random.integer(0, 20));
   const reading = new Reading(scene, handle, filter, from === undefined ? undefined : () => [from]);
-  const signal = program.signalFor(random.between(500, 5000));
-  let napRate = random.pick([0, 0.5]);
+  const signal = program.signalFor(random.between(800, 3000));
+  let napRate = random.pick([0, 0.5, 1]);
   const loop = async (): Promise<void> => {
     for await (const record of handle.api.consume({ ...filter, from, follow, signal })) {
       reading.got(record);
       if (!random.chance(napRate)) continue;
       napRate /= 4;
-      await program.pause(random.between(0, 2500));
+      await program.pause(random.between(0, 1500));
     }
     reading.reachedEnd();
   };

@@ -43,7 +43,10 @@ export function results(scene: Scene): Feature {
       random.chance(0.15) ? reader.commit(record) : append(record),
     );
   };
-  return { actions: { pipe: { weight: 5, run: pipe } }, judge: () => checkResults(scene, made) };
+  return {
+    actions: { pipe: { weight: 5, isLong: true, run: pipe } },
+    judge: () => checkResults(scene, made),
+  };
 }
 
 function checkResults({ ledger, world, writes }: Scene, made: readonly Result[]): void {

@@ -3,7 +3,7 @@
  *
  * Each one is a bug that real systems have shipped. A bug that only an assertion on the same line
  * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
- * planted in the project itself, only in a copy (see workshop.ts).
+ * planted in the project itself, only in a bundle (see workshop.ts).
  */
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";

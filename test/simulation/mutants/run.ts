@@ -116,7 +116,7 @@ function* modelTrials(hint: Trial | undefined): Generator<Trial, void, undefined
 /** Runs seeds until one finds the mutant or the time is up. */
 async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined): Promise<Kill> {
   try {
-    workshop.plant(editsOf(mutant));
+    await workshop.plant(editsOf(mutant));
   } catch (error) {
     process.stdout.write(`${mutant.name} does not apply: ${(error as Error).message}\n`);
     return { mutant, runs: 0, seconds: 0 };
@@ -131,7 +131,7 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
     runs += 1;
     if (result?.invariant === undefined) continue;
     if (mutant.tuning !== undefined && !(await isClean(workshop, mutant.tuning, trial))) {
-      workshop.plant(editsOf(mutant));
+      await workshop.plant(editsOf(mutant));
       continue;
     }
     const { invariant, message = "" } = result;
@@ -147,7 +147,7 @@ async function isClean(
   tuning: readonly Edit[],
   trial: Trial,
 ): Promise<boolean> {
-  workshop.plant(tuning);
+  await workshop.plant(tuning);
   const result = await workshop.run(trial);
   if (result !== undefined && result.invariant === undefined) return true;
   process.stdout.write(`seed ${trial.seed} fails without the mutant: ${short(result?.message)}\n`);
@@ -198,7 +198,7 @@ async function tryUnmutated(
   const trials = [...new Map(found.map((trial) => [keyOf(trial), trial])).values()];
   const runs = trials.length;
   const work = async (workshop: Workshop): Promise<void> => {
-    workshop.plant([]);
+    await workshop.plant([]);
     for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
       const result = await workshop.run(trial);
       if (result !== undefined && result.invariant === undefined) continue;

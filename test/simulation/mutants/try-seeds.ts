@@ -1,5 +1,5 @@
 /**
- * A process in a copy of the project. It runs the seeds that it receives, one at a time, and
+ * A process with a planted bug. It runs the seeds that it receives, one at a time, and
  * reports each result. If a run throws, that counts as a find too, because the code under test has
  * failed.
  */

@@ -1,18 +1,9 @@
-/**
- * A copy of the project in which one mutant at a time is planted, and the process that runs seeds
- * there. The project itself is never changed.
- */
-import { fork } from "node:child_process";
+/** Plants one mutant at a time in a bundle of the simulator, and runs seeds there. */
 import type { ChildProcess } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 
+import { Bundle } from "../processes/bundle.js";
 import type { Edit } from "./mutant.js";
-
-const root = join(import.meta.dirname, "../../..");
-const copied = ["src", "test", "tsconfig.json", "package.json"];
 
 /** A seed that takes longer than this counts as hanging, and tells nothing. */
 const seedSecondsMax = 60;
@@ -38,41 +29,22 @@ export interface TrialResult {
   readonly message?: string | undefined;
 }
 
+function edited(text: string, { file, find, replace }: Edit): string {
+  const parts = text.split(find);
+  if (parts.length === 2) return parts.join(replace);
+  throw new Error(`${file} has this text ${parts.length - 1} times instead of once:\n${find}`);
+}
+
 export class Workshop {
-  readonly #directory: string;
-  /** Changed files, with their original text. */
-  readonly #changed = new Map<string, string>();
+  readonly #bundle = new Bundle();
   #child: ChildProcess | undefined;
 
-  constructor() {
-    this.#directory = mkdtempSync(join(tmpdir(), "proglog-mutants-"));
-    for (const path of copied) {
-      const target = join(this.#directory, path);
-      mkdirSync(dirname(target), { recursive: true });
-      cpSync(join(root, path), target, { recursive: true });
-    }
-    symlinkSync(join(root, "node_modules"), join(this.#directory, "node_modules"));
-  }
-
   /** Replaces the earlier edits with these. Without edits, the code is unchanged. */
-  plant(edits: readonly Edit[]): void {
+  async plant(edits: readonly Edit[]): Promise<void> {
     this.#end();
-    for (const [file, text] of this.#changed) writeFileSync(join(this.#directory, file), text);
-    this.#changed.clear();
-    for (const edit of edits) this.#apply(edit);
-  }
-
-  #apply(edit: Edit): void {
-    const path = join(this.#directory, edit.file);
-    const text = readFileSync(path, "utf8");
-    if (!this.#changed.has(edit.file)) this.#changed.set(edit.file, text);
-    const parts = text.split(edit.find);
-    if (parts.length !== 2) {
-      throw new Error(
-        `${edit.file} has this text ${parts.length - 1} times instead of once:\n${edit.find}`,
-      );
-    }
-    writeFileSync(path, parts.join(edit.replace));
+    await this.#bundle.build(join(import.meta.dirname, "try-seeds.ts"), (path, text) =>
+      edits.filter(({ file }) => file === path).reduce(edited, text),
+    );
   }
 
   /** Runs a seed on the planted code. @returns undefined if it didn't end in time. */
@@ -105,11 +77,7 @@ export class Workshop {
   }
 
   #process(): ChildProcess {
-    this.#child ??= fork(join(this.#directory, "test/simulation/mutants/try-seeds.ts"), {
-      cwd: this.#directory,
-      execArgv: ["--import", "tsx"],
-      stdio: ["ignore", "ignore", "ignore", "ipc"],
-    });
+    this.#child ??= this.#bundle.start({ silent: true });
     return this.#child;
   }
 
@@ -119,9 +87,9 @@ export class Workshop {
     this.#child = undefined;
   }
 
-  /** Ends the process and removes the copy. */
+  /** Ends the process and removes the bundle. */
   close(): void {
     this.#end();
-    rmSync(this.#directory, { recursive: true, force: true });
+    this.#bundle.remove();
   }
 }

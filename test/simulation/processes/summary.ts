@@ -1,7 +1,7 @@
 /**
  * Summarizes runs: steps, virtual time, results of clients, and the number of faults of each kind.
  */
-import type { RunReport } from "./run.js";
+import type { RunReport } from "../run.js";
 
 /** The result of one run, in a form that can be sent between processes. */
 export interface SeedResult {

@@ -1,42 +1,32 @@
 /** Runs many seeds in child processes, each process one seed at a time. */
-import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 
-import type { SeedResult } from "../summary.js";
-import { Summary, unfinished } from "../summary.js";
+import { Bundle } from "./bundle.js";
+import { replayCommand } from "./failure.js";
+import type { SeedRun } from "./failure.js";
+import type { SeedResult } from "./summary.js";
+import { Summary, unfinished } from "./summary.js";
 
-const program = join(import.meta.dirname, "../sim.ts");
+const program = join(import.meta.dirname, "child.ts");
 
 /** A run that takes longer than this is stuck in a loop. Most take less than a second. */
 const runMsMax = 300_000;
 
-/** A run to do. */
-export interface SeedRun {
-  readonly seed: number;
-  readonly steps: number;
-  readonly nodeCount?: number | undefined;
-}
-
-/** Returns the command that repeats a run. */
-export function replayCommand({ seed, steps, nodeCount }: SeedRun): string {
-  const nodes = nodeCount === undefined ? "" : ` --nodes ${nodeCount}`;
-  return `npm run sim -- --seed ${seed} --steps ${steps}${nodes}`;
-}
-
 /** Does all runs. Calls `onResult` after each one. */
 export async function runMany(
   runs: readonly SeedRun[],
-  jobs: number,
+  { jobs, ...options }: { readonly jobs: number; readonly env?: NodeJS.ProcessEnv },
   onResult: (result: SeedResult) => void = () => undefined,
 ): Promise<Summary> {
   const summary = new Summary();
   const waiting = [...runs];
+  const bundle = new Bundle();
   const work = async (): Promise<void> => {
     let child: ChildProcess | undefined;
     try {
       for (let run = waiting.shift(); run !== undefined; run = waiting.shift()) {
-        child ??= fork(program, ["--child"], { execArgv: ["--import", "tsx"] });
+        child ??= bundle.start(options);
         const result = await answerOf(child, run);
         // The process spins, so it must be killed. The next run gets another one.
         if (result === undefined) child = void child.kill("SIGKILL");
@@ -48,7 +38,12 @@ export async function runMany(
       child?.kill();
     }
   };
-  await Promise.all(Array.from({ length: Math.min(jobs, runs.length) }, work));
+  try {
+    await bundle.build(program);
+    await Promise.all(Array.from({ length: Math.min(jobs, runs.length) }, work));
+  } finally {
+    bundle.remove();
+  }
   return summary;
 }
 

@@ -1,0 +1,32 @@
+/** A child process: runs the seeds that it receives, one at a time, and reports each result. */
+import { failureText } from "./failure.js";
+import type { SeedRun } from "./failure.js";
+import { runSeed } from "../run.js";
+import { resultOf } from "./summary.js";
+import type { SeedResult } from "./summary.js";
+
+const eventCount = 60;
+
+/** Events and stacks take time, so only a failed run is repeated with them. */
+async function attempt(run: SeedRun): Promise<SeedResult> {
+  Error.stackTraceLimit = 0;
+  const report = await runSeed({ ...run, keepEvents: 0 }).catch(() => undefined);
+  if (report !== undefined && report.violation === undefined) return resultOf(report);
+  Error.stackTraceLimit = 10;
+  const again = await runSeed({ ...run, keepEvents: eventCount });
+  const failure =
+    again.violation === undefined
+      ? `seed ${run.seed} failed, but not when it was repeated: ${report?.violation?.message ?? ""}`
+      : failureText(run, again, eventCount);
+  return { ...resultOf(again), failure };
+}
+
+process.on("message", (run: SeedRun) => {
+  attempt(run).then(
+    (result) => process.send?.(result),
+    (error: unknown) => {
+      process.stderr.write(`seed ${run.seed}: ${String((error as Error).stack)}\n`);
+      process.exit(1);
+    },
+  );
+});
