@@ -16,8 +16,8 @@ import { GrpcPeerCalls } from "../rpc/peer/peer-calls.js";
 import type { MembershipView } from "../service/cluster/membership-history.js";
 import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, remoteView } from "../service/cluster/membership-watch.js";
+import { gatewayCall } from "../gateway/call.js";
 import { GatewayCluster } from "../gateway/cluster.js";
-import { GatewayCursors } from "../gateway/cursors.js";
 import { GatewayLogs } from "../gateway/logs.js";
 import { GatewayMembers } from "../gateway/members.js";
 import { bindable, listenAt } from "./options/addressing.js";
@@ -79,9 +79,8 @@ export async function startGateway(
   history.onEvent(logEvents(logger));
   const logs = new GatewayLogs({ ...ports, members, peers, nodeName, requestTimeoutMs });
   const http = new HttpGateway({
-    log: logs.default,
     logs,
-    cursors: new GatewayCursors({ logs, members, peers }),
+    call: gatewayCall({ logs, cluster, members, peers }),
     cluster,
     metrics: async () => metrics.text(),
     clock,

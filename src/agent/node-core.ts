@@ -4,7 +4,9 @@
  * Clock, disk and network are passed in, and nothing here creates one. The agent passes the real
  * ones; the simulator passes its own and runs the same code.
  */
+import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
+import type { LeaderHint } from "../common/errors.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { ProducerLimits } from "../machine/producers.js";
@@ -32,6 +34,9 @@ import { Cluster } from "../service/cluster/cluster.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.js";
+import type { Context } from "../service/handlers.js";
+import { nodeCall } from "../service/handlers.js";
+import { leaderHint } from "../service/leader.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
@@ -150,6 +155,10 @@ export class NodeCore {
   readonly logs: ReplicatedLogs;
   readonly cursors: Cursors;
   readonly cluster: Cluster;
+  /** Runs an operation here, or relays it to the leader. */
+  readonly call: Call<Context>;
+  /** The name of the log with this number, if this node knows the log. */
+  readonly logNameOf = (log: number): string | undefined => this.replica.logTable.nameOf(log);
   /** Sends snapshots to peers. */
   readonly snapshots: SnapshotSending;
   /** The members, the time at which each got its role, and the latest membership events. */
@@ -203,10 +212,14 @@ export class NodeCore {
     });
     this.history = new MembershipHistory(parts.clock.wallNow());
     this.cluster = this.#openCluster(votes);
+    const otherLeader = (): LeaderHint | undefined =>
+      replica.isLeader ? undefined : leaderHint(replica);
+    this.call = nodeCall(this, { otherLeader, peers: parts.peers });
     this.#membership = new OwnMembership({
       ...parts,
       replica,
       cluster: this.cluster,
+      call: this.call,
       signal: this.#stopping.signal,
       onFailed: (error) => {
         this.#reportFailure(error);

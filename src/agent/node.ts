@@ -385,9 +385,8 @@ class Node implements RunningNode {
     const { clock } = this.#ports;
     const options = this.#options;
     const services = {
-      log: core.log,
       logs: core.logs,
-      cursors: core.cursors,
+      call: core.call,
       cluster: core.cluster,
       metrics: async () => metrics.text(),
       access: this.#security.access,
@@ -401,7 +400,7 @@ class Node implements RunningNode {
         replica: core.replica,
         sending: core.snapshots,
       }),
-      logNameOf: (log) => core.replica.logTable.nameOf(log),
+      logNameOf: core.logNameOf,
       clock,
       logger: this.#logger,
       options: {

@@ -50,7 +50,7 @@ export interface ReplacementParts {
   /** Addresses of `--join`. */
   readonly join: readonly string[];
   /** Calls the members of this cluster. */
-  readonly peersOf: (clusterId: string) => Pick<PeerCalls, "join" | "change">;
+  readonly peersOf: (clusterId: string) => Pick<PeerCalls, "join" | "call">;
   /** All addresses that an entry of `--join` stands for. */
   readonly resolve: (address: string) => Promise<readonly string[]>;
   readonly clock: Clock;
@@ -160,7 +160,7 @@ class Removal {
   readonly #parts: ReplacementParts;
   readonly #identity: Identity & { readonly clusterId: string };
   readonly #addresses: readonly string[];
-  readonly #peers: Pick<PeerCalls, "join" | "change">;
+  readonly #peers: Pick<PeerCalls, "join" | "call">;
   /** The latest reason why this node hasn't been removed yet. It's only logged when it changes. */
   #reason = "";
 
@@ -189,8 +189,7 @@ class Removal {
       });
       await writeIdentity(disk, { ...this.#identity, hasLeft: true });
     }
-    const leave = { type: "leave", id: nodeId } as const;
-    await this.#ask(async (address) => this.#peers.change(address, leave));
+    await this.#ask(async (address) => this.#peers.call(address, "leave", { id: nodeId }));
   }
 
   async #ask(request: (address: string) => Promise<unknown>): Promise<void> {

@@ -2,9 +2,8 @@
  * The cluster as a gateway shows it. The gateway asks the leader for the status. If the leader
  * doesn't answer, the gateway shows the latest status that it has from any member.
  *
- * Only the leader makes changes. The gateway itself isn't a member, and has no id.
+ * The gateway itself isn't a member, and has no id.
  */
-import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import { ProglogError } from "../common/errors.js";
 import type {
   ClusterService,
@@ -63,7 +62,7 @@ export class GatewayCluster implements ClusterService {
     const current = leader ?? members.leader;
     if (current === undefined) return this.localStatus();
     try {
-      return await peers.status(current.rpcAddr);
+      return await peers.call(current.rpcAddr, "status", { isLocal: true });
     } catch (error) {
       members.miss(current.rpcAddr, ProglogError.from(error));
       await members.refresh(current.rpcAddr);
@@ -105,7 +104,7 @@ export class GatewayCluster implements ClusterService {
   async #gather(): Promise<Explanation> {
     const { peers } = this.#parts;
     const { members } = await this.status();
-    const answers = await askAll(members, (rpcAddr) => peers.explain(rpcAddr));
+    const answers = await askAll(members, peers);
     const nothing = await this.localExplanation();
     // The gateway itself knows nothing relevant, so the explanation starts from the first member
     // that answered.
@@ -147,17 +146,6 @@ export class GatewayCluster implements ClusterService {
       ifStopped: [],
       asked: [],
     });
-  }
-
-  async change(change: ClusterChange): Promise<ChangeAnswer> {
-    const { members, peers } = this.#parts;
-    const { leader, answer } = await members.onLeader(async (found) => ({
-      leader: found,
-      answer: await peers.change(found.rpcAddr, change),
-    }));
-    // Refresh after a transfer, so that the next caller finds the new leader.
-    if (change.type === "transfer") await members.refresh(leader.rpcAddr);
-    return answer;
   }
 }
 

@@ -47,7 +47,7 @@ import { checkConcern } from "../service/records/write-concern.js";
 
 export interface GatewayLogParts {
   readonly members: GatewayMembers;
-  readonly peers: Pick<PeerCalls, "produce" | "outcome">;
+  readonly peers: Pick<PeerCalls, "produce" | "call">;
   readonly channels: ClientChannels;
   readonly clock: Clock;
   readonly random: Random;
@@ -150,7 +150,10 @@ export class GatewayLog implements LogService {
   /** Safe to repeat, because an outcome never changes once it's decided. */
   async outcome(producer: ProducerSequence): Promise<AppendOutcome> {
     const { peers, members, named } = this.#parts;
-    return members.onLeader((leader) => peers.outcome(leader, producer, named?.id, named?.name));
+    const request = { log: named?.id ?? 0, logName: named?.name, producer };
+    return members.onLeader(({ rpcAddr }) =>
+      peers.call(rpcAddr, "outcome", request, { isForwarded: true }),
+    );
   }
 
   async read(

@@ -6,25 +6,21 @@
  * knowledge.
  */
 import { endOf, LogReads } from "../client/grpc/consume/log-reads.js";
-import type { CallLimits, NodeCalls, WhichLog } from "../client/grpc/node-calls.js";
+import type { WhichLog } from "../client/grpc/node-calls.js";
+import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import type {
   LogDescription,
   LogService,
-  LogSettings,
   LogsPage,
   LogsRequest,
   LogsService,
-  PutLog,
 } from "../service/api.js";
 import { GatewayLog } from "./log.js";
 import type { GatewayLogParts } from "./log.js";
 import { KnownBounds } from "./known-bounds.js";
-import type { PeerCalls } from "../service/peer-calls.js";
 
-export interface GatewayLogsParts extends Omit<GatewayLogParts, "named"> {
-  readonly peers: Pick<PeerCalls, "produce" | "outcome" | "putLog" | "deleteLog">;
-}
+export type GatewayLogsParts = Omit<GatewayLogParts, "named">;
 
 /** How many logs to remember. The members are asked again about a forgotten log. */
 const knownMax = 1000;
@@ -36,8 +32,6 @@ interface KnownLog {
   readonly bounds: KnownBounds;
   readonly records: GatewayLog;
 }
-
-type Ask<T> = (node: NodeCalls, limits: CallLimits) => Promise<T>;
 
 export class GatewayLogs implements LogsService {
   /** The records of the default log. */
@@ -106,9 +100,7 @@ export class GatewayLogs implements LogsService {
   }
 
   async #find(name: string): Promise<LogDescription> {
-    const finding = this.ask(async (node, limits) => node.findLog(name, limits)).finally(() =>
-      this.#finding.delete(name),
-    );
+    const finding = this.ask("findLog", { log: name }).finally(() => this.#finding.delete(name));
     this.#finding.set(name, finding);
     const log = await finding;
     if (log.id !== 0) {
@@ -119,43 +111,35 @@ export class GatewayLogs implements LogsService {
     return log;
   }
 
-  async list({ prefix = "", after = "", limit }: LogsRequest): Promise<LogsPage> {
-    const { logs, hasMore } = await this.ask(async (node, limits) =>
-      node.listLogs({ prefix, after }, limits),
-    );
-    return { logs: logs.slice(0, limit), hasMore: hasMore || logs.length > limit };
-  }
-
-  async put(name: string, settings: LogSettings): Promise<PutLog> {
-    const { members, peers } = this.#parts;
-    return members.onLeader(async (leader) => peers.putLog(leader, name, settings));
-  }
-
-  async delete(name: string, id?: number): Promise<void> {
-    const { members, peers } = this.#parts;
-    return members.onLeader(async (leader) => peers.deleteLog(leader, name, id));
+  async list(request: LogsRequest): Promise<LogsPage> {
+    return this.ask("listLogs", request);
   }
 
   /**
    * Asks the leader first, because it knows all logs. If there is no leader, or it doesn't answer,
    * asks any member.
    */
-  async ask<T>(ask: Ask<T>): Promise<T> {
+  async ask<N extends Name>(
+    name: N,
+    request: In<N>,
+    signal = new AbortController().signal,
+  ): Promise<Out<N>> {
     const { members, channels, clock, requestTimeoutMs } = this.#parts;
     const { leader } = members;
     const deadlineMs = clock.now() + requestTimeoutMs;
     try {
       if (leader !== undefined) {
-        const asked = ask(channels.to(leader.rpcAddr), { timeoutMs: leaderMsMax });
+        const asked = channels
+          .to(leader.rpcAddr)
+          .call(name, request, { timeoutMs: leaderMsMax, signal });
         const answer = await asked.catch((error: unknown) => {
           if (!(error instanceof ProglogError) || this.#reads.isFinal(error)) throw error;
           return undefined;
         });
         if (answer !== undefined) return answer;
       }
-      const { signal } = new AbortController();
       return await this.#reads.ask({ signal, deadlineMs }, async ({ address }, limits) =>
-        ask(channels.to(address), limits),
+        channels.to(address).call(name, request, limits),
       );
     } catch (error) {
       throw members.readFailure(error);

@@ -276,8 +276,10 @@ export class GatewayMembers {
 
   async #question(address: string): Promise<ClusterStatus> {
     try {
-      const limits = { timeoutMs: statusMsMax, isLocal: true };
-      const status = await this.#parts.channels.to(address).clusterStatus(limits);
+      const limits = { timeoutMs: statusMsMax };
+      const status = await this.#parts.channels
+        .to(address)
+        .call("status", { isLocal: true }, limits);
       this.#checkCluster(status);
       this.#hear(address, status);
       return status;

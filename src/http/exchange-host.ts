@@ -2,12 +2,14 @@
  * What all exchanges (exchange.ts) of one REST gateway share: the services that they use, and the
  * limits for all clients together.
  */
+import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
 import { Turns } from "../common/read-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
-import type { ClusterService, CursorsService, LogService, LogsService } from "../service/api.js";
+import type { ClusterService, LogsService } from "../service/api.js";
+import type { Context } from "../service/handlers.js";
 import { AppendSlots } from "./request/append-slots.js";
 import { Budget } from "./request/budget.js";
 import type { HttpOptions } from "./options.js";
@@ -24,10 +26,9 @@ export type MetricsSource = () => Promise<{
  * without data.
  */
 export interface GatewayServices {
-  readonly log: LogService;
-  /** Without it, there is only the default log. */
-  readonly logs?: LogsService | undefined;
-  readonly cursors?: CursorsService | undefined;
+  readonly logs: LogsService;
+  /** Runs the operations. */
+  readonly call: Call<Context>;
   readonly cluster: ClusterService;
   readonly clock: Clock;
   /** Never log a record's bytes, a key or a query string. */
@@ -57,6 +58,8 @@ export function createHost(
   };
   return {
     ...services,
+    /** The default log. */
+    log: services.logs.records(0),
     options,
     /** True once the gateway is stopping. Answers then close their connection. */
     isClosing,
@@ -78,6 +81,8 @@ export function createHost(
      * that they don't delay the other reads.
      */
     confirmedPages: new WorkQueue(reads),
+    /** Operations that wait on purpose. They leave half of the connections to other requests. */
+    waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     /** Open streams; aborting one ends it. */
     streams: new Set<AbortController>(),
   };

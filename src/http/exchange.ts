@@ -8,6 +8,8 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
 import { assert } from "../common/assert.js";
+import type { In, Name, Out } from "../common/api/operations.js";
+import { operations, waitMsOf } from "../common/api/operations.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -17,7 +19,7 @@ import type { Right } from "../security/access.js";
 import { everyLog } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
 import type { Span } from "../observability/tracing.js";
-import type { LogService, LogsService } from "../service/api.js";
+import type { LogService } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";
 
@@ -117,13 +119,13 @@ export class Exchange {
     const { name, id: wanted } = this.#wanted;
     const hasId = wanted !== undefined;
     try {
-      let { id } = await this.logs.find(name);
+      let { id } = await this.host.logs.find(name);
       if (hasId && Number(wanted) > id) {
         // Ids only rise, so the request means a newer log with this name, which this node may not
         // know yet. Ask where the default log ends: before the node answers, it applies everything
         // that is committed, and so learns of the newer log.
         await this.host.log.list({ from: { kind: "latest" }, limit: 1, bytesMax: 1 });
-        ({ id } = await this.logs.find(name));
+        ({ id } = await this.host.logs.find(name));
       }
       if (hasId && wanted !== String(id)) {
         throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(id)} now.`);
@@ -140,15 +142,14 @@ export class Exchange {
    * Makes sure that the log of an append exists.
    *
    * @param mayCreate True: a missing log is created, which needs the right `admin`.
-   * @throws ProglogError `unknown-log`, `permission-denied`, and those of `LogsService.put`.
+   * @throws ProglogError `unknown-log`, `permission-denied`, and those of `putLog`.
    */
   async requireLog(mayCreate: boolean): Promise<void> {
     if (this.#missing === undefined) return;
     const { name, error } = this.#missing;
     if (!mayCreate) throw error;
-    this.scopeOf("admin").check(name);
     try {
-      this.#setLog((await this.logs.put(name, {})).log.id);
+      this.#setLog((await this.call("putLog", { log: name, settings: {} })).log.id);
     } catch (thrown) {
       if (!(thrown instanceof ProglogError) || thrown.outcome !== "unknown") throw thrown;
       // The log may exist now, but the records were never sent.
@@ -157,11 +158,19 @@ export class Exchange {
     }
   }
 
-  /** @throws ProglogError `unknown-log` if there is only the default log. */
-  get logs(): LogsService {
-    const { logs } = this.host;
-    if (logs === undefined) throw unknownLog("This server has only the default log.");
-    return logs;
+  /**
+   * Runs an operation on behalf of the caller.
+   *
+   * @throws ProglogError `permission-denied`; `overloaded` if too many calls wait.
+   */
+  async call<N extends Name>(name: N, request: In<N>): Promise<Out<N>> {
+    const { call, waitingCalls } = this.host;
+    const scope = this.scopeOf(operations[name].right);
+    const run = async (signal: AbortSignal): Promise<Out<N>> =>
+      call(name, request, { scope, signal });
+    if (waitMsOf(name, request) === 0) return run(this.signal);
+    if (!waitingCalls.take(1)) throw new ProglogError("overloaded", "Too many requests wait.");
+    return this.patiently(run).finally(() => waitingCalls.giveBack(1));
   }
 
   /** The id of the named log, once the log has been found. */
@@ -170,7 +179,7 @@ export class Exchange {
   }
 
   #setLog(id: number): void {
-    this.log = this.logs.records(id, this.logName);
+    this.log = this.host.logs.records(id, this.logName);
     this.#logId = id;
   }
 

@@ -6,6 +6,7 @@
  * doesn't ask for membership any more. A node relies on another node's list of the members only
  * until its own log names members.
  */
+import type { Call } from "../common/api/operations.js";
 import { assert } from "../common/assert.js";
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
@@ -15,6 +16,8 @@ import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
 import type { Cluster } from "../service/cluster/cluster.js";
+import { everyLog } from "../security/log-scope.js";
+import type { Context } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { FormationState, Identity } from "../storage/identity.js";
 import type { FormAnswer, FormRequest } from "./formation.js";
@@ -61,7 +64,9 @@ export interface OwnMembershipParts {
   readonly directory: IdentityStore;
   readonly self: Member;
   readonly replica: Replica;
-  readonly cluster: Pick<Cluster, "join" | "change">;
+  readonly cluster: Pick<Cluster, "join">;
+  /** Runs an operation in this node, which relays it to the leader. */
+  readonly call: Call<Context>;
   readonly peers: PeerCalls;
   /** All addresses that an entry of `--join` stands for. */
   readonly resolve: (address: string) => Promise<readonly string[]>;
@@ -294,7 +299,9 @@ export class OwnMembership {
   async #hearOfOthers(rpcAddr: string, { code }: ProglogError): Promise<void> {
     const others = this.others;
     if (others.length === 0 || (code !== "no-leader" && code !== "no-quorum")) return;
-    const status = await this.#parts.peers.status(rpcAddr).catch(() => undefined);
+    const status = await this.#parts.peers
+      .call(rpcAddr, "status", { isLocal: true })
+      .catch(() => undefined);
     for (const { id, rpcAddr: known } of others) {
       const told = status?.members.find((member) => member.id === id)?.rpcAddr;
       // Addresses in the configuration needn't be remembered, because they are asked anyway.
@@ -396,7 +403,7 @@ export class OwnMembership {
       await leave({
         clock,
         patienceMs: options.shutdownTimeoutMs * leaveTimeShare,
-        ask: async () => this.#parts.cluster.change({ type: "leave", id: self.id }),
+        ask: async () => this.#parts.call("leave", { id: self.id }, { scope: everyLog }),
       });
       logger.info({ memberId: self.id }, "left");
     } catch (error) {

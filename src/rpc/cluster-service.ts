@@ -1,13 +1,12 @@
 /**
- * Serves `cluster.v1.ClusterService` over gRPC: membership, status and backups.
+ * Serves `cluster.v1.ClusterService` over gRPC, apart from the operations (operations.ts): the forming of clusters, joins and backups.
  *
  * Addresses are checked here, before anything connects to them. As proto3 has no null, an empty
  * string in a message stands for a missing value.
  */
 import type { Server, ServerWritableStream, UntypedServiceImplementation } from "@grpc/grpc-js";
 
-import { unlessAborted } from "../client/core/open-calls.js";
-import type { ClusterChange } from "../common/api/cluster-change.js";
+import { unlessAborted } from "../common/abort.js";
 import { ProglogError } from "../common/errors.js";
 import { parseTags } from "../common/tags.js";
 import { ClusterServiceService } from "../gen/cluster/v1/cluster.js";
@@ -15,12 +14,8 @@ import type {
   BackupRequest,
   BackupResponse,
   ClusterProposal as WireProposal,
-  ExplainRequest,
-  ExplainResponse,
   FormRequest,
   FormResponse,
-  GetStatusRequest,
-  GetStatusResponse,
   IdentifyRequest,
   IdentifyResponse,
   JoinRequest,
@@ -31,9 +26,8 @@ import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
 import type { ClusterProposal, ClusterService } from "../service/api.js";
 import type { ClusterBackups } from "../service/logs/cluster-backups.js";
-import type { ChangeRequest, ChangeResponse } from "../wire/cluster-change.js";
-import { changeMethodNames } from "../wire/cluster-change.js";
 import { requireAddress } from "../wire/addresses.js";
+import { addMethods } from "./operations.js";
 import type { CallGate } from "./server/call-gate.js";
 import { tolerant } from "./server/call-gate.js";
 
@@ -109,7 +103,7 @@ export function addClusterService(
   gate: CallGate,
   backups?: ClusterBackups,
 ): void {
-  server.addService(tolerant(ClusterServiceService), {
+  addMethods(server, tolerant(ClusterServiceService), {
     ...(backups !== undefined && backupHandler(backups, gate)),
     identify: gate.unary("Identify", async (_: IdentifyRequest): Promise<IdentifyResponse> => {
       const { clusterId, member } = cluster.identify();
@@ -138,21 +132,6 @@ export function addClusterService(
       });
       return { clusterId, members: members.map(memberToWire) };
     }),
-    ...changeHandlers(cluster, gate),
-    getStatus: gate.unary(
-      "GetStatus",
-      async (_: GetStatusRequest, { isLocal }): Promise<GetStatusResponse> => {
-        const status = isLocal ? cluster.localStatus() : await cluster.status();
-        return { json: JSON.stringify(status) };
-      },
-    ),
-    explain: gate.unary(
-      "Explain",
-      async (_: ExplainRequest, { isLocal }): Promise<ExplainResponse> => {
-        const explanation = isLocal ? cluster.localExplanation() : cluster.explain();
-        return { json: JSON.stringify(await explanation) };
-      },
-    ),
   });
 }
 
@@ -165,31 +144,4 @@ function backupHandler(backups: ClusterBackups, gate: CallGate): UntypedServiceI
     }),
   );
   return { backup };
-}
-
-/** The handlers of all kinds of changes. */
-function changeHandlers(cluster: ClusterService, gate: CallGate): UntypedServiceImplementation {
-  const types = Object.keys(changeMethodNames) as ClusterChange["type"][];
-  const handlers = types.map((type) => {
-    const name = changeMethodNames[type];
-    const change = async (request: ChangeRequest): Promise<ChangeResponse> => {
-      const added = await cluster.change(changeFrom(type, request));
-      return added === undefined ? {} : { member: memberToWire(added) };
-    };
-    const method = ClusterServiceService[name].path.split("/").at(-1) ?? name;
-    return [name, gate.unary(method, change)];
-  });
-  return Object.fromEntries(handlers) as UntypedServiceImplementation;
-}
-
-/** @throws ProglogError `invalid-request` */
-function changeFrom(type: ClusterChange["type"], request: ChangeRequest): ClusterChange {
-  const { rpcAddr = "", id = "" } = request;
-  if (type === "add") {
-    requireAddress(rpcAddr, "rpc_addr");
-    return { type, rpcAddr };
-  }
-  if (type === "transfer") return { type, id: id === "" ? undefined : id };
-  if (id === "") throw new ProglogError("invalid-request", "id is missing.");
-  return { type, id };
 }

@@ -17,6 +17,8 @@ export interface RpcOptions {
   readonly messageBytesMax: number;
   /** Maximum number of unary calls under way, over all connections. */
   readonly callsInFlightMax: number;
+  /** Maximum number of unary calls that wait on purpose. They don't count as under way. */
+  readonly waitingCallsMax: number;
   /**
    * Maximum number of open streams, over all connections. The limit applies separately to streams
    * that append and to all other streams.
@@ -65,6 +67,7 @@ export type GivenRpcOptions = Partial<RpcOptions> & Pick<RpcOptions, RequiredLim
 const defaults: Omit<RpcOptions, RequiredLimit> = Object.freeze({
   messageBytesMax: messageBytesMaxDefault,
   callsInFlightMax: 4096,
+  waitingCallsMax: 16_384,
   relayStreamsMax: 1024,
   callsPerConnectionMax: 1024,
   connectionsMax: 4096,

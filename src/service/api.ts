@@ -211,7 +211,7 @@ export interface LogService {
 
 export type * from "../common/api/log-description.js";
 
-/** Creates, finds and deletes logs. */
+/** Finds logs. */
 export interface LogsService {
   /** Lists the logs that this node knows. @throws ProglogError cannot-confirm. */
   list(request: LogsRequest): Promise<LogsPage>;
@@ -223,7 +223,19 @@ export interface LogsService {
    */
   find(name: string): Promise<LogDescription>;
   /**
-   * Creates a log, or changes its settings. A node that doesn't lead asks the leader.
+   * The records of the log with this number. If there is no such log, every call of the returned
+   * service fails with `unknown-log`.
+   *
+   * @param name If given, a log with this number and another name counts as unknown. The caller may
+   *   have got the number from an earlier cluster at the same address.
+   */
+  records(id: number, name?: string): LogService;
+}
+
+/** Creates, changes and deletes logs. Only the leader does. */
+export interface LogChanges {
+  /**
+   * Creates a log, or changes its settings.
    *
    * @throws ProglogError invalid-request, too-many-logs, unsafe-change if a member doesn't support
    *   named logs, no-leader, no-quorum, outcome-unknown.
@@ -236,14 +248,6 @@ export interface LogsService {
    * @throws ProglogError unknown-log, and the errors of `put`.
    */
   delete(name: string, id?: number): Promise<void>;
-  /**
-   * The records of the log with this number. If there is no such log, every call of the returned
-   * service fails with `unknown-log`.
-   *
-   * @param name If given, a log with this number and another name counts as unknown. The caller may
-   *   have got the number from an earlier cluster at the same address.
-   */
-  records(id: number, name?: string): LogService;
 }
 
 /** Cursors: named places in logs, kept by the cluster. */
@@ -253,7 +257,7 @@ export interface CursorsService {
   /** @throws ProglogError unknown-log, unknown-cursor, cannot-confirm. */
   find(log: string, name: string, logId?: number): Promise<CursorDescription>;
   /**
-   * Changes a cursor. A node that doesn't lead asks the leader.
+   * Changes a cursor. Only the leader does.
    *
    * @returns The cursor after the change. For a deletion, the cursor as it was before.
    * @throws ProglogError unknown-log, unknown-cursor, cursor-taken, invalid-request, no-leader.
@@ -404,8 +408,11 @@ export interface ClusterService {
   localExplanation(): Promise<Explanation>;
   /** The recent membership events, as this node has seen them. */
   events(range: MembershipRange): MembershipPage;
+}
+
+/** Changes the members or the leader. Only the leader does. */
+export interface ClusterChanges {
   /**
-   * Changes the members or the leader. A node that doesn't lead passes the change on to the leader.
    * Resolves when the change is committed, or for a transfer of leadership, once the old leader has
    * stepped down.
    *

@@ -6,27 +6,27 @@
  * another cluster. Such a node answers only `identify`, `explain`, `form`, and a `join` that the
  * joining node itself sends.
  */
-import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
+import type { In, Name, Out } from "../common/api/operations.js";
 import type { LeaderHint } from "../common/errors.js";
-import type { ProducerSequence } from "../machine/producers.js";
 import type {
   AppendAnswer,
-  AppendOutcome,
   AppendReceipt,
   AppendRequest,
-  ClusterStatus,
   CommittedAppend,
-  CursorDescription,
-  CursorRequest,
   FormAnswer,
   FormRequest,
   JoinReceipt,
   JoinRequest,
-  LogSettings,
   NodeIdentity,
-  PutLog,
 } from "./api.js";
-import type { Explanation } from "./explain/types.js";
+
+export interface PeerTerms {
+  readonly signal?: AbortSignal | undefined;
+  /** The call is made on behalf of a client, and must not be relayed again. */
+  readonly isForwarded?: boolean;
+  /** A node of any cluster may answer. */
+  readonly isForAnybody?: boolean;
+}
 
 export interface PeerCalls {
   identify(rpcAddr: string): Promise<NodeIdentity>;
@@ -37,10 +37,13 @@ export interface PeerCalls {
     request: JoinRequest,
     terms?: { readonly isOwn: boolean },
   ): Promise<JoinReceipt>;
-  status(rpcAddr: string): Promise<ClusterStatus>;
-  /** The explanation from that node alone, without asking the others. */
-  explain(rpcAddr: string): Promise<Explanation>;
-  change(rpcAddr: string, change: ClusterChange): Promise<ChangeAnswer>;
+  /** Runs an operation at that node. */
+  call<N extends Name>(
+    rpcAddr: string,
+    name: N,
+    request: In<N>,
+    terms?: PeerTerms,
+  ): Promise<Out<N>>;
   /**
    * Relays an append to the leader. Appends that wait for more copies than the commit needs share
    * one stream, and all other appends share another. Appends of the same turn of the event loop
@@ -55,21 +58,4 @@ export interface PeerCalls {
     signal?: AbortSignal,
   ): Promise<AppendReceipt>;
   produce(leader: LeaderHint, request: AppendRequest, signal?: AbortSignal): Promise<AppendAnswer>;
-  /** Asks the leader what became of an append. */
-  outcome(
-    leader: LeaderHint,
-    producer: ProducerSequence,
-    log: number | undefined,
-    logName?: string,
-  ): Promise<AppendOutcome>;
-  /** Asks the leader to create or change a log. */
-  putLog(leader: LeaderHint, name: string, settings: LogSettings): Promise<PutLog>;
-  /** Asks the leader to delete a log. @param id As for `LogsService.delete`. */
-  deleteLog(leader: LeaderHint, name: string, id?: number): Promise<void>;
-  /** Asks the leader to change a cursor. */
-  changeCursor(
-    leader: LeaderHint,
-    request: CursorRequest,
-    signal?: AbortSignal,
-  ): Promise<CursorDescription>;
 }

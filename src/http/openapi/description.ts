@@ -12,12 +12,11 @@ export const schema = (name: string): object => ({ $ref: `#/components/schemas/$
 export const json = (body: object): object => ({ "application/json": { schema: body } });
 
 /** A query parameter. */
-export const query = (name: string, description: string, body: object): object => ({
-  name,
-  in: "query",
-  description,
-  schema: body,
-});
+export const query = <const Name extends string, Schema extends object>(
+  name: Name,
+  description: string,
+  body: Schema,
+) => ({ name, in: "query", description, schema: body }) as const;
 
 export const text = { type: "string" } as const;
 export const timestamp = { type: "string", format: "date-time" } as const;

@@ -1,23 +1,15 @@
-/**
- * /cluster and below: who is in the cluster, and changes to it.
- *
- * A web page from another origin must never change the cluster through its visitor's browser.
- */
+/** /cluster and below: who is in the cluster, and changes to it. */
 import type { AddedMember } from "../../common/api/cluster-change.js";
-import { requireAdded } from "../../common/api/cluster-change.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ClusterService, MemberStatus } from "../../service/api.js";
-import { readBody } from "../request/body.js";
 import { integer, json, query, schema } from "../openapi/description.js";
-import type { Exchange } from "../exchange.js";
-import { invalid, parseJsonObject, refuseUnknownFields } from "../request/json-body.js";
-import { Query, refuseQuery } from "../request/query.js";
+import { invalid } from "../request/json-body.js";
+import { Query } from "../request/query.js";
+import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
 
 const eventsLimit = { type: "integer", minimum: 1, maximum: 1000, default: 100 } as const;
-const bodyBytesMax = 64 * 1024;
 /** Matches `host:port`. The host is a name, an IPv4 address, or an IPv6 address in brackets. */
 const addressPattern = /^(?:[A-Za-z0-9._-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\]):(\d{1,5})$/;
 
@@ -37,19 +29,16 @@ const changeProblems: readonly ErrorCode[] = [
   "disk-full",
 ];
 
-const status: Route = {
+const status = jsonRoute({
   method: "GET",
   path: "/cluster",
-  needs: "read",
+  operation: "status",
   operationId: "clusterStatus",
   summary: "Show the cluster, as the leader knows it if it can be reached",
   responses: { 200: { description: "The cluster", content: json(schema("ClusterStatus")) } },
   problems: ["unavailable"],
-  async serve(exchange) {
-    refuseQuery(exchange.query);
-    exchange.sendJson(200, JSON.stringify(await exchange.host.cluster.status()));
-  },
-};
+  answer: async (exchange) => [200, await exchange.call("status", {})],
+});
 
 const events: Route = {
   method: "GET",
@@ -72,119 +61,83 @@ const events: Route = {
   },
 };
 
-const explanation: Route = {
+const explanation = jsonRoute({
   method: "GET",
   path: "/cluster/explain",
-  needs: "read",
+  operation: "explain",
   operationId: "explainCluster",
   summary: "Ask all members, and explain in sentences what is wrong and what to do",
   responses: { 200: { description: "The explanation", content: json(schema("Explanation")) } },
   problems: ["unavailable"],
-  async serve(exchange) {
-    refuseQuery(exchange.query);
-    exchange.sendJson(200, JSON.stringify(await exchange.host.cluster.explain()));
-  },
-};
+  answer: async (exchange) => [200, await exchange.call("explain", {})],
+});
 
-const addMember: Route = {
+const addMember = jsonRoute({
   method: "POST",
   path: "/cluster/members",
-  needs: "admin",
+  operation: "addMember",
   operationId: "addMember",
   summary: "Add the node that answers at an address",
-  requestBody: {
-    required: true,
-    content: json({
-      type: "object",
-      required: ["rpcAddr"],
-      additionalProperties: false,
-      properties: { rpcAddr: { type: "string", examples: ["10.0.0.4:8400"] } },
-    }),
+  body: {
+    required: ["rpcAddr"],
+    properties: { rpcAddr: { type: "string", examples: ["10.0.0.4:8400"] } },
   },
   responses: { 201: { description: "Added", content: json(schema("Member")) } },
   problems: changeProblems,
-  async serve(exchange) {
-    checkChange(exchange);
-    const { rpcAddr } = await readFields(exchange, "rpcAddr");
-    const port = typeof rpcAddr === "string" ? addressPattern.exec(rpcAddr)?.[1] : undefined;
-    if (typeof rpcAddr !== "string" || !(Number(port) >= 1 && Number(port) <= 65_535)) {
+  async answer(exchange, { rpcAddr }) {
+    const port = Number(addressPattern.exec(rpcAddr)?.[1]);
+    if (!(port >= 1 && port <= 65_535)) {
       throw invalid("The field rpcAddr must be an address such as 10.0.0.4:8400.", "rpcAddr");
     }
-    const { cluster } = exchange.host;
-    const added = requireAdded(await cluster.change({ type: "add", rpcAddr }));
-    exchange.sendJson(201, JSON.stringify(await statusOf(cluster, added)));
+    const added = await exchange.call("addMember", { rpcAddr });
+    return [201, await statusOf(exchange.host.cluster, added)];
   },
-};
+});
 
-const changeMember: Route = {
+const changeMember = jsonRoute({
   method: "PATCH",
   path: "/cluster/members/{id}",
-  needs: "admin",
+  operation: "promoteMember",
   operationId: "changeMember",
   summary: "Make a member a voter or a learner",
   description:
     "A learner can become a voter once it has caught up. A member that becomes a learner stays " +
     "one until you change it back. A request that changes nothing succeeds.",
-  requestBody: {
-    required: true,
-    content: json({
-      type: "object",
-      required: ["voter"],
-      additionalProperties: false,
-      properties: { voter: { type: "boolean" } },
-    }),
-  },
+  body: { required: ["voter"], properties: { voter: { type: "boolean" } } },
   responses: { 200: { description: "The member as it is now", content: json(schema("Member")) } },
   problems: changeProblems,
-  async serve(exchange, id) {
-    checkChange(exchange);
-    const { voter } = await readFields(exchange, "voter");
-    if (typeof voter !== "boolean")
-      throw invalid("The field voter must be true or false.", "voter");
-    const { cluster } = exchange.host;
-    const refusal = await cluster.change({ type: voter ? "promote" : "demote", id }).then(
-      () => undefined,
-      (error: unknown) => ProglogError.from(error),
-    );
+  async answer(exchange, { voter }, id = "") {
+    const refusal = await exchange
+      .call(voter ? "promoteMember" : "demoteMember", { id })
+      .catch((error: unknown) => ProglogError.from(error));
     // The leader may have refused because the member already has the requested role.
     const isFinal = refusal?.code === "unsafe-change" && !refusal.retryable;
     if (refusal !== undefined && !isFinal) throw refusal;
-    const { members } = await cluster.status();
+    const { members } = await exchange.host.cluster.status();
     const member = members.find((known) => known.id === id);
     if (member?.voter !== voter) throw refusal ?? unseen();
-    exchange.sendJson(200, JSON.stringify(member));
+    return [200, member];
   },
-};
+});
 
-const removeMember: Route = {
+const removeMember = jsonRoute({
   method: "DELETE",
   path: "/cluster/members/{id}",
-  needs: "admin",
+  operation: "removeMember",
   operationId: "removeMember",
   summary: "Remove a member",
   responses: { 204: { description: "Removed" } },
   problems: changeProblems,
-  async serve(exchange, id) {
-    checkChange(exchange);
-    await exchange.host.cluster.change({ type: "remove", id });
-    exchange.send(204, { "Cache-Control": "no-store" }, "");
-  },
-};
+  answer: async (exchange, _, id = "") => [204, await exchange.call("removeMember", { id })],
+});
 
-const transferLeader: Route = {
+const transferLeader = jsonRoute({
   method: "POST",
   path: "/cluster/leader",
-  needs: "admin",
+  operation: "transferLeader",
   operationId: "transferLeader",
   summary: "Transfer leadership to a member, or to the most suitable one",
-  requestBody: {
-    required: false,
-    content: json({
-      type: "object",
-      additionalProperties: false,
-      properties: { id: { type: "string", description: "The member's id" } },
-    }),
-  },
+  body: { properties: { id: { type: "string", description: "The member's id" } } },
   responses: {
     202: {
       description: "Transferred; the new leader may not be known here yet",
@@ -196,18 +149,15 @@ const transferLeader: Route = {
     },
   },
   problems: changeProblems,
-  async serve(exchange) {
-    checkChange(exchange);
-    const { id } = await readFields(exchange, "id");
-    if (id !== undefined && (typeof id !== "string" || id === "" || id.length > 100)) {
+  async answer(exchange, { id }) {
+    if (id !== undefined && (id === "" || id.length > 100)) {
       throw invalid("The field id must be a member's id.", "id");
     }
-    const { cluster } = exchange.host;
-    await cluster.change({ type: "transfer", id });
-    const { term, leader } = cluster.localStatus();
-    exchange.sendJson(202, JSON.stringify({ term, leader }));
+    await exchange.call("transferLeader", { id });
+    const { term, leader } = exchange.host.cluster.localStatus();
+    return [202, { term, leader }];
   },
-};
+});
 
 export const clusterRoutes: readonly Route[] = [
   status,
@@ -218,11 +168,6 @@ export const clusterRoutes: readonly Route[] = [
   removeMember,
   transferLeader,
 ];
-
-function checkChange(exchange: Exchange): void {
-  refuseOtherOrigin(exchange, "A page from another origin may not change the cluster.");
-  refuseQuery(exchange.query);
-}
 
 /**
  * The error for a change that was made but can't be seen here. The leader that made it has gone, or
@@ -240,20 +185,4 @@ async function statusOf(cluster: ClusterService, added: AddedMember): Promise<Me
   const unknown = { alive: true, matchIndex: null, lag: null, lastContactMs: null, ...since };
   const listed = members.find(({ id }) => id === added.id);
   return listed ?? { ...added, ...unknown, role: "learner", voter: false };
-}
-
-/** Reads a JSON object whose only known field is `known`. Without a body, the object is empty. */
-async function readFields(
-  exchange: Exchange,
-  known: string,
-): Promise<Readonly<Record<string, unknown>>> {
-  const body = await readBody(exchange, bodyBytesMax);
-  try {
-    if (body.bytes.length === 0) return {};
-    const { fields } = parseJsonObject(body.bytes);
-    refuseUnknownFields(fields, new Set([known]));
-    return fields;
-  } finally {
-    body.release();
-  }
 }

@@ -1,13 +1,8 @@
 /**
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named place in a log. Readers
  * move it forward.
- *
- * A web page from another origin must never move a cursor through its visitor's browser.
  */
 import type { ErrorCode } from "../../common/errors.js";
-import type { CursorRequest } from "../../common/api/log-description.js";
-import { readBody } from "../request/body.js";
-import { cursorsOf } from "./cursors-of.js";
 import {
   cursorId,
   integer,
@@ -17,18 +12,9 @@ import {
   schema,
   text,
 } from "../openapi/description.js";
-import type { Exchange } from "../exchange.js";
-import {
-  integerField,
-  invalid,
-  parseJsonObject,
-  refuseUnknownFields,
-} from "../request/json-body.js";
-import { Query, refuseQuery } from "../request/query.js";
+import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
 
-const bodyBytesMax = 64 * 1024;
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);
 const logIdParameter = query("logId", logIdSchema.description, logIdSchema);
@@ -45,11 +31,10 @@ const changeProblems: readonly ErrorCode[] = [
 const bodyProblems: readonly ErrorCode[] = ["record-too-large", "unsupported-media-type"];
 const cursorAnswer = { 200: { description: "The cursor", content: json(schema("Cursor")) } };
 
-const list: Route = {
+const list = jsonRoute({
   method: "GET",
   path: "/logs/{name}/cursors",
-  needs: "read",
-  log: "named",
+  operation: "listCursors",
   operationId: "listCursors",
   summary: "List the cursors of a log",
   parameters: [logIdParameter],
@@ -64,147 +49,97 @@ const list: Route = {
     },
   },
   problems: ["unknown-log", "cannot-confirm"],
-  async serve(exchange, log = "") {
-    const cursors = await cursorsOf(exchange).list(log, readQuery(exchange).logId);
-    exchange.sendJson(200, JSON.stringify({ cursors }));
+  async answer(exchange, { logId }, log = "") {
+    return [200, { cursors: await exchange.call("listCursors", { log, logId }) }];
   },
-};
+});
 
-const show: Route = {
+const show = jsonRoute({
   method: "GET",
   path: "/logs/{name}/cursors/{cursor}",
-  needs: "read",
-  log: "named",
+  operation: "findCursor",
   operationId: "showCursor",
   summary: "Show where a cursor stands, and who holds it",
   parameters: [logIdParameter],
   responses: cursorAnswer,
   problems: ["unknown-log", "unknown-cursor", "cannot-confirm"],
-  async serve(exchange, log = "", name = "") {
-    const cursor = await cursorsOf(exchange).find(log, name, readQuery(exchange).logId);
-    exchange.sendJson(200, JSON.stringify(cursor));
+  async answer(exchange, { logId }, log = "", name = "") {
+    return [200, await exchange.call("findCursor", { log, name, logId })];
   },
-};
+});
 
-const put: Route = {
+const put = jsonRoute({
   method: "PUT",
   path: "/logs/{name}/cursors/{cursor}",
-  needs: "write",
-  log: "named",
+  operation: "changeCursor",
   operationId: "putCursor",
   summary: "Create a cursor, or move it forward",
   description:
     "An offset lower than the current one changes nothing, unless reset is true. While somebody " +
     "holds the cursor, only a request with the epoch of the claim can move it.",
-  requestBody: {
-    required: true,
-    content: json({
-      type: "object",
-      required: ["offset"],
-      additionalProperties: false,
-      properties: {
-        id: cursorId,
-        logId: logIdSchema,
-        offset: integer,
-        from: fromSchema,
-        epoch: epochSchema,
-        reset: { type: "boolean" },
-      },
-    }),
+  body: {
+    required: ["offset"],
+    properties: {
+      id: cursorId,
+      logId: logIdSchema,
+      offset: integer,
+      from: fromSchema,
+      epoch: epochSchema,
+      reset: { type: "boolean" },
+    },
   },
   responses: cursorAnswer,
   problems: [...changeProblems, "cursor-moved", ...bodyProblems],
-  async serve(exchange, log = "", name = "") {
-    checkChange(exchange);
-    refuseQuery(exchange.query);
-    const fields = await readFields(exchange, ["id", "logId", "offset", "from", "epoch", "reset"]);
-    const offset = integerField("offset", fields["offset"], integer);
-    const epoch = integerField("epoch", fields["epoch"], epochSchema);
-    const from = integerField("from", fields["from"], fromSchema);
-    const { reset = false } = fields;
-    if (offset === undefined) throw invalid("The field offset is missing.", "offset");
-    if (typeof reset !== "boolean")
-      throw invalid("The field reset must be true or false.", "reset");
-    const request = {
-      type: "put",
-      log,
-      name,
-      ...idsOf(fields),
-      offset,
-      from,
-      epoch,
-      reset,
-    } as const;
-    exchange.sendJson(200, JSON.stringify(await cursorsOf(exchange).change(request)));
+  async answer(exchange, given, log = "", name = "") {
+    return [200, await exchange.call("changeCursor", { ...given, type: "put", log, name })];
   },
-};
+});
 
-const remove: Route = {
+const remove = jsonRoute({
   method: "DELETE",
   path: "/logs/{name}/cursors/{cursor}",
-  needs: "write",
-  log: "named",
+  operation: "changeCursor",
   operationId: "deleteCursor",
   summary: "Delete a cursor",
   parameters: [idParameter, logIdParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
-  async serve(exchange, log = "", name = "") {
-    checkChange(exchange);
-    const { id, logId } = readQuery(exchange, "id");
-    await cursorsOf(exchange).change({ type: "delete", log, logId, name, id });
-    exchange.send(204, { "Cache-Control": "no-store" }, "");
+  async answer(exchange, given, log = "", name = "") {
+    await exchange.call("changeCursor", { ...given, type: "delete", log, name });
+    return [204];
   },
-};
+});
 
-const claim: Route = {
+const claim = jsonRoute({
   method: "POST",
   path: "/logs/{name}/cursors/{cursor}/claim",
-  needs: "write",
-  log: "named",
+  operation: "changeCursor",
   operationId: "claimCursor",
   summary: "Claim a cursor for 30 seconds, so that nobody else can move it",
   description:
     "A request with the epoch of a claim renews that claim. A request without an epoch makes a " +
     "new claim, and waits up to waitMs while somebody else holds the cursor.",
-  requestBody: {
-    required: true,
-    content: json({
-      type: "object",
-      required: ["holder"],
-      additionalProperties: false,
-      properties: {
-        id: cursorId,
-        logId: logIdSchema,
-        holder: text,
-        epoch: epochSchema,
-        waitMs: waitSchema,
-      },
-    }),
+  body: {
+    required: ["holder"],
+    properties: {
+      id: cursorId,
+      logId: logIdSchema,
+      holder: text,
+      epoch: epochSchema,
+      waitMs: waitSchema,
+    },
   },
   responses: cursorAnswer,
   problems: [...changeProblems, ...bodyProblems],
-  async serve(exchange, log = "", name = "") {
-    checkChange(exchange);
-    refuseQuery(exchange.query);
-    const fields = await readFields(exchange, ["id", "logId", "holder", "epoch", "waitMs"]);
-    const { holder } = fields;
-    if (typeof holder !== "string") throw invalid("The field holder must be a string.", "holder");
-    const epoch = integerField("epoch", fields["epoch"], epochSchema);
-    const waitMs = integerField("waitMs", fields["waitMs"], waitSchema);
-    const request = { type: "claim", log, name, ...idsOf(fields), holder, epoch, waitMs } as const;
-    const claimed = await exchange.patiently((signal) =>
-      cursorsOf(exchange).change(request, signal),
-    );
-    exchange.sendJson(200, JSON.stringify(claimed));
+  async answer(exchange, given, log = "", name = "") {
+    return [200, await exchange.call("changeCursor", { ...given, type: "claim", log, name })];
   },
-};
+});
 
-const release: Route = {
+const release = jsonRoute({
   method: "DELETE",
   path: "/logs/{name}/cursors/{cursor}/claim",
-  needs: "write",
-  log: "named",
+  operation: "changeCursor",
   operationId: "releaseCursor",
   summary: "Release a cursor, so that another reader can claim it",
   parameters: [
@@ -214,54 +149,10 @@ const release: Route = {
   ],
   responses: { 204: { description: "Released" } },
   problems: changeProblems,
-  async serve(exchange, log = "", name = "") {
-    checkChange(exchange);
-    const { id, logId, epoch } = readQuery(exchange, "id", "epoch");
-    if (epoch === undefined) throw invalid("The parameter epoch is missing.", "epoch");
-    await cursorsOf(exchange).change({ type: "release", log, logId, name, id, epoch });
-    exchange.send(204, { "Cache-Control": "no-store" }, "");
+  async answer(exchange, given, log = "", name = "") {
+    await exchange.call("changeCursor", { ...given, type: "release", log, name });
+    return [204];
   },
-};
+});
 
 export const cursorRoutes: readonly Route[] = [list, show, put, remove, claim, release];
-
-function checkChange(exchange: Exchange): void {
-  refuseOtherOrigin(exchange, "A page from another origin may not change cursors.");
-}
-
-type Ids = Pick<CursorRequest, "id" | "logId">;
-
-/** Reads the parameter `logId`, and those of the others that the route has. */
-function readQuery(
-  exchange: Exchange,
-  ...others: readonly ("id" | "epoch")[]
-): Ids & { readonly epoch: number | undefined } {
-  const known: readonly string[] = ["logId", ...others];
-  const given = new Query(exchange.query, (name) => known.includes(name));
-  return {
-    id: given.integer("id", cursorId),
-    logId: given.integer("logId", logIdSchema),
-    epoch: given.integer("epoch", epochSchema),
-  };
-}
-
-function idsOf(fields: Readonly<Record<string, unknown>>): Ids {
-  return {
-    id: integerField("id", fields["id"], cursorId),
-    logId: integerField("logId", fields["logId"], logIdSchema),
-  };
-}
-
-async function readFields(
-  exchange: Exchange,
-  known: readonly string[],
-): Promise<Readonly<Record<string, unknown>>> {
-  const body = await readBody(exchange, bodyBytesMax);
-  try {
-    const { fields } = parseJsonObject(body.bytes);
-    refuseUnknownFields(fields, new Set(known));
-    return fields;
-  } finally {
-    body.release();
-  }
-}

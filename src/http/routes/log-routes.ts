@@ -1,42 +1,28 @@
 /**
  * /logs and below: the named logs, and the records of each.
  *
- * A log's records have the same routes as those of the default log at /Data. A web page from
- * another origin must never create or delete a log through its visitor's browser.
+ * A log's records have the same routes as those of the default log at /Data.
  */
 import type { ErrorCode } from "../../common/errors.js";
-import type { LogSettings } from "../../common/api/log-description.js";
-import { listVisible } from "../../service/logs/visible-logs.js";
 import { appendRoutes } from "./append-routes.js";
-import { readBody } from "../request/body.js";
 import { integer, json, logId, query, schema, text } from "../openapi/description.js";
-import type { Exchange } from "../exchange.js";
-import {
-  booleanField,
-  invalid,
-  parseJsonObject,
-  refuseUnknownFields,
-} from "../request/json-body.js";
 import { outcomeRoutes } from "./outcome-routes.js";
-import { Query, refuseQuery } from "../request/query.js";
 import { readRoutes } from "./read-routes.js";
+import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
 
-const bodyBytesMax = 64 * 1024;
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } as const;
 const idParameter = query("id", logId.description, logId);
-const settingNames = ["retentionBytes", "retentionMs"] as const;
 
 const changeProblems: readonly ErrorCode[] = [
   ...(["not-leader", "unknown-log", "too-many-logs", "unsafe-change"] as const),
   ...(["no-leader", "no-quorum", "cannot-confirm", "unavailable", "outcome-unknown"] as const),
 ];
 
-const list: Route = {
+const list = jsonRoute({
   method: "GET",
   path: "/logs",
-  needs: "read",
+  operation: "listLogs",
   operationId: "listLogs",
   summary: "List the logs by name",
   parameters: [
@@ -46,85 +32,64 @@ const list: Route = {
   ],
   responses: { 200: { description: "A page of logs", content: json(schema("Logs")) } },
   problems: ["unknown-log", "cannot-confirm"],
-  async serve(exchange) {
-    const names: readonly string[] = ["prefix", "after", "limit"];
-    const given = new Query(exchange.query, (name) => names.includes(name));
-    const [prefix, after] = [given.text("prefix") ?? "", given.text("after") ?? ""];
-    const limit = given.integer("limit", pageLimit) ?? pageLimit.default;
-    const request = { prefix, after, limit };
-    const { logs, hasMore } = await listVisible(exchange.logs, request, exchange.scopeOf("read"));
-    const next = hasMore ? (logs.at(-1)?.name ?? null) : null;
-    exchange.sendJson(200, JSON.stringify({ logs, next }));
+  async answer(exchange, { prefix = "", after = "", limit = pageLimit.default }) {
+    const { logs, hasMore } = await exchange.call("listLogs", { prefix, after, limit });
+    return [200, { logs, next: hasMore ? (logs.at(-1)?.name ?? null) : null }];
   },
-};
+});
 
-const show: Route = {
+const show = jsonRoute({
   method: "GET",
   path: "/logs/{name}",
-  needs: "read",
-  log: "named",
+  operation: "findLog",
   operationId: "showLog",
   summary: "Describe a log",
   responses: { 200: { description: "The log", content: json(schema("Log")) } },
   problems: ["unknown-log", "cannot-confirm"],
-  async serve(exchange, name) {
-    refuseQuery(exchange.query);
-    exchange.sendJson(200, JSON.stringify(await exchange.logs.find(name)));
-  },
-};
+  answer: async (exchange, _, log = "") => [200, await exchange.call("findLog", { log })],
+});
 
-const put: Route = {
+const put = jsonRoute({
   method: "PUT",
   path: "/logs/{name}",
-  needs: "admin",
-  log: "named",
+  operation: "putLog",
   operationId: "putLog",
   summary: "Create a log, or change its settings",
   description:
     "A new log gets its retention from the leader's options, unless the request sets it. An " +
     "existing log keeps the settings that the request doesn't name.",
-  requestBody: {
-    required: false,
-    content: json({
-      type: "object",
-      additionalProperties: false,
-      properties: {
-        retentionBytes: integer,
-        retentionMs: integer,
-        keys: { type: "boolean", description: "Keep an index by key" },
-      },
-    }),
+  body: {
+    properties: {
+      retentionBytes: integer,
+      retentionMs: integer,
+      keys: { type: "boolean", description: "Keep an index by key" },
+    },
   },
   responses: {
     200: { description: "Changed, or the same as before", content: json(schema("Log")) },
     201: { description: "Created", content: json(schema("Log")) },
   },
   problems: [...changeProblems, "record-too-large", "unsupported-media-type"],
-  async serve(exchange, name) {
-    checkChange(exchange);
-    refuseQuery(exchange.query);
-    const { log, isNew } = await exchange.logs.put(name, await readSettings(exchange));
-    exchange.sendJson(isNew ? 201 : 200, JSON.stringify(log));
+  async answer(exchange, settings, name = "") {
+    const { log, isNew } = await exchange.call("putLog", { log: name, settings });
+    return [isNew ? 201 : 200, log];
   },
-};
+});
 
-const remove: Route = {
+const remove = jsonRoute({
   method: "DELETE",
   path: "/logs/{name}",
-  needs: "admin",
-  log: "named",
+  operation: "deleteLog",
   operationId: "deleteLog",
   summary: "Delete a log with all its records",
   parameters: [idParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
-  async serve(exchange, name) {
-    checkChange(exchange);
-    const id = new Query(exchange.query, (one) => one === "id").integer("id", logId);
-    await exchange.logs.delete(name, id);
-    exchange.send(204, { "Cache-Control": "no-store" }, "");
-  },
-};
+  answer: async (exchange, { id }, log = "") => [
+    204,
+    await exchange.call("deleteLog", { log, logId: id }),
+  ],
+});
 
 export const logRoutes: readonly Route[] = [
   list,
@@ -158,31 +123,4 @@ function ofNamedLog(route: Route): Route {
       await serve(exchange, "");
     },
   };
-}
-
-function checkChange(exchange: Exchange): void {
-  refuseOtherOrigin(exchange, "A page from another origin may not change the logs.");
-}
-
-async function readSettings(exchange: Exchange): Promise<LogSettings> {
-  const body = await readBody(exchange, bodyBytesMax);
-  try {
-    if (body.bytes.length === 0) return {};
-    const { fields } = parseJsonObject(body.bytes);
-    refuseUnknownFields(fields, new Set([...settingNames, "keys"]));
-    const keys = booleanField("keys", fields["keys"]);
-    const settings: { -readonly [Name in keyof LogSettings]: LogSettings[Name] } =
-      keys === undefined ? {} : { keys };
-    for (const name of settingNames) {
-      const value = fields[name];
-      if (value === undefined) continue;
-      if (!Number.isSafeInteger(value) || Number(value) < 0) {
-        throw invalid(`The field ${name} must be an integer from 0 to 2^53-1.`, name);
-      }
-      settings[name] = Number(value);
-    }
-    return settings;
-  } finally {
-    body.release();
-  }
 }

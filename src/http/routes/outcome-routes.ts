@@ -5,6 +5,7 @@
  * To do that, the request uses up the append's sequence permanently. So a request that nobody chose
  * to make, such as a browser's prefetch or a link checker's HEAD, must never reach the log.
  */
+import { operations } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { AppendOutcome } from "../../service/api.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
@@ -30,7 +31,7 @@ const names: ReadonlySet<string> = new Set(["producerId", "sequence"]);
 const decide: Route = {
   method: "POST",
   path: "/Data/outcome",
-  needs: "write",
+  needs: operations.outcome.right,
   log: "default",
   operationId: "decideOutcome",
   summary: "Find out whether an append was applied. If it isn't in the log yet, it never will be",

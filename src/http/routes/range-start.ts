@@ -3,7 +3,6 @@
  * the log's cursors.
  */
 import type { RangeStart } from "../../service/api.js";
-import { cursorsOf } from "./cursors-of.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "../request/json-body.js";
 import type { Query } from "../request/query.js";
@@ -13,6 +12,7 @@ export async function rangeStart(exchange: Exchange, given: Query): Promise<Rang
   const name = given.text("cursor");
   if (name === undefined) return given.from();
   if (given.text("from") !== undefined) throw invalid("Give either from or cursor.", "cursor");
-  const { offset } = await cursorsOf(exchange).find(exchange.logName, name, exchange.logId);
+  const { logName: log, logId } = exchange;
+  const { offset } = await exchange.call("findCursor", { log, name, logId });
   return { kind: "offset", offset };
 }

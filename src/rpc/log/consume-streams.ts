@@ -35,7 +35,7 @@ const pauseMs = 100;
 const openWork = 20;
 const messageWork = 5;
 const bytesPerWork = 8 * 1024;
-import type { LogFields } from "./log-sources.js";
+import type { LogFields } from "../../service/log-sources.js";
 
 export interface ConsumeParts {
   /** The records of a log, by its number, if the caller may use it. */

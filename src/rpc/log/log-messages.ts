@@ -11,16 +11,9 @@ import {
   recordBytes,
   recordHeaderBytes,
 } from "../../common/record.js";
-import { Outcome as WireOutcome } from "../../gen/log/v1/log.js";
-import type {
-  GetOutcomeResponse,
-  ProduceRequest,
-  ProduceResponse,
-  Server,
-} from "../../gen/log/v1/log.js";
+import type { ProduceRequest, ProduceResponse, Server } from "../../gen/log/v1/log.js";
 import type {
   AppendAnswer,
-  AppendOutcome,
   AppendRequest,
   ClusterStatus,
   MemberStatus,
@@ -208,37 +201,6 @@ export function tooFewCopiesFrom(thrown: unknown): ProduceResponse {
     duplicate: false,
     writeConcernTimeout: { acks: Number(acks), detail: error.message },
   };
-}
-
-/** Converts an outcome to the answer of GetOutcome. */
-export function outcomeToWire(outcome: AppendOutcome): GetOutcomeResponse {
-  const nothing = { offset: 0n, count: 0, timestampMs: 0n };
-  switch (outcome.type) {
-    case "never":
-      return { outcome: WireOutcome.NEVER, ...nothing };
-    case "unknown":
-      return { outcome: WireOutcome.UNSPECIFIED, ...nothing };
-    case "applied": {
-      const { offset, count, timestampMs } = outcome;
-      const [at, when] = [BigInt(offset), BigInt(timestampMs)];
-      return { outcome: WireOutcome.APPLIED, offset: at, count, timestampMs: when };
-    }
-  }
-}
-
-/** Reads another node's answer to GetOutcome. An unknown value counts as `unknown`. */
-export function outcomeFromWire(wire: GetOutcomeResponse): AppendOutcome {
-  switch (wire.outcome) {
-    case WireOutcome.APPLIED: {
-      const offset = offsetFrom(wire.offset, "offset");
-      const timestampMs = offsetFrom(wire.timestampMs, "timestamp_ms");
-      return { type: "applied", offset, count: wire.count, timestampMs };
-    }
-    case WireOutcome.NEVER:
-      return { type: "never" };
-    default:
-      return { type: "unknown" };
-  }
 }
 
 function serverFrom(member: MemberStatus, leaderId: string | undefined): Server {

@@ -10,31 +10,17 @@ import type { Server, ServiceDefinition } from "@grpc/grpc-js";
 import { Turns } from "../../common/read-budget.js";
 import { LogService as logDefinition } from "../../gen/log/v1/log.js";
 import type {
-  ChangeCursorRequest,
   ConsumeRequest,
   ConsumeResponse,
-  DeleteLogRequest,
-  GetCursorRequest,
-  GetLogRequest,
-  GetLogResponse,
-  GetOutcomeRequest,
-  GetOutcomeResponse,
   GetServersResponse,
-  ListCursorsRequest,
-  ListLogsRequest,
-  ListLogsResponse,
   ProduceRequest,
   ProduceResponse,
-  PutLogRequest,
-  PutLogResponse,
 } from "../../gen/log/v1/log.js";
 import type { LogScope } from "../../security/log-scope.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { isPatient } from "../../service/api.js";
-import { namedProducer, relayedProducer } from "../../service/records/producer.js";
-import { refuseSecondRelay } from "../../service/second-relay.js";
-import { listVisible } from "../../service/logs/visible-logs.js";
 import type { CallContext } from "../server/call-gate.js";
+import { addMethods } from "../operations.js";
 import { tolerant } from "../server/call-gate.js";
 import type { ConsumeParts } from "./consume-streams.js";
 import { consumeBatches, consumeStream } from "./consume-streams.js";
@@ -43,19 +29,16 @@ import {
   encodeBatchResponse,
   encodeConsumedBatch,
 } from "../../wire/log-codec.js";
-import { cursorChangeFromWire, cursorToWire } from "../../wire/cursors.js";
-import { logToWire, settingsFromWire } from "../../wire/logs.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import {
   appendRequestFrom,
-  outcomeToWire,
   produceResponseFrom,
   serversFrom,
   singleAppendFrom,
   tooFewCopiesFrom,
 } from "./log-messages.js";
-import type { LogFields } from "./log-sources.js";
-import { cursorsOf, logsOf, recordsOf } from "./log-sources.js";
+import type { LogFields } from "../../service/log-sources.js";
+import { recordsOf } from "../../service/log-sources.js";
 import type { ProduceBatchCall } from "./produce-batch.js";
 import { ProduceBatchStream } from "./produce-batch.js";
 import type { ProduceParts, ProduceStreamCall } from "./produce-stream.js";
@@ -84,9 +67,6 @@ const serverDefinition: ServiceDefinition = {
 export interface LogServiceParts extends ProduceParts {
   readonly cluster: ClusterService;
 }
-
-/** Maximum number of logs that ListLogs returns at once. */
-const logsLimit = 1000;
 
 async function produce(
   parts: LogServiceParts,
@@ -121,89 +101,6 @@ async function consume(
   return { record: recordToWire(await log.read(offset, { consistency, signal, span })) };
 }
 
-/**
- * Handles GetOutcome. A client sends the producer's id. A relaying node sends the id as the log
- * stores it, with its prefix.
- */
-async function getOutcome(
-  log: LogService,
-  request: GetOutcomeRequest,
-  { isForwarded }: CallContext,
-): Promise<GetOutcomeResponse> {
-  const sequence = offsetFrom(request.sequence, "sequence");
-  const named = isForwarded ? relayedProducer : namedProducer;
-  const producer = named(request.producerId, sequence);
-  return outcomeToWire(await log.outcome(producer, { forwarded: isForwarded }));
-}
-
-/** Returns the handlers of the calls about cursors. */
-function cursorHandlers(parts: LogServiceParts) {
-  const { gate } = parts;
-  return {
-    getCursor: gate.unary(
-      "GetCursor",
-      async ({ log, name, logId }: GetCursorRequest, { scope }) => {
-        scope.check(log);
-        return { cursor: cursorToWire(await cursorsOf(parts).find(log, name, logId)) };
-      },
-    ),
-    listCursors: gate.unary(
-      "ListCursors",
-      async ({ log, logId }: ListCursorsRequest, { scope }) => {
-        scope.check(log);
-        return { cursors: (await cursorsOf(parts).list(log, logId)).map(cursorToWire) };
-      },
-    ),
-    changeCursor: gate.unary(
-      "ChangeCursor",
-      async (request: ChangeCursorRequest, { scope, signal, isForwarded }) => {
-        scope.check(request.log);
-        if (isForwarded) refuseSecondRelay(parts.cluster);
-        const change = cursorChangeFromWire(request);
-        const gone = AbortSignal.any([signal, gate.closing]);
-        return { cursor: cursorToWire(await cursorsOf(parts).change(change, gone)) };
-      },
-    ),
-  };
-}
-
-/** Returns the handlers of the calls about the logs themselves. */
-function namedLogHandlers(parts: LogServiceParts) {
-  const { gate } = parts;
-  return {
-    getLog: gate.unary(
-      "GetLog",
-      async ({ name }: GetLogRequest, { scope }): Promise<GetLogResponse> => {
-        scope.check(name);
-        return { log: logToWire(await logsOf(parts).find(name)) };
-      },
-    ),
-    putLog: gate.unary(
-      "PutLog",
-      async (request: PutLogRequest, { scope, isForwarded }): Promise<PutLogResponse> => {
-        scope.check(request.name);
-        if (isForwarded) refuseSecondRelay(parts.cluster);
-        const { log, isNew } = await logsOf(parts).put(request.name, settingsFromWire(request));
-        return { log: logToWire(log), created: isNew };
-      },
-    ),
-    deleteLog: gate.unary("DeleteLog", async ({ name, id }: DeleteLogRequest, context) => {
-      context.scope.check(name);
-      if (context.isForwarded) refuseSecondRelay(parts.cluster);
-      await logsOf(parts).delete(name, id);
-      return {};
-    }),
-    listLogs: gate.unary(
-      "ListLogs",
-      async (request: ListLogsRequest, { scope }): Promise<ListLogsResponse> => {
-        const limit = Math.min(request.limit === 0 ? logsLimit : request.limit, logsLimit);
-        const { logs, hasMore } = await listVisible(logsOf(parts), { ...request, limit }, scope);
-        return { logs: logs.map(logToWire), hasMore };
-      },
-    ),
-  };
-}
-
 /** Adds `log.v1.Log` to a server. */
 export function addLogService(server: Server, parts: LogServiceParts): void {
   const { cluster, clock, gate, options } = parts;
@@ -211,18 +108,13 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const turns = new Turns(clock);
   const consumeParts: ConsumeParts = { recordsIn, clock, turns, readerBytesMax };
-  server.addService(serverDefinition, {
+  addMethods(server, serverDefinition, {
     produce: gate.unary("Produce", (request: ProduceRequest, context) =>
       produce(parts, request, context),
     ),
     consume: gate.unary("Consume", (request: ConsumeRequest, context) =>
       consume(recordsOf(parts, request, context.scope), request, context),
     ),
-    getOutcome: gate.unary("GetOutcome", (request: GetOutcomeRequest, context) =>
-      getOutcome(recordsOf(parts, request, context.scope), request, context),
-    ),
-    ...cursorHandlers(parts),
-    ...namedLogHandlers(parts),
     getServers: gate.unary("GetServers", async (): Promise<GetServersResponse> => ({
       servers: serversFrom(await cluster.status()),
     })),

@@ -27,7 +27,7 @@ import { produceErrorFrom } from "../server/grpc-errors.js";
 import type { BatchId, BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import { batchesIn, batchIdIn, decodeBatchRequest } from "../../wire/log-codec.js";
 import { batchAppendFrom } from "./log-messages.js";
-import { recordsOf } from "./log-sources.js";
+import { recordsOf } from "../../service/log-sources.js";
 import type { ProduceParts } from "./produce-stream.js";
 import { StreamLedger } from "./stream-ledger.js";
 

@@ -28,8 +28,8 @@ import {
   singleAppendFrom,
   tooFewCopiesFrom,
 } from "./log-messages.js";
-import type { LogSources } from "./log-sources.js";
-import { recordsOf } from "./log-sources.js";
+import type { LogSources } from "../../service/log-sources.js";
+import { recordsOf } from "../../service/log-sources.js";
 import type { RpcOptions } from "../options.js";
 import { StreamLedger } from "./stream-ledger.js";
 

@@ -10,36 +10,26 @@
  */
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
+import type { In, Name, Out } from "../../common/api/operations.js";
+import { operations, waitMsOf } from "../../common/api/operations.js";
 import { openProduceBatch } from "../../client/grpc/channel.js";
-import { parseExplanation, parseStatus } from "../../common/api/cluster-status.js";
 import type { Clock, Timer } from "../../common/clock.js";
-import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
 import type { LeaderHint } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
 import { ClusterServiceService as methods } from "../../gen/cluster/v1/cluster.js";
-import { LogService as logMethods } from "../../gen/log/v1/log.js";
-import type { ProducerSequence } from "../../machine/producers.js";
 import type {
   AppendAnswer,
-  AppendOutcome,
   AppendReceipt,
   AppendRequest,
-  ClusterStatus,
   CommittedAppend,
-  CursorDescription,
-  CursorRequest,
   FormAnswer,
   FormRequest,
   JoinReceipt,
   JoinRequest,
-  LogSettings,
   NodeIdentity,
-  PutLog,
 } from "../../service/api.js";
 import { isPatient } from "../../service/api.js";
-import type { Explanation } from "../../service/explain/types.js";
-import type { PeerCalls } from "../../service/peer-calls.js";
-import { changeMethod } from "../../wire/cluster-change.js";
+import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
 import { credentialsWith } from "../../wire/credentials.js";
 import { messageBytesMaxDefault } from "../../wire/held-channel.js";
@@ -53,9 +43,6 @@ import {
   proposalToWire,
   viewFromWire,
 } from "../cluster-service.js";
-import { outcomeFromWire } from "../log/log-messages.js";
-import { cursorChangeToWire, cursorFromWire } from "../../wire/cursors.js";
-import { logFromWire, settingsToWire } from "../../wire/logs.js";
 import type { RelayLimits, RelayLink } from "./relay-stream.js";
 import { RelayStream } from "./relay-stream.js";
 
@@ -133,7 +120,7 @@ export class GrpcPeerCalls implements PeerCalls {
   }
 
   async identify(rpcAddr: string): Promise<NodeIdentity> {
-    const terms = { ...this.#read(), isForAnybody: true };
+    const terms = { kind: "read", timeoutMs: this.#options.callMsMax, isForAnybody: true } as const;
     const { clusterId, member } = await this.#callOnce(rpcAddr, methods.identify, {}, terms);
     return { clusterId: clusterId === "" ? null : clusterId, member: memberFromWire(member) };
   }
@@ -169,28 +156,37 @@ export class GrpcPeerCalls implements PeerCalls {
   ): Promise<JoinReceipt> {
     const { clusterId, member, wasMember } = asked;
     const request = { clusterId: clusterId ?? "", member: memberToWire(member), wasMember };
-    const terms = { ...this.#change(), isForAnybody: isOwn };
+    const terms = {
+      kind: "write",
+      timeoutMs: this.#options.changeMsMax,
+      isForAnybody: isOwn,
+    } as const;
     const answer = isOwn
       ? await this.#callOnce(rpcAddr, methods.join, request, terms)
-      : await this.#call(rpcAddr, methods.join, request, terms);
+      : await this.#use(rpcAddr, async (node) => node.ask(methods.join, request, terms));
     return { clusterId: answer.clusterId, members: answer.members.map(memberFromWire) };
   }
 
-  async status(rpcAddr: string): Promise<ClusterStatus> {
-    const terms = { ...this.#read(), isLocal: true };
-    const { json } = await this.#call(rpcAddr, methods.getStatus, {}, terms);
-    return parseStatus(json);
-  }
-
-  async explain(rpcAddr: string): Promise<Explanation> {
-    const terms = { ...this.#read(), isLocal: true, isForAnybody: true };
-    const { json } = await this.#call(rpcAddr, methods.explain, {}, terms);
-    return parseExplanation(json) as Explanation;
-  }
-
-  async change(rpcAddr: string, change: ClusterChange): Promise<ChangeAnswer> {
-    const answer = await this.#call(rpcAddr, changeMethod(change), change, this.#change());
-    return answer.member;
+  async call<N extends Name>(
+    rpcAddr: string,
+    name: N,
+    request: In<N>,
+    terms: PeerTerms = {},
+  ): Promise<Out<N>> {
+    const { callMsMax, changeMsMax } = this.#options;
+    const { kind, at } = operations[name];
+    const mayCommit = kind === "write" || terms.isForwarded === true;
+    const timeoutMs = (mayCommit ? changeMsMax : callMsMax) + waitMsOf(name, request);
+    try {
+      return await this.#use(rpcAddr, async (node) =>
+        node.call(name, request, { ...terms, timeoutMs }),
+      );
+    } catch (cause) {
+      if (at !== "leader" || ProglogError.from(cause).code !== "not-found") throw cause;
+      const detail =
+        "The leader runs an older release, which lacks this feature. Upgrade it first.";
+      throw new ProglogError("unsafe-change", detail, { retryable: false, cause });
+    }
   }
 
   async produce(
@@ -229,43 +225,6 @@ export class GrpcPeerCalls implements PeerCalls {
     }
   }
 
-  async outcome(
-    { rpcAddr }: LeaderHint,
-    { id, sequence }: ProducerSequence,
-    log: number | undefined,
-    logName?: string,
-  ): Promise<AppendOutcome> {
-    const request = { producerId: id, sequence: BigInt(sequence), log, logName };
-    const { changeMsMax: timeoutMs } = this.#options;
-    const terms = { kind: "read", timeoutMs, isForwarded: true } as const;
-    return outcomeFromWire(await this.#call(rpcAddr, logMethods.getOutcome, request, terms));
-  }
-
-  async putLog({ rpcAddr }: LeaderHint, name: string, settings: LogSettings): Promise<PutLog> {
-    const request = { name, ...settingsToWire(settings) };
-    const terms = { ...this.#change(), isForwarded: true };
-    const { log, created } = await this.#callNew(rpcAddr, logMethods.putLog, request, terms);
-    return { log: logFromWire(log), isNew: created };
-  }
-
-  async deleteLog({ rpcAddr }: LeaderHint, name: string, id?: number): Promise<void> {
-    const terms = { ...this.#change(), isForwarded: true };
-    await this.#callNew(rpcAddr, logMethods.deleteLog, { name, id }, terms);
-  }
-
-  async changeCursor(
-    { rpcAddr }: LeaderHint,
-    change: CursorRequest,
-    signal?: AbortSignal,
-  ): Promise<CursorDescription> {
-    const waitMs = change.type === "claim" ? (change.waitMs ?? 0) : 0;
-    const timeoutMs = this.#options.changeMsMax + waitMs;
-    const terms = { kind: "write", timeoutMs, signal, isForwarded: true } as const;
-    const request = cursorChangeToWire(change);
-    const { cursor } = await this.#callNew(rpcAddr, logMethods.changeCursor, request, terms);
-    return cursorFromWire(cursor);
-  }
-
   /** Closes all connections. Calls under way fail. It's safe to call this method again. */
   async close(): Promise<void> {
     this.#isClosed = true;
@@ -277,14 +236,6 @@ export class GrpcPeerCalls implements PeerCalls {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
-  }
-
-  #read(): CallTerms {
-    return { kind: "read", timeoutMs: this.#options.callMsMax };
-  }
-
-  #change(): CallTerms {
-    return { kind: "write", timeoutMs: this.#options.changeMsMax };
   }
 
   #link(rpcAddr: string): RelayLink {
@@ -300,36 +251,16 @@ export class GrpcPeerCalls implements PeerCalls {
     return new NodeConnection(rpcAddr, this.#parts);
   }
 
-  async #call<Request, Response>(
-    rpcAddr: string,
-    method: UnaryMethod<Request, Response>,
-    request: Request,
-    terms: CallTerms,
-  ): Promise<Response> {
+  /** Makes a call over the connection that stays open. */
+  async #use<T>(rpcAddr: string, ask: (node: NodeConnection) => Promise<T>): Promise<T> {
     const peer = this.#peer(rpcAddr);
     peer.connection ??= this.#connect(rpcAddr);
     peer.callsInFlight += 1;
     try {
-      return await peer.connection.ask(method, request, terms);
+      return await ask(peer.connection);
     } finally {
       peer.callsInFlight -= 1;
       peer.usedMs = this.#clock.now();
-    }
-  }
-
-  /** Calls a method that release 0.1.0 doesn't have. */
-  async #callNew<Request, Response>(
-    rpcAddr: string,
-    method: UnaryMethod<Request, Response>,
-    request: Request,
-    terms: CallTerms,
-  ): Promise<Response> {
-    try {
-      return await this.#call(rpcAddr, method, request, terms);
-    } catch (cause) {
-      if (ProglogError.from(cause).code !== "not-found") throw cause;
-      const detail = "The leader runs a release without named logs and cursors. Upgrade it first.";
-      throw new ProglogError("unsafe-change", detail, { retryable: false, cause });
     }
   }
 

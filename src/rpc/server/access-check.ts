@@ -2,16 +2,18 @@
  * Checks that the caller of a gRPC method has the right that the method needs.
  *
  * Only the messages of a call say which logs it uses. So the handlers must check whether the caller
- * may use these logs (log-sources.ts).
+ * may use these logs (service/handlers.ts, service/log-sources.ts).
  *
- * Invariant: if a method isn't listed here, only nodes may call it.
+ * Invariant: if a method isn't an operation and isn't listed here, only nodes may call it.
  */
 import { ResponderBuilder, ServerInterceptingCall, ServerListenerBuilder } from "@grpc/grpc-js";
 import type { Metadata, ServerInterceptingCallInterface, ServerInterceptor } from "@grpc/grpc-js";
 
+import { operationNames, operations } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Access, Right } from "../../security/access.js";
 import { everyLog, LogScope } from "../../security/log-scope.js";
+import { bindings } from "../../wire/bindings.js";
 import type { Port } from "../../wire/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
 
@@ -23,24 +25,11 @@ const methodRights: Readonly<Record<string, Right>> = {
   "/log.v1.Log/Produce": "write",
   "/log.v1.Log/ProduceStream": "write",
   "/log.v1.Log/ProduceBatch": "write",
-  // Asking for an outcome may decide that the append is never applied.
-  "/log.v1.Log/GetOutcome": "write",
-  "/log.v1.Log/GetLog": "read",
-  "/log.v1.Log/ListLogs": "read",
-  "/log.v1.Log/GetCursor": "read",
-  "/log.v1.Log/ListCursors": "read",
-  "/log.v1.Log/ChangeCursor": "write",
-  "/log.v1.Log/PutLog": "admin",
-  "/log.v1.Log/DeleteLog": "admin",
   "/cluster.v1.ClusterService/Identify": "read",
-  "/cluster.v1.ClusterService/GetStatus": "read",
-  "/cluster.v1.ClusterService/Explain": "read",
-  "/cluster.v1.ClusterService/AddMember": "admin",
-  "/cluster.v1.ClusterService/RemoveMember": "admin",
-  "/cluster.v1.ClusterService/PromoteMember": "admin",
-  "/cluster.v1.ClusterService/DemoteMember": "admin",
-  "/cluster.v1.ClusterService/TransferLeader": "admin",
   "/cluster.v1.ClusterService/Backup": "admin",
+  ...Object.fromEntries(
+    operationNames.map((name) => [bindings[name].path, operations[name].right]),
+  ),
 };
 
 /** Health checks and reflection are open to everybody. */

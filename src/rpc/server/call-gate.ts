@@ -110,6 +110,8 @@ export class CallGate {
   /** Number of open streams of services that `guard` wrapped. */
   #guardedStreams = 0;
   #callsInFlight = 0;
+  /** The calls that wait on purpose. They don't count as calls in flight. */
+  readonly #waiting = new Set<AbortController>();
   /** Bytes of all appends under way. */
   #appendBytes = 0;
   /** Bytes of the appends under way that may have to wait for more copies after their commit. */
@@ -144,10 +146,10 @@ export class CallGate {
     return this.#closing.signal;
   }
 
-  /** Ends each stream with `unavailable` as soon as its pending appends are answered. */
+  /** Ends each wait with `unavailable`, and each stream once its pending appends are answered. */
   close(): void {
     this.#closing.abort(stopping());
-    for (const controller of this.#streams) controller.abort(stopping());
+    for (const controller of [...this.#streams, ...this.#waiting]) controller.abort(stopping());
   }
 
   /**
@@ -182,7 +184,7 @@ export class CallGate {
       const span = traceCall(this.#tracer, call);
       const run = async (): Promise<Response> => {
         checkCluster(call.metadata, this.#identify);
-        if (this.#callsInFlight > this.#options.callsInFlightMax) {
+        if (this.#callsInFlight - this.#waiting.size > this.#options.callsInFlightMax) {
           throw new ProglogError("overloaded", "The node has too many calls under way.");
         }
         const context = this.#contextOf(call, controller.signal, span);
@@ -206,6 +208,27 @@ export class CallGate {
           this.#callsInFlight -= 1;
         });
     };
+  }
+
+  /**
+   * Runs a unary call that may wait for a long time. Such calls have a limit of their own, so that
+   * they can't crowd out the calls that would end their wait.
+   *
+   * @param wait Its signal also aborts when the node stops.
+   * @throws ProglogError `overloaded` if the limit is reached.
+   */
+  async patiently<T>(gone: AbortSignal, wait: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    this.#closing.signal.throwIfAborted();
+    if (this.#waiting.size >= this.#options.waitingCallsMax) {
+      throw new ProglogError("overloaded", "The node has too many calls that wait.");
+    }
+    const stop = new AbortController();
+    this.#waiting.add(stop);
+    try {
+      return await wait(AbortSignal.any([gone, stop.signal]));
+    } finally {
+      this.#waiting.delete(stop);
+    }
   }
 
   /** @param appends True if the stream appends. These streams are counted separately. */

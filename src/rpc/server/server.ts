@@ -9,12 +9,14 @@ import { createServer } from "node:net";
 
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 
+import type { Call } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Tracer } from "../../observability/tracing.js";
 import type { Access } from "../../security/access.js";
 import type { ClusterService } from "../../service/api.js";
+import type { Context } from "../../service/handlers.js";
 import type { ClusterBackups } from "../../service/logs/cluster-backups.js";
 import { Port } from "../../wire/tls-listener.js";
 import type { TlsFiles } from "../../wire/tls-files.js";
@@ -31,7 +33,8 @@ import {
   serverChannelOptions,
 } from "./http2-window.js";
 import { addLogService } from "../log/log-service.js";
-import type { LogSources } from "../log/log-sources.js";
+import type { LogSources } from "../../service/log-sources.js";
+import { addOperations } from "../operations.js";
 import type { GivenRpcOptions, RpcOptions } from "../options.js";
 import { resolveRpcOptions } from "../options.js";
 import { partialMessageInterceptor } from "./partial-messages.js";
@@ -39,6 +42,8 @@ import { addReflection } from "./reflection.js";
 
 export interface RpcServerSettings extends LogSources {
   readonly cluster: ClusterService;
+  /** Runs the operations. */
+  readonly call: Call<Context>;
   /** Without it, the server doesn't send backups. */
   readonly backups?: ClusterBackups;
   readonly clock: Clock;
@@ -90,6 +95,7 @@ export class RpcServer {
       ],
     });
     allowResets(this.#server);
+    addOperations(this.#server, this.#gate, settings.call);
     addLogService(this.#server, { ...settings, options, gate: this.#gate });
     addClusterService(this.#server, cluster, this.#gate, settings.backups);
     this.#health = new Health(this.#server, this.#gate, {

@@ -18,6 +18,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { Introduction, Transport } from "../../replica/transport.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type {
+  ClusterChanges,
   ClusterService,
   ClusterStatus,
   FormAnswer,
@@ -63,7 +64,7 @@ const leaderBehindMax = 1000;
 /** A follower that is at most this many election timeouts behind its leader counts as ready. */
 const lagTimeouts = 5;
 
-export class Cluster implements ClusterService {
+export class Cluster implements ClusterService, ClusterChanges {
   readonly #parts: ClusterParts;
   readonly #explaining: Explaining;
   readonly #departures: Departures;
@@ -100,7 +101,7 @@ export class Cluster implements ClusterService {
     const leader = leaderHint(this.#parts.replica);
     if (leader === undefined || this.#parts.replica.isLeader) return this.localStatus();
     try {
-      const status = await this.#parts.peers.status(leader.rpcAddr);
+      const status = await this.#parts.peers.call(leader.rpcAddr, "status", { isLocal: true });
       // This node knows its own state better than the leader does.
       const { node, appliedIndex, startOffset, endOffset } = this.localStatus();
       // A leader of release 0.1.0 doesn't know any tags.
@@ -399,8 +400,7 @@ export class Cluster implements ClusterService {
   }
 
   async change(change: ClusterChange): Promise<ChangeAnswer> {
-    const leader = this.#otherLeader();
-    if (leader !== undefined) return this.#parts.peers.change(leader.rpcAddr, change);
+    if (!this.#parts.replica.isLeader) throw noLeaderError(this.#parts.replica);
     switch (change.type) {
       case "add":
         return this.#add(change.rpcAddr);

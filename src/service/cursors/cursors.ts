@@ -15,7 +15,6 @@ import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
-import type { PeerCalls } from "../peer-calls.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { waitForCall } from "../waiting.js";
@@ -31,7 +30,6 @@ const holderPattern = /^[^\p{Cc}\p{Cs}]{1,200}$/u;
 export interface CursorsParts {
   readonly replica: Replica;
   readonly logs: ReplicatedLogs;
-  readonly peers: Pick<PeerCalls, "changeCursor">;
   readonly clock: Clock;
   /** How long a claim lasts without a renewal; default 30 seconds. */
   readonly claimMs?: number | undefined;
@@ -105,16 +103,12 @@ export class Cursors implements CursorsService {
   }
 
   async change(request: CursorRequest, signal?: AbortSignal): Promise<CursorDescription> {
-    const { replica, peers, logs } = this.#parts;
+    const { replica, logs } = this.#parts;
     if (request.type === "claim" && !holderPattern.test(request.holder)) {
       const detail = "The holder must be a string of 1 to 200 characters without line breaks.";
       throw new ProglogError("invalid-request", detail);
     }
-    if (!replica.isLeader) {
-      const leader = leaderHint(replica);
-      if (leader === undefined) throw noLeaderError(replica);
-      return peers.changeCursor(leader, request, signal);
-    }
+    if (!replica.isLeader) throw noLeaderError(replica);
     await logs.catchUp();
     await replica.formats.raise();
     return this.#describe(request.log, await this.#change(request, signal));

@@ -43,7 +43,7 @@ export interface ExplainingParts {
 export interface ExplainerParts extends ExplainingParts {
   readonly replica: Replica;
   readonly clock: Clock;
-  readonly peers: Pick<PeerCalls, "explain">;
+  readonly peers: Pick<PeerCalls, "call">;
   readonly status: () => ClusterStatus;
 }
 
@@ -77,7 +77,7 @@ export class Explaining {
     const { node, members } = status();
     const others = members.filter(({ id }) => id !== node.id);
     const own = this.local();
-    const answers = await askAll(others, (rpcAddr) => peers.explain(rpcAddr));
+    const answers = await askAll(others, peers);
     return combineExplanations(await own, answers);
   }
 
@@ -150,12 +150,14 @@ export interface Answer {
 /** Asks the members in parallel for their own explanations. */
 export async function askAll(
   members: readonly Answer["member"][],
-  ask: (rpcAddr: string) => Promise<Explanation>,
+  peers: Pick<PeerCalls, "call">,
 ): Promise<Answer[]> {
   const asked = members.slice(0, askedMax);
   return Promise.all(
     asked.map(async ({ id, name, rpcAddr }) => {
-      const explanation = await ask(rpcAddr).catch(() => undefined);
+      const answer = peers.call(rpcAddr, "explain", { isLocal: true }, { isForAnybody: true });
+      // A later release may have more codes. They are passed on as they are.
+      const explanation = (await answer.catch(() => undefined)) as Explanation | undefined;
       return { member: { id, name, rpcAddr }, explanation };
     }),
   );

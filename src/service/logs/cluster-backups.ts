@@ -5,7 +5,7 @@
  * Invariant: while a backup is being sent, the node keeps the files of trimmed records and deleted
  * logs. So the backup ends if its reader stops reading, or if the disk needs that space.
  */
-import { unlessAborted } from "../../client/core/open-calls.js";
+import { unlessAborted } from "../../common/abort.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";

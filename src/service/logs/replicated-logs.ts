@@ -10,6 +10,7 @@ import type { Retention } from "../../machine/log-table.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type {
+  LogChanges,
   LogDescription,
   LogService,
   LogSettings,
@@ -19,7 +20,7 @@ import type {
   PutLog,
 } from "../api.js";
 import { KeyGuard } from "../records/key-guard.js";
-import { confirmLead, leaderHint, noLeaderError, notApplied } from "../leader.js";
+import { confirmLead, noLeaderError, notApplied } from "../leader.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
 import type { ReplicatedLogParts } from "../records/replicated-log.js";
 
@@ -32,7 +33,7 @@ export interface ReplicatedLogsParts extends ReplicatedLogParts {
   readonly logsMax: number;
 }
 
-export class ReplicatedLogs implements LogsService {
+export class ReplicatedLogs implements LogsService, LogChanges {
   readonly #parts: ReplicatedLogsParts;
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
@@ -98,8 +99,8 @@ export class ReplicatedLogs implements LogsService {
   async put(name: string, settings: LogSettings): Promise<PutLog> {
     checkName(name);
     checkSettings(settings);
-    const { replica, peers } = this.#parts;
-    if (!replica.isLeader) return peers.putLog(this.#leader(), name, settings);
+    const { replica } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || this.#has(name, settings)) await this.confirmLead();
@@ -173,8 +174,8 @@ export class ReplicatedLogs implements LogsService {
     if (name === defaultLogName) {
       throw new ProglogError("invalid-request", "The default log can't be deleted.");
     }
-    const { replica, peers } = this.#parts;
-    if (!replica.isLeader) return peers.deleteLog(this.#leader(), name, wanted);
+    const { replica } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
     const { id } = await this.find(name, wanted).catch(notApplied);
     await replica.formats.raise();
@@ -196,13 +197,6 @@ export class ReplicatedLogs implements LogsService {
   /** Confirms that this node still leads. @throws ProglogError `unavailable`, `no-leader` */
   async confirmLead(): Promise<void> {
     return confirmLead(this.#parts.replica, this.confirm());
-  }
-
-  #leader(): ReturnType<typeof leaderHint> & object {
-    const { replica } = this.#parts;
-    const leader = leaderHint(replica);
-    if (leader === undefined) throw noLeaderError(replica);
-    return leader;
   }
 }
 

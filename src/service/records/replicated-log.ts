@@ -311,7 +311,8 @@ export class ReplicatedLog implements LogService {
     }
     const leader = leaderHint(this.#replica);
     if (leader === undefined || options.forwarded === true) throw noLeaderError(this.#replica);
-    return this.#peers.outcome(leader, producer, log, this.#meantName);
+    const request = { log, logName: this.#meantName, producer };
+    return this.#peers.call(leader.rpcAddr, "outcome", request, { isForwarded: true });
   }
 
   async read(

@@ -3,39 +3,33 @@
  * node's services, and requests for segments and snapshots. The bytes of records, segments and
  * snapshots are copied, as a real connection would do.
  */
-import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
+import { unlessAborted } from "../../common/abort.js";
+import type { In, Name, Out } from "../../common/api/operations.js";
+import { operations, waitMsOf } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LeaderHint } from "../../common/errors.js";
-import type { ProducerSequence } from "../../machine/producers.js";
 import type { SegmentSource } from "../../replica/repair/segment-exchange.js";
 import type { SnapshotPart, SnapshotSource } from "../../replica/snapshot/snapshot-parts.js";
 import type {
   AppendAnswer,
-  AppendOutcome,
   AppendReceipt,
   AppendRequest,
-  ClusterStatus,
   CommittedAppend,
-  CursorDescription,
-  CursorRequest,
   FormAnswer,
   FormRequest,
   JoinReceipt,
   JoinRequest,
-  LogSettings,
   NodeIdentity,
-  PutLog,
 } from "../../service/api.js";
-import type { Explanation } from "../../service/explain/types.js";
-import { refuseSecondRelay } from "../../service/second-relay.js";
-import type { PeerCalls } from "../../service/peer-calls.js";
+import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
 import type { NodeCore } from "../../agent/node-core.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { SimulatedNetwork } from "./network.js";
 import { hostOf } from "./network.js";
+import { callOver, unanswered } from "./operations.js";
 import type { SimulatedProcess } from "./process.js";
 import { SimulatedRelays } from "./appends.js";
-import { callerGone, SimulatedStream } from "./stream.js";
+import { SimulatedStream } from "./stream.js";
 
 /** Time limit for calls that may wait for a commit: changes, and questions about an outcome. */
 const changeTimeoutMs = 10_000;
@@ -82,18 +76,22 @@ export class SimulatedCalls implements PeerCalls {
     });
   }
 
-  async status(rpcAddr: string): Promise<ClusterStatus> {
-    return this.#call(rpcAddr, ({ cluster }) => cluster.localStatus());
-  }
-
-  async explain(rpcAddr: string): Promise<Explanation> {
-    return this.#call(rpcAddr, async ({ cluster }) => cluster.localExplanation());
-  }
-
-  async change(rpcAddr: string, change: ClusterChange): Promise<ChangeAnswer> {
-    return this.#call(rpcAddr, async ({ cluster }) => cluster.change(change), {
-      timeoutMs: changeTimeoutMs,
-    });
+  async call<N extends Name>(
+    rpcAddr: string,
+    name: N,
+    request: In<N>,
+    terms: PeerTerms = {},
+  ): Promise<Out<N>> {
+    const { signal = new AbortController().signal, isForwarded = false } = terms;
+    const { kind } = operations[name];
+    const mayCommit = kind === "write" || isForwarded;
+    const timeoutMs = (mayCommit ? changeTimeoutMs : callTimeoutMs) + waitMsOf(name, request);
+    const lost = (): ProglogError => unanswered(kind, `${rpcAddr} did not answer.`);
+    const stream = new SimulatedStream(this.#parts, hostOf(rpcAddr));
+    signal.throwIfAborted();
+    return callOver(stream, { name, request, isForwarded }, async (work) =>
+      unlessAborted(this.#call(rpcAddr, work, { timeoutMs, lost }), signal),
+    );
   }
 
   async produce(
@@ -112,59 +110,6 @@ export class SimulatedCalls implements PeerCalls {
     signal?: AbortSignal,
   ): Promise<AppendAnswer> {
     return this.#relays.produce(leader.rpcAddr, request, signal);
-  }
-
-  async outcome(
-    leader: LeaderHint,
-    producer: ProducerSequence,
-    log = 0,
-    logName?: string,
-  ): Promise<AppendOutcome> {
-    const ask = async ({ logs }: NodeCore): Promise<AppendOutcome> =>
-      logs.records(log, logName).outcome(producer, { forwarded: true });
-    return this.#call(leader.rpcAddr, ask, { timeoutMs: changeTimeoutMs });
-  }
-
-  async putLog(leader: LeaderHint, name: string, settings: LogSettings): Promise<PutLog> {
-    return this.#changeLogs(leader, async ({ logs }) => logs.put(name, settings));
-  }
-
-  async changeCursor(
-    leader: LeaderHint,
-    request: CursorRequest,
-    signal?: AbortSignal,
-  ): Promise<CursorDescription> {
-    signal?.throwIfAborted();
-    const waitMs = request.type === "claim" ? (request.waitMs ?? 0) : 0;
-    const gone = new AbortController();
-    const cancel = (): void =>
-      new SimulatedStream(this.#parts, hostOf(leader.rpcAddr)).tell(() => gone.abort(callerGone()));
-    const change = async ({ cursors }: NodeCore): Promise<CursorDescription> =>
-      cursors.change(request, gone.signal);
-    signal?.addEventListener("abort", cancel, { once: true });
-    try {
-      return await this.#changeLogs(leader, change, waitMs);
-    } finally {
-      signal?.removeEventListener("abort", cancel);
-    }
-  }
-
-  async deleteLog(leader: LeaderHint, name: string, id?: number): Promise<void> {
-    return this.#changeLogs(leader, async ({ logs }) => logs.delete(name, id));
-  }
-
-  async #changeLogs<T>(
-    { rpcAddr }: LeaderHint,
-    work: (core: NodeCore) => Promise<T>,
-    waitMs = 0,
-  ): Promise<T> {
-    const lost = (): ProglogError =>
-      new ProglogError("outcome-unknown", `${rpcAddr} did not answer.`);
-    const relayed = async (core: NodeCore): Promise<T> => {
-      refuseSecondRelay(core.cluster);
-      return work(core);
-    };
-    return this.#call(rpcAddr, relayed, { timeoutMs: changeTimeoutMs + waitMs, lost });
   }
 }
 

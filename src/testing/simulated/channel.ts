@@ -3,38 +3,27 @@
  * what the production client uses.
  *
  * A call goes straight to the services behind the node's gRPC server, so a program gets the same
- * error codes and outcomes. Only appends go through the gRPC conversions (simulated-appends.ts).
+ * error codes and outcomes. Reads of records skip the gRPC conversions, but appends don't (appends.ts).
  */
-import { requireAdded } from "../../common/api/cluster-change.js";
-import type { Call, In, Name, Out } from "../../common/api/operations.js";
+import type { Call, Limits, Operation } from "../../common/api/operations.js";
+import { operations } from "../../common/api/operations.js";
 import type { NodeCore } from "../../agent/node-core.js";
-import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
 import type {
   BatchesRequest,
-  CallLimits,
   ClientChannels,
   ConsumeBatchesCall,
-  CursorLimits,
-  ListLogsRequest,
   NodeCalls,
   ProduceBatchCall,
   ReadRequest,
 } from "../../client/grpc/node-calls.js";
 import type { Clock } from "../../common/clock.js";
-import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
 import { ProglogError } from "../../common/errors.js";
-import type {
-  CursorDescription,
-  CursorRequest,
-  LogDescription,
-  LogSettings,
-} from "../../common/api/log-description.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import type { CursorsService } from "../../service/api.js";
 import { PulledBatches } from "./pulled-batches.js";
 import { SimulatedAppends } from "./appends.js";
 import { hostOf } from "./network.js";
-import { callerGone, SimulatedStream } from "./stream.js";
+import { callOver, unanswered } from "./operations.js";
+import { SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
 
 /**
@@ -80,16 +69,6 @@ async function* batchesFrom(
   yield* log.stream({ from: { kind: "offset", offset }, follow, consistency, match, signal });
 }
 
-/**
- * Decides which error a call gets if there is no answer. A write may have been applied, but a read
- * changes nothing.
- */
-type CallKind = "read" | "write";
-
-interface WithCursors {
-  readonly cursors: CursorsService;
-}
-
 /** The connection to one node. */
 class SimulatedChannel implements NodeCalls {
   readonly address: string;
@@ -124,7 +103,7 @@ class SimulatedChannel implements NodeCalls {
     return new SimulatedStream(this.#parts, hostOf(this.address));
   }
 
-  async read(request: ReadRequest, limits: CallLimits): Promise<LogRecord> {
+  async read(request: ReadRequest, limits: Limits): Promise<LogRecord> {
     const { offset, consistency, log = 0, logName } = request;
     return this.#ask("read", limits, async ({ logs }) => {
       const record = await logs.records(log, logName).read(offset, { consistency });
@@ -133,95 +112,15 @@ class SimulatedChannel implements NodeCalls {
   }
 
   readonly call: Call = async (name, request, limits) => {
-    const nothing = (): undefined => undefined;
-    const change = async (asked: ClusterChange) => this.change(asked, limits);
-    const methods: { [N in Name]: (request: In<N>) => Promise<Out<N>> } = {
-      findLog: async ({ log }) => this.findLog(log, limits),
-      listLogs: async ({ prefix = "", after = "" }) => this.listLogs({ prefix, after }, limits),
-      putLog: async ({ log, settings }) =>
-        this.#ask("write", limits, async ({ logs }) => logs.put(log, settings)),
-      deleteLog: async ({ log, logId }) =>
-        this.#ask("write", limits, async ({ logs }) => logs.delete(log, logId).then(nothing)),
-      findCursor: async (asked) => this.findCursor(asked.log, asked.name, { ...limits, ...asked }),
-      listCursors: async ({ log, logId }) => this.listCursors(log, { ...limits, logId }),
-      changeCursor: async (asked) => this.changeCursor(asked, limits),
-      outcome: async ({ log, logName, producer }) =>
-        this.#ask("read", limits, async ({ logs }) => logs.records(log, logName).outcome(producer)),
-      status: async ({ isLocal = false }) => this.clusterStatus({ ...limits, isLocal }),
-      explain: async () => this.explain(limits),
-      addMember: async ({ rpcAddr }) => change({ type: "add", rpcAddr }).then(requireAdded),
-      removeMember: async ({ id }) => change({ type: "remove", id }).then(nothing),
-      promoteMember: async ({ id }) => change({ type: "promote", id }).then(nothing),
-      demoteMember: async ({ id }) => change({ type: "demote", id }).then(nothing),
-      leave: async ({ id }) => change({ type: "leave", id }).then(nothing),
-      transferLeader: async ({ id }) => change({ type: "transfer", id }).then(nothing),
-    };
-    return methods[name](request);
+    const stream = this.#open();
+    return callOver(stream, { name, request, isForwarded: false }, async (work) =>
+      this.#ask(operations[name].kind, limits, work, stream),
+    );
   };
 
-  async findLog(name: string, limits: CallLimits): Promise<LogDescription> {
-    return this.#ask("read", limits, async ({ logs }) => logs.find(name));
-  }
-
-  async listLogs(
-    request: ListLogsRequest,
-    limits: CallLimits,
-  ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }> {
-    return this.#ask("read", limits, async ({ logs }) => logs.list({ ...request, limit: 1000 }));
-  }
-
-  async putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription> {
-    return this.#ask("write", limits, async ({ logs }) => (await logs.put(name, settings)).log);
-  }
-
-  async deleteLog(name: string, id: number, limits: CallLimits): Promise<void> {
-    return this.#ask("write", limits, async ({ logs }) => logs.delete(name, id));
-  }
-
-  async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {
-    return this.#ask("read", limits, async ({ cursors }: WithCursors) =>
-      cursors.find(log, name, limits.logId),
-    );
-  }
-
-  async listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]> {
-    return this.#ask("read", limits, async ({ cursors }: WithCursors) =>
-      cursors.list(log, limits.logId),
-    );
-  }
-
-  async changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription> {
-    const stream = this.#open();
-    const gone = new AbortController();
-    let isAnswered = false;
-    const change = async ({ cursors }: NodeCore): Promise<CursorDescription> =>
-      cursors.change(request, gone.signal).finally(() => (isAnswered = true));
-    return this.#ask("write", limits, change, stream).catch((error: unknown) => {
-      // A real node learns that the call is cancelled, and takes a claim out of the line.
-      if (!isAnswered) stream.tell(() => gone.abort(callerGone()));
-      throw error;
-    });
-  }
-
-  async clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus> {
-    return this.#ask("read", limits, async ({ cluster }) =>
-      structuredClone(limits.isLocal === true ? cluster.localStatus() : await cluster.status()),
-    );
-  }
-
-  async explain(limits: CallLimits): Promise<Explanation> {
-    return this.#ask("read", limits, async ({ cluster }) => {
-      return structuredClone(await cluster.explain());
-    });
-  }
-
-  async change(change: ClusterChange, limits: CallLimits): Promise<ChangeAnswer> {
-    return this.#ask("write", limits, async ({ cluster }) => cluster.change(change));
-  }
-
   async #ask<T>(
-    kind: CallKind,
-    limits: CallLimits,
+    kind: Operation["kind"],
+    limits: Limits,
     work: (core: NodeCore) => Promise<T>,
     stream = this.#open(),
   ): Promise<T> {
@@ -251,11 +150,6 @@ class SimulatedChannel implements NodeCalls {
         );
     });
   }
-}
-
-function unanswered(kind: CallKind, detail: string, cause?: unknown): ProglogError {
-  if (kind === "write") return new ProglogError("outcome-unknown", detail, { cause });
-  return new ProglogError("unavailable", detail, { outcome: null, cause });
 }
 
 /** The channels of a client. They keep no connections, because each call opens its own. */

@@ -34,6 +34,7 @@ describe("the check", () => {
     ["an import()", "src/common/a.ts", 'const x = await import("../raft/x.js");'],
     ["an import() type", "src/common/a.ts", 'let x: import("../raft/x.js").X;'],
     ["a module outside the allowed ones", "src/client/a.ts", 'import "../service/api.js";'],
+    ["the client in a service", "src/service/a.ts", 'import "../client/client.js";'],
     ["a Node module in the core", "src/raft/a.ts", 'import { Buffer } from "node:buffer";'],
     ["gRPC in a service", "src/service/a.ts", 'import "@grpc/grpc-js";'],
     ["a package in the state machine", "src/machine/a.ts", 'import "fast-check";'],

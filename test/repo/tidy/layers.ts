@@ -37,6 +37,7 @@ const top = "src";
 /** Modules that may import only these modules, whatever their layers. */
 const allowedOnly: Readonly<Record<string, readonly string[]>> = {
   client: ["gen", "wire", "common"],
+  service: ["replica", "machine", "raft", "storage", "security", "observability", "wire", "common"],
 };
 
 /** An import that only some files may have. */

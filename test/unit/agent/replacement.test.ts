@@ -17,6 +17,7 @@ import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { append, configurationEntry, openLog } from "../storage/raft-log/raft-log-bench.js";
 import { manualClock, quickDisk, settled } from "../storage/simulated.js";
+import { answering } from "../service/calls.js";
 
 const damage = new DamageError("raft/1.raft", 4096, "a frame is damaged");
 const identity: Identity = {
@@ -63,10 +64,9 @@ function parts(disk: SimulatedDisk, answers: (ProglogError | "yes")[] = []): Ben
         await answer(`${address} join ${member.id} ${String(wasMember)}`);
         return { clusterId, members: [] };
       },
-      change: async (address, change) => {
-        await answer(`${address} ${change.type} ${"id" in change ? String(change.id) : ""}`);
-        return undefined;
-      },
+      call: answering({
+        leave: async ({ id }, address) => answer(`${address} leave ${id}`).then(() => undefined),
+      }),
     }),
     resolve: async (address) => Promise.resolve([address]),
     clock: manualClock(),

@@ -3,12 +3,13 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
-import type { CursorDescription, CursorsService } from "../../../src/service/api.js";
-import { GatewayCursors } from "../../../src/gateway/cursors.js";
+import type { ClusterService, CursorDescription } from "../../../src/service/api.js";
+import { gatewayCall } from "../../../src/gateway/call.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { GatewayWorld } from "./gateway-world.js";
+import type { Answers } from "../service/calls.js";
+import { anybody } from "../service/calls.js";
 
 const billing = { log: "default", name: "billing" } as const;
 const claim = { ...billing, type: "claim", holder: "one", waitMs: 60_000 } as const;
@@ -22,10 +23,8 @@ const described: CursorDescription = {
   movedAt: "",
 };
 
-/** A gateway to three members. `change` is what a member does when it is asked for a change. */
-async function begin(
-  change: PeerCalls["changeCursor"],
-): Promise<{ readonly world: GatewayWorld; readonly cursors: CursorsService }> {
+/** A gateway to three members. `changeCursor` is what a member does when it is asked for a change. */
+async function begin(changeCursor: NonNullable<Answers["changeCursor"]>) {
   const world = new GatewayWorld(3);
   const common = { channels: world, clock: systemClock, random: systemRandom };
   const logger = { info: () => undefined, warn: () => undefined };
@@ -36,27 +35,30 @@ async function begin(
   await expect.poll(() => members.answeringCount).toBe(3);
   const parts = { ...common, members, nodeName: "gw", requestTimeoutMs: 500 };
   const logs = new GatewayLogs({ ...parts, peers: world });
-  return { world, cursors: new GatewayCursors({ logs, members, peers: { changeCursor: change } }) };
+  world.answers.changeCursor = changeCursor;
+  const cluster = {} as ClusterService;
+  return { world, call: gatewayCall({ logs, cluster, members, peers: world }) };
 }
 
 test("the leader learns that the caller of a waiting claim has left", async () => {
   const leaving = new AbortController();
   const heard: unknown[] = [];
-  const { cursors } = await begin(async (_, request, signal) => {
+  const { call } = await begin(async (request, _, terms) => {
     expect(request).toEqual(claim);
     leaving.abort();
-    heard.push(signal?.aborted);
+    heard.push(terms?.signal?.aborted, terms?.isForwarded);
     return described;
   });
-  await cursors.change(claim, leaving.signal);
-  expect(heard).toEqual([true]);
+  await call("changeCursor", claim, { ...anybody, signal: leaving.signal });
+  expect(heard).toEqual([true, true]);
 });
 
 test.each(["outcome-unknown", "unavailable"] as const)(
   "a change follows the leader, and isn't sent again if it may have been made (%s)",
   async (code) => {
     const asked: string[] = [];
-    const { world, cursors } = await begin(async ({ id }) => {
+    const { world, call } = await begin(async (_, rpcAddr) => {
+      const id = world.members.find((member) => member.rpcAddr === rpcAddr)?.id ?? "";
       asked.push(id);
       if (id === "id-2") {
         world.elect(world.member(2));
@@ -66,20 +68,22 @@ test.each(["outcome-unknown", "unavailable"] as const)(
       world.elect(world.member(1));
       throw new ProglogError("unavailable", "The node stops.", { outcome: "not_applied" });
     });
-    await expect(cursors.change(claim)).rejects.toMatchObject({ code, outcome: "unknown" });
+    await expect(call("changeCursor", claim, anybody)).rejects.toMatchObject({
+      code,
+      outcome: "unknown",
+    });
     expect(asked).toEqual(["id-1", "id-2"]);
   },
 );
 
 test("a member without a leader still says where cursors stand", async () => {
-  const { world, cursors } = await begin(async () => described);
-  const to = world.to.bind(world);
-  world.to = (address) =>
-    Object.assign(to(address), {
-      listCursors: async () => [described],
-      findCursor: async (log: string, name: string) => ({ ...described, log, name }),
-    });
+  const { world, call } = await begin(async () => described);
+  world.answers.listCursors = async () => [described];
+  world.answers.findCursor = async ({ log, name }) => ({ ...described, log, name });
   world.kill(world.member(0));
-  expect(await cursors.list("default")).toEqual([described]);
-  expect(await cursors.find("orders", "pipe")).toMatchObject({ log: "orders", name: "pipe" });
+  expect(await call("listCursors", { log: "default" }, anybody)).toEqual([described]);
+  expect(await call("findCursor", { log: "orders", name: "pipe" }, anybody)).toMatchObject({
+    log: "orders",
+    name: "pipe",
+  });
 });

@@ -3,7 +3,6 @@
  * two interfaces that a gateway uses. Tests set what each member knows. Nothing here elects or
  * replicates.
  */
-import type { ChangeAnswer, ClusterChange } from "../../../src/common/api/cluster-change.js";
 import type {
   BatchesRequest,
   ClientChannels,
@@ -29,6 +28,8 @@ import type { Explanation } from "../../../src/service/explain/types.js";
 import { matcherOf, progressTo } from "../../../src/service/records/match-reader.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
+import type { Answers } from "../service/calls.js";
+import { answering } from "../service/calls.js";
 
 export const clusterId = "c0ffee00-0000-4000-8000-000000000000";
 
@@ -66,8 +67,21 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
   readonly members: FakeMember[] = [];
   /** The configuration that all members know, by id. */
   listed: string[] = [];
-  /** The changes that members were asked for, other than `add`. */
-  readonly changes: ClusterChange[] = [];
+  /** The members that were promoted. */
+  readonly promoted: string[] = [];
+  /** What the members answer. Tests may add or replace answers. */
+  readonly answers: Answers = {
+    status: async (_, rpcAddr) => this.status(rpcAddr),
+    explain: async (_, rpcAddr) => this.explain(rpcAddr),
+    findLog: async ({ log }, rpcAddr) => this.#describe(rpcAddr, log),
+    outcome: async (_, rpcAddr) => this.#outcome(rpcAddr),
+    promoteMember: this.#changing((id) => this.promoted.push(id)),
+    removeMember: this.#changing((id) => (this.listed = this.listed.filter((one) => one !== id))),
+    transferLeader: this.#changing((id) =>
+      this.elect(this.member(this.members.findIndex((one) => one.id === id))),
+    ),
+  };
+  readonly call = answering(this.answers);
   /** The addresses that the name `cluster:1` stands for. */
   resolved: string[] = [];
   startOffset = 0;
@@ -119,8 +133,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
     };
     const calls: Partial<NodeCalls> = {
       address,
-      clusterStatus: async () => this.status(next()),
-      findLog: async (name) => this.#describe(next(), name),
+      call: async (name, request, limits) => this.call(next(), name, request, limits),
       read: async ({ offset, consistency }) => this.#read(next(), offset, consistency),
       consumeBatches: (request) => {
         const stopping = new AbortController();
@@ -253,19 +266,7 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
     return { offset, count: 1, timestampMs: offset };
   }
 
-  async putLog(): Promise<never> {
-    throw new ProglogError("unavailable", "These nodes have only the default log.");
-  }
-
-  async changeCursor(): Promise<never> {
-    return this.putLog();
-  }
-
-  async deleteLog(): Promise<never> {
-    return this.putLog();
-  }
-
-  async outcome({ rpcAddr }: LeaderHint): Promise<AppendOutcome> {
+  async #outcome(rpcAddr: string): Promise<AppendOutcome> {
     const node = this.#at(rpcAddr);
     const error = node.appendErrors.shift();
     if (error !== undefined) throw error;
@@ -371,15 +372,14 @@ export class GatewayWorld implements PeerCalls, ClientChannels {
     throw new Error("a gateway doesn't join a cluster");
   }
 
-  async change(rpcAddr: string, change: ClusterChange): Promise<ChangeAnswer> {
-    const { id, name, httpAddr } = this.#at(rpcAddr);
-    if (change.type === "add") return { id, name, rpcAddr, httpAddr };
-    this.changes.push(change);
-    if (change.type === "remove")
-      this.listed = this.listed.filter((listed) => listed !== change.id);
-    const heir = this.members.find((member) => member.id === change.id);
-    if (change.type === "transfer" && heir !== undefined) this.elect(heir);
-    return undefined;
+  #changing(change: (id: string) => unknown) {
+    return async (
+      { id = "" }: { readonly id?: string | undefined },
+      rpcAddr: string,
+    ): Promise<undefined> => {
+      this.#at(rpcAddr);
+      change(id);
+    };
   }
 }
 

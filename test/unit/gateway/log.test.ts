@@ -7,10 +7,13 @@ import type { RecordBatch } from "../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
 import { GatewayCluster } from "../../../src/gateway/cluster.js";
-import { GatewayLog } from "../../../src/gateway/log.js";
+import { gatewayCall } from "../../../src/gateway/call.js";
+import type { GatewayLog } from "../../../src/gateway/log.js";
+import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
 import { clusterId, GatewayWorld } from "./gateway-world.js";
+import { anybody } from "../service/calls.js";
 
 interface Scene {
   readonly world: GatewayWorld;
@@ -18,6 +21,7 @@ interface Scene {
   readonly log: GatewayLog;
   readonly cluster: GatewayCluster;
   readonly events: string[];
+  readonly call: ReturnType<typeof gatewayCall>;
 }
 
 /** A gateway that knows the members of the world. */
@@ -32,7 +36,7 @@ async function begin(world: GatewayWorld, join = ["cluster:1"]): Promise<Scene> 
     logger: { info: note, warn: note },
     options: { askMs: 20, urgentAskMs: 5, joinMs: 40 },
   });
-  const log = new GatewayLog({
+  const logs = new GatewayLogs({
     members,
     peers: world,
     channels: world,
@@ -50,7 +54,8 @@ async function begin(world: GatewayWorld, join = ["cluster:1"]): Promise<Scene> 
     name: "gw",
     history: new MembershipHistory(0),
   });
-  return { world, members, log, cluster, events };
+  const call = gatewayCall({ logs, cluster, members, peers: world });
+  return { world, members, log: logs.default, cluster, events, call };
 }
 
 const append = { records: encodeRecords([{ value: Buffer.from("a") }]) };
@@ -449,7 +454,7 @@ test("ignores another cluster behind the same name", async () => {
 });
 
 test("names both clusters if only another one answers, and doesn't read from it", async () => {
-  const { world, members, log, cluster } = await begin(new GatewayWorld(3));
+  const { world, members, log, cluster, call } = await begin(new GatewayWorld(3));
   for (const member of world.members) member.clusterId = "another";
   world.kill(world.member(2));
   await expect.poll(() => members.answeringCount).toBe(0);
@@ -458,7 +463,7 @@ test("names both clusters if only another one answers, and doesn't read from it"
     await failureOf(log.read(0)),
     await failureOf(log.read(0, { consistency: "local" })),
     await failureOf(log.produce(append)),
-    await failureOf(cluster.change({ type: "remove", id: "id-1" })),
+    await failureOf(call("removeMember", { id: "id-1" }, anybody)),
   ];
   const both = /another.*c0ffee00.*restart the gateway/;
   for (const { code, message } of failures) {
@@ -489,18 +494,18 @@ test("shows the cluster as the leader describes it, or as it was last known", as
 });
 
 test("changes go to the leader, even to one that has just taken over", async () => {
-  const { world, cluster, members } = await begin(new GatewayWorld(3));
-  await cluster.change({ type: "transfer", id: "id-2" });
+  const { world, cluster, members, call } = await begin(new GatewayWorld(3));
+  await call("transferLeader", { id: "id-2" }, anybody);
   expect(cluster.localStatus().leader?.id).toBe("id-2");
   world.kill(world.member(1));
   world.elect(world.member(2));
-  await cluster.change({ type: "promote", id: "id-3" });
-  expect(world.changes.at(-1)).toEqual({ type: "promote", id: "id-3" });
-  await cluster.change({ type: "remove", id: "id-2" });
+  await call("promoteMember", { id: "id-3" }, anybody);
+  expect(world.promoted).toEqual(["id-3"]);
+  await call("removeMember", { id: "id-2" }, anybody);
   world.grow(1);
   await expect.poll(() => members.count).toBe(2);
   for (const member of world.members) world.kill(member);
-  expect((await failureOf(cluster.change({ type: "remove", id: "id-1" }))).code).toBe("no-quorum");
+  expect((await failureOf(call("removeMember", { id: "id-1" }, anybody))).code).toBe("no-quorum");
 });
 
 test.each([0, -1, 2 ** 32, 1e15])("refuses %d copies before sending the request", async (w) => {

@@ -1,7 +1,7 @@
 /** How a gateway finds named logs, and what it tells the members about them. */
 import { expect, onTestFinished, test } from "vitest";
 
-import type { NodeCalls, WhichLog } from "../../../src/client/grpc/node-calls.js";
+import type { WhichLog } from "../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import type { LogDescription } from "../../../src/service/api.js";
@@ -14,13 +14,13 @@ const places = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, rete
 const orders: LogDescription = { name: "orders", id: 7, ...places };
 
 /** A gateway to one member. `named` has the logs that its requests have named. */
-async function begin(findLog: NodeCalls["findLog"]) {
+async function begin(findLog: () => Promise<LogDescription>) {
   const world = new GatewayWorld(1);
   const named: WhichLog[] = [];
   const [to, produce] = [world.to.bind(world), world.produce.bind(world)];
+  world.answers.findLog = findLog;
   world.to = (address) => ({
     ...to(address),
-    findLog,
     read: async (request, limits) => {
       named.push(request);
       return to(address).read(request, limits);

@@ -150,7 +150,7 @@ describe("/cluster", () => {
     const response = await call(gateway, "/cluster/members/a%20b", { method: "DELETE" });
     expect(response.status).toBe(204);
     const { asked } = gateway.node.world;
-    expect(asked).toEqual([[other.rpcAddr, { type: "remove", id: "a b" }]]);
+    expect(asked).toEqual([[other.rpcAddr, { id: "a b" }]]);
     gateway.node.state = "no-leader";
     await expectProblem(await change(gateway, "/cluster/leader", {}), 503, "no-leader");
   });

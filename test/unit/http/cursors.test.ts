@@ -19,7 +19,7 @@ async function send(
 }
 
 test.each<[string, string, object | undefined, CursorRequest]>([
-  ["PUT", "", { offset: 7 }, { ...till, type: "put", offset: 7, reset: false }],
+  ["PUT", "", { offset: 7 }, { ...till, type: "put", offset: 7 }],
   [
     "PUT",
     "",
@@ -30,7 +30,7 @@ test.each<[string, string, object | undefined, CursorRequest]>([
     "PUT",
     "",
     { logId: 4, offset: 7, from: 5 },
-    { ...till, type: "put", logId: 4, offset: 7, from: 5, reset: false },
+    { ...till, type: "put", logId: 4, offset: 7, from: 5 },
   ],
   ["DELETE", "?logId=4", undefined, { ...till, type: "delete", logId: 4 }],
   [

@@ -13,7 +13,7 @@ import { openApi } from "../../../src/http/routes/routes.js";
 import type { HttpOptions } from "../../../src/http/options.js";
 import type { Access } from "../../../src/security/access.js";
 import type { TlsFiles } from "../../../src/wire/tls-files.js";
-import { memoryCursors, MemoryLog, memoryLogs, MemoryNode } from "./memory-services.js";
+import { MemoryNode, memoryServices } from "./memory-services.js";
 
 export interface Gateway {
   readonly node: MemoryNode;
@@ -55,10 +55,7 @@ export async function startGateway(
   const warnings: string[] = [];
   const ignore = (): void => undefined;
   const gateway = new HttpGateway({
-    log: new MemoryLog(node),
-    logs: memoryLogs(node),
-    cursors: memoryCursors(node),
-    cluster: node.world.cluster,
+    ...memoryServices(node),
     clock,
     access,
     tls,

@@ -14,13 +14,13 @@ import type { GetLogResponse, ListLogsResponse } from "../../../src/gen/log/v1/l
 import { HttpGateway } from "../../../src/http/server.js";
 import { startNode } from "../../../src/index.js";
 import type { RunningNode } from "../../../src/index.js";
-import type { LogsService } from "../../../src/service/api.js";
 import { fromServiceError } from "../../../src/wire/call-errors.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
 import { ask, Collected, failureOf, produceRequest } from "../rpc/loopback.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
 import { call, expectProblem, jsonOf, nodeLimits, startGateway } from "./harness.js";
 import { MemoryLog, MemoryNode } from "./memory-services.js";
+import { servicesOf } from "../service/calls.js";
 
 const limited = "token-for-some-logs";
 const logs = ["orders", "audit-*"];
@@ -227,9 +227,9 @@ test("a node that is behind asks the leader before it says that an id is wrong",
     const bounds = { startOffset: 0, endOffset: 0, bytes: 0 };
     return Promise.resolve({ name, id, ...bounds, retentionBytes: 0, retentionMs: 0 });
   };
-  const named = { find, records: () => log } as unknown as LogsService;
   const gateway = new HttpGateway({
-    ...{ log, logs: named, cluster: memory.world.cluster, clock: systemClock },
+    ...servicesOf(memory.world, { logs: { find, records: () => log } }),
+    clock: systemClock,
     logger: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() },
     options: nodeLimits,
   });

@@ -29,13 +29,13 @@ import type {
   ListRequest,
   LogDescription,
   LogService,
-  LogsService,
   ProduceOptions,
   RangeStart,
   ReadOptions,
   StreamRequest,
 } from "../../../src/service/api.js";
 import { matcherOf } from "../../../src/service/records/match-reader.js";
+import { servicesOf } from "../service/calls.js";
 import { ClusterWorld } from "../service/cluster-world.js";
 import { onlyMatching } from "./matching.js";
 
@@ -448,11 +448,16 @@ export class MemoryLog implements LogService {
   }
 }
 
+/** What the node gives its REST gateway. */
+export function memoryServices(node: MemoryNode) {
+  return servicesOf(node.world, { logs: memoryLogs(node), cursors: memoryCursors(node) });
+}
+
 /**
  * The logs `default` and `orders`, which share their records. Finding one fails while there is no
  * leader. The answer to a request that creates a log is always lost.
  */
-export function memoryLogs(node: MemoryNode): LogsService {
+function memoryLogs(node: MemoryNode) {
   const log = new MemoryLog(node);
   const find = async (name: string): Promise<LogDescription> => {
     await node.lookUp();
@@ -470,11 +475,11 @@ export function memoryLogs(node: MemoryNode): LogsService {
   };
   const put = async (): Promise<never> =>
     Promise.reject(new ProglogError("outcome-unknown", "The leader didn't answer in time."));
-  return { find, put, records: () => log } as Partial<LogsService> as LogsService;
+  return { find, put, records: () => log };
 }
 
 /** The cursor `till`, at the start of each log. Requests to change it are only noted. */
-export function memoryCursors(node: MemoryNode): CursorsService {
+function memoryCursors(node: MemoryNode): CursorsService {
   const find = async (log: string, name: string): Promise<CursorDescription> => {
     refuseUnconfirmed(node);
     if (name !== "till") throw cursorError({ row: undefined, fault: "unknown" });

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 
+import { fromServiceError } from "../../../src/wire/call-errors.js";
 import { systemClock } from "../../../src/common/system.js";
 import type { Introduction } from "../../../src/replica/transport.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
@@ -76,7 +77,9 @@ test("peers get the node's own status, and tools get the leader's", async () => 
   const node = await startLoopback();
   const { address, world, clusterClient } = node;
   followOther(node);
-  expect(await peerCalls().status(address)).toEqual(world.cluster.localStatus());
+  expect(await peerCalls().call(address, "status", { isLocal: true })).toEqual(
+    world.cluster.localStatus(),
+  );
   const { json } = await ask<GetStatusResponse>((answer) => clusterClient.getStatus({}, answer));
   expect(JSON.parse(json)).toMatchObject({ source: "leader" });
   const local = await ask<GetStatusResponse>((answer) =>
@@ -88,7 +91,12 @@ test("peers get the node's own status, and tools get the leader's", async () => 
 test("peers get the node's own explanation, and tools get the cluster's", async () => {
   const node = await startLoopback();
   followOther(node);
-  const own = await peerCalls().explain(node.address);
+  const own = await peerCalls().call(
+    node.address,
+    "explain",
+    { isLocal: true },
+    { isForAnybody: true },
+  );
   expect(own).toEqual(await node.world.cluster.localExplanation());
   expect(own.asked).toEqual([]);
   const { json } = await ask<ExplainResponse>((answer) => node.clusterClient.explain({}, answer));
@@ -101,20 +109,24 @@ test("members can be added, promoted, made the leader, and removed", async () =>
   const { address, world } = node;
   runOther(node);
   const calls = peerCalls();
-  const added = await calls.change(address, { type: "add", rpcAddr: other.rpcAddr });
+  const added = await calls.call(address, "addMember", { rpcAddr: other.rpcAddr });
   expect(added).toEqual({ ...other, tags: {} });
-  expect((await calls.status(address)).members.map(({ voter }) => voter)).toEqual([true, false]);
-  await calls.change(address, { type: "promote", id: "two" });
-  expect((await calls.status(address)).members.map(({ voter }) => voter)).toEqual([true, true]);
-  await calls.change(address, { type: "transfer", id: undefined });
+  expect(
+    (await calls.call(address, "status", { isLocal: true })).members.map(({ voter }) => voter),
+  ).toEqual([true, false]);
+  await calls.call(address, "promoteMember", { id: "two" });
+  expect(
+    (await calls.call(address, "status", { isLocal: true })).members.map(({ voter }) => voter),
+  ).toEqual([true, true]);
+  await calls.call(address, "transferLeader", { id: undefined });
   expect(world.leaderId).toBe("two");
   world.leaderId = world.self.id;
-  await calls.change(address, { type: "transfer", id: "two" });
+  await calls.call(address, "transferLeader", { id: "two" });
   expect(world.leaderId).toBe("two");
   world.leaderId = world.self.id;
-  await calls.change(address, { type: "remove", id: "two" });
+  await calls.call(address, "removeMember", { id: "two" });
   expect(world.voters).toEqual([world.self]);
-  await expect(calls.change(address, { type: "remove", id: "two" })).rejects.toMatchObject({
+  await expect(calls.call(address, "removeMember", { id: "two" })).rejects.toMatchObject({
     code: "unknown-member",
   });
 });
@@ -123,10 +135,10 @@ test("an invalid request is refused with the reason before anything connects", a
   const { address, clusterClient } = await startLoopback();
   const calls = peerCalls();
   const invalid = { code: "invalid-request", outcome: "not_applied" };
-  await expect(calls.change(address, { type: "add", rpcAddr: "nonsense" })).rejects.toMatchObject(
+  await expect(calls.call(address, "addMember", { rpcAddr: "nonsense" })).rejects.toMatchObject(
     invalid,
   );
-  await expect(calls.change(address, { type: "remove", id: "" })).rejects.toMatchObject(invalid);
+  await expect(calls.call(address, "removeMember", { id: "" })).rejects.toMatchObject(invalid);
   const nameless = { clusterId: null, member: { ...other, id: "" }, wasMember: false };
   await expect(calls.join(address, nameless)).rejects.toMatchObject(invalid);
   await expect(calls.identify("nonsense")).rejects.toMatchObject(invalid);
@@ -135,13 +147,13 @@ test("an invalid request is refused with the reason before anything connects", a
       clusterClient.join({ clusterId: "", member: undefined, wasMember: false }, answer),
     ),
   );
-  expect(error.details).toBe("The member is missing.");
+  expect(fromServiceError(error)).toMatchObject(invalid);
 });
 
 test("a call to a stopped node fails as unavailable and not applied", async () => {
   const { server, address } = await startLoopback();
   await server.close();
-  const add = peerCalls().change(address, { type: "add", rpcAddr: other.rpcAddr });
+  const add = peerCalls().call(address, "addMember", { rpcAddr: other.rpcAddr });
   await expect(add).rejects.toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
 
@@ -186,18 +198,18 @@ test("unused connections are closed", async () => {
   const first = await startLoopback();
   const second = await startLoopback();
   const calls = peerCalls({ idleMsMax: 1000 });
-  await calls.status(first.address);
-  await calls.status(second.address);
+  await calls.call(first.address, "status", { isLocal: true });
+  await calls.call(second.address, "status", { isLocal: true });
   expect(calls.addresses).toBe(2);
   await until("both are closed", () => calls.addresses === 0);
-  await calls.status(first.address);
+  await calls.call(first.address, "status", { isLocal: true });
 });
 
 test("connections are kept for a limited number of addresses", async () => {
   const calls = peerCalls({ addressesMax: 2 });
   for (let ordinal = 0; ordinal < 4; ordinal += 1) {
     const { address } = await startLoopback();
-    await calls.status(address);
+    await calls.call(address, "status", { isLocal: true });
     expect(calls.addresses).toBeLessThanOrEqual(2);
   }
 });

@@ -7,14 +7,17 @@ import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
+import { servicesOf } from "../service/calls.js";
 import { ClusterWorld } from "../service/cluster-world.js";
 import { MemoryLog } from "./memory-node.js";
 
 const log = new MemoryLog();
-const { cluster } = new ClusterWorld({ clock: systemClock });
+const services = servicesOf(new ClusterWorld({ clock: systemClock }), {
+  logs: { records: () => log },
+});
 const silent = { info: () => undefined, warn: () => undefined, error: () => undefined };
 const options = { recordBytesMax: 1000, streamsMax: 10 };
-const server = new RpcServer({ log, cluster, clock: systemClock, logger: silent, options });
+const server = new RpcServer({ ...services, clock: systemClock, logger: silent, options });
 const { port } = await server.listen("127.0.0.1", 0);
 const rpcAddr = `127.0.0.1:${port}`;
 const calls = new GrpcPeerCalls({ clock: systemClock });

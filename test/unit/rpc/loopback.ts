@@ -16,9 +16,13 @@ import { ErrorInfo, RetryInfo } from "../../../src/gen/google/rpc/error_details.
 import { Status } from "../../../src/gen/google/rpc/status.js";
 import { LogClient } from "../../../src/gen/log/v1/log.js";
 import type { ProduceRequest, Record as WireRecord } from "../../../src/gen/log/v1/log.js";
+import { unknownLog } from "../../../src/replica/refusals.js";
 import type { RpcOptions } from "../../../src/rpc/options.js";
 import type { RpcServerSettings } from "../../../src/rpc/server/server.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
+import type { LogsService } from "../../../src/service/api.js";
+import type { SomeServices } from "../service/calls.js";
+import { servicesOf } from "../service/calls.js";
 import { ClusterWorld } from "../service/cluster-world.js";
 import { MemoryLog } from "./memory-node.js";
 
@@ -62,14 +66,12 @@ const clientOptions = {
 export const nodeLimits = { recordBytesMax: 1024 * 1024, streamsMax: 1024 } as const;
 
 export type LoopbackSettings = Partial<
-  Pick<
-    RpcServerSettings,
-    "addServices" | "access" | "tls" | "logs" | "logNameOf" | "cursors" | "tracer"
-  > & {
-    readonly options: Partial<RpcOptions>;
-    readonly port: number;
-    readonly clock: Clock;
-  }
+  Pick<RpcServerSettings, "addServices" | "access" | "tls" | "tracer"> &
+    SomeServices & {
+      readonly options: Partial<RpcOptions>;
+      readonly port: number;
+      readonly clock: Clock;
+    }
 >;
 
 /** Starts a server that is closed when the test ends. */
@@ -80,10 +82,22 @@ export async function startLoopback(settings: LoopbackSettings = {}): Promise<Lo
   };
   const log = new MemoryLog();
   const world = loneWorld(log);
-  const { port = 0, clock = systemClock, options, ...rest } = settings;
+  const {
+    port = 0,
+    clock = systemClock,
+    options,
+    logs,
+    cursors = {},
+    logNameOf = () => undefined,
+    ...rest
+  } = settings;
+  const records: LogsService["records"] = (id, name) => {
+    if (id === 0) return log;
+    if (logs?.records === undefined) throw unknownLog("There is only the default log.");
+    return logs.records(id, name);
+  };
   const server = new RpcServer({
-    log,
-    cluster: world.cluster,
+    ...servicesOf(world, { logs: { ...logs, records }, cursors, logNameOf }),
     clock,
     logger: { info: write("info"), warn: write("warn"), error: write("error") },
     options: { ...nodeLimits, ...options },

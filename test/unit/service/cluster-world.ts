@@ -4,7 +4,6 @@
  *
  * cluster-contract.test.ts checks that the group behaves as real replicas do.
  */
-import type { ClusterChange } from "../../../src/common/api/cluster-change.js";
 import type { Clock } from "../../../src/common/clock.js";
 import type { ProglogError } from "../../../src/common/errors.js";
 import type { ConfigurationChange, Member, Refusal } from "../../../src/raft/index.js";
@@ -23,6 +22,7 @@ import { MembershipHistory } from "../../../src/service/cluster/membership-histo
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { VoteNotes } from "../../../src/service/cluster/vote-notes.js";
 import { manualClock, settled } from "../storage/simulated.js";
+import { answering } from "./calls.js";
 
 export function memberOf(id: string, fields: Partial<Member> = {}): Member {
   return { id, name: id, rpcAddr: `${id}:1`, httpAddr: `${id}:2`, ...fields };
@@ -100,12 +100,19 @@ export class ClusterWorld {
   /** Called when this node confirms that it still leads. */
   onConfirm = async (): Promise<void> => Promise.resolve();
   /** Requests that were passed on to other nodes, with the addresses of these nodes. */
-  readonly asked: (readonly [string, JoinRequest | ClusterChange])[] = [];
+  readonly asked: (readonly [string, object])[] = [];
   /** What another node answers about the cluster. */
   askStatus = async (): Promise<object> => Promise.reject(new Error("no answer"));
   /** Called when another new node asks this one, which forms a cluster. */
   hearForming: () => Promise<FormAnswer> | undefined = () => undefined;
   readonly history = new MembershipHistory(0);
+  readonly peers = {
+    call: answering({
+      status: async () => (await this.askStatus()) as ClusterStatus,
+      removeMember: async (request, rpcAddr) =>
+        Promise.resolve(void this.asked.push([rpcAddr, request])),
+    }),
+  };
   readonly replica: Replica;
   readonly cluster: Cluster;
   readonly #clock: Clock;
@@ -148,12 +155,7 @@ export class ClusterWorld {
         this.asked.push([rpcAddr, request]);
         return Promise.resolve({ clusterId, members: [] });
       },
-      change: async (rpcAddr: string, change: ClusterChange) => {
-        this.asked.push([rpcAddr, change]);
-        return Promise.resolve(undefined);
-      },
-      status: async () => (await this.askStatus()) as ClusterStatus,
-      explain: async () => Promise.reject(new Error("no answer")),
+      ...this.peers,
     };
     this.cluster = clusterOn(this.replica, {
       self,

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from "vitest";
 import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { CursorRequest, CursorsService } from "../../../src/service/api.js";
+import type { CursorRequest } from "../../../src/service/api.js";
 import type { ReplicaOptions } from "../../../src/replica/options.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
@@ -13,6 +13,7 @@ import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
 import { ReplicaNet, append, until } from "../replica/replica-net.js";
 import type { ManualClock } from "../storage/simulated.js";
 import { manualClock, settled } from "../storage/simulated.js";
+import { anybody, servicesOf } from "./calls.js";
 
 let net: ReplicaNet;
 const open: Cursors[] = [];
@@ -26,6 +27,7 @@ interface Node {
   readonly logs: ReplicatedLogs;
   readonly cursors: Cursors;
   readonly clock: ManualClock;
+  readonly call: ReturnType<typeof servicesOf>["call"];
 }
 
 function logsOn(replica: Replica, id: string, peers: PeerCalls): ReplicatedLogs {
@@ -53,25 +55,26 @@ async function cluster(
   net = new ReplicaNet(count, 5, options);
   await net.startVoters();
   const nodes: Node[] = [];
-  const leader = (): Node => {
-    const found = nodes.find((_, at) => net.isUp(`n${String(at + 1)}`) && isLeader(at));
-    if (found === undefined) throw new ProglogError("no-leader", "There is no leader.");
-    return found;
-  };
-  const isLeader = (at: number): boolean => net.replica(`n${String(at + 1)}`).isLeader;
   const peers = {
-    putLog: async (_: unknown, name: string) => leader().logs.put(name, {}),
-    changeCursor: async (_: unknown, ...request: Parameters<CursorsService["change"]>) =>
-      leader().cursors.change(...request),
-  } as unknown as PeerCalls;
+    async call(rpcAddr, name, request, terms) {
+      const node = nodes[net.members.findIndex((member) => member.rpcAddr === rpcAddr)];
+      if (node === undefined) throw new ProglogError("unavailable", "There is no such node.");
+      return node.call(name, request, { ...anybody, ...terms });
+    },
+  } as PeerCalls;
   for (const { id } of net.members) {
     const replica = net.replica(id);
     for (const member of net.members) replica.hearAddress({ ...member, format: 2 });
     const logs = logsOn(replica, id, peers);
     const clock = manualClock();
-    const cursors = new Cursors({ replica, logs, peers, clock, claimMs: lastsMs });
+    const cursors = new Cursors({ replica, logs, clock, claimMs: lastsMs });
     open.push(cursors);
-    nodes.push({ logs, cursors, clock });
+    nodes.push({
+      logs,
+      cursors,
+      clock,
+      call: servicesOf({ replica, peers }, { logs, cursors }).call,
+    });
   }
   return nodes;
 }
@@ -89,18 +92,22 @@ test("a cursor moves forward on any node, and back only with reset", async () =>
   if (first === undefined || second === undefined) throw new Error("there are three nodes");
   await first.logs.default.produce(recordsOf("a", "b", "c", "d"));
   const put = async (offset: number, reset = false) =>
-    (await second.cursors.change({ ...billing, type: "put", offset, reset })).offset;
+    (await second.call("changeCursor", { ...billing, type: "put", offset, reset }, anybody)).offset;
   expect(await put(2)).toBe(2);
   expect(await put(1)).toBe(2);
   expect(await put(4)).toBe(4);
   expect(await put(1, true)).toBe(1);
   await expect(put(5)).rejects.toMatchObject({ code: "invalid-request" });
   expect(await second.cursors.find("default", "billing")).toMatchObject({ offset: 1, lag: 3 });
-  await second.logs.put("orders", {});
-  await second.cursors.change({ log: "orders", name: "billing", type: "put", offset: 0 });
+  await second.call("putLog", { log: "orders", settings: {} }, anybody);
+  await second.call(
+    "changeCursor",
+    { log: "orders", name: "billing", type: "put", offset: 0 },
+    anybody,
+  );
   expect(await first.cursors.list("default")).toMatchObject([{ ...billing, offset: 1 }]);
   expect(await first.cursors.list("orders")).toMatchObject([{ log: "orders", lag: 0 }]);
-  await second.cursors.change({ ...billing, type: "delete" });
+  await second.call("changeCursor", { ...billing, type: "delete" }, anybody);
   await expect(first.cursors.find("default", "billing")).rejects.toMatchObject({
     code: "unknown-cursor",
   });
@@ -304,10 +311,14 @@ test("a caller that leaves a follower loses its place in the leader's line", asy
   const { epoch } = await first.cursors.change({ ...billing, type: "claim", holder: "one" });
   const leaving = new AbortController();
   const claim = { ...billing, type: "claim", waitMs: 10 * claimMs } as const;
-  const left = second.cursors.change({ ...claim, holder: "two" }, leaving.signal);
+  const left = second.call(
+    "changeCursor",
+    { ...claim, holder: "two" },
+    { ...anybody, signal: leaving.signal },
+  );
   const hasLeft = expect(left).rejects.toThrow("the caller has gone");
   await settled();
-  const next = second.cursors.change({ ...claim, holder: "three" });
+  const next = second.call("changeCursor", { ...claim, holder: "three" }, anybody);
   await settled();
   leaving.abort(new Error("the caller has gone"));
   await first.cursors.change({ ...billing, type: "release", epoch });
@@ -457,7 +468,7 @@ test("a node that has just become leader again accepts requests that depend on e
   const replica = await net.start("n1");
   const peers = {} as PeerCalls;
   const logs = logsOn(replica, "n1", peers);
-  const cursors = new Cursors({ replica, logs, clock: node.clock, peers });
+  const cursors = new Cursors({ replica, logs, clock: node.clock });
   open.push(cursors);
   const results = await new Promise<unknown[]>((resolve, reject) => {
     const end = replica.onChange(() => {
@@ -494,7 +505,6 @@ test("a node that has just become leader again refuses a reader that has lost it
   const peers = {} as PeerCalls;
   const cursors = new Cursors({
     replica,
-    peers,
     clock: node.clock,
     logs: logsOn(replica, "n1", peers),
   });
@@ -707,7 +717,7 @@ test("a claim from before a crash ends if nobody renews it", async () => {
   const { clock } = node;
   const peers = {} as PeerCalls;
   const logs = logsOn(replica, "n1", peers);
-  const cursors = new Cursors({ replica, logs, clock, peers });
+  const cursors = new Cursors({ replica, logs, clock });
   open.push(cursors);
   await until(() => (replica.isLeader ? true : undefined));
   const claim = cursors.change({ ...billing, type: "claim", holder: "two", waitMs: 10 * claimMs });

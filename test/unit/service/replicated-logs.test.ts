@@ -4,16 +4,14 @@ import { afterEach, expect, test } from "vitest";
 import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { LogSettings } from "../../../src/common/api/log-description.js";
 import type { LogService } from "../../../src/service/api.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import type { Replica } from "../../../src/replica/replica.js";
-import type { ProducerSequence } from "../../../src/service/records/producer.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
 import type { ReplicatedLogsParts } from "../../../src/service/logs/replicated-logs.js";
-import { settingsFromWire, settingsToWire } from "../../../src/wire/logs.js";
 import { ReplicaNet, until } from "../replica/replica-net.js";
 import { settled } from "../storage/simulated.js";
+import { answering } from "./calls.js";
 
 let net: ReplicaNet;
 
@@ -28,16 +26,12 @@ const options = {
   forwardsWrites: true,
 };
 
-/** Calls the leader's services. Settings are encoded and decoded, as on the network. */
+/** Asks the leader for outcomes. */
 function peersOf(logsOfLeader: () => ReplicatedLogs): PeerCalls {
-  return {
-    putLog: async (_leader: unknown, name: string, settings: LogSettings) =>
-      logsOfLeader().put(name, settingsFromWire(settingsToWire(settings))),
-    deleteLog: async (_leader: unknown, name: string, id?: number) =>
-      logsOfLeader().delete(name, id),
-    outcome: async (_leader: unknown, producer: ProducerSequence, log = 0) =>
-      logsOfLeader().records(log).outcome(producer),
-  } as unknown as PeerCalls;
+  const call = answering({
+    outcome: async ({ log, producer }) => logsOfLeader().records(log).outcome(producer),
+  });
+  return { call } as PeerCalls;
 }
 
 async function cluster(
@@ -82,17 +76,18 @@ async function textsIn(log: LogService): Promise<string[]> {
   return records.map(({ value }) => value.toString());
 }
 
-test("a log can be created, changed and deleted on any node, and each holds its own records", async () => {
+test("a log can be created, changed and deleted by the leader, and each holds its own records", async () => {
   const [leader, follower] = await cluster();
   if (leader === undefined || follower === undefined) throw new Error("there are three nodes");
-  const created = await follower.put("orders", { retentionMs: 60_000 });
+  await expect(follower.put("orders", {})).rejects.toMatchObject({ outcome: "not_applied" });
+  const created = await leader.put("orders", { retentionMs: 60_000 });
   expect(created).toMatchObject({ isNew: true, log: { name: "orders", id: 1, endOffset: 0 } });
   expect(await leader.put("orders", { retentionMs: 60_000 })).toMatchObject({ isNew: false });
   expect((await leader.put("orders", { retentionBytes: 5 })).log).toMatchObject({
     retentionBytes: 5,
     retentionMs: 60_000,
   });
-  const unlimited = await follower.put("orders", { retentionBytes: 0 });
+  const unlimited = await leader.put("orders", { retentionBytes: 0 });
   expect(unlimited.log).toMatchObject({ retentionBytes: 0, retentionMs: 60_000 });
   const first = await leader.records(1).produce(recordsOf("a", "b"));
   expect(first).toMatchObject({ offset: 0, count: 2 });
@@ -105,7 +100,7 @@ test("a log can be created, changed and deleted on any node, and each holds its 
     ["default", 0, 1],
     ["orders", 1, 2],
   ]);
-  await follower.delete("orders");
+  await leader.delete("orders");
   await expect(leader.records(1).produce(recordsOf("late"))).rejects.toMatchObject({
     code: "unknown-log",
     outcome: "not_applied",

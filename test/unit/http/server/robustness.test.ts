@@ -19,7 +19,7 @@ import {
   readUntil,
   startGateway,
 } from "../harness.js";
-import { MemoryLog, MemoryNode } from "../memory-services.js";
+import { MemoryNode, memoryServices } from "../memory-services.js";
 
 const head = "POST /Data HTTP/1.1\r\nHost: a\r\nContent-Type: text/plain\r\n";
 
@@ -361,8 +361,7 @@ describe("close", () => {
   test("ends at once if the gateway never listened", async () => {
     const node = new MemoryNode();
     const gateway = new HttpGateway({
-      log: new MemoryLog(node),
-      cluster: node.world.cluster,
+      ...memoryServices(node),
       clock: systemClock,
       logger: console,
       options: nodeLimits,
@@ -403,8 +402,7 @@ describe("start", () => {
     const gateway = await startGateway();
     const node = new MemoryNode();
     const second = new HttpGateway({
-      log: new MemoryLog(node),
-      cluster: node.world.cluster,
+      ...memoryServices(node),
       clock: systemClock,
       logger: console,
       options: nodeLimits,

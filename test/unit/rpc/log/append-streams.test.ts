@@ -16,7 +16,6 @@ import type { ProduceBatchCall } from "../../../../src/rpc/log/produce-batch.js"
 import { ProduceStream } from "../../../../src/rpc/log/produce-stream.js";
 import type { ProduceStreamCall } from "../../../../src/rpc/log/produce-stream.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
-import type { LogsService } from "../../../../src/service/api.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
@@ -86,9 +85,9 @@ class Call<Answer> extends EventEmitter {
 function serve(kind: "stream" | "batch", limits = options) {
   const log = new MemoryLog();
   const named = new MemoryLog();
-  const logs = { records: () => named } as unknown as LogsService;
+  const logs = { records: (id: number) => (id === 0 ? log : named) };
   const gate = newGate(limits);
-  const parts = { log, logs, clock: systemClock, gate, options: limits };
+  const parts = { logs, logNameOf: () => undefined, clock: systemClock, gate, options: limits };
   const stop = new AbortController();
   const marks = { isForwarded: false, isLocal: false };
   const context: CallContext = { signal: stop.signal, ...marks, scope: everyLog };

@@ -21,7 +21,7 @@ async function start() {
       return Promise.resolve<LogDescription>({ name, id: names.indexOf(name), ...places });
     },
   };
-  const node = await startLoopback({ logs: logs as LogsService, logNameOf: (id) => names[id] });
+  const node = await startLoopback({ logs, logNameOf: (id) => names[id] });
   return { node, names, ...records };
 }
 
@@ -56,7 +56,12 @@ test("a relay passes on the name and the position, and joins no appends with dif
     peers.produce(leader, { ...append, logName: "payments" }),
     peers.produce(leader, { ...append, logName: "audit" }),
     peers.produce(leader, { ...append, logName: "payments", producer }),
-    peers.outcome(leader, producer, 1, "audit"),
+    peers.call(
+      node.address,
+      "outcome",
+      { log: 1, logName: "audit", producer },
+      { isForwarded: true },
+    ),
   ]);
   const refused = { reason: { code: "unknown-log" } };
   expect(answers).toMatchObject([

@@ -23,6 +23,8 @@ import {
 } from "../loopback.js";
 import { startProxy } from "../peer/peer-net.js";
 
+const relayed = { isForwarded: true };
+
 function peerCalls(options: Partial<PeerCallOptions> = {}): GrpcPeerCalls {
   const calls = new GrpcPeerCalls({ clock: systemClock, options });
   onTestFinished(() => calls.close());
@@ -337,7 +339,7 @@ describe("the connection to the leader", () => {
     "an append that waits for all copies": async (calls: GrpcPeerCalls, to: LeaderHint) =>
       calls.produce(to, { records: recordsOf("a"), timeoutMs, writeConcern: "all" }),
     "a claim": async (calls: GrpcPeerCalls, to: LeaderHint) =>
-      calls.changeCursor(to, { ...claim, waitMs: timeoutMs }),
+      calls.call(to.rpcAddr, "changeCursor", { ...claim, waitMs: timeoutMs }, relayed),
   };
 
   /** Connections that are closed after a while, by a clock that the test moves. */
@@ -359,7 +361,7 @@ describe("the connection to the leader", () => {
       calls.push(request);
       return isFree.then(() => ({ ...cursor, holder: "one" }));
     };
-    const leader = await startLoopback({ cursors: { change } as CursorsService });
+    const leader = await startLoopback({ cursors: { change } });
     const produce = leader.log.produce.bind(leader.log);
     leader.log.produce = async (request, options) => {
       calls.push(request);
@@ -376,7 +378,7 @@ describe("the connection to the leader", () => {
     await until("the call arrives", () => leader.calls.length === 1);
     await clock.advance(10 * idleMs);
     // There is no room for another address either.
-    const other = calls.status("127.0.0.1:1");
+    const other = calls.call("127.0.0.1:1", "status", { isLocal: true });
     await expect(other).rejects.toMatchObject({ code: "overloaded" });
     leader.free();
     expect(await answer).toMatchObject({ offset: 0 });
@@ -405,13 +407,15 @@ test("a claim that a follower passes on may wait longer than other changes", asy
   let free = (): void => undefined;
   const isFree = new Promise<void>((resolve) => (free = resolve));
   const change = async () => isFree.then(() => ({ ...cursor, holder: "one" }));
-  const leader = await startLoopback({ cursors: { change } as unknown as CursorsService });
+  const leader = await startLoopback({ cursors: { change } });
   const calls = peerCalls({ changeMsMax: 200 });
   const claim = { type: "claim", log: "default", name: "a", holder: "one" } as const;
   const to = hint(leader.address);
-  const patient = calls.changeCursor(to, { ...claim, waitMs: 60_000 });
+  const patient = calls.call(to.rpcAddr, "changeCursor", { ...claim, waitMs: 60_000 }, relayed);
   patient.catch(() => undefined);
-  await expect(calls.changeCursor(to, claim)).rejects.toMatchObject({ outcome: "unknown" });
+  await expect(calls.call(to.rpcAddr, "changeCursor", claim, relayed)).rejects.toMatchObject({
+    outcome: "unknown",
+  });
   free();
   expect(await patient).toMatchObject(cursor);
 });
@@ -426,7 +430,7 @@ test("the leader learns that the caller of a claim has gone", async () => {
       });
       leaving.abort(new ProglogError("unavailable", "The client has disconnected."));
     });
-  const leader = await startLoopback({ cursors: { change } as CursorsService });
+  const leader = await startLoopback({ cursors: { change } });
   const leaving = new AbortController();
   const claim = {
     type: "claim",
@@ -435,7 +439,9 @@ test("the leader learns that the caller of a claim has gone", async () => {
     holder: "one",
     waitMs: 60_000,
   } as const;
-  const claimed = peerCalls().changeCursor(hint(leader.address), claim, leaving.signal);
+  const claimed = peerCalls().call(leader.address, "changeCursor", claim, {
+    signal: leaving.signal,
+  });
   await expect(claimed).rejects.toThrow();
   // Otherwise the leader would give the cursor to a worker that isn't there.
   await until("the claim is over", () => isOver);
@@ -446,12 +452,37 @@ test("a former leader doesn't relay a change that was relayed to it", async () =
   const next = { ...hint("127.0.0.1:1"), httpAddr: "127.0.0.1:2" };
   former.world.voters = [...former.world.voters, next];
   former.world.leaderId = next.id;
-  const [calls, to] = [peerCalls(), hint(former.address)];
   const refusal = { code: "not-leader", outcome: "not_applied", fields: { leader: next } };
-  await expect(calls.putLog(to, "orders", {})).rejects.toMatchObject(refusal);
-  await expect(calls.deleteLog(to, "orders")).rejects.toMatchObject(refusal);
-  const put = { type: "put", log: "default", name: "a", offset: 0 } as const;
-  await expect(calls.changeCursor(to, put)).rejects.toMatchObject(refusal);
+  const deleted = peerCalls().call(former.address, "deleteLog", { log: "orders" }, relayed);
+  await expect(deleted).rejects.toMatchObject(refusal);
+});
+
+test("calls that wait have their own limit, leave room for others, and end when the node stops", async () => {
+  let waitingCount = 0;
+  const change: CursorsService["change"] = async (_, signal) =>
+    new Promise((_resolve, reject) => {
+      waitingCount += 1;
+      signal?.addEventListener("abort", () => reject(signal.reason as Error));
+    });
+  // More calls wait than one connection takes.
+  const options = { callsInFlightMax: 1000, waitingCallsMax: 1100 };
+  const { address, server } = await startLoopback({ cursors: { change }, options });
+  const calls = peerCalls({ callMsMax: 60_000 });
+  const claim = {
+    type: "claim",
+    log: "default",
+    name: "a",
+    holder: "one",
+    waitMs: 60_000,
+  } as const;
+  const wait = async () =>
+    calls.call(address, "changeCursor", claim, relayed).catch((error: unknown) => error);
+  const waiting = Array.from({ length: options.waitingCallsMax }, wait);
+  await until("all calls wait", () => waitingCount === waiting.length);
+  expect(await wait()).toMatchObject({ code: "overloaded", outcome: "not_applied" });
+  expect(await calls.call(address, "status", {})).toMatchObject({ quorum: true });
+  await server.close();
+  expect(await Promise.all(waiting)).toMatchObject(waiting.map(() => ({ code: "unavailable" })));
 });
 
 test("a change of the logs is refused with the reason if the leader is of release 0.1.0", async () => {
@@ -466,8 +497,14 @@ test("a change of the logs is refused with the reason if the leader is of releas
   const leader = hint(`127.0.0.1:${String(port)}`);
   const refusal = { code: "unsafe-change", retryable: false, outcome: "not_applied" };
   const calls = peerCalls();
-  await expect(calls.putLog(leader, "orders", {})).rejects.toMatchObject(refusal);
-  await expect(calls.deleteLog(leader, "orders")).rejects.toMatchObject(refusal);
+  await expect(
+    calls.call(leader.rpcAddr, "putLog", { log: "orders", settings: {} }, relayed),
+  ).rejects.toMatchObject(refusal);
+  await expect(
+    calls.call(leader.rpcAddr, "deleteLog", { log: "orders" }, relayed),
+  ).rejects.toMatchObject(refusal);
   const put = { type: "put", log: "default", name: "a", offset: 0 } as const;
-  await expect(calls.changeCursor(leader, put)).rejects.toMatchObject(refusal);
+  await expect(calls.call(leader.rpcAddr, "changeCursor", put, relayed)).rejects.toMatchObject(
+    refusal,
+  );
 });

@@ -15,7 +15,7 @@ import type {
   ProduceBatchResponse,
 } from "../../../../src/gen/log/v1/log.js";
 import { Access } from "../../../../src/security/access.js";
-import type { CursorsService, LogsService } from "../../../../src/service/api.js";
+import type { CursorsService, LogChanges, LogsService } from "../../../../src/service/api.js";
 import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
 import { accessContent } from "../../../support/security/tokens.js";
@@ -50,7 +50,7 @@ async function start() {
     const places = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, retentionMs: 0 };
     return { name, id: names.indexOf(name), ...places };
   };
-  const logs: LogsService = {
+  const logs: LogsService & LogChanges = {
     records: (id) => records[id] ?? new MemoryLog(),
     find: async (name) => serve(`find ${name}`, shown(name)),
     put: async (name) => serve(`put ${name}`, { log: shown(name), isNew: true }),

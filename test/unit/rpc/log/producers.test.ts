@@ -392,15 +392,16 @@ test("a node that asks another for an outcome sends the producer's id in the for
   const calls = new GrpcPeerCalls({ clock: systemClock });
   onTestFinished(async () => calls.close());
   await produce(node, { producerId: "a", sequence: 4n });
-  const leader = { id: "1", name: "n1", rpcAddr: node.address, httpAddr: "" };
-  expect(await calls.outcome(leader, namedProducer("a", 4), undefined)).toMatchObject({
+  const outcome = async (producer: { id: string; sequence: number }) =>
+    calls.call(node.address, "outcome", { log: 0, producer }, { isForwarded: true });
+  expect(await outcome(namedProducer("a", 4))).toMatchObject({
     type: "applied",
     offset: 0,
     count: 1,
   });
-  expect(await calls.outcome(leader, keyedProducer("a"), undefined)).toEqual({ type: "never" });
+  expect(await outcome(keyedProducer("a"))).toEqual({ type: "never" });
   node.log.errors.push(new ProglogError("no-leader", "Nobody leads."));
-  await expect(calls.outcome(leader, keyedProducer("b"), undefined)).rejects.toMatchObject({
+  await expect(outcome(keyedProducer("b"))).rejects.toMatchObject({
     code: "no-leader",
   });
 });

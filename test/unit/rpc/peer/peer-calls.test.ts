@@ -12,10 +12,17 @@ import {
 } from "../../../../src/rpc/cluster-service.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
-import type { AppendOutcome, LogService, LogsService } from "../../../../src/service/api.js";
+import type {
+  AppendOutcome,
+  LogChanges,
+  LogService,
+  LogsService,
+} from "../../../../src/service/api.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
 import { MemoryLog } from "../memory-node.js";
+
+const relayed = { isForwarded: true };
 
 const one = { id: "one", name: "one", rpcAddr: "127.0.0.1:8401", httpAddr: "127.0.0.1:5001" };
 const two = { id: "two", name: "two", rpcAddr: "127.0.0.1:8402", httpAddr: "" };
@@ -37,8 +44,8 @@ async function startLeader() {
     records: vi.fn<LogsService["records"]>(() => named),
     find: vi.fn<LogsService["find"]>(),
     list: vi.fn<LogsService["list"]>(),
-    put: vi.fn<LogsService["put"]>(),
-    delete: vi.fn<LogsService["delete"]>(),
+    put: vi.fn<LogChanges["put"]>(),
+    delete: vi.fn<LogChanges["delete"]>(),
   };
   const node = await startLoopback({ logs });
   return { ...node, named, logs, at: { ...one, rpcAddr: node.address } };
@@ -76,7 +83,7 @@ test("a node's cluster, disk format and former membership reach the other node",
 test("each kind of change of the cluster arrives as it was sent", async () => {
   const { address, world } = await startLoopback();
   const { calls } = peerCalls();
-  const change = vi.spyOn(world.cluster, "change").mockResolvedValue(undefined);
+  const change = vi.spyOn(world.cluster, "change").mockResolvedValue(two);
   const changes: readonly ClusterChange[] = [
     { type: "add", rpcAddr: two.rpcAddr },
     { type: "transfer", id: undefined },
@@ -85,7 +92,15 @@ test("each kind of change of the cluster arrives as it was sent", async () => {
       id: "two",
     })),
   ];
-  for (const sent of changes) await calls.change(address, sent);
+  const names = {
+    add: "addMember",
+    remove: "removeMember",
+    promote: "promoteMember",
+    demote: "demoteMember",
+    leave: "leave",
+    transfer: "transferLeader",
+  } as const;
+  for (const sent of changes) await calls.call(address, names[sent.type], sent);
   expect(change.mock.calls.flat()).toEqual(changes);
 });
 
@@ -116,7 +131,9 @@ test.each<AppendOutcome>([
   const { at, logs, named } = await startLeader();
   const asked = vi.spyOn(named, "outcome").mockResolvedValue(outcome);
   const producer = { id: "p/a", sequence: 5 };
-  expect(await peerCalls().calls.outcome(at, producer, 7)).toEqual(outcome);
+  expect(
+    await peerCalls().calls.call(at.rpcAddr, "outcome", { log: 7, producer }, relayed),
+  ).toEqual(outcome);
   expect(logs.records.mock.calls).toEqual([[7, undefined]]);
   expect(asked.mock.calls).toEqual([[producer, { forwarded: true }]]);
 });
@@ -141,11 +158,16 @@ test("changes of logs keep their settings, ids, answers and errors", async () =>
   const log = { name: "orders", id: 7, startOffset: 3, endOffset: 4, bytes: 5, ...settings };
   for (const isNew of [true, false]) {
     logs.put.mockResolvedValueOnce({ log, isNew });
-    expect(await calls.putLog(at, "orders", settings)).toEqual({ log, isNew });
+    expect(await calls.call(at.rpcAddr, "putLog", { log: "orders", settings }, relayed)).toEqual({
+      log,
+      isNew,
+    });
     expect(logs.put.mock.lastCall).toEqual(["orders", settings]);
   }
   logs.delete.mockRejectedValueOnce(new ProglogError("unknown-log", "It has another id."));
-  await expect(calls.deleteLog(at, "orders", 7)).rejects.toMatchObject({ code: "unknown-log" });
+  await expect(
+    calls.call(at.rpcAddr, "deleteLog", { log: "orders", logId: 7 }, relayed),
+  ).rejects.toMatchObject({ code: "unknown-log" });
   expect(logs.delete.mock.calls).toEqual([["orders", 7]]);
 });
 
@@ -202,7 +224,9 @@ test("a connection whose call has failed is closed once it has been unused for l
       await clock.advance(5000);
       throw new ProglogError("no-quorum", "Too few answer.");
     });
-    await expect(calls.deleteLog(at, "orders")).rejects.toMatchObject({ code: "no-quorum" });
+    await expect(
+      calls.call(at.rpcAddr, "deleteLog", { log: "orders" }, relayed),
+    ).rejects.toMatchObject({ code: "no-quorum" });
     await clock.advance(999);
     expect(calls.addresses).toBe(1);
     await clock.advance(501);
@@ -213,7 +237,7 @@ test("a connection whose call has failed is closed once it has been unused for l
 test("close ends a node's own request to join, leaves no timer, and refuses further calls", async () => {
   const { address, world } = await startLoopback();
   const { calls, clock } = peerCalls();
-  await calls.status(address);
+  await calls.call(address, "status", { isLocal: true });
   const join = vi.spyOn(world.cluster, "join").mockReturnValue(new Promise(() => undefined));
   let hasFailed = false;
   const request = { clusterId: null, member: one, wasMember: false };
@@ -222,5 +246,7 @@ test("close ends a node's own request to join, leaves no timer, and refuses furt
   await calls.close();
   await until("the request fails", () => hasFailed);
   expect(clock.timerCount).toBe(0);
-  await expect(calls.status(address)).rejects.toMatchObject({ code: "unavailable" });
+  await expect(calls.call(address, "status", { isLocal: true })).rejects.toMatchObject({
+    code: "unavailable",
+  });
 });

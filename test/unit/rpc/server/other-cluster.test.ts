@@ -47,7 +47,10 @@ test("a node doesn't apply an append that's relayed for another cluster", async 
   const calls = callsFor(formerId);
   const produced = calls.produce(leaderAt(other), { records: recordsOf("a") });
   await expect(produced).rejects.toMatchObject(notThere);
-  const asked = calls.outcome(leaderAt(other), { id: "p", sequence: 1 }, undefined);
+  const asked = calls.call(other.address, "outcome", {
+    log: 0,
+    producer: { id: "p", sequence: 1 },
+  });
   await expect(asked).rejects.toMatchObject(notThere);
   expect(other.log.requests).toEqual([]);
 });
@@ -56,11 +59,11 @@ test("a node refuses to read or change members for another cluster", async () =>
   const { address, world } = await startLoopback();
   const calls = callsFor(formerId);
   world.nodes.set(fresh.rpcAddr, { clusterId: null, member: fresh });
-  await expect(calls.status(address)).rejects.toMatchObject(notThere);
-  await expect(
-    calls.change(address, { type: "add", rpcAddr: fresh.rpcAddr }),
-  ).rejects.toMatchObject(notThere);
-  await expect(calls.change(address, { type: "remove", id: world.self.id })).rejects.toMatchObject(
+  await expect(calls.call(address, "status", { isLocal: true })).rejects.toMatchObject(notThere);
+  await expect(calls.call(address, "addMember", { rpcAddr: fresh.rpcAddr })).rejects.toMatchObject(
+    notThere,
+  );
+  await expect(calls.call(address, "removeMember", { id: world.self.id })).rejects.toMatchObject(
     notThere,
   );
   // A relayed request to join must not take the new node into another cluster.
@@ -87,7 +90,9 @@ test("a node of any cluster answers identify, explain, and a node's own request 
   const { address } = await startLoopback();
   const calls = callsFor(formerId);
   expect(await calls.identify(address)).toMatchObject({ clusterId: testClusterId });
-  expect(await calls.explain(address)).toMatchObject({ clusterId: testClusterId });
+  expect(
+    await calls.call(address, "explain", { isLocal: true }, { isForAnybody: true }),
+  ).toMatchObject({ clusterId: testClusterId });
   const request = { clusterId: formerId, member: fresh, wasMember: true };
   const joined = calls.join(address, request, { isOwn: true });
   await expect(joined).rejects.toMatchObject({ code: "wrong-cluster" });
@@ -98,7 +103,9 @@ test("a node serves its own cluster and callers that don't name a cluster", asyn
   for (const clusterId of [testClusterId, null]) {
     const calls = callsFor(clusterId);
     await calls.produce(leaderAt(node), { records: recordsOf("a") });
-    expect(await calls.status(node.address)).toMatchObject({ clusterId: testClusterId });
+    expect(await calls.call(node.address, "status", { isLocal: true })).toMatchObject({
+      clusterId: testClusterId,
+    });
   }
   expect(node.log.endOffset).toBe(2);
 });

@@ -6,13 +6,14 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
 import type { Member } from "../../../../src/raft/index.js";
-import type { ClusterService } from "../../../../src/service/api.js";
+import type { Cluster } from "../../../../src/service/cluster/cluster.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 import { ClusterWorld, clusterOn, memberOf } from "../cluster-world.js";
+import { answering } from "../calls.js";
 
 /** A cluster of one node, and two nodes that answer but aren't members. */
 interface Tried {
-  readonly cluster: ClusterService;
+  readonly cluster: Cluster;
   readonly self: Member;
   readonly others: readonly [Member, Member];
 }
@@ -27,8 +28,8 @@ afterEach(async () => {
 async function openReplicas(): Promise<Tried> {
   const replicas = new ReplicaNet(3, 1);
   net = replicas;
-  const services = new Map<string, ClusterService>();
-  const at = (rpcAddr: string): ClusterService => {
+  const services = new Map<string, Cluster>();
+  const at = (rpcAddr: string): Cluster => {
     const service = services.get(rpcAddr);
     if (service === undefined) throw new Error("no answer");
     return service;
@@ -42,8 +43,10 @@ async function openReplicas(): Promise<Tried> {
       clusterId: () => (replica.status().configuration.voters.length === 0 ? null : "c1"),
       peers: {
         identify: async (rpcAddr) => Promise.resolve(at(rpcAddr).identify()),
-        status: async (rpcAddr) => Promise.resolve(at(rpcAddr).localStatus()),
-        explain: async (rpcAddr) => at(rpcAddr).localExplanation(),
+        call: answering({
+          status: async (_, rpcAddr) => Promise.resolve(at(rpcAddr).localStatus()),
+          explain: async (_, rpcAddr) => at(rpcAddr).localExplanation(),
+        }),
       },
     });
     services.set(self.rpcAddr, service);
@@ -67,7 +70,7 @@ const openings: readonly (readonly [string, () => Promise<Tried>])[] = [
   ["the simulated group", openWorld],
 ];
 
-function rolesIn(cluster: ClusterService): unknown {
+function rolesIn(cluster: Cluster): unknown {
   return cluster.localStatus().members.map(({ id, role, voter }) => [id, role, voter]);
 }
 

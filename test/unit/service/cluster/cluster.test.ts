@@ -121,11 +121,7 @@ describe("a node that asks for membership", () => {
     world.heard.set("b", memberOf("b", { rpcAddr: "x:1" }));
     const request = { clusterId: null, member: memberOf("d"), wasMember: false };
     await world.cluster.join(request);
-    await world.cluster.change({ type: "remove", id: "c" });
-    expect(world.asked).toEqual([
-      ["x:1", request],
-      ["x:1", { type: "remove", id: "c" }],
-    ]);
+    expect(world.asked).toEqual([["x:1", request]]);
     world.leaderId = null;
     await expect(world.cluster.join(request)).rejects.toMatchObject({ code: "no-leader" });
   });

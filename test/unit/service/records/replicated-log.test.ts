@@ -18,6 +18,7 @@ import { DamageError } from "../../../../src/storage/damage.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import { ReplicaNet, append, until } from "../../replica/replica-net.js";
 import { settled } from "../../storage/simulated.js";
+import { answering } from "../calls.js";
 
 let net: ReplicaNet;
 
@@ -30,16 +31,10 @@ async function unreachable(): Promise<never> {
 }
 
 const noPeers: PeerCalls = {
-  outcome: async () => Promise.reject(new Error("no node should be asked")),
   identify: unreachable,
   form: unreachable,
   join: unreachable,
-  status: unreachable,
-  explain: unreachable,
-  change: unreachable,
-  putLog: unreachable,
-  deleteLog: unreachable,
-  changeCursor: unreachable,
+  call: unreachable,
   produce: unreachable,
 };
 
@@ -499,10 +494,12 @@ test("a node that doesn't lead knows decided outcomes, and asks the leader for o
   const asked: unknown[] = [];
   const peers: PeerCalls = {
     ...noPeers,
-    outcome: async (hint, producer) => {
-      asked.push([hint.id, producer]);
-      return serviceOf(leader).outcome(producer, { forwarded: true });
-    },
+    call: answering({
+      outcome: async ({ producer }, rpcAddr, terms) => {
+        asked.push([rpcAddr, producer, terms]);
+        return serviceOf(leader).outcome(producer, { forwarded: true });
+      },
+    }),
   };
   const log = serviceOf(follower, {}, peers);
   const sent = { id: "p/a", sequence: 1 };
@@ -512,7 +509,7 @@ test("a node that doesn't lead knows decided outcomes, and asks the leader for o
   expect(asked).toEqual([]);
   const lost = { id: "p/a", sequence: 2 };
   expect(await log.outcome(lost)).toEqual({ type: "never" });
-  expect(asked).toEqual([[leader.status().id, lost]]);
+  expect(asked).toEqual([[net.members[0]?.rpcAddr, lost, { isForwarded: true }]]);
   const again = await failure(log.outcome({ id: "p/b", sequence: 1 }, { forwarded: true }));
   expect(again).toMatchObject({ code: "no-leader" });
 });

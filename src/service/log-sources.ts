@@ -1,33 +1,17 @@
 /**
- * Finds the log that a gRPC message names by its number, and checks that the caller may use it. A
+ * Finds the log that a message names by its number, and checks that the caller may use it. A
  * message without a number is about the default log, as all messages were in release 0.1.0.
  */
-import { ProglogError } from "../../common/errors.js";
-import { defaultLogName } from "../../machine/log-table.js";
-import { unknownLog } from "../../replica/refusals.js";
-import type { LogScope } from "../../security/log-scope.js";
-import type { CursorsService, LogService, LogsService } from "../../service/api.js";
+import { ProglogError } from "../common/errors.js";
+import { defaultLogName } from "../machine/log-table.js";
+import { unknownLog } from "../replica/refusals.js";
+import type { LogScope } from "../security/log-scope.js";
+import type { LogService, LogsService } from "./api.js";
 
 export interface LogSources {
-  /** The default log. */
-  readonly log: LogService;
-  /** Undefined if there is only the default log. */
-  readonly logs?: LogsService | undefined;
+  readonly logs: Pick<LogsService, "records">;
   /** The name of the log with this number, if this node knows the log. */
-  readonly logNameOf?: ((log: number) => string | undefined) | undefined;
-  readonly cursors?: CursorsService | undefined;
-}
-
-/** @throws ProglogError `unknown-log` if there is only the default log. */
-export function logsOf({ logs }: LogSources): LogsService {
-  if (logs === undefined) throw unknownLog("This server has only the default log.");
-  return logs;
-}
-
-/** @throws ProglogError `unknown-cursor` if there are no cursors. */
-export function cursorsOf({ cursors }: LogSources): CursorsService {
-  if (cursors !== undefined) return cursors;
-  throw new ProglogError("unknown-cursor", "This server has no cursors.");
+  readonly logNameOf: (log: number) => string | undefined;
 }
 
 /** The fields with which a request names a log. */
@@ -51,9 +35,9 @@ export function recordsOf(
       throw new ProglogError("invalid-request", "A log_name needs the log's number in log.");
     }
     scope.check(defaultLogName);
-    return sources.log;
+    return sources.logs.records(0);
   }
-  const known = sources.logNameOf?.(log);
+  const known = sources.logNameOf(log);
   if (logName !== "") {
     scope.check(logName);
     if (known !== undefined && known !== logName) throw unknownLog("Another log has this number.");
@@ -64,5 +48,5 @@ export function recordsOf(
     // The error has only the number, because the caller must not learn the names of other logs.
     if (!scope.has(known)) throw scope.denied(`may not use the log with the number ${String(log)}`);
   }
-  return logsOf(sources).records(log, logName === "" ? undefined : logName);
+  return sources.logs.records(log, logName === "" ? undefined : logName);
 }

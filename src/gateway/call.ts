@@ -1,0 +1,37 @@
+/**
+ * Runs the operations (common/api/operations.ts) in a gateway. The members see only the gateway's
+ * own token, so the gateway must check the caller's logs itself.
+ */
+import type { Call } from "../common/api/operations.js";
+import { operations } from "../common/api/operations.js";
+import type { Context, Handlers, SharedServices } from "../service/handlers.js";
+import { checkScope, sharedHandlers } from "../service/handlers.js";
+import type { PeerCalls } from "../service/peer-calls.js";
+import type { GatewayLogs } from "./logs.js";
+import type { GatewayMembers } from "./members.js";
+
+export interface GatewayCallParts extends SharedServices {
+  readonly logs: GatewayLogs;
+  readonly members: GatewayMembers;
+  readonly peers: Pick<PeerCalls, "call">;
+}
+
+const ownHandlers: Partial<Handlers<SharedServices>> = sharedHandlers;
+
+/** Returns the `Call` of a gateway. */
+export function gatewayCall(parts: GatewayCallParts): Call<Context> {
+  const { logs, members, peers } = parts;
+  return async (name, request, context) => {
+    const { scope, signal } = context;
+    checkScope(request, scope);
+    const own = ownHandlers[name];
+    if (own !== undefined) return own(parts, request, context);
+    if (operations[name].at === "any") return logs.ask(name, request, signal);
+    return members.onLeader(async ({ rpcAddr }) => {
+      const answer = await peers.call(rpcAddr, name, request, { signal, isForwarded: true });
+      // The next caller must find the new leader.
+      if (name === "transferLeader") await members.refresh(rpcAddr);
+      return answer;
+    });
+  };
+}

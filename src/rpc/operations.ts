@@ -1,0 +1,48 @@
+/** Serves the operations (common/api/operations.ts) over gRPC, each at the path of its binding. */
+import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
+
+import type { Call, In, Name } from "../common/api/operations.js";
+import { operationNames, waitMsOf } from "../common/api/operations.js";
+import type { Context } from "../service/handlers.js";
+import { bindings } from "../wire/bindings.js";
+import type { CallContext, CallGate } from "./server/call-gate.js";
+import { tolerant } from "./server/call-gate.js";
+
+const same = (wire: Buffer): Buffer => wire;
+
+/** Adds all operations to a server. */
+export function addOperations(server: Server, gate: CallGate, call: Call<Context>): void {
+  const add = <N extends Name>(name: N): void => {
+    const { path, decodeRequest, encodeAnswer } = bindings[name];
+    const handle = async (
+      read: (isLocal: boolean) => In<N>,
+      context: CallContext,
+    ): Promise<Buffer> => {
+      const request = read(context.isLocal);
+      const run = async (signal: AbortSignal): Promise<Buffer> =>
+        encodeAnswer(await call(name, request, { ...context, signal }));
+      return waitMsOf(name, request) > 0
+        ? gate.patiently(context.signal, run)
+        : run(context.signal);
+    };
+    const unary = { path, requestStream: false, responseStream: false };
+    const bytes = { requestSerialize: same, responseSerialize: same, responseDeserialize: same };
+    server.addService(
+      tolerant({ [name]: { ...unary, ...bytes, requestDeserialize: decodeRequest } }),
+      {
+        [name]: gate.unary(path.slice(path.lastIndexOf("/") + 1), handle),
+      },
+    );
+  };
+  for (const name of operationNames) add(name);
+}
+
+/** Adds only those methods of a service that have a handler here. The others may be operations. */
+export function addMethods(
+  server: Server,
+  definition: ServiceDefinition,
+  handlers: UntypedServiceImplementation,
+): void {
+  const methods = Object.entries(definition).filter(([name]) => name in handlers);
+  server.addService(Object.fromEntries(methods), handlers);
+}

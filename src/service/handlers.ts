@@ -1,0 +1,128 @@
+/**
+ * Runs the operations (common/api/operations.ts) in a node. Every protocol gets there through the
+ * same `Call`, which checks the caller's logs and relays to the leader.
+ *
+ * Invariant: a call is relayed at most once. Nodes that disagree about the leader could otherwise
+ * pass it around, and it could be applied long after its caller gave up.
+ */
+import { requireAdded } from "../common/api/cluster-change.js";
+import type { Call, In, Name, Out } from "../common/api/operations.js";
+import { operations } from "../common/api/operations.js";
+import type { LeaderHint } from "../common/errors.js";
+import type { LogScope } from "../security/log-scope.js";
+import type {
+  ClusterChanges,
+  ClusterService,
+  CursorsService,
+  LogChanges,
+  LogsService,
+} from "./api.js";
+import { notLeaderError } from "./leader.js";
+import type { LogSources } from "./log-sources.js";
+import { recordsOf } from "./log-sources.js";
+import { listVisible } from "./logs/visible-logs.js";
+import type { PeerCalls } from "./peer-calls.js";
+import { namedProducer, relayedProducer } from "./records/producer.js";
+
+/** What a server knows about a call besides its request. The caller has the necessary right. */
+export interface Context {
+  /** The logs that the caller may use. */
+  readonly scope: LogScope;
+  /** Aborts when the caller has gone. For a call that waits, it also aborts when the node stops. */
+  readonly signal?: AbortSignal | undefined;
+  /** True if another node or a gateway has relayed the call. */
+  readonly isForwarded?: boolean;
+}
+
+/** The services that a gateway has too. */
+export interface SharedServices {
+  readonly logs: LogsService;
+  readonly cluster: ClusterService;
+}
+
+/** The services of a node. */
+export interface NodeServices extends LogSources {
+  readonly logs: LogsService & LogChanges;
+  readonly cursors: CursorsService;
+  readonly cluster: ClusterService & ClusterChanges;
+}
+
+/** For each operation, the function that runs it with these services. */
+export type Handlers<Services, Names extends Name = Name> = {
+  readonly [N in Names]: (services: Services, request: In<N>, context: Context) => Promise<Out<N>>;
+};
+
+/** Maximum number of logs in a page. */
+const logsLimit = 1000;
+
+/** The operations that a gateway runs itself. It passes all others on to a member. */
+export const sharedHandlers: Handlers<
+  SharedServices,
+  "findLog" | "listLogs" | "status" | "explain"
+> = {
+  findLog: async ({ logs }, { log }) => logs.find(log),
+  listLogs: async ({ logs }, { limit = 0, ...request }, { scope }) =>
+    listVisible(
+      logs,
+      { ...request, limit: limit > 0 ? Math.min(limit, logsLimit) : logsLimit },
+      scope,
+    ),
+  status: async ({ cluster }, { isLocal }) =>
+    isLocal === true ? cluster.localStatus() : cluster.status(),
+  explain: async ({ cluster }, { isLocal }) =>
+    isLocal === true ? cluster.localExplanation() : cluster.explain(),
+};
+
+const nothing = (): undefined => undefined;
+
+const handlers: Handlers<NodeServices> = {
+  ...sharedHandlers,
+  putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
+  deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
+  findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
+  listCursors: async ({ cursors }, { log, logId }) => cursors.list(log, logId),
+  changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),
+  async outcome(services, request, { scope, isForwarded: forwarded = false }) {
+    const records = recordsOf(services, request, scope);
+    const { id, sequence } = request.producer;
+    return records.outcome((forwarded ? relayedProducer : namedProducer)(id, sequence), {
+      forwarded,
+    });
+  },
+  addMember: async ({ cluster }, { rpcAddr }) =>
+    requireAdded(await cluster.change({ type: "add", rpcAddr })),
+  removeMember: async ({ cluster }, { id }) => cluster.change({ type: "remove", id }).then(nothing),
+  promoteMember: async ({ cluster }, { id }) =>
+    cluster.change({ type: "promote", id }).then(nothing),
+  demoteMember: async ({ cluster }, { id }) => cluster.change({ type: "demote", id }).then(nothing),
+  leave: async ({ cluster }, { id }) => cluster.change({ type: "leave", id }).then(nothing),
+  transferLeader: async ({ cluster }, { id }) =>
+    cluster.change({ type: "transfer", id }).then(nothing),
+};
+
+/** @throws ProglogError `permission-denied` if the request names a log that the caller may not use. */
+export function checkScope(request: In<Name>, scope: LogScope): void {
+  if ("log" in request && typeof request.log === "string") scope.check(request.log);
+}
+
+/** How a node reaches the leader. */
+export interface Relay {
+  /** The leader, if it is known and isn't this node. */
+  readonly otherLeader: () => LeaderHint | undefined;
+  readonly peers: Pick<PeerCalls, "call">;
+}
+
+/**
+ * Returns the `Call` of a node. Without a known leader, the service itself gets the call: it checks
+ * the request, and then says why there is no leader.
+ */
+export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay): Call<Context> {
+  return async (name, request, context) => {
+    const { scope, signal, isForwarded } = context;
+    checkScope(request, scope);
+    const leader = operations[name].at === "leader" ? otherLeader() : undefined;
+    if (leader === undefined) return handlers[name](services, request, context);
+    if (isForwarded === true) throw notLeaderError(leader);
+    return peers.call(leader.rpcAddr, name, request, { signal, isForwarded: true });
+  };
+}

@@ -1,0 +1,64 @@
+/** What a node does with each operation of the table before a service gets it. */
+import { describe, expect, test } from "vitest";
+
+import type { In, Name } from "../../../src/common/api/operations.js";
+import { operationNames, operations } from "../../../src/common/api/operations.js";
+import { LogScope } from "../../../src/security/log-scope.js";
+import { anybody, servicesOf } from "./calls.js";
+import { ClusterWorld, memberOf } from "./cluster-world.js";
+
+const request = { log: "orders" } as In<Name>;
+const atLeader = operationNames.filter((name) => operations[name].at === "leader");
+
+/** A follower of `b`, without logs or cursors. */
+function follower() {
+  const world = new ClusterWorld();
+  world.leaderId = "b";
+  const relayed: unknown[] = [];
+  const call = async (...all: unknown[]): Promise<never> =>
+    Promise.resolve(relayed.push(all) as never);
+  return {
+    world,
+    relayed,
+    ...servicesOf({ replica: world.replica, cluster: world.cluster, peers: { call } }, {}),
+  };
+}
+
+describe.each(atLeader)("%s", (name) => {
+  test("is relayed to the leader's newest address, with the caller's signal", async () => {
+    const { world, call, relayed } = follower();
+    world.heard.set("b", memberOf("b", { rpcAddr: "x:1" }));
+    const { signal } = new AbortController();
+    await call(name, request, { ...anybody, signal });
+    expect(relayed).toEqual([["x:1", name, request, { signal, isForwarded: true }]]);
+  });
+
+  test("isn't relayed a second time", async () => {
+    const { call, relayed } = follower();
+    await expect(call(name, request, { ...anybody, isForwarded: true })).rejects.toMatchObject({
+      code: "not-leader",
+      outcome: "not_applied",
+      fields: { leader: { id: "b" } },
+    });
+    expect(relayed).toEqual([]);
+  });
+});
+
+test.each(operationNames)(
+  "%s is refused if it names a log that the caller may not use",
+  async (name) => {
+    const { call, relayed } = follower();
+    const scope = new LogScope([{ shown: "The caller", logs: ["bills"] }]);
+    await expect(call(name, request, { scope })).rejects.toMatchObject({
+      code: "permission-denied",
+    });
+    expect(relayed).toEqual([]);
+  },
+);
+
+test("without a leader, a change of the members says so", async () => {
+  const { world, call } = follower();
+  world.leaderId = null;
+  const removed = call("removeMember", { id: "c" }, anybody);
+  await expect(removed).rejects.toMatchObject({ code: "no-leader", outcome: "not_applied" });
+});

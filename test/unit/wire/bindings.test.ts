@@ -1,0 +1,22 @@
+/** Cluster changes are still sent with the methods and messages of release 0.1.0. */
+import { expect, test } from "vitest";
+
+import type { In, Name } from "../../../src/common/api/operations.js";
+import type { Binding } from "../../../src/wire/bindings.js";
+import { bindings } from "../../../src/wire/bindings.js";
+
+const id = "n4";
+
+test.each<readonly [Name, In<Name>, string, string]>([
+  ["addMember", { rpcAddr: "n4:1" }, "AddMember", "\n\x04n4:1"],
+  ["removeMember", { id }, "RemoveMember", "\n\x02n4"],
+  ["promoteMember", { id }, "PromoteMember", "\n\x02n4"],
+  ["demoteMember", { id }, "DemoteMember", "\n\x02n4"],
+  ["leave", { id }, "Leave", "\n\x02n4"],
+  ["transferLeader", { id }, "TransferLeader", "\n\x02n4"],
+  ["transferLeader", { id: undefined }, "TransferLeader", ""],
+])("sends %s %o with %s", (operation, change, name, bytes) => {
+  const { path, encodeRequest } = bindings[operation] as Binding<unknown, unknown>;
+  expect(path).toBe(`/cluster.v1.ClusterService/${name}`);
+  expect(encodeRequest(change).toString("latin1")).toBe(bytes);
+});
