@@ -7,7 +7,7 @@
  * Invariant: if a method isn't an operation and isn't listed here, only nodes may call it.
  */
 import { ResponderBuilder, ServerInterceptingCall, ServerListenerBuilder } from "@grpc/grpc-js";
-import type { Metadata, ServerInterceptingCallInterface, ServerInterceptor } from "@grpc/grpc-js";
+import type { Metadata, ServerInterceptor } from "@grpc/grpc-js";
 
 import { operationNames, operations } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
@@ -16,6 +16,7 @@ import { everyLog, LogScope } from "../../security/log-scope.js";
 import { bindings } from "../../wire/bindings.js";
 import type { Port } from "../../wire/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
+import { boundMessages } from "./grpc-internals.js";
 
 const methodRights: Readonly<Record<string, Right>> = {
   "/log.v1.Log/Consume": "read",
@@ -38,7 +39,8 @@ const openServices = ["/grpc.health.v1.", "/grpc.reflection."];
 const openRequestBytesMax = 4096;
 /**
  * Maximum size of a request that needs only the right `read`. It contains a name, an offset or a
- * key of up to 64 KiB.
+ * key of up to 64 KiB. Under the limit for appends, such callers could use up the memory for
+ * unfinished messages, which all calls share (partial-messages.ts).
  */
 const readRequestBytesMax = 68 * 1024;
 
@@ -99,21 +101,4 @@ export function accessInterceptor(
     const responder = new ResponderBuilder().withStart((next) => next(listener)).build();
     return new ServerInterceptingCall(call, responder);
   };
-}
-
-/**
- * Lowers the message limit of a call.
- *
- * grpc-js has one limit for all methods, which must fit an append, and grpc-js buffers each message
- * until the message is complete. Without a lower limit, callers without a token or with only the
- * right `read` could use up the memory for unfinished messages, which all calls share
- * (partial-messages.ts). This function sets private fields of grpc-js. If a later version doesn't
- * have them, the general limit applies.
- */
-function boundMessages(call: ServerInterceptingCallInterface, bytesMax: number): void {
-  const decoder: unknown = Reflect.get(call, "decoder");
-  if (typeof decoder !== "object" || decoder === null) return;
-  Reflect.set(decoder, "maxReadMessageLength", bytesMax);
-  // This second field limits compressed messages, after they are decompressed.
-  Reflect.set(call, "maxReceiveMessageSize", bytesMax);
 }

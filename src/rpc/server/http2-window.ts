@@ -8,12 +8,12 @@
  * doesn't have this field, the windows stay small, and the reason is reported once.
  */
 import type { ServerHttp2Session } from "node:http2";
-import { Server as NetServer } from "node:net";
 
 import type { ChannelOptions, Server } from "@grpc/grpc-js";
 
 import { messageLimits, windowBytes } from "../../wire/held-channel.js";
 import type { ChannelLimits } from "../../wire/held-channel.js";
+import { addHttp2Options, listenersOf } from "./grpc-internals.js";
 
 /** Options for a node's gRPC server. */
 export function serverChannelOptions(limits: ChannelLimits = {}): ChannelOptions {
@@ -37,29 +37,16 @@ const resetsMax = { streamResetBurst: 100_000, streamResetRate: 10_000 };
  * 33 a second. Node.js 20 has no option for this limit. proglog's own clients stay below the
  * default limit (wire/connection-pool.ts).
  *
- * grpc-js has no option for the limit either, so this function sets a private field. It must be
- * called before `bindAsync`.
+ * Call it before `bindAsync`.
  */
 export function allowResets(server: Server): void {
-  const options: unknown = Reflect.get(server, "commonServerOptions");
-  if (typeof options === "object" && options !== null) Object.assign(options, resetsMax);
+  addHttp2Options(server, resetsMax);
 }
 
 function enlargeSession(session: ServerHttp2Session): void {
   if (session.destroyed || session.closed) return;
   session.setLocalWindowSize(windowBytes);
   session.settings({ initialWindowSize: windowBytes });
-}
-
-/**
- * The Node.js servers that accept a gRPC server's connections. grpc-js keeps these servers in a
- * private field. The result is empty until `bindAsync` has called back, or if a later version of
- * grpc-js doesn't have the field.
- */
-export function listenersOf(server: Server): NetServer[] {
-  const http2Servers: unknown = Reflect.get(server, "http2Servers");
-  const listeners: unknown[] = http2Servers instanceof Map ? [...http2Servers.keys()] : [];
-  return listeners.filter((listener) => listener instanceof NetServer);
 }
 
 /**

@@ -14,11 +14,7 @@ import type { ServerHttp2Stream } from "node:http2";
 
 import type { ServerInterceptingCall, ServerInterceptor } from "@grpc/grpc-js";
 
-/** The part of a grpc-js call that assembles messages. */
-interface Decoder {
-  /** Adds a part. Returns the messages that it completes, each with gRPC's 5-byte prefix. */
-  write(part: Buffer): Buffer[];
-}
+import { partsOf } from "./grpc-internals.js";
 
 /** The memory that a part uses in addition to its bytes. A client may send single bytes. */
 const partOverheadBytes = 256;
@@ -53,8 +49,7 @@ class PartialMessages {
 export function partialMessageInterceptor(bytesMax: number): ServerInterceptor {
   const partials = new PartialMessages(bytesMax);
   return (_, call) => {
-    const stream = Reflect.get(call, "stream") as ServerHttp2Stream | undefined;
-    const decoder = Reflect.get(call, "decoder") as Decoder | undefined;
+    const { stream, decoder } = partsOf(call);
     if (stream !== undefined && decoder !== undefined) {
       const write = decoder.write.bind(decoder);
       let bytes = 0;

@@ -25,13 +25,9 @@ import type { Address } from "../../wire/addresses.js";
 import { formatAddress } from "../../wire/addresses.js";
 import { CallGate } from "./call-gate.js";
 import { addClusterService } from "../cluster-service.js";
+import { listenersOf } from "./grpc-internals.js";
 import { Health } from "./health.js";
-import {
-  allowResets,
-  enlargeServerWindow,
-  listenersOf,
-  serverChannelOptions,
-} from "./http2-window.js";
+import { allowResets, enlargeServerWindow, serverChannelOptions } from "./http2-window.js";
 import { addLogService } from "../log/log-service.js";
 import type { LogSources } from "../../service/log-sources.js";
 import { addOperations } from "../operations.js";

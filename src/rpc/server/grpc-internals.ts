@@ -1,0 +1,43 @@
+/**
+ * Every use of a private field of grpc-js. Check this file when you upgrade grpc-js. If a later
+ * version lacks a field, the server still works, but without the tuning or the limit.
+ */
+import type { ServerHttp2Stream } from "node:http2";
+import { Server as NetServer } from "node:net";
+
+import type { Server, ServerInterceptingCallInterface as Call } from "@grpc/grpc-js";
+
+/** The part of a call that assembles messages. */
+interface Decoder {
+  /** Adds a part. Returns the messages that it completes, each with gRPC's 5-byte prefix. */
+  write(part: Buffer): Buffer[];
+}
+
+/** The HTTP/2 stream of a call, and its decoder. */
+export function partsOf(call: Call): {
+  readonly stream?: ServerHttp2Stream;
+  readonly decoder?: Decoder;
+} {
+  return call as object;
+}
+
+/** Lowers the message limit of one call. The second field limits decompressed messages. */
+export function boundMessages(call: Call, bytesMax: number): void {
+  const { decoder } = partsOf(call);
+  if (decoder === undefined) return;
+  Reflect.set(decoder, "maxReadMessageLength", bytesMax);
+  Reflect.set(call, "maxReceiveMessageSize", bytesMax);
+}
+
+/** Adds options for the HTTP/2 servers of Node.js. Call it before `bindAsync`. */
+export function addHttp2Options(server: Server, added: object): void {
+  const options: unknown = Reflect.get(server, "commonServerOptions");
+  if (typeof options === "object" && options !== null) Object.assign(options, added);
+}
+
+/** The Node.js servers that accept the connections. Empty until `bindAsync` has called back. */
+export function listenersOf(server: Server): NetServer[] {
+  const http2Servers: unknown = Reflect.get(server, "http2Servers");
+  const listeners: unknown[] = http2Servers instanceof Map ? [...http2Servers.keys()] : [];
+  return listeners.filter((listener) => listener instanceof NetServer);
+}
