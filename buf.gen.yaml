@@ -2,6 +2,16 @@ version: v2
 plugins:
   - local: [node, node_modules/ts-proto/protoc-gen-ts_proto]
     out: src/gen
+    # Of google/rpc/error_details.proto, errors use only ErrorInfo and RetryInfo.
+    exclude_types:
+      - google.rpc.BadRequest
+      - google.rpc.DebugInfo
+      - google.rpc.Help
+      - google.rpc.LocalizedMessage
+      - google.rpc.PreconditionFailure
+      - google.rpc.QuotaFailure
+      - google.rpc.RequestInfo
+      - google.rpc.ResourceInfo
     opt:
       - outputServices=grpc-js
       - esModuleInterop=true
