@@ -40,8 +40,8 @@ function changeOf(request: CursorRequest): NonNullable<ChangeCursorRequest["chan
       return { $case: "put", value: { offset: BigInt(request.offset), epoch, reset, from } };
     }
     case "claim": {
-      const { holder, epoch = 0, waitMs = 0 } = request;
-      return { $case: "claim", value: { holder, epoch, waitMs } };
+      const { holder, epoch = 0, waitMs = 0, leaseMs } = request;
+      return { $case: "claim", value: { holder, epoch, waitMs, leaseMs } };
     }
     case "release":
       return { $case: "release", value: { epoch: request.epoch } };
@@ -62,8 +62,8 @@ export function cursorChangeFromWire(wire: ChangeCursorRequest): CursorRequest {
       return { type: "put", ...meant, offset, epoch, reset, from };
     }
     case "claim": {
-      const { holder, epoch, waitMs } = change.value;
-      const claim = { holder, waitMs, epoch: epoch === 0 ? undefined : epoch };
+      const { holder, epoch, waitMs, leaseMs } = change.value;
+      const claim = { holder, waitMs, leaseMs, epoch: epoch === 0 ? undefined : epoch };
       return { type: "claim", ...meant, ...claim };
     }
     case "release":

@@ -126,10 +126,18 @@ export type CursorRequest = {
       readonly epoch?: number | undefined;
       /** How long to wait in line while somebody else holds the cursor. */
       readonly waitMs?: number | undefined;
+      /** How long the claim lasts without a renewal (`claimLeaseMs`). */
+      readonly leaseMs?: number | undefined;
     }
   | { readonly type: "release"; readonly epoch: number }
   | { readonly type: "delete" }
 );
+
+/**
+ * The range of a claim's lease. The greatest value is the default. A new leader doesn't know the
+ * leases, so it gives each holder that long.
+ */
+export const claimLeaseMs = { minimum: 1000, maximum: 30_000 } as const;
 
 /** Moves a cursor together with an append. */
 export interface CursorMove {

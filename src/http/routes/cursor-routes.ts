@@ -2,6 +2,7 @@
  * /logs/{name}/cursors: cursors, and claims on them. A cursor is a named place in a log. Readers
  * move it forward.
  */
+import { claimLeaseMs } from "../../common/api/log-description.js";
 import type { ErrorCode } from "../../common/errors.js";
 import {
   cursorId,
@@ -115,10 +116,11 @@ const claim = jsonRoute({
   path: "/logs/{name}/cursors/{cursor}/claim",
   operation: "changeCursor",
   operationId: "claimCursor",
-  summary: "Claim a cursor for 30 seconds, so that nobody else can move it",
+  summary: "Claim a cursor, so that nobody else can move it",
   description:
     "A request with the epoch of a claim renews that claim. A request without an epoch makes a " +
-    "new claim, and waits up to waitMs while somebody else holds the cursor.",
+    "new claim, and waits up to waitMs while somebody else holds the cursor. The claim lasts " +
+    "for leaseMs, or for 30 seconds.",
   body: {
     required: ["holder"],
     properties: {
@@ -127,6 +129,7 @@ const claim = jsonRoute({
       holder: text,
       epoch: epochSchema,
       waitMs: waitSchema,
+      leaseMs: { type: "integer", ...claimLeaseMs },
     },
   },
   responses: cursorAnswer,

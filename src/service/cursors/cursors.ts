@@ -6,6 +6,7 @@
  * holder, but only in memory. To end a claim, the leader appends an entry. A new leader restarts
  * the timeout of each claim, so a change of leader alone never ends a claim.
  */
+import { claimLeaseMs } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -19,8 +20,8 @@ import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { waitForCall } from "../waiting.js";
 
-/** How long a claim lasts without a renewal. */
-export const claimMs = 30_000;
+/** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
+export const claimMs = claimLeaseMs.maximum;
 const cursorCountMax = 10_000;
 /** How often a leader looks for holders that have fallen silent. */
 const lookMs = 1000;
@@ -40,10 +41,10 @@ export interface CursorsParts {
 export class Cursors implements CursorsService {
   readonly #parts: CursorsParts;
   /**
-   * By the number of a cursor: when its holder was last heard from, and the epoch of the claim.
-   * Only the leader fills this map.
+   * By the number of a cursor: when its claim ends, and the epoch of the claim. Only the leader
+   * fills this map.
    */
-  readonly #heard = new Map<number, { readonly epoch: number; readonly ms: number }>();
+  readonly #heard = new Map<number, { readonly epoch: number; readonly endMs: number }>();
   /** By the number of a cursor: the callers that wait to claim it. The first one is next. */
   readonly #lines = new Map<number, object[]>();
   /** Creations that are proposed but not answered, by log and name. */
@@ -104,10 +105,7 @@ export class Cursors implements CursorsService {
 
   async change(request: CursorRequest, signal?: AbortSignal): Promise<CursorDescription> {
     const { replica, logs } = this.#parts;
-    if (request.type === "claim" && !holderPattern.test(request.holder)) {
-      const detail = "The holder must be a string of 1 to 200 characters without line breaks.";
-      throw new ProglogError("invalid-request", detail);
-    }
+    if (request.type === "claim") checkClaim(request);
     if (!replica.isLeader) throw noLeaderError(replica);
     await logs.catchUp();
     await replica.formats.raise();
@@ -134,7 +132,7 @@ export class Cursors implements CursorsService {
           signal?.throwIfAborted();
           return held;
         }
-        return this.#renew(cursor, request.epoch);
+        return this.#renew(cursor, request.epoch, request.leaseMs);
     }
   }
 
@@ -160,13 +158,13 @@ export class Cursors implements CursorsService {
    * A renewal has no entry. If a replaced leader granted it, the holder would go on while the new
    * leader gives the cursor to somebody else.
    */
-  async #renew(cursor: number, epoch: number): Promise<CursorRow> {
+  async #renew(cursor: number, epoch: number, leaseMs: number | undefined): Promise<CursorRow> {
     const { replica, logs } = this.#parts;
     await logs.confirmLead();
     const row = replica.cursors.row(cursor);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
     if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
-    this.#noteHeard(row);
+    this.#noteHeard(row, leaseMs);
     return row;
   }
 
@@ -212,7 +210,7 @@ export class Cursors implements CursorsService {
   /** Claims a cursor as soon as nobody else holds it, in the order of the calls. */
   async #claim(
     cursor: number,
-    { holder, waitMs = 0 }: CursorRequest & { readonly type: "claim" },
+    { holder, waitMs = 0, leaseMs }: CursorRequest & { readonly type: "claim" },
     signal: AbortSignal | undefined,
   ): Promise<CursorRow> {
     const { replica, clock } = this.#parts;
@@ -229,7 +227,7 @@ export class Cursors implements CursorsService {
           const claimed = await this.#tryApply({ type: "claim", cursor, holder, epoch: row.epoch });
           if (claimed.fault === undefined) {
             const held = present(claimed.row, "a claimed cursor exists");
-            this.#noteHeard(held);
+            this.#noteHeard(held, leaseMs);
             return held;
           }
           continue;
@@ -280,8 +278,8 @@ export class Cursors implements CursorsService {
     return this.#parts.replica.change("cursors", change);
   }
 
-  #noteHeard({ cursor, epoch }: CursorRow): void {
-    this.#heard.set(cursor, { epoch, ms: this.#parts.clock.now() });
+  #noteHeard({ cursor, epoch }: CursorRow, leaseMs = this.#parts.claimMs ?? claimMs): void {
+    this.#heard.set(cursor, { epoch, endMs: this.#parts.clock.now() + leaseMs });
     this.#watch();
   }
 
@@ -294,8 +292,12 @@ export class Cursors implements CursorsService {
       return;
     }
     this.#leadsSinceMs ??= clock.now();
-    if (this.#timer !== undefined || this.#held().length === 0) return;
-    this.#timer = clock.setTimer(lookMs, () => {
+    if (this.#timer !== undefined) return;
+    const leftMs = this.#held().map((row) => this.#leftMs(row) + 1);
+    if (leftMs.length === 0) return;
+    // No lease is shorter than `lookMs`, so a later claim can't end before the next look.
+    const nextMs = Math.min(lookMs, ...leftMs.filter((ms) => ms >= 1));
+    this.#timer = clock.setTimer(nextMs, () => {
       this.#timer = undefined;
       this.#releaseSilent();
       this.#watch();
@@ -324,12 +326,29 @@ export class Cursors implements CursorsService {
   }
 
   /** True if the holder has lost its claim, even if the entry that says so isn't applied yet. */
-  #isSilent({ cursor, epoch }: CursorRow): boolean {
+  #isSilent(row: CursorRow): boolean {
+    return this.#leftMs(row) < 0;
+  }
+
+  #leftMs({ cursor, epoch }: CursorRow): number {
     const nowMs = this.#parts.clock.now();
     const heard = this.#heard.get(cursor);
-    const heardMs = heard?.epoch === epoch ? heard.ms : (this.#leadsSinceMs ?? nowMs);
-    return nowMs - heardMs > (this.#parts.claimMs ?? claimMs);
+    if (heard?.epoch === epoch) return heard.endMs - nowMs;
+    return (this.#leadsSinceMs ?? nowMs) + (this.#parts.claimMs ?? claimMs) - nowMs;
   }
+}
+
+function checkClaim({
+  holder,
+  leaseMs = claimMs,
+}: CursorRequest & { readonly type: "claim" }): void {
+  if (!holderPattern.test(holder)) {
+    const detail = "The holder must be a string of 1 to 200 characters without line breaks.";
+    throw new ProglogError("invalid-request", detail);
+  }
+  const { minimum, maximum } = claimLeaseMs;
+  if (leaseMs >= minimum && leaseMs <= maximum) return;
+  throw new ProglogError("invalid-request", `leaseMs must be from ${minimum} to ${maximum}.`);
 }
 
 function isHeldWith(epoch: number, row: CursorRow): boolean {

@@ -46,8 +46,8 @@ test.each<[string, string, object | undefined, CursorRequest]>([
   [
     "POST",
     "/claim",
-    { id: 3, holder: "me", epoch: 2, waitMs: 500 },
-    { ...till, type: "claim", id: 3, holder: "me", epoch: 2, waitMs: 500 },
+    { id: 3, holder: "me", epoch: 2, waitMs: 500, leaseMs: 2000 },
+    { ...till, type: "claim", id: 3, holder: "me", epoch: 2, waitMs: 500, leaseMs: 2000 },
   ],
   ["DELETE", "/claim?epoch=2", undefined, { ...till, type: "release", epoch: 2 }],
   ["DELETE", "/claim?epoch=2&id=3", undefined, { ...till, type: "release", id: 3, epoch: 2 }],
@@ -75,6 +75,7 @@ test.each([
   ["POST", "/claim", { holder: "me", id: "3" }, "id"],
   ["POST", "/claim", { holder: "me", epoch: 0 }, "epoch"],
   ["POST", "/claim", { holder: "me", waitMs: 300_001 }, "waitMs"],
+  ["POST", "/claim", { holder: "me", leaseMs: 999 }, "leaseMs"],
   ["POST", "/claim", { holder: "me", offset: 1 }, "offset"],
   ["POST", "/claim?id=3", { holder: "me" }, "id"],
   ["DELETE", "/claim", undefined, "epoch"],

@@ -188,6 +188,28 @@ test("one holder at a time moves a cursor; others wait in line", async () => {
   expect(order).toEqual(["two", "three"]);
 });
 
+test("a claim lasts for its lease, and the next in line gets the cursor when that is over", async () => {
+  const [node] = await cluster(1);
+  if (node === undefined) throw new Error("there is a node");
+  const { cursors, clock } = node;
+  await cursors.change({ ...billing, type: "put", offset: 0 });
+  const claim = { ...billing, type: "claim", holder: "one", leaseMs: 1500 } as const;
+  for (const leaseMs of [999, 30_001]) {
+    await expect(cursors.change({ ...claim, leaseMs })).rejects.toMatchObject({
+      code: "invalid-request",
+    });
+  }
+  const { epoch } = await cursors.change(claim);
+  const next = cursors.change({ ...claim, holder: "two", waitMs: claimMs });
+  await settled();
+  clock.advance(1500);
+  await cursors.change({ ...claim, epoch });
+  for (const ms of [500, 500, 500]) clock.advance(ms);
+  expect(await cursors.find("default", "billing")).toMatchObject({ holder: "one" });
+  clock.advance(1);
+  expect(await next).toMatchObject({ holder: "two" });
+});
+
 test("a holder that was silent for too long can't commit or append any more", async () => {
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");

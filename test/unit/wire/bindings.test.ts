@@ -1,4 +1,4 @@
-/** Cluster changes are still sent with the methods and messages of release 0.1.0. */
+/** How operations travel. Changes of members use the methods and messages of release 0.1.0. */
 import { expect, test } from "vitest";
 
 import type { In, Name } from "../../../src/common/api/operations.js";
@@ -19,4 +19,17 @@ test.each<readonly [Name, In<Name>, string, string]>([
   const { path, encodeRequest } = bindings[operation] as Binding<unknown, unknown>;
   expect(path).toBe(`/cluster.v1.ClusterService/${name}`);
   expect(encodeRequest(change).toString("latin1")).toBe(bytes);
+});
+
+test("a claim keeps its wait and its lease", () => {
+  const claim = {
+    type: "claim",
+    log: "a",
+    name: "b",
+    holder: "c",
+    waitMs: 5,
+    leaseMs: 2000,
+  } as const;
+  const { encodeRequest, decodeRequest } = bindings.changeCursor;
+  expect(decodeRequest(encodeRequest(claim))(false)).toEqual(claim);
 });

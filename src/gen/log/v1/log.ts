@@ -146,13 +146,15 @@ export interface PutCursor {
   from?: bigint | undefined;
 }
 
-/** Claims a cursor for 30 seconds. */
+/** Claims a cursor, or renews a claim. */
 export interface ClaimCursor {
   holder: string;
   /** Renews the claim with this epoch. 0 makes a new claim. */
   epoch: number;
   /** How long to wait in line while somebody else holds the cursor. */
   waitMs: number;
+  /** How long the claim lasts without a renewal: 1000 to 30000, which is the default. */
+  leaseMs?: number | undefined;
 }
 
 export interface ReleaseCursor {
@@ -1189,7 +1191,7 @@ export const PutCursor: MessageFns<PutCursor> = {
 };
 
 function createBaseClaimCursor(): ClaimCursor {
-  return { holder: "", epoch: 0, waitMs: 0 };
+  return { holder: "", epoch: 0, waitMs: 0, leaseMs: undefined };
 }
 
 export const ClaimCursor: MessageFns<ClaimCursor> = {
@@ -1202,6 +1204,9 @@ export const ClaimCursor: MessageFns<ClaimCursor> = {
     }
     if (message.waitMs !== 0) {
       writer.uint32(24).uint32(message.waitMs);
+    }
+    if (message.leaseMs !== undefined) {
+      writer.uint32(32).uint32(message.leaseMs);
     }
     return writer;
   },
@@ -1241,6 +1246,14 @@ export const ClaimCursor: MessageFns<ClaimCursor> = {
             }
 
             message.waitMs = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.leaseMs = reader.uint32();
             continue;
           }
         }
