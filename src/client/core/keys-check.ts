@@ -66,7 +66,7 @@ async function keepsKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> 
 
 async function saysKeys(node: NodeCalls, limits: CallLimits): Promise<boolean> {
   try {
-    return (await node.findLog("default", limits)).keys === true;
+    return (await node.call("findLog", { log: "default" }, limits)).keys === true;
   } catch (error) {
     // Release 0.1.0 doesn't have this call.
     if (hasCode(error, "not-found")) return false;

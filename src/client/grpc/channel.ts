@@ -3,34 +3,19 @@
  *
  * There is one channel for each address. A channel connects on its first call.
  */
-import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
 import { ProglogError } from "../../common/errors.js";
-import type {
-  CursorDescription,
-  CursorRequest,
-  LogDescription,
-  LogSettings,
-} from "../../common/api/log-description.js";
 import type { Call } from "../../common/api/operations.js";
 import type { LogRecord } from "../../common/record.js";
-import { ClusterServiceService as clusterMethods } from "../../gen/cluster/v1/cluster.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
-import { changeMethod } from "../../wire/cluster-change.js";
-import { cursorChangeToWire, cursorFromWire } from "../../wire/cursors.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
-import { logFromWire, settingsToWire } from "../../wire/logs.js";
 import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
 import { recordFromWire, wireConsistency } from "../../wire/records.js";
-import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
-import { parseExplanation, parseStatus } from "../../common/api/cluster-status.js";
 import type {
   BatchesRequest,
   CallLimits,
   ClientChannels,
   ConsumeBatchesCall,
-  CursorLimits,
-  ListLogsRequest,
   NodeCalls,
   ProduceBatchCall,
   ReadRequest,
@@ -109,70 +94,6 @@ class NodeChannel implements NodeCalls {
   }
 
   readonly call: Call = async (...asked) => this.#connection.call(...asked);
-
-  async findLog(name: string, limits: CallLimits): Promise<LogDescription> {
-    const terms = { ...limits, kind: "read" } as const;
-    return logFromWire((await this.#connection.ask(logMethods.getLog, { name }, terms)).log);
-  }
-
-  async listLogs(
-    request: ListLogsRequest,
-    limits: CallLimits,
-  ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }> {
-    const terms = { ...limits, kind: "read" } as const;
-    const page = { ...request, limit: 0 };
-    const { logs, hasMore } = await this.#connection.ask(logMethods.listLogs, page, terms);
-    return { logs: logs.map(logFromWire), hasMore };
-  }
-
-  async putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription> {
-    const request = { name, ...settingsToWire(settings) };
-    const terms = { ...limits, kind: "write" } as const;
-    return logFromWire((await this.#connection.ask(logMethods.putLog, request, terms)).log);
-  }
-
-  async deleteLog(name: string, id: number, limits: CallLimits): Promise<void> {
-    const terms = { ...limits, kind: "write" } as const;
-    await this.#connection.ask(logMethods.deleteLog, { name, id }, terms);
-  }
-
-  async findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription> {
-    const terms = { ...limits, kind: "read" } as const;
-    const request = { log, name, logId: limits.logId };
-    const { cursor } = await this.#connection.ask(logMethods.getCursor, request, terms);
-    return cursorFromWire(cursor);
-  }
-
-  async listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]> {
-    const terms = { ...limits, kind: "read" } as const;
-    const request = { log, logId: limits.logId };
-    const { cursors } = await this.#connection.ask(logMethods.listCursors, request, terms);
-    return cursors.map(cursorFromWire);
-  }
-
-  async changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription> {
-    const terms = { ...limits, kind: "write" } as const;
-    const message = cursorChangeToWire(request);
-    const { cursor } = await this.#connection.ask(logMethods.changeCursor, message, terms);
-    return cursorFromWire(cursor);
-  }
-
-  async clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus> {
-    const terms = { ...limits, kind: "read" } as const;
-    const { json } = await this.#connection.ask(clusterMethods.getStatus, {}, terms);
-    return parseStatus(json);
-  }
-
-  async explain(limits: CallLimits): Promise<Explanation> {
-    const terms = { ...limits, kind: "read" } as const;
-    const { json } = await this.#connection.ask(clusterMethods.explain, {}, terms);
-    return parseExplanation(json);
-  }
-
-  async change(change: ClusterChange, limits: CallLimits): Promise<ChangeAnswer> {
-    const terms = { ...limits, kind: "write" } as const;
-    return (await this.#connection.ask(changeMethod(change), change, terms)).member;
-  }
 
   async drop(): Promise<void> {
     await Promise.all([this.#connection.drop(), this.#readers.drop()]);

@@ -5,18 +5,10 @@
  * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
  * ends: with an answer, with an error, by its timeout or by its signal.
  */
-import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
-import type {
-  CursorDescription,
-  CursorRequest,
-  LogDescription,
-  LogSettings,
-} from "../../common/api/log-description.js";
 import type { Call } from "../../common/api/operations.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
-import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
 import type { Consistency } from "../core/read-options.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
@@ -25,12 +17,6 @@ export interface CallLimits {
   readonly signal?: AbortSignal | undefined;
   /** The trace that the call belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
-}
-
-/** The limits of a question about cursors. */
-export interface CursorLimits extends CallLimits {
-  /** The log's id. If another log has the name now, the call fails with `unknown-log`. */
-  readonly logId?: number | undefined;
 }
 
 /** A stream. `status` is its last event, except for data that is still buffered. */
@@ -89,12 +75,6 @@ export interface BatchesRequest extends WhichLog {
 /** Which record to read from a node. */
 export type ReadRequest = Omit<BatchesRequest, "follow" | "match" | "traceparent">;
 
-/** Which logs to list: those whose names start with `prefix` and come after `after`. */
-export interface ListLogsRequest {
-  readonly prefix: string;
-  readonly after: string;
-}
-
 /** The calls to one node that append and read records. */
 export interface RecordCalls {
   readonly address: string;
@@ -110,30 +90,6 @@ export interface RecordCalls {
  */
 export interface NodeCalls extends RecordCalls {
   readonly call: Call;
-  /**
-   * Describes the log with this name, as the node knows it. A node that doesn't know the log asks
-   * the leader.
-   */
-  findLog(name: string, limits: CallLimits): Promise<LogDescription>;
-  /** Returns one page of the logs that the node knows, sorted by name. */
-  listLogs(
-    request: ListLogsRequest,
-    limits: CallLimits,
-  ): Promise<{ readonly logs: readonly LogDescription[]; readonly hasMore: boolean }>;
-  /** Creates a log, or changes its settings. */
-  putLog(name: string, settings: LogSettings, limits: CallLimits): Promise<LogDescription>;
-  /** @param id If another log has the name now, the call fails with `unknown-log`. */
-  deleteLog(name: string, id: number, limits: CallLimits): Promise<void>;
-  /** Describes a cursor of the log with this name, as the leader knows it. */
-  findCursor(log: string, name: string, limits: CursorLimits): Promise<CursorDescription>;
-  listCursors(log: string, limits: CursorLimits): Promise<readonly CursorDescription[]>;
-  /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
-  changeCursor(request: CursorRequest, limits: CallLimits): Promise<CursorDescription>;
-  /** @param limits With `isLocal`, the node answers from its own state, without the leader. */
-  clusterStatus(limits: CallLimits & { readonly isLocal?: boolean }): Promise<ClusterStatus>;
-  /** Returns what is wrong in the cluster. To find out, the node asks the other members. */
-  explain(limits: CallLimits): Promise<Explanation>;
-  change(change: ClusterChange, limits: CallLimits): Promise<ChangeAnswer>;
 }
 
 /** The connections to all nodes. */
