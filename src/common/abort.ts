@@ -1,4 +1,7 @@
-/** Waits that end when a signal aborts. */
+/**
+ * Waits that end when a signal aborts. The work that is waited for goes on, unless it has the
+ * signal too.
+ */
 
 /** Waits for a promise, or rejects with the signal's reason if the signal aborts first. */
 export async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {

@@ -1,5 +1,6 @@
 /**
- * Serves `cluster.v1.ClusterService` over gRPC, apart from the operations (operations.ts): the forming of clusters, joins and backups.
+ * Serves `cluster.v1.ClusterService` over gRPC, apart from the operations (operations.ts): the
+ * forming of clusters, joins and backups.
  *
  * Addresses are checked here, before anything connects to them. As proto3 has no null, an empty
  * string in a message stands for a missing value.

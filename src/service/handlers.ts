@@ -100,7 +100,9 @@ const handlers: Handlers<NodeServices> = {
     cluster.change({ type: "transfer", id }).then(nothing),
 };
 
-/** @throws ProglogError `permission-denied` if the request names a log that the caller may not use. */
+/**
+ * @throws ProglogError `permission-denied` if the request names a log that the caller may not use.
+ */
 export function checkScope(request: In<Name>, scope: LogScope): void {
   if ("log" in request && typeof request.log === "string") scope.check(request.log);
 }

@@ -3,7 +3,8 @@
  * what the production client uses.
  *
  * A call goes straight to the services behind the node's gRPC server, so a program gets the same
- * error codes and outcomes. Reads of records skip the gRPC conversions, but appends don't (appends.ts).
+ * error codes and outcomes. Reads of records skip the gRPC conversions, but appends don't
+ * (appends.ts).
  */
 import type { Call, Limits, Operation } from "../../common/api/operations.js";
 import { operations } from "../../common/api/operations.js";
