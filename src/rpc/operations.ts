@@ -1,4 +1,7 @@
-/** Serves the operations (common/api/operations.ts) over gRPC, each at the path of its binding. */
+/**
+ * Serves the operations (common/api/operations.ts) over gRPC, each at the path of its binding. The
+ * caller's right is checked before (server/access-check.ts).
+ */
 import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
 
 import type { Call, In, Name } from "../common/api/operations.js";
@@ -8,6 +11,7 @@ import { bindings } from "../wire/bindings.js";
 import type { CallContext, CallGate } from "./server/call-gate.js";
 import { tolerant } from "./server/call-gate.js";
 
+const operationPaths = new Set(operationNames.map((name) => bindings[name].path));
 const same = (wire: Buffer): Buffer => wire;
 
 /** Adds all operations to a server. */
@@ -37,12 +41,12 @@ export function addOperations(server: Server, gate: CallGate, call: Call<Context
   for (const name of operationNames) add(name);
 }
 
-/** Adds only those methods of a service that have a handler here. The others may be operations. */
+/** Adds those methods of a service that aren't operations. */
 export function addMethods(
   server: Server,
   definition: ServiceDefinition,
   handlers: UntypedServiceImplementation,
 ): void {
-  const methods = Object.entries(definition).filter(([name]) => name in handlers);
+  const methods = Object.entries(definition).filter(([, { path }]) => !operationPaths.has(path));
   server.addService(Object.fromEntries(methods), handlers);
 }

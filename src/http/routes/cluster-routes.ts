@@ -1,4 +1,7 @@
-/** /cluster and below: who is in the cluster, and changes to it. */
+/**
+ * /cluster and below: who is in the cluster, and changes to it. Any node or gateway takes a change,
+ * and passes it on to the leader.
+ */
 import type { AddedMember } from "../../common/api/cluster-change.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
