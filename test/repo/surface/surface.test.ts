@@ -1,0 +1,46 @@
+/**
+ * What programs are written against: the exports of the entry points, and /openapi.json. After a
+ * change that keeps old programs working, run this file with `--update`.
+ */
+import { beforeAll, expect, test } from "vitest";
+
+import { openApi } from "../../../src/http/routes/routes.js";
+import { exportsReader } from "./exports.js";
+
+const entries = {
+  proglog: "src/index.ts",
+  http: "src/client/http.ts",
+  testing: "src/testing/index.ts",
+};
+let exportsOf: (entry: string) => string;
+
+beforeAll(() => {
+  exportsOf = exportsReader(Object.values(entries));
+}, 120_000);
+
+test.each(Object.entries(entries))(
+  "%s exports what it did",
+  { timeout: 120_000 },
+  async (name, entry) => {
+    const values = Object.keys((await import(`../../../${entry}`)) as object).sort();
+    const listed = `Values: ${values.join(", ")}\n\n${exportsOf(entry)}`;
+    await expect(listed).toMatchFileSnapshot(`${name}.txt`);
+  },
+);
+
+test("/openapi.json says what it did", async () => {
+  const { paths, components, ...rest } = openApi;
+  const { schemas, ...others } = components;
+  // One line for each part, so that a difference names the route or the schema.
+  const parts = [
+    ["document", { ...rest, components: others }],
+    ...Object.entries(paths).flatMap(([path, methods]) =>
+      Object.entries(methods).map(
+        ([method, operation]) => [`${method} ${path}`, operation] as const,
+      ),
+    ),
+    ...Object.entries(schemas),
+  ] as const;
+  const lines = parts.map(([name, part]) => `${name} ${JSON.stringify(part)}\n`);
+  await expect(lines.join("")).toMatchFileSnapshot("openapi.txt");
+});
