@@ -125,7 +125,7 @@ export class ClusterWorld {
     this.#clock = clock ?? this.clock;
     const replica = {
       lag: this.lag,
-      commitLog: log ?? { startOffset: 3, endOffset: 8 },
+      logs: { at: () => log ?? { startOffset: 3, endOffset: 8 } },
       timestampsAheadMs: 0,
       addresses: {
         current: (member: Member) => this.heard.get(member.id) ?? member,
@@ -142,7 +142,7 @@ export class ClusterWorld {
       isLeader: { get: () => this.leaderId === this.self.id },
       isDiskLow: { get: () => this.isDiskLow },
       appliedIndex: { get: () => this.appliedIndex },
-      format: { get: () => this.format },
+      formats: { get: () => ({ needed: this.format }) },
       hasAppliedInTerm: { value: true },
     });
     this.replica = replica as unknown as Replica;
