@@ -13,6 +13,17 @@ import type { Clock } from "./clock.js";
 /** Maximum work in one turn, in units of about 10 µs. */
 const workPerTurnMax = 1000;
 
+/** Long work in short steps. Before a step, it yields how much work the step is. */
+export type Steps<Result> = Generator<number, Result, void>;
+
+/** Takes all steps at once. */
+export function finish<Result>(steps: Steps<Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
 interface Waiting {
   readonly work: number;
   readonly go: () => void;
@@ -40,6 +51,17 @@ export class Turns {
     return new Promise<void>((go) => {
       this.#waiting.push({ work, go });
     });
+  }
+
+  /** Takes each step when there is time for it. */
+  async run<Result>(steps: Steps<Result>, signal?: AbortSignal): Promise<Result> {
+    for (;;) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+      const turn = this.take(step.value);
+      if (turn !== undefined) await turn;
+      signal?.throwIfAborted();
+    }
   }
 
   /** Like `take`, for a caller that can't wait. @returns False if this turn has no time left. */

@@ -38,7 +38,10 @@ export interface RecordContent<Value extends Uint8Array = Buffer> {
 }
 
 /** A record to encode. Its value needn't be a `Buffer`, which takes time to make. */
-export type NewContent = RecordContent<Uint8Array>;
+export interface NewContent extends Omit<RecordContent<Uint8Array>, "headers"> {
+  /** For thousands of headers, a Map is much quicker. */
+  readonly headers?: Readonly<Record<string, string>> | ReadonlyMap<string, string>;
+}
 
 /** A record with its place in the log. */
 export interface LogRecord extends RecordContent {
@@ -63,12 +66,25 @@ export function recordBytes(record: NewContent): number {
   if (record.key !== undefined) bytes += 2 + Buffer.byteLength(record.key);
   if (record.headers !== undefined) {
     bytes += 2;
-    // `Object.entries` takes several times as long for many headers.
-    for (const name of Object.keys(record.headers)) {
-      bytes += 4 + Buffer.byteLength(name) + Buffer.byteLength(record.headers[name] ?? "");
-    }
+    eachHeader(record.headers, (value, name) => {
+      bytes += 4 + Buffer.byteLength(name) + Buffer.byteLength(value);
+    });
   }
   return bytes;
+}
+
+/** Calls `visit` for each header, in order. */
+export function eachHeader(
+  headers: NonNullable<NewContent["headers"]>,
+  visit: (value: string, name: string) => void,
+): void {
+  if (isMap(headers)) headers.forEach(visit);
+  // `Object.entries` takes several times as long for many headers.
+  else for (const name of Object.keys(headers)) visit(headers[name] ?? "", name);
+}
+
+function isMap(headers: object): headers is ReadonlyMap<string, string> {
+  return headers instanceof Map;
 }
 
 /**
@@ -86,19 +102,48 @@ export function writeRecord(record: NewContent, target: Buffer, position: number
   }
   if (record.headers !== undefined) {
     attributes |= hasHeaders;
-    const names = Object.keys(record.headers);
-    if (names.length > u16Max) throw overLimit("number of headers", "");
-    at = target.writeUInt16BE(names.length, at);
-    for (const name of names) {
-      at = writeText(name, "header's name", target, at);
-      at = writeText(record.headers[name] ?? "", "header's value", target, at);
-    }
+    at = writeHeaders(record.headers, target, at);
   }
   target.set(record.value, at);
   at += record.value.length;
   target.writeUInt32BE(at - position - 4, position);
   target[position + 4] = attributes;
   return at;
+}
+
+function writeHeaders(
+  headers: NonNullable<NewContent["headers"]>,
+  target: Buffer,
+  position: number,
+): number {
+  let [count, at] = [0, position + 2];
+  eachHeader(headers, (value, name) => {
+    count += 1;
+    if (count > u16Max) throw overLimit("number of headers", "");
+    at = writeText(value, "header's value", target, writeText(name, "header's name", target, at));
+  });
+  target.writeUInt16BE(count, position);
+  return at;
+}
+
+/**
+ * Encodes records that all have the same key and headers.
+ *
+ * @param shared An encoded record with these, and with an empty value.
+ */
+export function encodeAlike(shared: Buffer, contents: readonly NewContent[]): Buffer {
+  let bytes = 0;
+  for (const { value } of contents) bytes += shared.length + value.length;
+  const target = Buffer.allocUnsafe(bytes);
+  let at = 0;
+  for (const { value, json } of contents) {
+    target.set(shared, at);
+    target.set(value, at + shared.length);
+    target.writeUInt32BE(shared.length + value.length - 4, at);
+    if (json === true) target[at + 4] = (shared[4] ?? 0) | isJson;
+    at += shared.length + value.length;
+  }
+  return target;
 }
 
 /** Encodes records one after the other. */
@@ -247,6 +292,31 @@ export function* slicesOf(batch: RecordBatch, countMax: number): Generator<Recor
   yield rest;
 }
 
+/** The cost of a header, in the units of `Turns`. */
+const headerWork = 1 / 4;
+const fewHeaders = 16;
+/** The sizes of decoded headers that are more than a few. Counting them again would take long. */
+const headerCounts = new WeakMap<object, number>();
+
+/** How much work it is to decode and convert a well-formed batch, in the units of `Turns`. */
+export function batchWork({ count, records }: Pick<RecordBatch, "count" | "records">): number {
+  let headerCount = 0;
+  for (let at = 0; at < records.length; at = nextRecordPosition(records, at)) {
+    const attributes = records[at + 4] ?? 0;
+    if ((attributes & hasHeaders) === 0) continue;
+    const start = at + recordHeaderBytes;
+    const keyBytes = (attributes & hasKey) === 0 ? 0 : 2 + records.readUInt16BE(start);
+    headerCount += records.readUInt16BE(start + keyBytes);
+  }
+  return count + records.length / 1024 + headerCount * headerWork;
+}
+
+/** Like `batchWork`, for a decoded record. */
+export function recordWork({ value, key = "", headers }: RecordContent): number {
+  const headerCount = headers === undefined ? 0 : (headerCounts.get(headers) ?? fewHeaders / 2);
+  return 1 + (value.length + key.length) / 1024 + headerCount * headerWork;
+}
+
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
@@ -305,6 +375,7 @@ function decodeTexts(record: Mutable<RecordContent>, records: Buffer, position: 
       headers[name] = readText();
     }
     record.headers = headers;
+    if (count > fewHeaders) headerCounts.set(headers, count);
   }
   if ((attributes & isJson) !== 0) record.json = true;
   return at;

@@ -21,7 +21,7 @@ import { sleep } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
-import { decodeBatch } from "../common/record.js";
+import { Turns } from "../common/read-budget.js";
 import type { ProducerSequence } from "../machine/producers.js";
 import type {
   AppendAnswer,
@@ -273,12 +273,13 @@ export class GatewayLog implements LogService {
 
   async list(request: ListRequest): Promise<ListPage> {
     const page = new PageFill(request);
+    const turns = new Turns(this.#parts.clock);
     const reader = this.#reader({ ...request, follow: false });
     try {
       await this.#checkKeys(request);
       for await (const batch of reader.batches()) {
         this.#bounds.noteEnd(batch.offset + batch.count);
-        for (const record of decodeBatch(batch)) if (!page.add(record)) break;
+        await turns.run(page.add([batch]));
         if (page.isFull) break;
       }
       if (reader.next > this.#bounds.endOffset) await this.#learnEnd(reader.next, request);

@@ -65,6 +65,8 @@ export function createHost(
     isClosing,
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
     turns: new Turns(services.clock),
+    /** The same for appends with large bodies, so that readers don't delay them. */
+    appendTurns: new Turns(services.clock),
     /** Bytes of large answers that wait for their readers. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */

@@ -290,7 +290,7 @@ export class Exchange {
   }
 
   /** Answers with JSON text. */
-  sendJson(status: number, text: string, headers: OutgoingHttpHeaders = {}): void {
+  sendJson(status: number, text: string | Buffer, headers: OutgoingHttpHeaders = {}): void {
     this.send(
       status,
       { "Content-Type": "application/json", "Cache-Control": "no-store", ...headers },

@@ -6,14 +6,17 @@
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
+import type { Steps } from "../../common/read-budget.js";
 import {
-  encodeRecords,
+  encodeAlike,
   headerCountMax,
   recordBytes,
   recordHeaderBytes,
+  writeRecord,
 } from "../../common/record.js";
-import type { RecordContent } from "../../common/record.js";
+import type { NewContent, RecordContent } from "../../common/record.js";
 import type { AppendRequest, CursorMove, WriteConcern } from "../../service/api.js";
+import { AppendFields } from "./append-fields.js";
 import { producerOfFields, producerOfQuery } from "./append-producer.js";
 import { tooLarge } from "./body.js";
 import { cursorId, epochRange, integer } from "../openapi/description.js";
@@ -25,8 +28,8 @@ import {
   loneSurrogate,
   parseJsonObject,
   refuseUnknownFields,
+  scanJsonObject,
 } from "./json-body.js";
-import { compactJson, elementTexts, fieldText } from "./json-span.js";
 import type { HttpOptions } from "../options.js";
 import { Query } from "./query.js";
 import { timeoutMs as timeoutRange } from "../openapi/schemas.js";
@@ -68,10 +71,12 @@ const fieldNames: ReadonlySet<string> = new Set([
  */
 const headerPattern = /^header(?:\[(.+)\]|\.(.+))$/s;
 
-interface Envelope {
-  readonly key?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-}
+type Envelope = Pick<NewContent, "key" | "headers">;
+
+const [quote, backslash] = [0x22, 0x5c];
+const nothing = Buffer.alloc(0);
+/** Work below this, in the units of `Turns`, isn't worth a step of its own. */
+const stepWorkMin = 50;
 
 /** The options that decide whether an append is applied, and when it is answered. */
 type Conditions = Pick<
@@ -87,13 +92,15 @@ export function isJsonType(contentType: string | undefined): boolean {
 }
 
 /** @throws ProglogError `record-too-large`; `invalid-request` that names the wrong field. */
-export function parseJsonAppend(
+export function* parseJsonAppend(
   bytes: Buffer,
   idempotencyKey: string | undefined,
   limits: Limits,
-): ParsedAppend {
-  const { text, fields } = parseJsonObject(bytes);
-  refuseUnknownFields(fields, fieldNames);
+): Steps<ParsedAppend> {
+  const found = new AppendFields(fieldNames, Math.max(limits.batchCountMax, keyConditionsMax));
+  yield* scanJsonObject(bytes, found);
+  const { fields, unknown } = found;
+  if (unknown !== undefined) refuseUnknownFields({ [unknown]: null }, fieldNames);
   const { message, messages } = fields;
   if (message !== undefined && messages !== undefined) {
     throw invalid("Give either message or messages, not both.", "messages");
@@ -101,20 +108,21 @@ export function parseJsonAppend(
   const envelope = jsonEnvelope(fields);
   const conditions = jsonConditions(fields, idempotencyKey);
   const mayCreate = booleanField("create", fields["create"]) ?? false;
-  if (message !== undefined) {
-    const [isJson] = jsonMarksOf(fields["json"], 1);
-    const content = contentOf(message, () => fieldText(text, "message"), isJson);
-    const record = { ...envelope, ...content };
-    const request = { records: encode([record], limits), ...conditions };
-    return { request, isBatch: false, mayCreate };
+  const texts = Buffer.isBuffer(message) ? [message] : batchOf(messages, limits);
+  const marks = jsonMarksOf(fields["json"], texts.length);
+  const contents: RecordContent[] = [];
+  let work = 0;
+  for (const text of texts) {
+    work += (1 + text.length / 128) / 8;
+    if (work >= stepWorkMin) {
+      yield work;
+      work = 0;
+    }
+    contents.push(contentOf(text, marks[contents.length]));
   }
-  if (messages === undefined) {
-    throw invalid("The field message (or messages) is missing.", "message");
-  }
-  if (!Array.isArray(messages)) throw invalid("The field messages must be an array.", "messages");
-  const records = batchOf(messages, text, { envelope, limits, json: fields["json"] });
-  const request = { records: encode(records, limits), ...conditions };
-  return { request, isBatch: true, mayCreate };
+  if (bytes.length / 512 >= stepWorkMin) yield bytes.length / 512;
+  const request = { records: encode(envelope, contents, limits), ...conditions };
+  return { request, isBatch: message === undefined, mayCreate };
 }
 
 /** Takes the whole body as one record, and its options from the query. */
@@ -134,13 +142,12 @@ export function parseRawAppend(
     hasHeaders = true;
   }
   const key = query.text("key");
-  const record: RecordContent = {
-    value: bytes,
+  const envelope = {
     ...(key === undefined ? {} : { key }),
     ...(hasHeaders ? { headers } : {}),
   };
   const conditions = queryConditions(query, source.idempotencyKey);
-  const request = { records: encode([record], limits), ...conditions };
+  const request = { records: encode(envelope, [{ value: bytes }], limits), ...conditions };
   return { request, isBatch: false, mayCreate: query.boolean("create") ?? false };
 }
 
@@ -174,55 +181,41 @@ function jsonMarksOf(given: unknown, count: number): readonly boolean[] {
  * The bytes of a posted value. A string is stored as its UTF-8 bytes. Anything else is stored as
  * its JSON text, and so is a string that is marked as JSON or that UTF-8 can't represent.
  */
-function contentOf(value: unknown, rawText: () => string, isJson = false): RecordContent {
-  if (!isJson && typeof value === "string" && !loneSurrogate.test(value)) {
-    return { value: Buffer.from(value, "utf8") };
-  }
-  return { value: Buffer.from(compactJson(rawText()), "utf8"), json: true };
+function contentOf(text: Buffer, isJson = false): RecordContent {
+  if (isJson || text[0] !== quote) return { value: text, json: true };
+  if (!text.includes(backslash)) return { value: text.subarray(1, -1) };
+  const value = JSON.parse(text.toString()) as string;
+  return loneSurrogate.test(value) ? { value: text, json: true } : { value: Buffer.from(value) };
 }
 
-function batchOf(
-  messages: readonly unknown[],
-  text: string,
-  options: { readonly envelope: Envelope; readonly limits: Limits; readonly json: unknown },
-): RecordContent[] {
-  const { envelope, limits } = options;
+function batchOf(messages: unknown, limits: Limits): readonly Buffer[] {
+  if (messages === undefined) {
+    throw invalid("The field message (or messages) is missing.", "message");
+  }
+  if (!Array.isArray(messages)) throw invalid("The field messages must be an array.", "messages");
   if (messages.length === 0) throw invalid("The field messages must not be empty.", "messages");
   if (messages.length > limits.batchCountMax) {
     const most = String(limits.batchCountMax);
     throw invalid(`The field messages holds more than ${most} records.`, "messages");
   }
-  const needsTexts = messages.some(
-    (message) => typeof message !== "string" || loneSurrogate.test(message),
-  );
-  const marks = jsonMarksOf(options.json, messages.length);
-  const hasJson = needsTexts || marks.length > 0;
-  const texts = hasJson ? elementTexts(fieldText(text, "messages")) : undefined;
-  return messages.map((message, nth) => {
-    const raw: unknown = texts?.next().value;
-    return { ...envelope, ...contentOf(message, () => String(raw), marks[nth]) };
-  });
+  return messages as Buffer[];
 }
 
 function jsonEnvelope(fields: Readonly<Record<string, unknown>>): Envelope {
   const { key, headers } = fields;
   if (key !== undefined && !isText(key)) throw invalid("The field key must be a string.", "key");
   if (headers === undefined) return key === undefined ? {} : { key };
-  if (typeof headers !== "object" || headers === null || Array.isArray(headers)) {
+  if (!(headers instanceof Map)) {
     throw invalid("The field headers must be an object of strings.", "headers");
   }
-  // The headers are counted first, because checking hundreds of thousands of them one by one would
-  // delay heartbeats.
-  if (Object.keys(headers).length > headerCountMax) {
+  if (headers.size > headerCountMax) {
     throw invalid(`A record can have at most ${String(headerCountMax)} headers.`, "headers");
   }
-  for (const [name, value] of Object.entries(headers) as [string, unknown][]) {
-    if (!isText(name) || !isText(value)) {
-      throw invalid("The field headers must be a flat object of strings.", "headers");
-    }
-  }
-  const flat = headers as Record<string, string>;
-  return key === undefined ? { headers: flat } : { key, headers: flat };
+  headers.forEach((value, name) => {
+    if (isText(name) && isText(value)) return;
+    throw invalid("The field headers must be a flat object of strings.", "headers");
+  });
+  return key === undefined ? { headers } : { key, headers };
 }
 
 function jsonConditions(
@@ -330,16 +323,17 @@ function conditionsOf(given: {
  * Encodes the records, but first checks how large they will be. A batch repeats its headers for
  * each record, so a small body could become gigabytes.
  */
-function encode(records: readonly RecordContent[], limits: Limits): Buffer {
-  const [first] = records;
-  if (first === undefined) throw invalid("There is nothing to append.", "messages");
-  const envelopeBytes = recordBytes(first) - recordHeaderBytes - first.value.length;
+function encode(envelope: Envelope, contents: readonly RecordContent[], limits: Limits): Buffer {
+  const empty = { value: nothing, ...envelope };
+  const sharedBytes = recordBytes(empty);
   let totalBytes = 0;
-  for (const record of records) {
-    const bytes = envelopeBytes + record.value.length;
+  for (const { value } of contents) {
+    const bytes = sharedBytes - recordHeaderBytes + value.length;
     if (bytes > limits.recordBytesMax) throw tooLarge("A record", limits.recordBytesMax);
     totalBytes += bytes;
   }
   if (totalBytes > limits.bodyBytesMax) throw tooLarge("The batch", limits.bodyBytesMax);
-  return encodeRecords(records);
+  const shared = Buffer.allocUnsafe(sharedBytes);
+  writeRecord(empty, shared, 0);
+  return encodeAlike(shared, contents);
 }

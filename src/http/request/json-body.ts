@@ -7,39 +7,40 @@ import { isUtf8 } from "node:buffer";
 
 import { withoutByteOrderMark } from "../../common/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
+import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/read-budget.js";
 import type { IntegerRange } from "../openapi/description.js";
-import { jsonDepthMax, tooDeepPosition } from "./json-depth.js";
-import { jsonFaultPosition, placeOf } from "./json-fault.js";
+import type { JsonVisitor } from "./json-scan.js";
+import { jsonDepthMax, scanJson } from "./json-scan.js";
 
-/** A JSON object and the text that it was parsed from. */
 export interface JsonObject {
-  readonly text: string;
   /** A client can use any name, even `__proto__`. So read only own properties. */
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-/** @throws ProglogError `invalid-request`, with `line` and `column` if the JSON is malformed. */
+const faults = {
+  syntax: "The body isn't JSON",
+  end: "The JSON ends too early",
+  depth: `The JSON nests deeper than ${String(jsonDepthMax)} levels`,
+};
+
+/** Parses a small body in one step. Throws the same as `scanJsonObject`. */
 export function parseJsonObject(body: Buffer): JsonObject {
+  const text = finish(scanJsonObject(body)).toString();
+  return { fields: JSON.parse(text) as Record<string, unknown> };
+}
+
+/** @throws ProglogError `invalid-request`, with `line` and `column` if the JSON is malformed. */
+export function* scanJsonObject(body: Buffer, visitor?: JsonVisitor): Steps<Buffer> {
   if (!isUtf8(body)) throw invalid("The body isn't UTF-8.");
-  const bytes = withoutByteOrderMark(body);
-  const deep = tooDeepPosition(bytes);
-  if (deep >= 0) {
-    const what = `The JSON nests deeper than ${String(jsonDepthMax)} levels`;
-    throw invalidAt(what, bytes.toString("utf8", 0, deep), deep);
+  const json = yield* scanJson(withoutByteOrderMark(body), visitor);
+  if ("kind" in json) {
+    const { kind, line, column } = json;
+    const detail = `${faults[kind]}: line ${String(line)}, column ${String(column)}.`;
+    throw new ProglogError("invalid-request", detail, { fields: { line, column } });
   }
-  const text = bytes.toString("utf8");
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    const position = jsonFaultPosition(text);
-    const what = position < text.length ? "The body isn't JSON" : "The JSON ends too early";
-    throw invalidAt(what, text, position);
-  }
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw invalid("The body must be a JSON object.");
-  }
-  return { text, fields: value as Record<string, unknown> };
+  if (json[0] !== 0x7b) throw invalid("The body must be a JSON object.");
+  return json;
 }
 
 /** @throws ProglogError `invalid-request` that names the first unknown field. */
@@ -91,10 +92,4 @@ export function booleanField(name: string, value: unknown): boolean | undefined 
 export function invalid(detail: string, field?: string): ProglogError {
   const fields = field === undefined ? {} : { field: field.slice(0, 100) };
   return new ProglogError("invalid-request", detail, { fields });
-}
-
-function invalidAt(what: string, text: string, position: number): ProglogError {
-  const { line, column } = placeOf(text, Math.min(position, text.length));
-  const place = `line ${String(line)}, column ${String(column)}`;
-  return new ProglogError("invalid-request", `${what}: ${place}.`, { fields: { line, column } });
 }

@@ -7,54 +7,89 @@
  */
 import { isUtf8 } from "node:buffer";
 
+import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/read-budget.js";
 import type { LogRecord } from "../../common/record.js";
-import { tooDeepPosition } from "../request/json-depth.js";
-import { compactJson } from "../request/json-span.js";
+import { recordWork } from "../../common/record.js";
+import type { JsonFault } from "../request/json-scan.js";
+import { scanJson } from "../request/json-scan.js";
+
+/** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
+const pieceBytes = 96 * 1024;
+/** The cost of such a step, in the units of `Turns`. */
+const pieceWork = 150;
 
 /** RFC 3339 in UTC, with milliseconds. */
 export function timestampText(timestampMs: number): string {
   return new Date(timestampMs).toISOString();
 }
 
-/** How much work it is to convert records to JSON, in the units of `Turns`. */
-export function jsonWork(count: number, bytes: number): number {
-  return count + bytes / 1024;
+/** True if the record should be converted with `recordJsonInSteps`. */
+export function isLarge(record: LogRecord): boolean {
+  return recordWork(record) > 32;
 }
 
 /** The record as one line of JSON. */
 export function recordJson(record: LogRecord): string {
-  const message = messageOf(record);
-  let text = `{"offset":${String(record.offset)},"message":${message.text}`;
-  text += `,"timestamp":"${timestampText(record.timestampMs)}"`;
+  const { value } = record;
+  const isText = isUtf8(value);
+  const json = isText && record.json === true ? finish(scanJson(value)) : undefined;
+  const message = Buffer.isBuffer(json) ? json.toString() : quoted(value, isText);
+  return `${beforeMessage(record)}${message}${afterMessage(record, isText, json)}`;
+}
+
+/** Returns the same as `recordJson`, as bytes in several parts. */
+export function* recordJsonInSteps(record: LogRecord): Steps<Buffer[]> {
+  const { value } = record;
+  const isText = isUtf8(value);
+  const json = isText && record.json === true ? yield* scanJson(value) : undefined;
+  const message = Buffer.isBuffer(json) ? [json] : yield* quotedInSteps(value, isText);
+  yield recordWork({ ...record, value: value.subarray(0, 0) });
+  const after = afterMessage(record, isText, json);
+  return [Buffer.from(beforeMessage(record)), ...message, Buffer.from(after)];
+}
+
+/** Like `Buffer.concat`. */
+export function* joinInSteps(parts: readonly Buffer[]): Steps<Buffer> {
+  const whole = Buffer.allocUnsafe(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    yield part.length / 4096;
+    at += part.copy(whole, at);
+  }
+  return whole;
+}
+
+function quoted(value: Buffer, isText: boolean): string {
+  return isText ? JSON.stringify(value.toString()) : `"${value.toString("base64")}"`;
+}
+
+function* quotedInSteps(value: Buffer, isText: boolean): Steps<Buffer[]> {
+  const parts: Buffer[] = [];
+  for (let at = 0, end = pieceBytes; at < value.length; at = end, end += pieceBytes) {
+    // A piece must not end within a character.
+    while (isText && ((value[end] ?? 0) & 0xc0) === 0x80) end += 1;
+    yield pieceWork;
+    parts.push(Buffer.from(quoted(value.subarray(at, end), isText)).subarray(1, -1));
+  }
+  return [Buffer.from('"'), ...parts, Buffer.from('"')];
+}
+
+function beforeMessage({ offset }: LogRecord): string {
+  return `{"offset":${String(offset)},"message":`;
+}
+
+/** The other fields. The last one says how to decode the message, if that is necessary. */
+function afterMessage(record: LogRecord, isText: boolean, json?: Buffer | JsonFault): string {
+  let text = `,"timestamp":"${timestampText(record.timestampMs)}"`;
   if (record.key !== undefined) text += `,"key":${JSON.stringify(record.key)}`;
   // Empty headers are left out, so that nodes and gateways give the same answer. A gateway reads
   // over gRPC, which can't tell empty headers from missing ones.
-  const headers = JSON.stringify(record.headers ?? {});
+  const headers = record.headers === undefined ? "{}" : JSON.stringify(record.headers);
   if (headers !== "{}") text += `,"headers":${headers}`;
-  return `${text}${message.mark}}`;
-}
-
-/** The message as JSON, and the field that says how to decode it, if it needs one. */
-function messageOf(record: LogRecord): { readonly text: string; readonly mark: string } {
-  const { value } = record;
-  if (!isUtf8(value))
-    return { text: `"${value.toString("base64")}"`, mark: ',"encoding":"base64"' };
-  const text = value.toString("utf8");
-  if (record.json === true) {
-    if (tooDeepPosition(value) >= 0)
-      return { text: JSON.stringify(text), mark: ',"unparsed":true' };
-    if (isJson(text)) return { text: compactJson(text), mark: "" };
-  }
-  return { text: JSON.stringify(text), mark: "" };
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  if (!isText) return `${text},"encoding":"base64"}`;
+  const isTooDeep = json !== undefined && "kind" in json && json.kind === "depth";
+  return isTooDeep ? `${text},"unparsed":true}` : `${text}}`;
 }
 
 /**
@@ -70,12 +105,13 @@ export function recordHeaders(record: LogRecord): Record<string, string> {
     "X-Proglog-Timestamp": timestampText(record.timestampMs),
   };
   const key = record.key === undefined ? undefined : encodeURIComponent(record.key);
-  const headers =
-    record.headers === undefined
-      ? undefined
-      : Object.entries(record.headers)
-          .map((header) => header.map(encodeURIComponent).join("="))
-          .join("&");
+  let headers: string | undefined;
+  if (record.headers !== undefined) {
+    // Each header takes at least a character, so further ones would be left out anyway.
+    const names = Object.keys(record.headers).slice(0, shownHeaderBytesMax + 1);
+    const pairs = names.map((name) => [name, record.headers?.[name] ?? ""].map(encodeURIComponent));
+    headers = pairs.map((pair) => pair.join("=")).join("&");
+  }
   if ((key?.length ?? 0) + (headers?.length ?? 0) > shownHeaderBytesMax) {
     shown["X-Proglog-Headers-Omitted"] = "true";
     return shown;

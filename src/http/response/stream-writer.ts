@@ -11,9 +11,10 @@ import type { Timer } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
+import { batchWork } from "../../common/record.js";
 import type { Exchange } from "../exchange.js";
 import { problemAnswer } from "./problem.js";
-import { jsonWork, recordJson } from "./representation.js";
+import { joinInSteps, recordJson, recordJsonInSteps } from "./representation.js";
 
 export type StreamType = "application/x-ndjson" | "text/event-stream";
 
@@ -68,12 +69,24 @@ export class StreamWriter {
     return this.#chunk.length < chunkLengthMin || this.flush();
   }
 
+  /** Like `add`, for a record that takes long to convert. It's written whole, or not at all. */
+  async addLarge(record: LogRecord, signal: AbortSignal): Promise<boolean> {
+    const { host, response } = this.#exchange;
+    const parts = await host.turns.run(recordJsonInSteps(record), signal);
+    const json = await host.turns.run(joinInSteps(parts), signal);
+    if (this.#isEvents) this.#chunk += `id: ${String(record.offset)}\ndata: `;
+    this.flush();
+    response.write(json);
+    this.#chunk = this.#isEvents ? "\n\n" : "\n";
+    return this.flush();
+  }
+
   /**
    * Waits until a batch may be written. Otherwise, a stream that writes many or large records
    * without ever waiting for I/O could delay Raft's heartbeats.
    */
-  async turn({ count, records }: RecordBatch, signal: AbortSignal): Promise<void> {
-    const turn = this.#exchange.host.turns.take(writeWork + jsonWork(count, records.length));
+  async turn(batch: RecordBatch, signal: AbortSignal): Promise<void> {
+    const turn = this.#exchange.host.turns.take(writeWork + batchWork(batch));
     if (turn !== undefined) await turn;
     signal.throwIfAborted();
   }

@@ -6,7 +6,7 @@
  * events, the last event says why the stream ends.
  */
 import { ProglogError } from "../../common/errors.js";
-import { decodeBatch } from "../../common/record.js";
+import { decodeBatch, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Timer } from "../../common/clock.js";
 import type { RangeStart } from "../../service/api.js";
@@ -18,6 +18,7 @@ import type { Exchange } from "../exchange.js";
 import { parseInteger, Query } from "../request/query.js";
 import { rangeStart } from "../routes/range-start.js";
 import { traceIdOf } from "../request/request-span.js";
+import { isLarge } from "./representation.js";
 import { problemEvent, StreamWriter } from "./stream-writer.js";
 import type { StreamType } from "./stream-writer.js";
 
@@ -31,6 +32,8 @@ const streamNames: ReadonlySet<string> = new Set([
 const firstBatchMs = 100;
 /** How much work it is to open a stream, in the units of `Turns`. */
 const openWork = 20;
+/** The most records that are written at once. */
+const sliceCount = 512;
 
 interface StreamPlan {
   readonly type: StreamType;
@@ -205,11 +208,16 @@ async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource
   let result = await pending;
   while (result.done !== true) {
     if (result.value.count === 0) writer.progress(result.value.offset, plan.request.match);
-    await writer.turn(result.value, signal);
-    for (const record of decodeBatch(result.value)) {
-      if (!writer.add(record)) await writer.flushed(signal);
-      left -= 1;
-      if (left === 0) return;
+    for (const slice of slicesOf(result.value, sliceCount)) {
+      await writer.turn(slice, signal);
+      for (const record of decodeBatch(slice)) {
+        const keepsUp = isLarge(record)
+          ? await writer.addLarge(record, signal)
+          : writer.add(record);
+        if (!keepsUp) await writer.flushed(signal);
+        left -= 1;
+        if (left === 0) return;
+      }
     }
     await writer.settled(signal);
     result = await batches.next();

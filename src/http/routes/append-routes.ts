@@ -4,6 +4,7 @@
  * An append takes a slot only when its body has arrived, so that slow senders don't occupy slots.
  */
 import { ProglogError } from "../../common/errors.js";
+import { finish } from "../../common/read-budget.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import { isCommitted, isPatient } from "../../service/api.js";
 import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
@@ -145,15 +146,37 @@ async function serveAppend(
   }
 }
 
+/** A body up to this size is parsed in one step. */
+const smallBodyBytes = 16 * 1024;
+/** For each connection, the last body that isn't parsed yet. Pipelined appends wait for it. */
+const parsing = new WeakMap<object, Promise<unknown>>();
+
+async function inLine<Result>(connection: object, work: Promise<Result>): Promise<Result> {
+  parsing.set(connection, work);
+  try {
+    return await work;
+  } finally {
+    if (parsing.get(connection) === work) parsing.delete(connection);
+  }
+}
+
 async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
-  const { options } = exchange.host;
+  const { options, appendTurns } = exchange.host;
   const contentType = exchange.request.headers["content-type"];
   const key = idempotencyKeyOf(exchange.request);
   const isJson = isJsonType(contentType);
   if (isJson) refuseQuery(exchange.query);
   const body = await readBody(exchange, isJson ? options.bodyBytesMax : options.recordBytesMax);
+  const { socket } = exchange.request;
   try {
-    if (isJson) return parseJsonAppend(body.bytes, key, options);
+    const earlier = parsing.get(socket);
+    if (isJson) {
+      const steps = parseJsonAppend(body.bytes, key, options);
+      if (earlier === undefined && body.bytes.length <= smallBodyBytes) return finish(steps);
+      const run = async (): Promise<ParsedAppend> => appendTurns.run(steps);
+      return await inLine(socket, earlier?.then(run, run) ?? run());
+    }
+    if (earlier !== undefined) await inLine(socket, Promise.allSettled([earlier]));
     if (contentType === undefined && body.bytes.length === 0) {
       throw invalid(
         "There is nothing to append, because the request has no body and no Content-Type.",

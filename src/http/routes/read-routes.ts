@@ -5,7 +5,10 @@
  * record with the node before each use. The record itself never changes, but retention may delete
  * it, and a new cluster may get the same address.
  */
+import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/read-budget.js";
 import type { LogRecord } from "../../common/record.js";
+import { recordWork } from "../../common/record.js";
 import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
 import { preferredType } from "../request/accept.js";
 import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
@@ -13,7 +16,13 @@ import { largeAnswerBytes } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { invalid } from "../request/json-body.js";
 import { Query } from "../request/query.js";
-import { jsonWork, recordHeaders, recordJson } from "../response/representation.js";
+import {
+  isLarge,
+  joinInSteps,
+  recordHeaders,
+  recordJson,
+  recordJsonInSteps,
+} from "../response/representation.js";
 import type { Route } from "./route-table.js";
 import { rangeStart } from "./range-start.js";
 import { serveStream } from "../response/stream.js";
@@ -25,6 +34,8 @@ const pageNames: ReadonlySet<string> = new Set([
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
 const pageBytesMax = 4 * 1024 * 1024;
+/** The work of one step for a page, in the units of `Turns`. */
+const stepWork = 100;
 
 const read: Route = {
   method: "GET",
@@ -152,8 +163,8 @@ async function serveRecord(exchange: Exchange): Promise<void> {
           throw error;
         }),
       ));
-  if (record.value.length <= largeAnswerBytes) {
-    answerRecord(exchange, record);
+  if (record.value.length <= largeAnswerBytes && !isLarge(record)) {
+    finish(answerRecord(exchange, record));
     return;
   }
   // Large records that wait in the queue would fill the memory. So if the queue is busy, the record
@@ -171,14 +182,13 @@ async function serveLargeRecord(
   const { signal, host } = exchange;
   await host.largeReads.run(signal, async () => {
     const record = held ?? (await exchange.log.read(offset, { consistency, signal }));
-    await untilTurn(exchange, [record]);
-    answerRecord(exchange, record);
+    await host.turns.run(answerRecord(exchange, record), signal);
   });
 }
 
 async function servePage(exchange: Exchange): Promise<void> {
   const { log } = exchange;
-  const { largeReads, confirmedPages } = exchange.host;
+  const { largeReads, confirmedPages, turns } = exchange.host;
   const given = new Query(exchange.query, (name) => {
     if (name === "follow") {
       throw invalid("To follow the log, accept application/x-ndjson or text/event-stream.", name);
@@ -198,21 +208,8 @@ async function servePage(exchange: Exchange): Promise<void> {
   const queue = request.consistency === "local" ? largeReads : confirmedPages;
   await queue.run(signal, async () => {
     const page = await log.list(request);
-    await untilTurn(exchange, page.records);
-    exchange.sendJson(200, pageJson(page), { Vary: "Accept" });
+    exchange.sendJson(200, await turns.run(pageJson(page), signal), { Vary: "Accept" });
   });
-}
-
-/**
- * Waits until these records may be encoded as JSON. If many large records were encoded in one turn
- * of the event loop, Raft's heartbeats would be late, and the node would learn too late that
- * readers have left.
- */
-async function untilTurn(exchange: Exchange, records: readonly LogRecord[]): Promise<void> {
-  const bytes = records.reduce((sum, record) => sum + record.value.length, 0);
-  const turn = exchange.host.turns.take(jsonWork(records.length, bytes));
-  if (turn !== undefined) await turn;
-  exchange.signal.throwIfAborted();
 }
 
 /**
@@ -220,7 +217,8 @@ async function untilTurn(exchange: Exchange, records: readonly LogRecord[]): Pro
  * own strong tag. The tag includes the record's time, because a new cluster at this address would
  * have a different record at the same offset.
  */
-function answerRecord(exchange: Exchange, record: LogRecord): void {
+function* answerRecord(exchange: Exchange, record: LogRecord): Steps<void> {
+  yield recordWork(record);
   const type = preferredType(exchange.request.headers.accept, [
     "application/json",
     "application/octet-stream",
@@ -234,6 +232,8 @@ function answerRecord(exchange: Exchange, record: LogRecord): void {
   } else if (isRaw) {
     const all = { ...headers, ...recordHeaders(record), "Content-Type": type };
     exchange.send(200, all, record.value);
+  } else if (isLarge(record)) {
+    exchange.sendJson(200, yield* joinInSteps(yield* recordJsonInSteps(record)), headers);
   } else {
     exchange.sendJson(200, recordJson(record), headers);
   }
@@ -244,19 +244,35 @@ function answerRecord(exchange: Exchange, record: LogRecord): void {
  * The service has limited the size of the encoded records, but escapes and base64 make the JSON
  * larger.
  */
-function pageJson(page: ListPage): string {
-  const messages: string[] = [];
-  let bytes = 0;
-  let next = page.next;
+function* pageJson(page: ListPage): Steps<Buffer> {
+  const parts: Buffer[] = [];
+  let text = '{"messages":[';
+  let { next } = page;
+  let [bytes, workLeft] = [0, 0];
   for (const record of page.records) {
-    const message = recordJson(record);
-    bytes += Buffer.byteLength(message) + 1;
-    if (bytes > pageBytesMax && messages.length > 0) {
+    if (workLeft <= 0) {
+      parts.push(Buffer.from(text));
+      [text, workLeft] = ["", stepWork];
+      yield stepWork;
+    }
+    workLeft -= recordWork(record);
+    const json = isLarge(record)
+      ? yield* joinInSteps(yield* recordJsonInSteps(record))
+      : recordJson(record);
+    const isFirst = bytes === 0;
+    bytes += Buffer.byteLength(json) + 1;
+    if (bytes > pageBytesMax && !isFirst) {
       next = record.offset;
       break;
     }
-    messages.push(message);
+    if (!isFirst) text += ",";
+    if (typeof json === "string") {
+      text += json;
+    } else {
+      parts.push(Buffer.from(text), json);
+      text = "";
+    }
   }
   const places = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
-  return `{"messages":[${messages.join(",")}],${places},"next":${String(next)}}`;
+  return yield* joinInSteps([...parts, Buffer.from(`${text}],${places},"next":${String(next)}}`)]);
 }

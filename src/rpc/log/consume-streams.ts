@@ -11,7 +11,7 @@ import type { ServerWritableStream } from "@grpc/grpc-js";
 import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { decodeBatch, recordBytes } from "../../common/record.js";
+import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Turns } from "../../common/read-budget.js";
@@ -26,6 +26,7 @@ import type { LogService, StreamRequest } from "../../service/api.js";
 import type { CallContext, Decoded } from "../server/call-gate.js";
 import { requireDecoded } from "../server/call-gate.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
+import type { LogFields } from "../../service/log-sources.js";
 
 /** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
 const waitMs = 60_000;
@@ -35,7 +36,8 @@ const pauseMs = 100;
 const openWork = 20;
 const messageWork = 5;
 const bytesPerWork = 8 * 1024;
-import type { LogFields } from "../../service/log-sources.js";
+/** The most messages that ConsumeStream writes at once. */
+const sliceCount = 64;
 
 export interface ConsumeParts {
   /** The records of a log, by its number, if the caller may use it. */
@@ -161,12 +163,15 @@ export function consumeStream(parts: ConsumeParts) {
     const from = { log: parts.recordsIn(request, scope), offset, consistency, signal, span };
     try {
       for await (const batch of batchesFrom(parts, from, true)) {
-        const turn = parts.turns.take(messageWork * batch.count);
-        if (turn !== undefined) await turn;
-        signal.throwIfAborted();
-        for (const record of decodeBatch(batch)) {
-          const taken = reader.write({ record: recordToWire(record) }, recordBytes(record));
-          if (taken !== undefined) await taken;
+        for (const slice of slicesOf(batch, sliceCount)) {
+          const turn = parts.turns.take(messageWork * slice.count + batchWork(slice));
+          if (turn !== undefined) await turn;
+          signal.throwIfAborted();
+          const meanBytes = slice.records.length / slice.count;
+          for (const record of decodeBatch(slice)) {
+            const taken = reader.write({ record: recordToWire(record) }, meanBytes);
+            if (taken !== undefined) await taken;
+          }
         }
         signal.throwIfAborted();
       }

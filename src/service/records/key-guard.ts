@@ -17,7 +17,8 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
-import { eachKey, rawKeyOf } from "../../common/record.js";
+import { Turns } from "../../common/read-budget.js";
+import { rawKeyOf } from "../../common/record.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 import type { AppendDone } from "../../replica/proposals.js";
 import { repeatAnswer } from "../../replica/proposals.js";
@@ -25,6 +26,8 @@ import { refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
 import { proposeVoid } from "./outcome.js";
+import type { Blocker } from "./underway-keys.js";
+import { UnderwayKeys } from "./underway-keys.js";
 import { waitFor, waitForCall } from "../waiting.js";
 
 export interface GuardedAppend {
@@ -37,27 +40,21 @@ export interface GuardedAppend {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Something to wait for: a function that subscribes a listener, or a promise. */
-type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
-
 type Settings = Replica["logTable"]["defaultRetention"];
 
 /** A waiting append is checked again after this time, because leadership may have been lost. */
 const lookMs = 200;
 const trackMs = 10_000;
 const keyBytesMax = 0xffff;
-
-/** For one key: the appends that have this key and may still be applied. */
-interface Underway {
-  count: number;
-  readonly listeners: Set<() => void>;
-}
+/** Number of keys that an append looks up on disk at the same time. */
+const learntAtOnce = 8;
 
 export class KeyGuard {
   readonly #replica: Replica;
   readonly #clock: Clock;
-  /** By log and key, for appends that were proposed in `#term`. */
-  #underway = new Map<string, Underway>();
+  readonly #turns: Turns;
+  /** For appends that were proposed in `#term`. */
+  #underway: UnderwayKeys;
   /**
    * The settings of each tracked log, by the log's number. A log is tracked if `#underway` has all
    * of its appends that may still be applied. If a log's current settings differ from those stored
@@ -72,6 +69,8 @@ export class KeyGuard {
   constructor(replica: Replica, clock: Clock) {
     this.#replica = replica;
     this.#clock = clock;
+    this.#turns = new Turns(clock);
+    this.#underway = new UnderwayKeys(this.#turns);
   }
 
   /**
@@ -143,30 +142,26 @@ export class KeyGuard {
     }
     // All at once, because each decision looks at every condition again.
     if (unknown.length > 0) return learnAll(index, unknown);
-    for (const { rawKey } of conditions) {
-      const underway = table.get(nameOf(log, rawKey));
-      if (underway === undefined) continue;
-      return (listener) => {
-        underway.listeners.add(listener);
-        return () => underway.listeners.delete(listener);
-      };
-    }
-    return undefined;
+    return table.blockerOf(
+      log,
+      conditions.map(({ rawKey }) => rawKey),
+    );
   }
 
   async #waitFor(blocker: Blocker, { deadline, signal }: GuardedAppend): Promise<void> {
-    const leftMs = deadline - this.#clock.now();
-    if (leftMs <= 0 || signal?.aborted === true) {
+    if (deadline <= this.#clock.now() || signal?.aborted === true) {
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
       throw new ProglogError("unavailable", detail);
     }
-    const limits = { timeoutMs: Math.min(leftMs, lookMs), signal };
+    const limits = () => ({ timeoutMs: Math.min(deadline - this.#clock.now(), lookMs), signal });
     if (typeof blocker === "function") {
-      await waitForCall(this.#clock, blocker, limits);
+      await waitForCall(this.#clock, blocker, limits());
       return;
     }
     try {
-      await waitFor(this.#clock, blocker, limits);
+      // Deciding again before the work is done would start the same work a second time.
+      const isWaiting = (): boolean => this.#replica.isLeader && this.#clock.now() < deadline;
+      while ((await waitFor(this.#clock, blocker, limits())) === "timeout" && isWaiting());
     } catch (cause) {
       if (cause instanceof ProglogError && cause.outcome === "not_applied") throw cause;
       const detail = "The append's keys can't be checked on this node. It wasn't applied. Retry.";
@@ -188,11 +183,11 @@ export class KeyGuard {
     if (settings !== undefined) tracked.set(log, settings);
   }
 
-  #table(): Map<string, Underway> {
+  #table(): UnderwayKeys {
     const { term } = this.#replica;
     if (term !== this.#term) {
       this.#term = term;
-      this.#underway = new Map();
+      this.#underway = new UnderwayKeys(this.#turns);
       this.#tracked = new Map();
     }
     return this.#underway;
@@ -200,23 +195,7 @@ export class KeyGuard {
 
   /** Keeps an append's keys in `#underway` until it's certain whether the append is applied. */
   #follow({ log, records }: GuardedAppend, done: AppendDone): AppendDone {
-    const table = this.#table();
-    const names = new Set<string>();
-    eachKey(records, (rawKey) => names.add(nameOf(log, rawKey)));
-    for (const name of names) {
-      const underway = table.get(name) ?? { count: 0, listeners: new Set() };
-      underway.count += 1;
-      table.set(name, underway);
-    }
-    const settle = (): void => {
-      for (const name of names) {
-        const underway = table.get(name);
-        if (underway === undefined) continue;
-        underway.count -= 1;
-        if (underway.count === 0) table.delete(name);
-        for (const listener of [...underway.listeners]) listener();
-      }
-    };
+    const settle = this.#table().add(log, records);
     return (result, times) => {
       const isUncertain = result instanceof ProglogError && result.outcome === "unknown";
       if (isUncertain) this.#whenApplied(settle);
@@ -262,13 +241,10 @@ class Confirmation {
 }
 
 async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<void> {
-  for (const rawKey of rawKeys) {
-    if (index.lastOffset(rawKey) === undefined) await index.learnLast(rawKey);
+  for (let at = 0; at < rawKeys.length; at += learntAtOnce) {
+    const some = rawKeys.slice(at, at + learntAtOnce);
+    await Promise.all(some.map(async (rawKey) => index.learnLast(rawKey)));
   }
-}
-
-function nameOf(log: number, rawKey: string): string {
-  return `${String(log)}/${rawKey}`;
 }
 
 function keyChanged(key: string, lastOffset: number | null): ProglogError {

@@ -2,12 +2,17 @@
  * Fills a page with records until a limit is reached. The first record is always added, whatever
  * its size.
  */
-import { recordBytes } from "../../common/record.js";
-import type { LogRecord } from "../../common/record.js";
+import type { Steps } from "../../common/read-budget.js";
+import { batchWork, decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { ListRequest } from "../api.js";
+
+const sliceCount = 1024;
 
 export class PageFill {
   readonly records: LogRecord[] = [];
+  /** The offset after the last record that was added, or that of a later batch without records. */
+  next: number | undefined;
   readonly #limits: Pick<ListRequest, "limit" | "bytesMax">;
   #bytesLeft: number;
 
@@ -24,12 +29,26 @@ export class PageFill {
     return this.records.length >= this.#limits.limit || this.#bytesLeft <= 0;
   }
 
-  /** Adds the record if it fits. If it doesn't, the page is full. */
-  add(record: LogRecord): boolean {
-    if (this.isFull) return false;
-    this.#bytesLeft -= recordBytes(record);
-    if (this.records.length > 0 && this.#bytesLeft < 0) return false;
-    this.records.push(record);
-    return true;
+  /** Adds the records that fit. If one doesn't, the page is full. */
+  *add(batches: readonly RecordBatch[]): Steps<void> {
+    for (const batch of batches) {
+      for (const slice of slicesOf(batch, sliceCount)) {
+        if (this.isFull) return;
+        yield batchWork(slice) / 4;
+        this.#add(slice);
+      }
+    }
+  }
+
+  #add(batch: RecordBatch): void {
+    let [ordinal, at] = [0, 0];
+    for (; ordinal < batch.count && !this.isFull; ordinal += 1) {
+      const end = nextRecordPosition(batch.records, at);
+      this.#bytesLeft -= end - at;
+      if (this.records.length > 0 && this.#bytesLeft < 0) break;
+      this.records.push(decodeFrom(batch, ordinal, at));
+      at = end;
+    }
+    if (ordinal > 0 || batch.count === 0) this.next = batch.offset + ordinal;
   }
 }

@@ -9,7 +9,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { countRecords, decodeBatch, decodeRecord } from "../../common/record.js";
+import { batchWork, countRecords, decodeRecord, nextRecordPosition } from "../../common/record.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { repeatAnswer } from "../../replica/proposals.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
@@ -66,6 +66,8 @@ const framingBytesMax = 4096;
 /** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
 const timeoutMsMax = 600_000;
 const streamReadBytes = 256 * 1024;
+/** A record that is more work than this, in the units of `Turns`, waits for its turn. */
+const quickWorkMax = 32;
 /** How often a stream reports its progress while nothing matches. */
 const progressMs = 1000;
 
@@ -332,8 +334,10 @@ export class ReplicatedLog implements LogService {
     const [batch] = await this.#readBatches(offset, 1);
     reading?.end();
     if (batch === undefined) throw outOfRange(offset, this.#end);
-    const { timestampMs } = batch;
-    return { offset, timestampMs, ...decodeRecord(batch.records, 0) };
+    const records = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
+    const work = batchWork({ count: 1, records });
+    if (work > quickWorkMax) await this.#replica.keys.readTurns.take(work);
+    return { offset, timestampMs: batch.timestampMs, ...decodeRecord(records, 0) };
   }
 
   get #end(): number {
@@ -464,27 +468,19 @@ export class ReplicatedLog implements LogService {
         next = this.#startAgain(request.from, next);
         continue;
       }
-      for (const batch of batches) {
-        for (const record of decodeBatch(batch)) {
-          if (!page.add(record)) return this.#page(page.records, next);
-          next = record.offset + 1;
-        }
-      }
+      await this.#replica.keys.readTurns.run(page.add(batches));
+      next = page.next ?? next;
     }
     return this.#page(page.records, next);
   }
 
   async #listMatching(request: ListRequest): Promise<ListPage> {
     const page = new PageFill(request);
-    let next: number | undefined;
     for await (const batch of this.stream({ ...request, follow: false })) {
-      for (const record of decodeBatch(batch)) {
-        if (page.add(record)) next = record.offset + 1;
-        if (page.isFull) return this.#page(page.records, next ?? record.offset);
-      }
-      next = batch.offset + batch.count;
+      await this.#replica.keys.readTurns.run(page.add([batch]));
+      if (page.isFull) break;
     }
-    return this.#page(page.records, next ?? (await this.#startOf(request.from)));
+    return this.#page(page.records, page.next ?? (await this.#startOf(request.from)));
   }
 
   #page(records: readonly LogRecord[], next: number): ListPage {

@@ -58,6 +58,8 @@ const matchesMax = 4096;
 const sliceCount = 4096;
 /** The cost of adding, sorting or writing a row, in the units of `Turns`. */
 const rowWork = 1 / 8;
+/** The cost of reading a page of a run. */
+const pageWork = 10;
 /** Reading a record from the log costs about as much as comparing this many keys in memory. */
 const keysPerRecord = 64;
 
@@ -344,6 +346,8 @@ export class KeyIndex {
    */
   async learnLast(rawKey: string): Promise<void> {
     const key = indexedKey(rawKey);
+    // Without runs, nothing below waits for the disk.
+    await this.#parts.turns.take(1 + rawKey.length / 256 + this.#runs.length * pageWork);
     for (;;) {
       const last = await this.#reading(async (runs) => {
         const all = await Promise.all(runs.map(async (run) => lastIn(run, key)));

@@ -1,29 +1,46 @@
-/** How the gateway finds the depth of JSON, the place of an error, and the text of a value. */
+/** How the gateway checks JSON, finds the place of a fault, and converts records in short steps. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { tooDeepPosition } from "../../../src/http/request/json-depth.js";
-import { jsonFaultPosition, placeOf } from "../../../src/http/request/json-fault.js";
-import { compactJson, elementTexts, fieldText } from "../../../src/http/request/json-span.js";
+import type { Steps } from "../../../src/common/read-budget.js";
+import { finish } from "../../../src/common/read-budget.js";
+import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
+import { parseJsonAppend } from "../../../src/http/request/append-body.js";
+import { scanJson } from "../../../src/http/request/json-scan.js";
+import { recordJson, recordJsonInSteps } from "../../../src/http/response/representation.js";
+import { call, eventually, jsonOf, nodeLimits, RawClient, startGateway } from "./harness.js";
+
+function scanned(text: string): unknown {
+  const result = finish(scanJson(Buffer.from(text)));
+  return "kind" in result ? result : result.toString();
+}
+
+function parsed(text: string): Steps<{ readonly request: { readonly records: Buffer } }> {
+  return parseJsonAppend(Buffer.from(text), undefined, { ...nodeLimits, batchCountMax: 10_000 });
+}
+
+function recordsIn(records: Buffer, count: number) {
+  return [...decodeBatch({ offset: 0, timestampMs: 0, count, records })];
+}
+
+function valuesOf(text: string, count = 1): string[] {
+  return recordsIn(finish(parsed(text)).request.records, count).map(({ value }) => String(value));
+}
 
 describe("the depth", () => {
   test("may be 64 levels, but not 65", () => {
-    expect(tooDeepPosition(Buffer.from("[".repeat(64) + "]".repeat(64)))).toBe(-1);
-    expect(tooDeepPosition(Buffer.from("[".repeat(65) + "]".repeat(65)))).toBe(64);
-    expect(tooDeepPosition(Buffer.from('{"a":'.repeat(65)))).toBe(5 * 64);
+    expect(scanned("[".repeat(64) + "]".repeat(64))).toBeTypeOf("string");
+    expect(scanned("[".repeat(65) + "]".repeat(65))).toMatchObject({ kind: "depth", column: 65 });
+    expect(scanned('{"a":'.repeat(65))).toMatchObject({ kind: "depth", column: 5 * 64 + 1 });
   });
 
-  test("ignores brackets inside strings", () => {
-    expect(tooDeepPosition(Buffer.from(JSON.stringify("[".repeat(1000))))).toBe(-1);
-    expect(tooDeepPosition(Buffer.from(JSON.stringify('\\"' + "[".repeat(1000))))).toBe(-1);
-  });
-
-  test("doesn't grow with siblings", () => {
-    expect(tooDeepPosition(Buffer.from(`[${"[],".repeat(1000)}[]]`))).toBe(-1);
+  test("doesn't grow with brackets inside strings, or with siblings", () => {
+    expect(scanned(JSON.stringify('\\"' + "[".repeat(1000)))).toBeTypeOf("string");
+    expect(scanned(`[${"[],".repeat(1000)}[]]`)).toBeTypeOf("string");
   });
 });
 
-describe("the place of an error", () => {
+describe("the place of a fault", () => {
   test.each([
     ["", 0],
     ['{"a":}', 5],
@@ -37,60 +54,94 @@ describe("the place of an error", () => {
     ["nul", 0],
     ["[1.]", 2],
     ['{"a" 1}', 5],
+    ['["ä😀",]', 7],
   ])("in %j is %d", (text, position) => {
-    expect(() => JSON.parse(text) as unknown).toThrow();
-    expect(jsonFaultPosition(text)).toBe(position);
+    const kind = position === text.length ? "end" : "syntax";
+    expect(scanned(text)).toEqual({ kind, line: 1, column: position + 1 });
   });
 
   test("has lines and columns that count from 1", () => {
-    expect(placeOf("{\n  x", 4)).toEqual({ line: 2, column: 3 });
-    expect(placeOf("x", 0)).toEqual({ line: 1, column: 1 });
+    expect(scanned("{\n  x")).toMatchObject({ line: 2, column: 3 });
   });
 
-  test("is the text's length for valid JSON, and within the text if it was cut", () => {
+  test("exists exactly if JSON.parse refuses the text", () => {
+    const token = fc.constantFrom(...Array.from('[]{},:" \n\\u0a1-+.eE'), "null", '"a"', "\\u00e4");
+    const edits = fc.tuple(fc.json({ maxDepth: 3 }), fc.nat(), fc.nat(2), fc.array(token));
+    const agrees = ([json, place, cut, tokens]: [string, number, number, string[]]): void => {
+      const at = place % (json.length + 1);
+      const edited = json.slice(0, at) + tokens.slice(0, 2).join("") + json.slice(at + cut);
+      for (const text of [edited, tokens.join("")].map((one) => Buffer.from(one).toString())) {
+        const result = scanned(text);
+        if (typeof result === "string") expect(JSON.parse(result)).toEqual(JSON.parse(text));
+        else expect(() => JSON.parse(text) as unknown).toThrow();
+      }
+    };
+    fc.assert(fc.property(edits, agrees), { numRuns: 2000 });
+  });
+});
+
+describe("the text of a message", () => {
+  test("is the same as in the body", () => {
+    const text = ' { "key" : "}" , "mess\\u0061ge" : 9007199254740993.10 , "headers":{"a":""} } ';
+    expect(valuesOf(text)).toEqual(["9007199254740993.10"]);
+    expect(valuesOf('{"message":1,"message":[2]}')).toEqual(["[2]"]);
+  });
+
+  test("is found for each element of an array, whatever the spacing", () => {
+    const text = '{"messages": [ 1.0 , "a,]" ,[1,{"b":"}"}], {"c":1}, null ] }';
+    expect(valuesOf(text, 5)).toEqual(["1.0", "a,]", '[1,{"b":"}"}]', '{"c":1}', "null"]);
+  });
+
+  test("is found for any value, without the space between its tokens", () => {
     fc.assert(
-      fc.property(fc.json(), fc.nat(), (text, cut) => {
-        expect(jsonFaultPosition(text)).toBe(text.length);
-        const short = `[${text}`.slice(0, 1 + (cut % (text.length + 1)));
-        expect(jsonFaultPosition(short)).toBeLessThanOrEqual(short.length);
+      fc.property(fc.jsonValue(), fc.constantFrom(0, 2), (message, indent) => {
+        const text = JSON.stringify({ key: "", message, json: true }, null, indent);
+        expect(valuesOf(text)).toEqual([JSON.stringify(message)]);
       }),
     );
   });
 });
 
-describe("the text of a value", () => {
-  test("is the same as in the JSON of the object", () => {
-    const text = ' { "key" : "}" , "mess\\u0061ge" : 9007199254740993.10 , "x":[{"message":1}] } ';
-    expect(fieldText(text, "message")).toBe("9007199254740993.10");
-    expect(fieldText('{"message":1,"message":[2]}', "message")).toBe("[2]");
+describe("large JSON", () => {
+  const headers = Object.fromEntries(Array.from({ length: 20_000 }, (_, at) => [`h${at}`, ""]));
+
+  test.each([
+    ["objects", { message: Array<object>(100_000).fill({}) }],
+    ["one string", { message: "ä\n😀".repeat(40_000) }],
+    ["headers", { message: "", headers }],
+  ])("with %s is read in many steps", (_, body) => {
+    const text = JSON.stringify(body);
+    expect([...parsed(text)].length).toBeGreaterThan(text.length / 40_000);
+    const [record] = recordsIn(finish(parsed(text)).request.records, 1);
+    expect(record && JSON.parse(recordJson(record))).toMatchObject(body);
   });
 
-  test("is found for each element of an array, whatever the spacing", () => {
-    expect([...elementTexts(' [ 1.0 , "a,]" ,[1,{"b":"}"}], null ] ')]).toEqual([
-      "1.0",
-      '"a,]"',
-      '[1,{"b":"}"}]',
-      "null",
-    ]);
-    expect([...elementTexts("[ ]")]).toEqual([]);
+  test.each([
+    ["text", { value: Buffer.from("a😀\u0001ä".repeat(50_001)).subarray(5) }],
+    ["bytes", { value: Buffer.alloc(400_001, 255) }],
+    ["JSON", { value: Buffer.from(`[${"{ },".repeat(100_000)}0]`), json: true }],
+    ["false JSON", { value: Buffer.from("[".repeat(400_000)), json: true }],
+  ])("is written in many steps for %s", (_, content) => {
+    for (const record of recordsIn(encodeRecords([{ ...content, key: "k" }]), 1)) {
+      expect([...recordJsonInSteps(record)].length).toBeGreaterThan(4);
+      const text = Buffer.concat(finish(recordJsonInSteps(record))).toString();
+      expect(text === recordJson(record)).toBe(true);
+    }
   });
 
-  test("is found for any value, and means the same when compacted", () => {
-    fc.assert(
-      fc.property(fc.jsonValue(), fc.constantFrom(0, 2), (value, indent) => {
-        const text = JSON.stringify(
-          { before: [value], message: value, after: value },
-          null,
-          indent,
-        );
-        const found = fieldText(text, "message");
-        expect(JSON.parse(found)).toEqual(JSON.parse(JSON.stringify(value)));
-        expect(compactJson(found)).toBe(JSON.stringify(value));
-      }),
+  test("isn't overtaken by the next append on its connection", async () => {
+    const gateway = await startGateway();
+    const post = (type: string, body: string): string =>
+      `POST /Data HTTP/1.1\r\nHost: a\r\nContent-Type: ${type}\r\n` +
+      `Content-Length: ${body.length}\r\n\r\n${body}`;
+    const client = new RawClient(gateway.port).send(
+      post("application/json", `{"message":"first"${" ".repeat(1_000_000)}}`) +
+        post("text/plain", "second") +
+        post("application/json", '{"message":"third"}'),
     );
-  });
-
-  test("keeps the spaces inside strings when compacted", () => {
-    expect(compactJson('{ "a b" : [ "c  d", " \\" " ] }')).toBe('{"a b":["c  d"," \\" "]}');
+    await eventually(() => client.received.split(" 201 ").length === 4, "all are answered");
+    client.socket.destroy();
+    const messages = ["first", "second", "third"].map((message) => ({ message }));
+    expect(await jsonOf(await call(gateway, "/Data"))).toMatchObject({ messages });
   });
 });

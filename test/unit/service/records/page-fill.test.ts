@@ -1,12 +1,14 @@
 /** A page has consecutive records: once one doesn't fit, no later one is on it. */
 import { expect, test } from "vitest";
 
-import type { LogRecord } from "../../../../src/common/record.js";
-import { recordHeaderBytes } from "../../../../src/common/record.js";
+import { finish } from "../../../../src/common/read-budget.js";
+import type { RecordBatch } from "../../../../src/common/record.js";
+import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.js";
 import { PageFill } from "../../../../src/service/records/page-fill.js";
 
-function recordOf(offset: number, bytes: number): LogRecord {
-  return { offset, timestampMs: 0, value: Buffer.alloc(bytes - recordHeaderBytes) };
+function batchOf(bytes: number, offset: number): RecordBatch {
+  const records = encodeRecords([{ value: Buffer.alloc(bytes - recordHeaderBytes) }]);
+  return { offset, count: 1, timestampMs: 0, records };
 }
 
 test.each([
@@ -17,8 +19,8 @@ test.each([
   [[10, 10], { limit: 9, bytesMax: 100 }, 2],
 ])("of records with %j bytes, a page with %j has the first %i", (sizes, limits, count) => {
   const page = new PageFill(limits);
-  const added = sizes.map((bytes, offset) => page.add(recordOf(offset, bytes)));
-  expect(added).toEqual(sizes.map((_, offset) => offset < count));
+  finish(page.add(sizes.map(batchOf)));
+  expect(page.next).toBe(count);
   expect(page.records.map(({ offset }) => offset)).toEqual([...Array(count).keys()]);
   expect(page.isFull).toBe(count < sizes.length);
 });

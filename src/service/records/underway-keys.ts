@@ -1,0 +1,111 @@
+/**
+ * The keys of the appends that a leader has proposed, and that may still be applied.
+ *
+ * Reading the keys of a large append takes long. So they are read only if a condition needs them,
+ * and then in steps. Invariant: an append is either in `#byKey` or in `#large` until it's settled.
+ */
+import type { Steps, Turns } from "../../common/read-budget.js";
+import { countRecords, eachKey, slicesOf } from "../../common/record.js";
+
+/** Something to wait for: a function that subscribes a listener, or a promise. */
+export type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
+
+/** The keys of an append are read at once if it has at most this size, and there is room. */
+const smallBytesMax = 16 * 1024;
+const byKeyMax = 8192;
+const sliceCount = 4096;
+/** The cost of a key, in the units of `Turns`. */
+const keyWork = 1 / 16;
+
+interface Underway {
+  readonly log: number;
+  readonly records: Buffer;
+  /** Called when the append is settled. */
+  readonly listeners: Set<() => void>;
+}
+
+export class UnderwayKeys {
+  readonly #turns: Turns;
+  /** By log and key. */
+  readonly #byKey = new Map<string, Set<Underway>>();
+  /** The other appends, with their keys once these are read. One huge Set would grow slowly. */
+  readonly #large = new Map<Underway, readonly Set<string>[] | undefined>();
+  /** By log. */
+  readonly #reading = new Map<number, Promise<void>>();
+
+  constructor(turns: Turns) {
+    this.#turns = turns;
+  }
+
+  /** @returns The function to call once it's certain whether the append is applied. */
+  add(log: number, records: Buffer): () => void {
+    const append: Underway = { log, records, listeners: new Set() };
+    const names: string[] = [];
+    if (records.length > smallBytesMax || this.#byKey.size >= byKeyMax) {
+      this.#large.set(append, undefined);
+    } else {
+      eachKey(records, (rawKey) => names.push(nameOf(log, rawKey)));
+    }
+    for (const name of names)
+      this.#byKey.set(name, (this.#byKey.get(name) ?? new Set()).add(append));
+    return () => {
+      this.#large.delete(append);
+      for (const name of names) {
+        const all = this.#byKey.get(name);
+        if (all?.delete(append) === true && all.size === 0) this.#byKey.delete(name);
+      }
+      for (const listener of [...append.listeners]) listener();
+    };
+  }
+
+  /** What to wait for; undefined if it's certain that no append under way has one of the keys. */
+  blockerOf(log: number, rawKeys: readonly string[]): Blocker | undefined {
+    for (const rawKey of rawKeys) {
+      const [append] = this.#byKey.get(nameOf(log, rawKey)) ?? [];
+      if (append !== undefined) return untilSettled(append);
+    }
+    for (const [append, parts] of this.#large) {
+      if (append.log !== log) continue;
+      if (parts === undefined) return this.#read(log);
+      if (parts.some((keys) => rawKeys.some((key) => keys.has(key)))) return untilSettled(append);
+    }
+    return undefined;
+  }
+
+  async #read(log: number): Promise<void> {
+    const reading =
+      this.#reading.get(log) ??
+      this.#turns.run(this.#readAll(log)).finally(() => this.#reading.delete(log));
+    this.#reading.set(log, reading);
+    return reading;
+  }
+
+  /** Also reads the appends that are added meanwhile. */
+  *#readAll(log: number): Steps<void> {
+    for (const [append, known] of this.#large) {
+      if (append.log !== log || known !== undefined) continue;
+      const { records } = append;
+      const batch = { offset: 0, timestampMs: 0, count: countRecords(records, Infinity), records };
+      const parts: Set<string>[] = [];
+      for (const slice of slicesOf(batch, sliceCount)) {
+        yield slice.count * keyWork;
+        if (!this.#large.has(append)) break;
+        const keys = new Set<string>();
+        eachKey(slice.records, (rawKey) => keys.add(rawKey));
+        parts.push(keys);
+      }
+      if (this.#large.has(append)) this.#large.set(append, parts);
+    }
+  }
+}
+
+function untilSettled({ listeners }: Underway): Blocker {
+  return (listener) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
+}
+
+function nameOf(log: number, rawKey: string): string {
+  return `${String(log)}/${rawKey}`;
+}
