@@ -47,7 +47,9 @@ export class Turns {
    * @returns A promise to await before the work, or undefined if the work can start at once.
    */
   take(work: number): Promise<void> | undefined {
-    if (this.takeNow(work)) return undefined;
+    // Work that fills a turn starts in a new one, because this one may have had other work.
+    if (work >= workPerTurnMax) this.#schedule();
+    else if (this.takeNow(work)) return undefined;
     return new Promise<void>((go) => {
       this.#waiting.push({ work, go });
     });

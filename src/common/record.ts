@@ -169,10 +169,19 @@ export function checkEncodable(record: NewContent, bytes = recordBytes(record)):
 }
 
 function writeText(text: string, what: string, target: Buffer, position: number): number {
-  const bytes = Buffer.byteLength(text);
+  const bytes = writeUtf8(text, target, position + 2);
   if (bytes > u16Max) throw overLimit(`length of a ${what}`, " bytes");
-  target.writeUInt16BE(bytes, position);
-  return position + 2 + target.write(text, position + 2);
+  return target.writeUInt16BE(bytes, position) + bytes;
+}
+
+/** Like `target.write`, but several times as quick for short ASCII text. */
+export function writeUtf8(text: string, target: Buffer, position: number): number {
+  for (let at = 0; at < text.length; at += 1) {
+    const unit = text.charCodeAt(at);
+    if (unit > 0x7f || text.length > 24) return target.write(text, position);
+    target[position + at] = unit;
+  }
+  return text.length;
 }
 
 function overLimit(what: string, unit: string): ProglogError {
@@ -251,8 +260,21 @@ function lengthAt(records: Buffer, at: number): number {
 
 /** The position of a record in a well-formed batch. `ordinal` counts from 0. */
 export function recordPosition(records: Buffer, ordinal: number): number {
-  let at = 0;
-  for (let passed = 0; passed < ordinal; passed += 1) at = nextRecordPosition(records, at);
+  if (ordinal < markCount) return positionAfter(records, 0, ordinal);
+  const marks = batchMarks.get(records) ?? [0];
+  batchMarks.set(records, marks);
+  const mark = Math.floor(ordinal / markCount);
+  while (marks.length <= mark) marks.push(positionAfter(records, marks.at(-1) ?? 0, markCount));
+  return positionAfter(records, marks[mark] ?? 0, ordinal % markCount);
+}
+
+const markCount = 4096;
+/** The position of every `markCount`th record, so that not each reader walks a large batch. */
+const batchMarks = new WeakMap<Buffer, number[]>();
+
+function positionAfter(records: Buffer, position: number, count: number): number {
+  let at = position;
+  for (let passed = 0; passed < count; passed += 1) at = nextRecordPosition(records, at);
   return at;
 }
 
@@ -312,7 +334,10 @@ export function batchWork({ count, records }: Pick<RecordBatch, "count" | "recor
 }
 
 /** Like `batchWork`, for a decoded record. */
-export function recordWork({ value, key = "", headers }: RecordContent): number {
+export function recordWork(
+  record: Pick<RecordContent, "value" | "headers"> & { readonly key?: string | undefined },
+): number {
+  const { value, key = "", headers } = record;
   const headerCount = headers === undefined ? 0 : (headerCounts.get(headers) ?? fewHeaders / 2);
   return 1 + (value.length + key.length) / 1024 + headerCount * headerWork;
 }

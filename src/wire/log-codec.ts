@@ -18,7 +18,9 @@ import type { KeyCondition } from "../common/api/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
 import type { RecordBatch } from "../common/record.js";
 import { tracesMax } from "../common/traceparent.js";
-import { LogService, ProduceError, ProduceRequest } from "../gen/log/v1/log.js";
+import { LogService, ProduceError } from "../gen/log/v1/log.js";
+import type { SplitRequest } from "./many-headers.js";
+import { decodeSplitRequest } from "./many-headers.js";
 import type { Uint64 } from "./protobuf.js";
 import {
   FieldReader,
@@ -304,8 +306,8 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
  * @throws Error if the message is malformed; ProglogError `invalid-request` if the producer's id
  *   isn't valid UTF-8.
  */
-export function decodeProduceRequest(wire: Buffer): ProduceRequest {
-  const request = ProduceRequest.decode(wire);
+export function decodeProduceRequest(wire: Buffer): SplitRequest {
+  const request = decodeSplitRequest(wire);
   // The client may really have sent the replacement character. Only the original bytes can tell.
   if (request.producerId?.includes(placeholder) !== true) return request;
   const reader = new FieldReader(wire);

@@ -17,6 +17,7 @@ import { isUtf8 } from "node:buffer";
 
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
+import { writeUtf8 } from "../common/record.js";
 
 /** An unsigned 64-bit number. If it's above 2^53-1, it's a bigint. */
 export type Uint64 = number | bigint;
@@ -46,6 +47,10 @@ export class FieldReader {
     this.#wire = wire;
     this.#position = start;
     this.#end = end;
+  }
+
+  get position(): number {
+    return this.#position;
   }
 
   /** Returns the number of the next field, or 0 at the end of the message. */
@@ -99,6 +104,14 @@ export class FieldReader {
     const bytes = this.bytes();
     if (!isUtf8(bytes)) throw malformed(`${name} is not UTF-8`);
     return bytes.toString("utf8");
+  }
+
+  /** Reads text, with replacement characters for invalid UTF-8. */
+  lenientText(): string {
+    const end = this.#endOfBytes();
+    const text = this.#wire.toString("utf8", this.#position, end);
+    this.#position = end;
+    return text;
   }
 
   /** Skips an unknown field. */
@@ -224,6 +237,13 @@ export class FieldWriter {
   presentBytesField(field: number, bytes: Uint8Array): void {
     this.startBytesField(field, bytes.length);
     this.append(bytes);
+  }
+
+  /** Writes text of this many bytes, unless it's empty. */
+  textField(field: number, text: string, bytes: number): void {
+    if (bytes === 0) return;
+    this.startBytesField(field, bytes);
+    this.#position += writeUtf8(text, this.#target, this.#position);
   }
 
   /** Writes the tag and length of a field. The caller must then write this many bytes. */

@@ -16,7 +16,7 @@ import {
   slowJson,
 } from "./batches.js";
 import type { Limit, LimitGroup, Stage } from "./stage.js";
-import { expectCount, inParallel, mebibyte, times } from "./stage.js";
+import { expectCount, inParallel, mebibyte, throughGateway, times } from "./stage.js";
 
 const keyed = async (stage: Stage): Promise<number> => stage.log("keyed", { keys: true });
 
@@ -142,4 +142,7 @@ const limits: readonly Limit[] = [
   },
 ];
 
-export const appendLimits: LimitGroup = { flags: [], limits };
+export const appendLimits: LimitGroup = {
+  flags: [],
+  limits: [...limits, ...throughGateway(limits, /different names|JSON body: 65/)],
+};

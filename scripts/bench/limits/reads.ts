@@ -6,7 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { encodeRecords } from "../../../src/common/record.js";
 import { empty, fullBatch, mostHeaders, nameOf, slowJson } from "./batches.js";
 import type { Limit, LimitGroup, Stage, Step } from "./stage.js";
-import { expectCount, inParallel, mebibyte, times } from "./stage.js";
+import { expectCount, inParallel, mebibyte, throughGateway, times } from "./stage.js";
 
 /** A log with one batch, which is appended when a row first needs it. */
 interface Source {
@@ -158,4 +158,7 @@ const limits: readonly Limit[] = [
   },
 ];
 
-export const readLimits: LimitGroup = { flags: [], limits };
+export const readLimits: LimitGroup = {
+  flags: [],
+  limits: [...limits, ...throughGateway(limits, /^page.*(64 times|headers)|bare|NDJSON: the/)],
+};

@@ -15,8 +15,9 @@ import { channelOptions } from "../../../src/wire/held-channel.js";
 import type { BatchRequest } from "../../../src/wire/log-codec.js";
 import { produceBatchMethod, separate } from "../../../src/wire/log-codec.js";
 import type { NodeProcess } from "../../../test/support/cluster/harness.js";
-import { TestCluster } from "../../../test/support/cluster/harness.js";
+import { Run, TestCluster } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
+import { freePort } from "../../../test/support/cluster/ports.js";
 
 export const mebibyte = 1024 * 1024;
 
@@ -56,6 +57,7 @@ export type Batch = Omit<BatchRequest, "id" | "count" | "timeoutMs">;
 
 /** Long enough for a machine that is busy with other work. */
 export const patienceMs = 300_000;
+const patience = ["--request-timeout-ms", String(patienceMs)];
 /** Work in the background, such as indexing, has this long to show after the last answer. */
 const afterMs = 700;
 const probe = pathToFileURL(join(import.meta.dirname, "turn-probe.mjs")).href;
@@ -67,9 +69,11 @@ export class Stage {
   readonly #ids = new Map<string, number>();
   #agent = new Agent({ keepAlive: true });
   #clients: LogClient[] = [];
+  #gateway: { readonly run: Run; readonly url: string } | undefined;
+  /** Where HTTP requests go, if not to the leader. */
+  #url: string | undefined;
 
   constructor(flags: readonly string[], within: string) {
-    const patience = ["--request-timeout-ms", String(patienceMs)];
     // With one voter, a busy machine can't cause an election.
     this.#flags = ["--log-level", "warn", "--voters", "1", ...patience, ...flags];
     this.cluster = new TestCluster({ within });
@@ -79,32 +83,53 @@ export class Stage {
     return this.cluster.node(0);
   }
 
-  /** Starts another node, and waits until it's ready. */
-  async addNode(): Promise<void> {
-    const env = {
+  get #env(): Record<string, string> {
+    return {
       NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} --import ${probe}`,
       TURNS_DIRECTORY: this.cluster.directory,
     };
-    const node = await this.cluster.prepare(this.#flags, { launch: { env } });
+  }
+
+  /** Starts another node, and waits until it's ready. */
+  async addNode(): Promise<void> {
+    const node = await this.cluster.prepare(this.#flags, { launch: { env: this.#env } });
     node.start();
-    const isReady = async () => (await fetch(`${node.httpUrl}/readyz`)).ok || undefined;
-    await until(`${node.name} to be ready`, isReady, { timeoutMs: patienceMs });
+    await untilReady(node.httpUrl);
+  }
+
+  /** Sends the HTTP requests of a step to a gateway, which is started if there is none. */
+  async throughGateway(step: Step): Promise<void> {
+    if (this.#gateway === undefined) {
+      const address = `127.0.0.1:${await freePort()}`;
+      const args = ["gateway", "--join", this.leader.rpcAddr, "--http-addr", address, ...patience];
+      const run = new Run(args, join(this.cluster.directory, "gateway.log"), { env: this.#env });
+      this.#gateway = { run, url: `http://${address}` };
+      await untilReady(this.#gateway.url);
+    }
+    this.#url = this.#gateway.url;
+    await step(this).finally(() => (this.#url = undefined));
+  }
+
+  get #processes(): { readonly name: string; readonly pid: number }[] {
+    const nodes = this.cluster.nodes.filter(({ isRunning }) => isRunning);
+    const pid = this.#gateway?.run.pid;
+    return pid === undefined ? nodes : [...nodes, { name: "gateway", pid }];
   }
 
   async measure({ needs = [], run }: Limit): Promise<Measured> {
     for (const step of needs) if (!this.#done.has(step)) await this.#take(step);
-    const before = new Map<NodeProcess, number>();
+    const before = new Map<number, number>();
     let openFiles = 0;
     const look = (): void => {
       for (const node of this.cluster.nodes.filter(({ isRunning }) => isRunning)) {
         openFiles = Math.max(openFiles, readdirSync(`/proc/${node.pid}/fd`).length);
       }
     };
-    for (const node of this.cluster.nodes) before.set(node, this.#turnsOf(node).length);
+    for (const node of this.#processes) before.set(node.pid, this.#turnsOf(node).length);
     const timer = setInterval(look, 100);
     await this.#take(run).finally(() => clearInterval(timer));
-    const turns = this.cluster.nodes.map((node) => {
-      const own = this.#turnsOf(node).slice(before.get(node));
+    const turns = this.#processes.map((node) => {
+      const own = this.#turnsOf(node).slice(before.get(node.pid));
       return { node: node.name, turnMs: own.reduce((most, ms) => Math.max(most, ms), 0) };
     });
     return { ...turns.reduce((a, b) => (b.turnMs > a.turnMs ? b : a)), openFiles };
@@ -125,7 +150,7 @@ export class Stage {
     await pause(afterMs);
   }
 
-  #turnsOf({ pid }: NodeProcess): number[] {
+  #turnsOf({ pid }: { readonly pid: number }): number[] {
     const text = readFileSync(join(this.cluster.directory, String(pid)), "latin1");
     return text.split("\n").slice(0, -1).map(Number);
   }
@@ -136,7 +161,11 @@ export class Stage {
     const isRaw = body === undefined || Buffer.isBuffer(body);
     const headers = { ...(isRaw ? {} : { "content-type": "application/json" }), ...call.headers };
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      request(`${this.leader.httpUrl}${path}`, { method, headers, agent: this.#agent }, resolve)
+      request(
+        `${this.#url ?? this.leader.httpUrl}${path}`,
+        { method, headers, agent: this.#agent },
+        resolve,
+      )
         .on("error", reject)
         .end(isRaw || typeof body === "string" ? body : JSON.stringify(body));
     });
@@ -199,6 +228,7 @@ export class Stage {
   }
 
   async close(): Promise<void> {
+    this.#gateway?.run.signal("SIGTERM");
     // A node writes a profile that was requested with NODE_OPTIONS only if it stops by itself.
     const running = this.cluster.nodes.filter(({ isRunning }) => isRunning);
     await Promise.race([
@@ -207,6 +237,22 @@ export class Stage {
     ]);
     await this.cluster.close();
   }
+}
+
+export async function untilReady(url: string): Promise<void> {
+  const isReady = async () => (await fetch(`${url}/readyz`)).ok || undefined;
+  await until(`${url} to be ready`, isReady, { timeoutMs: patienceMs });
+}
+
+/** The rows whose names match, once more through a gateway. */
+export function throughGateway(limits: readonly Limit[], names: RegExp): Limit[] {
+  return limits
+    .filter(({ name }) => names.test(name))
+    .map((limit) => ({
+      ...limit,
+      name: `gateway: ${limit.name}`,
+      run: async (stage) => stage.throughGateway(limit.run),
+    }));
 }
 
 /** Makes a list of `count` items. */

@@ -4,9 +4,10 @@ import { encodeRecords } from "../../../src/common/record.js";
 import { appendCountMax, keyCountMax, producerCountMax } from "../../../src/machine/producers.js";
 import { producerNameBytesMax } from "../../../src/service/records/producer.js";
 import { until } from "../../../test/support/cluster/poll.js";
+import { usageOf } from "../machine/usage.js";
 import { oneRecord } from "./batches.js";
 import type { Batch, LimitGroup, Stage, Step } from "./stage.js";
-import { expectCount, inParallel, mebibyte, patienceMs, times } from "./stage.js";
+import { expectCount, inParallel, mebibyte, patienceMs, times, untilReady } from "./stage.js";
 
 const logCount = 10_000;
 const clientCount = 32_768;
@@ -69,22 +70,31 @@ async function checkpointCount(stage: Stage): Promise<number> {
   return [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
-/** Makes the nodes save a checkpoint, by deleting the last log. It's then created again. */
-const checkpoint: Step = async (stage) => {
-  const path = `/logs/${logName(logCount - 1)}`;
+/** Makes the nodes save a checkpoint and drop old Raft entries, so that a new node needs a snapshot. */
+const compact: Step = async (stage) => {
+  const records = encodeRecords(times(4, () => ({ value: Buffer.alloc(mebibyte - 16) })));
+  for (let at = 0; at < 5; at += 1) await stage.produce([{ records }]);
   const before = await checkpointCount(stage);
-  await stage.http("PUT", path, { body: {} });
-  await stage.http("DELETE", path);
-  await stage.http("POST", `${path}/data`, { body: { message: "x", create: true } });
-  const isSaved = async () => (await checkpointCount(stage)) > before || undefined;
+  // A trim calls for a checkpoint at once.
+  const log = await stage.log(logName(logCount - 1));
+  await stage.http("PUT", `/logs/${logName(logCount - 1)}`, { body: { retentionMs: 1000 } });
+  const isSaved = async () => {
+    await stage.produce([{ log, records }]);
+    return (await checkpointCount(stage)) > before || undefined;
+  };
   await until("a checkpoint", isSaved, { timeoutMs: patienceMs, everyMs: 1000 });
 };
 
-/** Makes the leader drop the start of its Raft log, so that a new node needs a snapshot. */
-const compact: Step = async (stage) => {
-  const records = encodeRecords([{ value: Buffer.alloc(mebibyte) }]);
-  for (let at = 0; at < 20; at += 1) await stage.produce([{ records }]);
-  await checkpoint(stage);
+/** Also prints how long the node takes to be ready. */
+const restart: Step = async (stage) => {
+  const node = stage.cluster.node(1);
+  await node.kill9();
+  const startMs = performance.now();
+  node.start();
+  await untilReady(node.httpUrl);
+  const seconds = [(performance.now() - startMs) / 1000, usageOf(node.pid).cpuMicroseconds / 1e6];
+  const [wall, own] = seconds.map((value) => value.toFixed(1));
+  process.stderr.write(`ready after ${wall} s, with ${own} s of processor time\n`);
 };
 
 const snapshot: Step = async (stage) => {
@@ -109,7 +119,7 @@ const trimAll: Step = async (stage) => {
   const body = { retentionMs: 1000 };
   await inParallel(everyLog, async (at) => stage.http("PUT", `/logs/${logName(at)}`, { body }));
   const isTrimmed = async () =>
-    (await jsonAt<{ startOffset: number }>(stage, `/logs/${logName(logCount - 1)}`)).startOffset ||
+    (await jsonAt<{ startOffset: number }>(stage, `/logs/${logName(logCount - 2)}`)).startOffset ||
     undefined;
   await until("the trims", isTrimmed, { timeoutMs: patienceMs, everyMs: 1000 });
 };
@@ -139,6 +149,7 @@ export const logLimits: LimitGroup = {
       },
     },
     { name: "10 000 logs: checkpoint", needs: filled, run: compact },
+    { name: "10 000 logs: start after SIGKILL", needs: [...filled, compact], run: restart },
     { name: "10 000 logs: snapshot to a new node", needs: [...filled, compact], run: snapshot },
     { name: "10 000 logs: trim", needs: filled, run: trimAll },
     {

@@ -11,7 +11,7 @@ import type { ServerWritableStream } from "@grpc/grpc-js";
 import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";
+import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Turns } from "../../common/read-budget.js";
@@ -169,6 +169,8 @@ export function consumeStream(parts: ConsumeParts) {
           signal.throwIfAborted();
           const meanBytes = slice.records.length / slice.count;
           for (const record of decodeBatch(slice)) {
+            // Decoding many headers has used up this turn.
+            if (record.headers !== undefined) await parts.turns.take(recordWork(record));
             const taken = reader.write({ record: recordToWire(record) }, meanBytes);
             if (taken !== undefined) await taken;
           }

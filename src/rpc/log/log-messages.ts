@@ -4,14 +4,14 @@
  * wire/records.ts converts the records in them.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { RecordContent } from "../../common/record.js";
+import type { NewContent } from "../../common/record.js";
 import {
   checkEncodable,
   encodeRecords,
   recordBytes,
   recordHeaderBytes,
 } from "../../common/record.js";
-import type { ProduceRequest, ProduceResponse, Server } from "../../gen/log/v1/log.js";
+import type { ProduceResponse, Server } from "../../gen/log/v1/log.js";
 import type {
   AppendAnswer,
   AppendRequest,
@@ -23,6 +23,7 @@ import { isCommitted } from "../../service/api.js";
 import { namedProducer, relayedProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import type { BatchRequest } from "../../wire/log-codec.js";
+import type { SplitRequest } from "../../wire/many-headers.js";
 import { contentFromWire, offsetFrom } from "../../wire/records.js";
 
 /** The fields of a request that identify its producer. A request has both or neither. */
@@ -56,7 +57,7 @@ export function producerFrom(
 
 /** A record to append, and its conditions. */
 export interface SingleAppend {
-  readonly content: RecordContent;
+  readonly content: NewContent;
   /** The size of the encoded record. */
   readonly bytes: number;
   readonly expectedOffset: number | undefined;
@@ -73,12 +74,14 @@ export interface SingleAppend {
  *
  * @throws ProglogError `invalid-request`, `record-too-large`.
  */
-export function singleAppendFrom(request: ProduceRequest, bytesMax: number): SingleAppend {
+export function singleAppendFrom(request: SplitRequest, bytesMax: number): SingleAppend {
   const { record, expectedOffset, timeoutMs, producerId, sequence, since } = request;
   if (record === undefined) {
     throw new ProglogError("invalid-request", "The request has no record.");
   }
-  const content = contentFromWire(record);
+  const { headers } = request;
+  const plain = contentFromWire(record);
+  const content = headers === undefined ? plain : { ...plain, headers };
   const bytes = recordBytes(content);
   const contentBytes = bytes - recordHeaderBytes;
   if (contentBytes > bytesMax) {

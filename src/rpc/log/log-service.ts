@@ -29,6 +29,7 @@ import {
   encodeBatchResponse,
   encodeConsumedBatch,
 } from "../../wire/log-codec.js";
+import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import {
   appendRequestFrom,
@@ -52,6 +53,8 @@ const serverDefinition: ServiceDefinition = {
     ...logDefinition,
     produce: { ...logDefinition.produce, requestDeserialize: decodeProduceRequest },
     produceStream: { ...logDefinition.produceStream, requestDeserialize: decodeProduceRequest },
+    consume: { ...logDefinition.consume, responseSerialize: encodeConsumeResponse },
+    consumeStream: { ...logDefinition.consumeStream, responseSerialize: encodeConsumeResponse },
   }),
   produceBatch: {
     ...logDefinition.produceBatch,

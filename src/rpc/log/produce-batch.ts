@@ -33,6 +33,9 @@ import { StreamLedger } from "./stream-ledger.js";
 
 export type ProduceBatchCall = ServerDuplexStream<Buffer, BatchResponse | Together<BatchResponse>>;
 
+/** The most batches of one message that are taken in one turn of the event loop. */
+const batchesPerTurn = 512;
+
 interface Answer {
   readonly response: BatchResponse;
   readonly count: number;
@@ -62,6 +65,8 @@ export class ProduceBatchStream {
   readonly #context: CallContext;
   readonly #ledger: StreamLedger;
   #underway = 0;
+  /** Batches that have arrived, but were too many to be taken at once. */
+  #waiting: Buffer[] = [];
   /**
    * True once the client has sent several batches in one message. Such a client can also read
    * several answers in one message.
@@ -91,6 +96,8 @@ export class ProduceBatchStream {
     await new Promise<void>((resolve, reject) => {
       this.#finish = { resolve, reject };
       const abort = (): void => {
+        // These batches get no answer, which says that they weren't applied.
+        this.#waiting = [];
         this.#stop({ error: signal.reason as Error });
         for (const wait of this.#patient.values()) wait.abort();
       };
@@ -106,10 +113,35 @@ export class ProduceBatchStream {
     try {
       const batches = batchesIn(wire);
       this.#takesTogether ||= batches.length > 1;
-      for (const batch of batches) this.#decode(batch);
+      if (this.#waiting.length === 0 && batches.length <= batchesPerTurn) {
+        for (const batch of batches) this.#decode(batch);
+        return;
+      }
+      if (this.#waiting.length === 0) this.#parts.clock.defer(() => this.#takeWaiting());
+      for (const batch of batches) {
+        this.#waiting.push(batch);
+        this.#ledger.hold(1, batch.length);
+      }
     } catch (error) {
       this.#stop({ error });
     }
+  }
+
+  /** Takes the waiting batches in their order, some in each turn of the event loop. */
+  #takeWaiting(): void {
+    if (this.#finish === undefined) return;
+    try {
+      for (const batch of this.#waiting.slice(0, batchesPerTurn)) {
+        this.#decode(batch);
+        this.#ledger.release(1, batch.length);
+      }
+    } catch (error) {
+      this.#waiting = [];
+      this.#stopped = { error };
+    }
+    this.#waiting = this.#waiting.slice(batchesPerTurn);
+    if (this.#waiting.length > 0) this.#parts.clock.defer(() => this.#takeWaiting());
+    else this.#endIfIdle();
   }
 
   /** @throws ProglogError `invalid-request` if not even the batch's id can be read. */
@@ -225,7 +257,7 @@ export class ProduceBatchStream {
   }
 
   #endIfIdle(): void {
-    const isIdle = this.#underway === 0 && this.#answers.length === 0;
+    const isIdle = this.#underway + this.#waiting.length + this.#answers.length === 0;
     if (this.#stopped !== undefined && isIdle) this.#end(this.#stopped.error);
   }
 

@@ -43,7 +43,6 @@ test("many streams share the limit of a turn, in the order in which they ask", a
 
 test("work that is over the limit gets a turn of its own", async () => {
   const turns = new Turns(systemClock);
-  expect(turns.take(5000)).toBeUndefined();
   const order: string[] = [];
   const both = Promise.all([
     turns.take(5000)?.then(() => order.push("first")),

@@ -341,6 +341,20 @@ test("batches that come in one message are appended in order, and answered toget
   await ended;
 });
 
+test("a message with 4096 batches takes several turns, and later ones wait for it", async () => {
+  const { call, log, ended } = serve("batch", resolveRpcOptions(nodeLimits));
+  const batches = Array.from({ length: 4097 }, (_, id) => batch(id, String(id)));
+  call.emit("data", encodeBatchRequest({ together: batches.slice(0, 4096) }));
+  call.emit("data", encodeBatchRequest(batch(4096, "4096")));
+  call.emit("end");
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(log.requests.length).toBeLessThanOrEqual(1024);
+  await ended;
+  const textsOf = (all: readonly { readonly records: Buffer }[]): string[] =>
+    all.map(({ records }) => records.toString());
+  expect(textsOf(log.requests)).toEqual(textsOf(batches));
+});
+
 test("a message with more than 4096 batches ends the stream", async () => {
   const { call, log, ended } = serve("batch");
   const together = Array.from({ length: 4097 }, (_, id) => batch(id, ""));
