@@ -16,6 +16,7 @@ import { scanJson } from "../request/json-scan.js";
 
 /** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
 const pieceBytes = 96 * 1024;
+const pieceHeaders = 1024;
 /** The cost of such a step, in the units of `Turns`. */
 const pieceWork = 150;
 
@@ -35,7 +36,8 @@ export function recordJson(record: LogRecord): string {
   const isText = isUtf8(value);
   const json = isText && record.json === true ? finish(scanJson(value)) : undefined;
   const message = Buffer.isBuffer(json) ? json.toString() : quoted(value, isText);
-  return `${beforeMessage(record)}${message}${afterMessage(record, isText, json)}`;
+  const headers = record.headers === undefined ? "{}" : JSON.stringify(record.headers);
+  return `${beforeMessage(record)}${message}${otherFields(record, headers)}${endOf(isText, json)}`;
 }
 
 /** Returns the same as `recordJson`, as bytes in several parts. */
@@ -45,7 +47,8 @@ export function* recordJsonInSteps(record: LogRecord): Steps<Buffer[]> {
   const json = isText && record.json === true ? yield* scanJson(value) : undefined;
   const message = Buffer.isBuffer(json) ? [json] : yield* quotedInSteps(value, isText);
   yield recordWork({ ...record, value: value.subarray(0, 0) });
-  const after = afterMessage(record, isText, json);
+  const headers = yield* headersInSteps(record.headers ?? {});
+  const after = `${otherFields(record, headers)}${endOf(isText, json)}`;
   return [Buffer.from(beforeMessage(record)), ...message, Buffer.from(after)];
 }
 
@@ -75,21 +78,39 @@ function* quotedInSteps(value: Buffer, isText: boolean): Steps<Buffer[]> {
   return [Buffer.from('"'), ...parts, Buffer.from('"')];
 }
 
+function* headersInSteps(headers: Readonly<Record<string, string>>): Steps<string> {
+  const names = Object.keys(headers);
+  const pair = (name: string): string => `${JSON.stringify(name)}:${JSON.stringify(headers[name])}`;
+  const pieces: string[] = [];
+  for (let at = 0; at < names.length; at += pieceHeaders) {
+    yield pieceWork;
+    pieces.push(
+      names
+        .slice(at, at + pieceHeaders)
+        .map(pair)
+        .join(","),
+    );
+  }
+  return `{${pieces.join(",")}}`;
+}
+
 function beforeMessage({ offset }: LogRecord): string {
   return `{"offset":${String(offset)},"message":`;
 }
 
-/** The other fields. The last one says how to decode the message, if that is necessary. */
-function afterMessage(record: LogRecord, isText: boolean, json?: Buffer | JsonFault): string {
+/** @param headers The record's headers as JSON. */
+function otherFields(record: LogRecord, headers: string): string {
   let text = `,"timestamp":"${timestampText(record.timestampMs)}"`;
   if (record.key !== undefined) text += `,"key":${JSON.stringify(record.key)}`;
   // Empty headers are left out, so that nodes and gateways give the same answer. A gateway reads
   // over gRPC, which can't tell empty headers from missing ones.
-  const headers = record.headers === undefined ? "{}" : JSON.stringify(record.headers);
-  if (headers !== "{}") text += `,"headers":${headers}`;
-  if (!isText) return `${text},"encoding":"base64"}`;
-  const isTooDeep = json !== undefined && "kind" in json && json.kind === "depth";
-  return isTooDeep ? `${text},"unparsed":true}` : `${text}}`;
+  return headers === "{}" ? text : `${text},"headers":${headers}`;
+}
+
+/** The field that says how to decode the message, if it needs one, and the closing brace. */
+function endOf(isText: boolean, json: Buffer | JsonFault | undefined): string {
+  if (!isText) return ',"encoding":"base64"}';
+  return json !== undefined && "kind" in json && json.kind === "depth" ? ',"unparsed":true}' : "}";
 }
 
 /**

@@ -118,6 +118,7 @@ describe("large JSON", () => {
 
   test.each([
     ["text", { value: Buffer.from("a😀\u0001ä".repeat(50_001)).subarray(5) }],
+    ["headers", { value: Buffer.alloc(0), headers: { ...headers, '"': "\n", 7: "" } }],
     ["bytes", { value: Buffer.alloc(400_001, 255) }],
     ["JSON", { value: Buffer.from(`[${"{ },".repeat(100_000)}0]`), json: true }],
     ["false JSON", { value: Buffer.from("[".repeat(400_000)), json: true }],
