@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
 import { calmFlags } from "../../support/cluster/members.js";
-import { report } from "../../support/cluster/poll.js";
+import { deadlineMs, report } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { anyOf } from "../../support/cluster/workload.js";
 
@@ -176,9 +176,14 @@ describe("with --follower-writes forward", () => {
     const [follower] = await nodes.followers();
     if (follower === undefined) throw new Error("there is no follower");
     const before = await nodes.untilLevel();
+    // Each write needs a new connection, and so a TLS handshake.
     const results = await Promise.all(
-      Array.from({ length: 500 }, async (_, at) => produce(follower.httpUrl, `relayed ${at}`)),
+      Array.from({ length: 500 }, async (_, at) =>
+        produce(follower.httpUrl, `relayed ${at}`, deadlineMs),
+      ),
     );
+    const whys = results.flatMap((result) => (result.kind === "acknowledged" ? [] : [result.why]));
+    expect(whys, [...new Set(whys)].join()).toEqual([]);
     const offsets = results.map((result) => (result.kind === "acknowledged" ? result.offset : -1));
     expect([...offsets].sort((a, b) => a - b)).toEqual(offsets.map((_, at) => before + at));
   });

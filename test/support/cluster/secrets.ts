@@ -5,6 +5,7 @@
  */
 import { Agent as PlainAgent } from "node:http";
 import { Agent } from "node:https";
+import { createSecureContext } from "node:tls";
 
 import { credentials } from "@grpc/grpc-js";
 import type { ChannelCredentials, ChannelOptions } from "@grpc/grpc-js";
@@ -38,7 +39,8 @@ async function prepare(): Promise<Record<string, string>> {
 export function useTls(parts?: TlsParts): void {
   client = parts;
   agent.destroy();
-  agent = new Agent({ keepAlive: true, ...parts });
+  // Without a shared context, each connection would parse the certificates and the key again.
+  agent = new Agent({ keepAlive: true, secureContext: createSecureContext(parts) });
 }
 
 export function httpScheme(): "http" | "https" {
