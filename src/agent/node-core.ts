@@ -40,6 +40,8 @@ import { leaderHint } from "../service/leader.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
+import type { BacklogLimits } from "../service/queues/backlog.js";
+import { Queues } from "../service/queues/queues.js";
 import { Cursors } from "../service/cursors/cursors.js";
 import { RoundTrips } from "../service/cluster/round-trips.js";
 import { VoteNotes } from "../service/cluster/vote-notes.js";
@@ -122,6 +124,7 @@ export interface NodeLimits {
   readonly retentionLookMs?: number;
   /** Maximum number of cursors. */
   readonly cursorsMax?: number;
+  readonly queues?: BacklogLimits;
   /** How many producers are remembered. Must be equal on all nodes. */
   readonly producers?: ProducerLimits;
   /** The disk format of a cluster that this node founds. With 2, it starts as release 0.2.0 did. */
@@ -154,6 +157,7 @@ export class NodeCore {
   readonly log: ReplicatedLog;
   readonly logs: ReplicatedLogs;
   readonly cursors: Cursors;
+  readonly queues: Queues;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -203,6 +207,8 @@ export class NodeCore {
     this.replica = replica;
     this.logs = this.#openLogs();
     this.log = this.logs.default;
+    const queueLimits = parts.limits?.queues;
+    this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     this.cursors = new Cursors({
       ...parts,
       replica,
@@ -285,6 +291,7 @@ export class NodeCore {
       nodeName: self.name,
       retention: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
       logsMax: options.logsMax,
+      stepOfJob: (job) => this.queues.stepOf(job),
       options: {
         recordBytesMax: options.maxRecordBytes,
         appendBytesMax: appendBytesMax(options),
@@ -431,7 +438,7 @@ export class NodeCore {
     const { replica } = this;
     const retention = new Retention({
       replica,
-      trims: new LogTrims(replica.logs, clock),
+      trims: new LogTrims(replica.logs, clock, (log) => replica.queues.firstKept(log)),
       clock,
       logger,
       signal: this.#stopping.signal,
@@ -452,6 +459,7 @@ export class NodeCore {
   stopMembership(): void {
     this.#autopilot.stop();
     this.cursors.close();
+    this.queues.close();
     this.#watch.stop();
     this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
   }

@@ -20,7 +20,7 @@
  *
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
- *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since; others are 0
+ *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -28,6 +28,7 @@
  *     20  u64  if bit 0: the offset that its first record must get
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
+ *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
  *      …  u64  if bit 3 (format 3): a position from before the append's first try
  *      …  u64  if bit 1: the producer's sequence
  *      …  utf8 if bit 1: the producer's id, to the end of the block
@@ -50,6 +51,7 @@ import {
 } from "../storage/frame.js";
 import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
+import type { JobStep } from "./queues/queue-table.js";
 
 const placeBytes = 20;
 /** Size of a part block. */
@@ -59,7 +61,9 @@ const hasExpectedOffset = 1;
 const hasProducer = 2;
 const hasCursor = 4;
 const hasSince = 8;
-const knownFlags = hasExpectedOffset | hasProducer | hasCursor | hasSince;
+const hasJob = 16;
+const knownFlags = hasExpectedOffset | hasProducer | hasCursor | hasSince | hasJob;
+const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
 export const conditionBytesMax = framePreambleBytesMax;
@@ -81,15 +85,17 @@ export interface Append {
    * A cursor to move together with the append. If the cursor can't be moved, nothing is appended.
    */
   readonly cursor?: CursorStep | undefined;
+  /** A job to finish together with the append. If it can't be finished, nothing is appended. */
+  readonly job?: JobStep | undefined;
 }
 
 /** Size of an append's condition block. 0 without conditions. */
-export function conditionBytesOf({ expectedOffset, producer, cursor }: Append): number {
-  if (expectedOffset === undefined && producer === undefined && cursor === undefined) return 0;
+export function conditionBytesOf({ expectedOffset, producer, cursor, job }: Append): number {
+  if ((expectedOffset ?? producer ?? cursor ?? job) === undefined) return 0;
   const producerBytes = producer === undefined ? 0 : numberBytes + Buffer.byteLength(producer.id);
   const offsetBytes = expectedOffset === undefined ? 0 : numberBytes;
   const sinceBytes = producer?.since === undefined ? 0 : numberBytes;
-  const stepBytes = cursor === undefined ? 0 : cursorBytes;
+  const stepBytes = (cursor === undefined ? 0 : cursorBytes) + (job === undefined ? 0 : jobBytes);
   return placeBytes + offsetBytes + stepBytes + sinceBytes + producerBytes;
 }
 
@@ -102,6 +108,7 @@ export interface Condition {
   readonly expectedOffset: number | undefined;
   readonly producer: ProducerSequence | undefined;
   readonly cursor: CursorStep | undefined;
+  readonly job: JobStep | undefined;
 }
 
 /**
@@ -251,11 +258,12 @@ function writeCondition(
 ): number {
   const bytes = conditionBytesOf(append);
   if (bytes === 0) return at;
-  const { expectedOffset, producer, cursor, records, count } = append;
+  const { expectedOffset, producer, cursor, job, records, count } = append;
   const flags =
     (expectedOffset === undefined ? 0 : hasExpectedOffset) |
     (producer === undefined ? 0 : hasProducer) |
     (cursor === undefined ? 0 : hasCursor) |
+    (job === undefined ? 0 : hasJob) |
     (producer?.since === undefined ? 0 : hasSince);
   target.writeUInt16BE(bytes, at);
   target.writeUInt16BE(flags, at + 2);
@@ -272,6 +280,11 @@ function writeCondition(
     next = target.writeBigUInt64BE(BigInt(cursor.from), next);
     next = target.writeBigUInt64BE(BigInt(cursor.to), next);
     next = target.writeUInt32BE(cursor.epoch, next);
+  }
+  if (job !== undefined) {
+    next = target.writeUInt32BE(job.queue, next);
+    next = target.writeBigUInt64BE(BigInt(job.offset), next);
+    next = target.writeUInt32BE(job.attempt, next);
   }
   if (producer !== undefined) {
     if (producer.since !== undefined) next = target.writeBigUInt64BE(BigInt(producer.since), next);
@@ -319,6 +332,8 @@ function decodeCondition(block: Buffer): Condition {
     (flags & hasCursor) === 0
       ? undefined
       : { cursor: u32(), from: number(), to: number(), epoch: u32() };
+  const job =
+    (flags & hasJob) === 0 ? undefined : { queue: u32(), offset: number(), attempt: u32() };
   const since = (flags & hasSince) === 0 ? undefined : number();
   const sequence = (flags & hasProducer) === 0 ? undefined : number();
   const id = block.subarray(at).toString();
@@ -330,6 +345,7 @@ function decodeCondition(block: Buffer): Condition {
     bytes: block.readUInt32BE(16),
     expectedOffset,
     cursor,
+    job,
     producer: sequence === undefined ? undefined : { id, sequence, since },
   };
 }

@@ -25,8 +25,11 @@ export interface LogChanges {
   readonly trim?: readonly LogTrim[];
 }
 
-/** A log and the first offset to keep. */
-export type LogTrim = readonly [log: number, startOffset: number];
+/**
+ * A log and the first offset to keep. Records from `forcedOffset` on are also kept if a queue still
+ * needs them. By default, it equals `startOffset`.
+ */
+export type LogTrim = readonly [log: number, startOffset: number, forcedOffset?: number];
 
 export class LogTable {
   #nextLog: number;

@@ -12,7 +12,7 @@ import { crc32 } from "node:zlib";
 
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import type { Checkpoint, NamedLogs } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
@@ -26,8 +26,10 @@ import type { LogChanges } from "./log-table.js";
 import { LogTable } from "./log-table.js";
 import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
 import { Producers, idIn } from "./producers.js";
+import type { JobFault } from "./queues/queue-table.js";
+import { QueueTable } from "./queues/queue-table.js";
 import type { Table, Tables } from "./table.js";
-import { tableOf } from "./table.js";
+import { tableEntries, tableOf } from "./table.js";
 
 /** A Raft entry, as far as the state machine needs it. */
 export type Input =
@@ -59,6 +61,7 @@ export interface Dropped {
       }
     /** Its cursor is at another offset, or may not be moved with this epoch. */
     | { readonly type: "cursor"; readonly answer: CursorAnswer }
+    | { readonly type: "job"; readonly fault: JobFault }
     | Repeat;
 }
 
@@ -102,6 +105,7 @@ export class StateMachine {
   readonly #logs: CommitLogs;
   readonly #table: LogTable;
   readonly #cursors: CursorTable;
+  readonly #queues: QueueTable;
   readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
@@ -128,8 +132,15 @@ export class StateMachine {
     this.#table = new LogTable(checkpoint.named);
     this.#position = checkpoint.named?.position;
     const { nextCursor = 1 } = checkpoint.named ?? {};
-    this.#cursors = new CursorTable(checkpoint.cursors, nextCursor, (log) => this.#endOf(log));
-    this.#tables = { cursors: this.#cursors };
+    const boundsOf = (log: number): LogState | undefined =>
+      logs.has(log) ? logs.stateOf(log) : undefined;
+    this.#cursors = new CursorTable(
+      checkpoint.cursors,
+      nextCursor,
+      (log) => boundsOf(log)?.endOffset,
+    );
+    this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, boundsOf);
+    this.#tables = { cursors: this.#cursors, queues: this.#queues };
     this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#appliedIndex = checkpoint.appliedIndex;
     this.#appliedTerm = checkpoint.appliedTerm;
@@ -176,9 +187,8 @@ export class StateMachine {
     return this.#cursors;
   }
 
-  /** Where a log ends; undefined if there is no log with this number. */
-  #endOf(log: number): number | undefined {
-    return this.#logs.has(log) ? this.#logs.stateOf(log).endOffset : undefined;
+  get queues(): Pick<QueueTable, "all" | "get" | "find" | "faultOf" | "firstKept" | "parkedCount"> {
+    return this.#queues;
   }
 
   /**
@@ -245,7 +255,9 @@ export class StateMachine {
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
-      ...(epoch === undefined ? {} : { floors: { epoch, position: this.#producers.floor } }),
+      ...(epoch === undefined
+        ? {}
+        : { floors: { epoch, position: this.#producers.floor, queue: this.#queues.lastQueue } }),
     };
     for (const table of Object.values(this.#tables)) Object.assign(checkpoint, table.capture());
     return checkpoint;
@@ -298,9 +310,10 @@ export class StateMachine {
         this.#position ??= this.#logs.default.endOffset;
         return this.#changeLogs(decodeCommand(frame, header) as LogChanges);
       case frameKinds.trim: {
-        const { startOffset } = decodeCommand(frame, header) as { readonly startOffset: number };
+        const trim = decodeCommand(frame, header) as { startOffset: number; forcedOffset?: number };
+        const { startOffset, forcedOffset = startOffset } = trim;
         assert(Number.isSafeInteger(startOffset) && startOffset >= 0, "a trim names an offset");
-        return this.#changeLogs({ trim: [[0, startOffset]] });
+        return this.#changeLogs({ trim: [[0, startOffset, forcedOffset]] });
       }
       case frameKinds.settings:
         this.#found(decodeCommand(frame, header) as Settings);
@@ -317,6 +330,7 @@ export class StateMachine {
     const name = present(tableOf(header.kind), `a command of kind ${header.kind} is known`);
     const table: Table<never, unknown> = this.#tables[name];
     this.#position ??= this.#logs.default.endOffset;
+    assert(this.format >= tableEntries[name].format, "a table's format is in force");
     const changes = decodeCommand(frame, header) as readonly never[];
     return { answers: changes.map((change) => table.apply(change, header.timestampMs)) };
   }
@@ -379,10 +393,14 @@ export class StateMachine {
       for (const table of Object.values(this.#tables)) table.dropLog(log);
       changed.push(log);
     }
-    for (const [log, startOffset] of changes.trim ?? []) {
+    for (const [log, startOffset, forcedOffset = startOffset] of changes.trim ?? []) {
       if (!this.#logs.has(log)) continue;
       // The commit log clamps the offset to its own range, which depends only on earlier entries.
-      this.#logs.trim(log, startOffset);
+      this.#logs.trim(
+        log,
+        Math.max(forcedOffset, Math.min(startOffset, this.#queues.firstKept(log))),
+      );
+      this.#queues.trimmed(log, this.#logs.stateOf(log).startOffset);
       changed.push(log);
     }
     return { changed };
@@ -414,15 +432,16 @@ export class StateMachine {
   }
 
   /**
-   * Decides whether an append gets this place in the log. If so, moves its cursor, remembers its
-   * producer and returns undefined. Otherwise, returns why the append adds nothing.
+   * Decides whether an append gets this place in the log. If so, moves its cursor, finishes its
+   * job, remembers its producer and returns undefined. Otherwise, returns why the append adds
+   * nothing.
    */
   #judge(
     log: number,
     condition: Condition,
     { offset, position }: { readonly offset: number; readonly position: number | undefined },
   ): Dropped["why"] | undefined {
-    const { expectedOffset, count, cursor } = condition;
+    const { expectedOffset, count, cursor, job } = condition;
     const producer = condition.producer && producerIn(log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
     const terms = { position: position ?? offset, isVoid: count === 0 };
@@ -433,6 +452,9 @@ export class StateMachine {
     }
     const fault = cursor === undefined ? undefined : this.#cursors.faultOf(cursor);
     if (fault !== undefined) return { type: "cursor", answer: fault };
+    const jobFault = job === undefined ? undefined : this.#queues.faultOf(job);
+    if (jobFault !== undefined) return { type: "job", fault: jobFault };
+    if (job !== undefined) this.#queues.step(job);
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {
       const { id, sequence } = producer;

@@ -9,10 +9,12 @@ import type { Rows } from "../storage/checkpoint/rows.js";
 import type { FrameKind } from "../storage/frame.js";
 import { frameKinds } from "../storage/frame.js";
 import type { CursorAnswer, CursorChange } from "./cursor-table.js";
+import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
 
 /** The changes that each table takes, and its answer to each. */
 interface Shapes {
   readonly cursors: [CursorChange, CursorAnswer];
+  readonly queues: [QueueChange, QueueAnswer];
 }
 
 export type TableName = keyof Shapes;
@@ -35,6 +37,7 @@ export const tableEntries: Readonly<
   Record<TableName, { readonly kind: FrameKind; readonly format: number }>
 > = {
   cursors: { kind: frameKinds.cursors, format: 2 },
+  queues: { kind: frameKinds.queues, format: 3 },
 };
 
 /** The table that entries of this kind change. */

@@ -21,7 +21,7 @@ import {
 } from "../machine/command.js";
 import type { Applied, AppliedPart, Dropped, Repeat } from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
-import { cursorError, refusalError, stopping, unknownLog } from "./refusals.js";
+import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";
 
 /** Where an append's records are. */
 export interface Appended {
@@ -405,6 +405,8 @@ function answerOf(pending: Pending, { why }: Dropped): Appended | ProglogError {
       return mismatch(pending, why.actualOffset);
     case "cursor":
       return cursorError(why.answer);
+    case "job":
+      return jobError(why.fault);
     default:
       return repeatAnswer(why);
   }

@@ -4,6 +4,7 @@
  */
 import { ProglogError } from "../common/errors.js";
 import type { CursorAnswer } from "../machine/cursor-table.js";
+import type { JobFault } from "../machine/queues/queue-table.js";
 import type { Refusal } from "../raft/index.js";
 
 /** The error for a log that never existed or was deleted. */
@@ -34,6 +35,17 @@ export function cursorError({ row, fault }: CursorAnswer): ProglogError {
   }
   const detail = `The cursor ${JSON.stringify(name)} is at offset ${String(offset)}.`;
   return new ProglogError("cursor-moved", detail, { fields: { offset } });
+}
+
+const jobFaults = {
+  "unknown-queue": "There is no such queue, or its log was deleted.",
+  "job-finished": "The job is done, dead, cancelled or skipped. Nothing was appended.",
+  "lease-lost": "The job's lease has ended, and another worker may have the job.",
+} as const satisfies Record<JobFault, string>;
+
+/** The error for a queue or a job that can't be changed as wanted. */
+export function jobError(fault: JobFault): ProglogError {
+  return new ProglogError(fault, jobFaults[fault]);
 }
 
 /** The error for a refusal by the core. Unless it's `transfer-unconfirmed`, nothing was applied. */

@@ -45,11 +45,12 @@ export interface Contact {
 
 interface Batch {
   readonly changes: unknown[];
+  weight: number;
   readonly applied: Promise<Applied | undefined>;
 }
 
 /** Keeps an entry quick to apply. */
-const changesPerEntry = 1000;
+const entryWeightMax = 2000;
 
 export class Replica {
   readonly formats: Formats;
@@ -162,6 +163,11 @@ export class Replica {
 
   get isLeader(): boolean {
     return this.#loop.raft.role === "leader";
+  }
+
+  /** The queues of all logs. */
+  get queues(): StateMachine["queues"] {
+    return this.#loop.applier.machine.queues;
   }
 
   /** The cursors of all logs. */
@@ -361,10 +367,10 @@ export class Replica {
    * @throws ProglogError
    */
   async trim(trim: readonly LogTrim[]): Promise<void> {
-    const [[log, startOffset] = []] = trim;
+    const [[log, startOffset, forcedOffset] = []] = trim;
     // A cluster that has only the default log stays in format 1.
     if (trim.length > 1 || log !== 0) await this.#command(frameKinds.logs, { trim });
-    else await this.#command(frameKinds.trim, { startOffset });
+    else await this.#command(frameKinds.trim, { startOffset, forcedOffset });
   }
 
   /**
@@ -400,16 +406,18 @@ export class Replica {
    * Changes a table. Resolves with the answer, when the change is committed and applied here.
    * Changes in the same turn of the event loop share an entry, and are applied in order.
    *
+   * @param weight The number of rows or jobs that the change names.
    * @throws ProglogError; `unsafe-change` while a member is too old for the table.
    */
   async change<Name extends TableName>(
     name: Name,
     change: ChangeOf<Name>,
+    weight = 1,
   ): Promise<AnswerOf<Name>> {
     const { kind, format } = tableEntries[name];
     this.formats.require(format);
     let batch = this.#batches.get(name);
-    if (batch === undefined || batch.changes.length >= changesPerEntry) {
+    if (batch === undefined || batch.weight + weight > entryWeightMax) {
       const { term } = this;
       const changes: unknown[] = [];
       const applied = new Promise<void>((resolve) => this.#parts.clock.defer(resolve)).then(
@@ -420,9 +428,10 @@ export class Replica {
           return this.#command(kind, changes);
         },
       );
-      batch = { changes, applied };
+      batch = { changes, applied, weight: 0 };
       this.#batches.set(name, batch);
     }
+    batch.weight += weight;
     const at = batch.changes.push(change) - 1;
     return present(
       (await batch.applied)?.answers?.[at],

@@ -17,6 +17,7 @@ import type {
   LogsRequest,
   PutLog,
 } from "../common/api/log-description.js";
+import type { JobFinish } from "../common/api/queues.js";
 import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Tags } from "../common/tags.js";
@@ -52,6 +53,8 @@ export interface AppendRequest {
   readonly writeConcern?: WriteConcern;
   /** A cursor to move together with the append: both happen, or neither. */
   readonly cursor?: CursorMove | undefined;
+  /** A job to finish together with the append: both happen, or neither. */
+  readonly job?: JobFinish | undefined;
   /**
    * Append only if there are no newer records with these keys. Needs a log that keeps an index by
    * key.

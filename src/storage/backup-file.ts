@@ -74,8 +74,8 @@ export const backupDescriptionBytes = 16;
 const versionMax = 2;
 const magicBytes = 8;
 const kinds = { log: 1, cluster: 2 } as const;
-/** Enough for the checkpoint of two million segments. */
-const textBytesMax = 256 * 1024 * 1024;
+/** Enough for a checkpoint with two million segments and as many parked jobs. */
+const textBytesMax = 1024 * 1024 * 1024;
 const trailerMagic = Buffer.from("PLBACKED", "latin1");
 const clusterIdPosition = 36;
 const clusterIdBytesMax = 72;

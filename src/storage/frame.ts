@@ -68,6 +68,8 @@ export const frameKinds = {
   cursors: 8,
   /** Entry: the entries after it follow the rules of a newer disk format. */
   format: 9,
+  /** Entry: changes queues, their workers and their jobs. */
+  queues: 10,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */

@@ -23,8 +23,8 @@ const epochZeroMs = Date.UTC(2020, 0, 1);
 const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1 };
 
 /**
- * The state in format 3, with no claims, and with numbers and epochs that skip ahead. Existing logs
- * and cursors keep their numbers.
+ * The state in format 3, with no claims or workers, and with numbers and epochs that skip ahead.
+ * Existing logs and cursors keep their numbers.
  */
 export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {
   const named: NamedLogs = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
@@ -45,10 +45,12 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
       nextCursor: skipped(named.nextCursor),
     },
     cursors: checkpoint.cursors.map(released),
+    workers: [],
     floors: {
       epoch: Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
       // Older formats don't say which producers they have forgotten.
       position: checkpoint.floors?.position ?? named.position,
+      queue: skipped(checkpoint.floors?.queue ?? 0),
     },
   };
 }

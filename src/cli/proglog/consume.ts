@@ -23,7 +23,7 @@ import type { ConsumedRecord } from "../../client/grpc/record.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
-import { parseTimestamp } from "../../http/request/query.js";
+import { parseTimestamp } from "../../common/api/time-text.js";
 import { recordJson } from "../../http/response/representation.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "./command.js";

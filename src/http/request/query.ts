@@ -4,6 +4,7 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
+import { parseTimestamp } from "../../common/api/time-text.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { Consistency, RangeStart } from "../../service/api.js";
 import { integer } from "../openapi/description.js";
@@ -126,23 +127,4 @@ function parseRangeStart(text: string): RangeStart {
     "The parameter from must be an offset, earliest, latest, -N or timestamp:<RFC 3339>.",
     "from",
   );
-}
-
-const timestampPattern =
-  /^(\d{4}-\d\d-\d\d)[Tt ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)([Zz]|[ +-]\d\d:\d\d)$/;
-
-/**
- * Parses RFC 3339. Accepts a space for `+`, because an unescaped `+` in a query becomes a space.
- */
-export function parseTimestamp(text: string): number | undefined {
-  const parts = timestampPattern.exec(text);
-  if (parts === null) return undefined;
-  const [, date = "", time = "", zone = ""] = parts;
-  const midnight = new Date(`${date}T00:00:00Z`);
-  // Date.parse turns the 30th of February into a day in March.
-  if (Number.isNaN(midnight.getTime()) || !midnight.toISOString().startsWith(date)) {
-    return undefined;
-  }
-  const timeMs = Date.parse(`${date}T${time}${zone.replace(" ", "+").toUpperCase()}`);
-  return Number.isNaN(timeMs) ? undefined : Math.max(0, timeMs);
 }

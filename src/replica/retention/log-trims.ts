@@ -6,6 +6,9 @@
  * a segment. The default log loses only whole segments, as in 0.1.0. Records are only read when its
  * first record may have expired, so checking many logs costs little.
  *
+ * Retention by age never deletes an unfinished job. Retention by size does, because a full disk is
+ * worse.
+ *
  * If a leader's clock was ahead, records have timestamps in the future, and seem newer than they
  * are. So records are also deleted once this node has had them for the retention time.
  */
@@ -34,7 +37,15 @@ export class LogTrims {
   /** Where each log ended at an earlier check, and when that was, by a clock that never jumps. */
   readonly #earlier = new Map<number, { readonly endOffset: number; readonly atMs: number }>();
 
-  constructor(logs: CommitLogs, clock: Clock) {
+  readonly #firstNeeded: (log: number) => number;
+
+  /** @param firstNeeded The first record of a log that a queue still needs. */
+  constructor(
+    logs: CommitLogs,
+    clock: Clock,
+    firstNeeded: (log: number) => number = () => Infinity,
+  ) {
+    this.#firstNeeded = firstNeeded;
     this.#logs = logs;
     this.#clock = clock;
   }
@@ -48,8 +59,12 @@ export class LogTrims {
       const byTimestamps = await this.#byTimestamps(row).catch(zeroIfDamaged);
       if (!this.#logs.has(row.log)) continue;
       const { startOffset } = this.#logs.stateOf(row.log);
-      const wanted = Math.max(this.#byBytes(row), this.#byTimeHeld(row), byTimestamps);
-      if (wanted > startOffset) trims.push([row.log, wanted]);
+      const byAge = Math.max(this.#byTimeHeld(row), byTimestamps);
+      const needed = byAge > startOffset ? this.#firstNeeded(row.log) : Infinity;
+      const byBytes = this.#byBytes(row);
+      const wanted = Math.max(byBytes, needed < byAge ? this.#cutAt(row.log, needed) : byAge);
+      if (wanted > startOffset)
+        trims.push(wanted > byBytes ? [row.log, wanted, byBytes] : [row.log, wanted]);
     }
     for (const byLog of [this.#oldestMs, this.#earlier]) {
       for (const log of byLog.keys()) if (!seen.has(log)) byLog.delete(log);

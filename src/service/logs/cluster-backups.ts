@@ -11,7 +11,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
-import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
+import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
@@ -26,7 +26,7 @@ const pieceBytesMax = 1024 * 1024;
 const stallMsMax = 5 * 60_000;
 
 export interface ClusterBackupsParts {
-  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow">;
+  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow" | "keys">;
   readonly sending: Pick<SnapshotSending, "send">;
   readonly clock: Clock;
   readonly random: Random;
@@ -74,7 +74,12 @@ export class ClusterBackups {
         continue;
       }
       const origin = { clusterId: part.checkpoint.clusterId, startOffset: 0, takenMs };
-      const checkpoint = encodeCheckpoint(part.checkpoint);
+      const texts: Buffer[] = [];
+      for (const text of checkpointTexts(part.checkpoint)) {
+        texts.push(Buffer.from(text));
+        await replica.keys.readTurns.take(text.length / 1024);
+      }
+      const checkpoint = Buffer.concat(texts);
       writer = new BackupWriter(sink, random, origin, { kind: "cluster", checkpoint });
     }
     await present(writer, "a snapshot has a checkpoint").finish();

@@ -12,8 +12,10 @@ import type { LogRecord, RecordBatch } from "../../common/record.js";
 import { batchWork, countRecords, decodeRecord, nextRecordPosition } from "../../common/record.js";
 import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { repeatAnswer } from "../../replica/proposals.js";
+import type { JobFinish } from "../../common/api/queues.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
-import { cursorError, unknownLog } from "../../replica/refusals.js";
+import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { Span } from "../../observability/tracing.js";
 import { isTrimmedError, offsetTrimmed } from "../../storage/commit-log/trimmed.js";
@@ -79,6 +81,8 @@ export interface ReplicatedLogParts {
   readonly options: ReplicatedLogOptions;
   /** Shared by all logs of a node. */
   readonly guard?: KeyGuard;
+  /** What an entry needs to finish a job, or why it can't. */
+  readonly stepOfJob?: (job: JobFinish) => JobStep | ProglogError;
   /** Called when a read finds damaged data. */
   readonly onDamage: (error: DamageError) => void;
   /** Called on the leader when an append ends, with "applied" or the error's code. */
@@ -95,6 +99,7 @@ export class ReplicatedLog implements LogService {
   readonly #nodeName: string;
   readonly #options: ReplicatedLogOptions;
   readonly #guard: KeyGuard;
+  readonly #stepOfJob: NonNullable<ReplicatedLogParts["stepOfJob"]>;
   readonly #onDamage: (error: DamageError) => void;
   readonly #onAppend: (seconds: number, outcome: string, count: number) => void;
 
@@ -107,6 +112,7 @@ export class ReplicatedLog implements LogService {
     this.#nodeName = parts.nodeName;
     this.#options = parts.options;
     this.#guard = parts.guard ?? new KeyGuard(parts.replica, parts.clock);
+    this.#stepOfJob = parts.stepOfJob ?? (() => jobError("unknown-queue"));
     this.#onDamage = parts.onDamage;
     this.#onAppend = parts.onAppend ?? (() => undefined);
   }
@@ -135,10 +141,12 @@ export class ReplicatedLog implements LogService {
       if (refusal !== undefined) throw refusal;
     }
     const cursor = move === undefined ? undefined : this.#stepOf(move);
+    const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
+    if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
     const producer = this.#storable(request.producer);
     return new Promise((resolve, reject) => {
-      const append = { log, records, count, expectedOffset, producer, cursor };
+      const append = { log, records, count, expectedOffset, producer, cursor, job };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
       const done: AppendDone = (result, times) => {
         const nowMs = this.#clock.now();
@@ -189,11 +197,18 @@ export class ReplicatedLog implements LogService {
   }
 
   /** Why the applied entries rule out this append. They may be outdated. */
-  #refusalOf({ ifUnchanged, cursor }: AppendRequest): ProglogError | undefined {
+  #refusalOf(request: AppendRequest): ProglogError | undefined {
+    const { ifUnchanged, cursor } = request;
     if (this.#isGone) return unknownLog("The log was deleted, or never existed.");
     if (ifUnchanged !== undefined && !keepsKeys(this.#replica, this.#log)) return keysNotKept();
+    const job = this.#jobStepOf(request);
+    if (job instanceof ProglogError) return job;
     const isUnknown = cursor !== undefined && this.#stepOf(cursor) === undefined;
     return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
+  }
+
+  #jobStepOf({ job }: AppendRequest): JobStep | ProglogError | undefined {
+    return job === undefined ? undefined : this.#stepOfJob(job);
   }
 
   /** The producer as an entry can hold it. Members of older releases don't know `since`. */

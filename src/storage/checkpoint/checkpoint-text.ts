@@ -165,8 +165,8 @@ function isHead(head: Head): boolean {
   );
 }
 
-function areFloors({ epoch, position }: Floors): boolean {
-  return isCount(epoch) && isCount(position);
+function areFloors({ epoch, position, queue }: Floors): boolean {
+  return [epoch, position, queue].every(isCount);
 }
 
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {

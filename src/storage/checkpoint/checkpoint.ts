@@ -58,6 +58,8 @@ export interface Floors {
   readonly epoch: number;
   /** Producers whose newest append is below this position may have been forgotten. */
   readonly position: number;
+  /** Every new queue gets a higher number than this. */
+  readonly queue: number;
 }
 
 export interface Checkpoint extends Rows {

@@ -4,6 +4,7 @@
  *
  * Invariant: a row is never changed in place.
  */
+import type { QueueSettings } from "../../common/api/queues.js";
 
 /** A cursor (machine/cursor-table.ts). */
 export interface CursorRow {
@@ -55,14 +56,67 @@ export function compareProducers(one: ProducerRow, other: ProducerRow): number {
   return one.id < other.id ? -1 : Number(one.id > other.id);
 }
 
+/** A work queue (machine/queues/queue-table.ts). */
+export interface QueueRow {
+  /** Its number, which is never used again. */
+  readonly queue: number;
+  readonly log: number;
+  readonly name: string;
+  readonly settings: QueueSettings;
+  /** Every job below this offset is finished or parked. */
+  readonly floor: number;
+  readonly done: number;
+  readonly skipped: number;
+}
+
+/** A worker that may hold jobs of a queue. */
+export interface WorkerRow {
+  readonly queue: number;
+  readonly worker: string;
+  readonly name: string;
+  /** The longest lease that it may have. */
+  readonly leaseMs: number;
+}
+
+/** A job that has been set aside, so that the queue's floor can pass it. */
+export interface ParkedJob {
+  readonly offset: number;
+  /** A `waiting` job is due by every clock. A `retry` holds up its key. */
+  readonly state: "waiting" | "delayed" | "retry" | "dead";
+  /** When it is due, or when it died. */
+  readonly atMs: number;
+  /** The number of attempts that have failed. */
+  readonly attempts: number;
+  /** Of its key; 0 if it has none. */
+  readonly hash: number;
+  readonly error?: string;
+}
+
+/** The state of 256 consecutive jobs of a queue (machine/queues/job-pages.ts). */
+export interface JobPageRow {
+  readonly queue: number;
+  /** The first offset, divided by 256. */
+  readonly page: number;
+  /**
+   * Eight signed words of 32 bits. A bit is set for each finished or parked job above the floor.
+   */
+  readonly closed: readonly number[];
+  /** By rising offset. */
+  readonly parked: readonly ParkedJob[];
+}
+
 export interface Rows {
   /** In any order, because the state machine sorts them. */
   readonly producers: readonly ProducerRow[];
   /** By rising number. */
   readonly cursors: readonly CursorRow[];
+  /** By rising number. */
+  readonly queues: readonly QueueRow[];
+  readonly workers: readonly WorkerRow[];
+  readonly jobPages: readonly JobPageRow[];
 }
 
-export const noRows: Rows = { producers: [], cursors: [] };
+export const noRows: Rows = { producers: [], cursors: [], queues: [], workers: [], jobPages: [] };
 
 export interface RowCodec<Row = object> {
   /** The start of its keys in the store. */
@@ -89,6 +143,28 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     isRow: (row) =>
       [row.name, row.holder].every(isText) &&
       [row.cursor, row.log, row.offset, row.epoch, row.movedMs].every(isCount),
+  },
+  queues: {
+    prefix: "queue/",
+    key: ({ queue }) => digits(queue),
+    isRow: (row) =>
+      isText(row.name) &&
+      [row.queue, row.log, row.floor, row.done, row.skipped, row.settings?.leaseMs].every(isCount),
+  },
+  workers: {
+    prefix: "worker/",
+    key: ({ queue, worker }) => `${digits(queue)}/${worker}`,
+    isRow: (row) => [row.worker, row.name].every(isText) && [row.queue, row.leaseMs].every(isCount),
+  },
+  jobPages: {
+    prefix: "jobs/",
+    key: ({ queue, page }) => `${digits(queue)}/${digits(page, 20)}`,
+    isRow: ({ queue, page, closed, parked }) =>
+      isCount(queue) &&
+      isCount(page) &&
+      closed?.length === 8 &&
+      parked?.every((job) => isCount(job.offset) && isCount(job.atMs) && isText(job.state)) ===
+        true,
   },
 };
 

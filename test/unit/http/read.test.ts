@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import { preferredType } from "../../../src/http/request/accept.js";
-import { parseTimestamp } from "../../../src/http/request/query.js";
+import { parseTimestamp } from "../../../src/common/api/time-text.js";
 import { call, eventually, expectProblem, jsonOf, post, startGateway } from "./harness.js";
 
 describe("one record", () => {

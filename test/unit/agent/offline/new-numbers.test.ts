@@ -44,8 +44,9 @@ describe("the numbers of a new cluster", () => {
 
   it("include epochs above those of the state, and above those of an earlier restore", () => {
     expect(withNewNumbers(old, always(0), 0).floors?.epoch).toBe(41 + 2 ** 20);
-    const floors = { epoch: 500, position: 6 };
+    const floors = { queue: 3, epoch: 500, position: 6 };
     expect(withNewNumbers({ ...old, floors }, always(0), 0).floors).toEqual({
+      queue: 3 + 2 ** 16,
       epoch: 500 + 2 ** 20,
       position: 6,
     });

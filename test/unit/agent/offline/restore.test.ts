@@ -377,6 +377,7 @@ describe("a backup of a cluster", () => {
     const { replica, snapshots } = life.core;
     return new ClusterBackups({
       replica: {
+        keys: replica.keys,
         confirm: async () => replica.confirm(),
         get appliedIndex() {
           return replica.appliedIndex;

@@ -31,7 +31,7 @@ async function bench() {
   const look = async (...rows: LogRow[]): Promise<readonly (readonly number[])[]> => {
     const wanted = await trims.wanted(rows);
     for (const [log, startOffset] of wanted) logs.trim(log, startOffset);
-    return wanted;
+    return wanted.map(([log, startOffset]) => [log, startOffset]);
   };
   return { clock, logs, add, look };
 }

@@ -75,7 +75,12 @@ test("a checkpoint may have 256 pieces", async () => {
 });
 
 test.each<[string, readonly FetchSnapshotResponse[]]>([
-  ["a checkpoint in too many pieces", pieces(257)],
+  [
+    "a line of more than 256 MiB",
+    Array<FetchSnapshotResponse>(257)
+      .fill(piece(Buffer.alloc(2 ** 20, " ")))
+      .concat(piece(whole)),
+  ],
   ["a checkpoint without its end", [piece(whole.subarray(0, -1))]],
   ["a part of an unknown kind", [piece(whole), { part: undefined }]],
 ])("a snapshot with %s counts as damaged", async (_, messages) => {

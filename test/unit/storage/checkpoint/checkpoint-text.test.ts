@@ -18,7 +18,7 @@ const checkpoint: Checkpoint = {
   timestampMs: 99,
   segmentBytes: 4096,
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
-  cursors: [],
+  ...{ cursors: [], queues: [], workers: [], jobPages: [] },
   clusterId: "c1",
   segments: [{ log: 0, baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
 };
@@ -60,7 +60,7 @@ const row = { log: 1, name: "orders", retentionBytes: 0, retentionMs: 5, keys: t
 const ref = { log: 1, baseOffset: 0, endOffset: 4, bytes: 320, checksum: 2 ** 32 - 1 };
 const state = { startOffset: 0, endOffset: 4, segments: [ref] };
 const cursor = { cursor: 1, log: 0, name: "till", offset: 0, epoch: 0, holder: "", movedMs: 0 };
-const floors = { epoch: 3, position: 4 };
+const floors = { epoch: 3, position: 4, queue: 5 };
 const named = {
   ...{ nextLog: 2, position: 11, defaultRetention: { retentionMs: 0 } },
   ...{ logs: [{ row, state }], nextCursor: 2 },
@@ -123,7 +123,7 @@ test("format 3 has its rows in short lines, which may arrive cut anywhere", () =
 
 test("older formats are one text, in the form that their releases read", () => {
   const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
-  const { cursors: _, ...rest } = checkpoint;
+  const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...rest } = checkpoint;
   expect(JSON.parse(text)).toEqual({
     ...rest,
     segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],

@@ -227,7 +227,7 @@ describe("a LevelCheckpointStore", () => {
     expect(await meta()).toMatchObject({ format: 1 });
     await save(withAllRows([1]));
     expect(await meta()).toMatchObject({ format: 2 });
-    const floors = { epoch: 7, position: 9 };
+    const floors = { queue: 3, epoch: 7, position: 9 };
     await save({ ...checkpointWith(2), floors });
     expect([await meta(), await load()]).toMatchObject([{ format: 3 }, { floors }]);
     // A newer format may count its rows differently.

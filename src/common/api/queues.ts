@@ -1,0 +1,224 @@
+/**
+ * What programs, gateways and nodes tell each other about work queues: their settings, their
+ * counts, and the jobs that workers take and settle.
+ */
+import type { LogRecord } from "../record.js";
+
+const dayMs = 24 * 60 * 60 * 1000;
+
+/** The settings of a queue. */
+export interface QueueSettings {
+  /** How often a job is tried before it is dead. */
+  readonly attempts: number;
+  /** The pause after the first failed attempt. It doubles with each further one. */
+  readonly backoffMs: number;
+  readonly backoffMsMax: number;
+  /** How long a worker holds a job without a renewal. */
+  readonly leaseMs: number;
+  /** How long a dead job is kept. */
+  readonly deadMs: number;
+  /** With `key`, the jobs of one key run one after the other. */
+  readonly order: "key" | "none";
+  readonly paused: boolean;
+}
+
+export const queueDefaults: QueueSettings = {
+  attempts: 5,
+  backoffMs: 1000,
+  backoffMsMax: 600_000,
+  leaseMs: 10_000,
+  deadMs: 14 * dayMs,
+  order: "key",
+  paused: false,
+};
+
+/** The range of each number in a queue's settings and calls. */
+export const queueRanges = {
+  attempts: { minimum: 1, maximum: 1000 },
+  backoffMs: { minimum: 0, maximum: dayMs },
+  backoffMsMax: { minimum: 0, maximum: dayMs },
+  leaseMs: { minimum: 100, maximum: 3_600_000 },
+  deadMs: { minimum: 1, maximum: 36_500 * dayMs },
+  /** Also the range of `retryMs`. */
+  delayMs: { minimum: 0, maximum: 366 * dayMs },
+  max: { minimum: 0, maximum: 1000 },
+  waitMs: { minimum: 0, maximum: 60_000 },
+  limit: { minimum: 1, maximum: 1000 },
+  /** The number of leases or offsets in one call. */
+  items: { minimum: 0, maximum: 10_000 },
+} as const;
+
+/**
+ * The headers that delay a job: milliseconds from its record's timestamp, and a time (RFC 3339).
+ */
+export const delayHeaders = { delayMs: "proglog-delay-ms", runAt: "proglog-run-at" } as const;
+
+/** Names a queue. With `id` or `logId`, the call fails if another one has the name now. */
+export interface InQueue {
+  readonly log: string;
+  readonly name: string;
+  readonly id?: number | undefined;
+  readonly logId?: number | undefined;
+}
+
+/** Creates a queue, or changes the settings that are given. */
+export interface PutQueueRequest extends InQueue {
+  readonly settings: { readonly [Name in keyof QueueSettings]?: QueueSettings[Name] | undefined };
+  /** The first job of a new queue; default: earliest. */
+  readonly from?: "earliest" | "latest" | number | undefined;
+  /** True: leave the settings of an existing queue as they are. */
+  readonly ifNew?: boolean | undefined;
+}
+
+/** The number of jobs in each state. Cancelled and dropped jobs aren't counted. */
+export interface QueueCounts {
+  readonly waiting: number;
+  readonly active: number;
+  /** Includes jobs that wait for a retry. */
+  readonly delayed: number;
+  readonly dead: number;
+  readonly done: number;
+  /** Deleted by retention before they were done. */
+  readonly skipped: number;
+}
+
+/** Describes a queue, as GET /logs/{log}/queues/{name} does. */
+export interface QueueStatus extends QueueSettings, QueueCounts {
+  readonly log: string;
+  readonly name: string;
+  /** Never used again for another queue. */
+  readonly id: number;
+  /** The time since the oldest waiting job became due; 0 if none waits. */
+  readonly oldestMs: number;
+  readonly workers: readonly { readonly name: string; readonly active: number }[];
+}
+
+export interface PutQueue {
+  readonly queue: QueueStatus;
+  readonly isNew: boolean;
+}
+
+/** Which queues to list: those of one log, or of all logs. */
+export interface QueuesRequest {
+  readonly log?: string | undefined;
+  readonly logId?: number | undefined;
+  /** The `next` of the page before. */
+  readonly after?: string | undefined;
+  readonly limit?: number | undefined;
+}
+
+export interface QueuesPage {
+  /** By log and name. */
+  readonly queues: readonly QueueStatus[];
+  /** null on the last page. */
+  readonly next: string | null;
+}
+
+/** Asks for jobs. It ends an earlier call of the same worker that still waits. */
+export interface TakeRequest extends InQueue {
+  /** Must differ from that of every other worker of the queue. */
+  readonly worker: string;
+  /** What people see; default: `worker`. */
+  readonly workerName?: string | undefined;
+  /** With 0, the call only waits, and so tells the worker at once if the leader changes. */
+  readonly max: number;
+  readonly waitMs?: number | undefined;
+  /**
+   * All leases that the worker has, until their settling is answered. Others are released, because
+   * an answer can get lost. A new leader waits for this list.
+   */
+  readonly holding?: readonly string[] | undefined;
+  /**
+   * The `turn` of the last answer, or "" at first. If it is outdated, `holding` may be too. The
+   * call then only returns the current one. Without it, a late call can release running jobs.
+   */
+  readonly turn?: string | undefined;
+}
+
+/** A record that a worker holds. */
+export interface LeasedJob<Item = LogRecord> {
+  readonly record: Item;
+  /** From 1. */
+  readonly attempt: number;
+  readonly lease: string;
+}
+
+export interface Taken<Item = LogRecord> {
+  readonly jobs: readonly LeasedJob<Item>[];
+  /** The new leases last at least until `waitedMs` and `leaseMs` after the call was sent. */
+  readonly leaseMs: number;
+  readonly waitedMs: number;
+  readonly turn: string;
+}
+
+/** A failed attempt. */
+export interface Failure {
+  readonly lease: string;
+  readonly error?: string | undefined;
+  /** Run the job again after this time, and don't count the attempt. */
+  readonly retryMs?: number | undefined;
+  /** The job is dead at once. */
+  readonly giveUp?: boolean | undefined;
+}
+
+/** Says what became of jobs. Repeating it changes nothing. */
+export interface SettleRequest extends InQueue {
+  readonly worker: string;
+  readonly done?: readonly string[] | undefined;
+  readonly failed?: readonly Failure[] | undefined;
+  readonly renew?: readonly string[] | undefined;
+  /** Gives jobs back. That costs no attempt. */
+  readonly release?: readonly string[] | undefined;
+  /** The worker closes, and releases all other jobs. */
+  readonly leave?: boolean | undefined;
+}
+
+export interface Settled {
+  /** The leases that had already ended. Nothing was changed for them. */
+  readonly lost: readonly string[];
+  /** The renewed leases last at least this long after the call was sent. */
+  readonly leaseMs: number;
+}
+
+/** Selects dead or delayed jobs: all of them, or those with these offsets and this key. */
+export interface JobSelection extends InQueue {
+  readonly state: "dead" | "delayed";
+  readonly offsets?: readonly number[] | undefined;
+  readonly key?: string | undefined;
+}
+
+export interface ListJobsRequest extends JobSelection {
+  /** The `next` of the page before. */
+  readonly from?: number | undefined;
+  readonly limit?: number | undefined;
+}
+
+/** A dead or delayed job. */
+export interface ListedJob<Item = LogRecord> {
+  readonly record: Item;
+  /** The number of attempts that have failed. */
+  readonly attempt: number;
+  /** When it died, or when it is due, in milliseconds since 1970. */
+  readonly atMs: number;
+  /** The last error; null if it hasn't failed. */
+  readonly error: string | null;
+}
+
+export interface JobsPage<Item = LogRecord> {
+  /** By offset. */
+  readonly jobs: readonly ListedJob<Item>[];
+  /** null on the last page. */
+  readonly next: number | null;
+}
+
+/** `run` makes the jobs due now; dead ones get all attempts again. `drop` finishes them. */
+export interface ChangeJobsRequest extends JobSelection {
+  readonly action: "run" | "drop";
+}
+
+/** A job that an append finishes: both happen, or neither. */
+export interface JobFinish {
+  readonly log: string;
+  readonly queue: string;
+  readonly lease: string;
+}

@@ -1,0 +1,181 @@
+/**
+ * The state of each job of one queue. A job is open, parked or finished.
+ *
+ * No job below `floor` is open. Above it, a bit marks each job that isn't. A parked job also has a
+ * description. Bits and descriptions are kept in pages, which are the rows of a checkpoint. So a
+ * checkpoint of a million parked jobs compares only a few thousand rows.
+ *
+ * Invariants: the job at `floor` is open, or doesn't exist yet. No bit below `floor` is set, and no
+ * page is empty, so that all nodes have the same rows. A captured page is never changed in place.
+ */
+import type { JobPageRow, ParkedJob } from "../../storage/checkpoint/rows.js";
+
+const pageJobs = 256;
+const wordBits = 32;
+
+interface Page extends JobPageRow {
+  readonly closed: number[];
+  readonly parked: ParkedJob[];
+}
+
+export class JobPages {
+  floor: number;
+  /** Number of jobs from `floor` on that aren't open. */
+  closedCount = 0;
+  /** Includes the dead jobs. */
+  parkedCount = 0;
+  deadCount = 0;
+  readonly #queue: number;
+  readonly #pages = new Map<number, JobPageRow>();
+  /** Pages that were made since the last capture. */
+  readonly #changing = new Map<number, Page>();
+
+  constructor(queue: number, floor: number) {
+    this.#queue = queue;
+    this.floor = floor;
+  }
+
+  load(row: JobPageRow): void {
+    this.#pages.set(row.page, row);
+    for (let word of row.closed) for (; word !== 0; word &= word - 1) this.closedCount += 1;
+    for (const job of row.parked) this.#count(job, 1);
+  }
+
+  capture(): JobPageRow[] {
+    this.#changing.clear();
+    return [...this.#pages.values()].sort((one, other) => one.page - other.page);
+  }
+
+  isOpen(offset: number): boolean {
+    return offset >= this.floor && (this.#wordAt(offset) & bitOf(offset)) === 0;
+  }
+
+  /** The first open job from an offset on. It may not exist yet. */
+  nextOpen(from: number): number {
+    let offset = Math.max(from, this.floor);
+    while (!this.isOpen(offset)) {
+      offset += this.#wordAt(offset) === -1 ? wordBits - (offset % wordBits) : 1;
+    }
+    return offset;
+  }
+
+  parked(offset: number): ParkedJob | undefined {
+    const { parked = [] } = this.#pages.get(pageOf(offset)) ?? {};
+    const job = parked[placeOf(parked, offset)];
+    return job?.offset === offset ? job : undefined;
+  }
+
+  /** The parked jobs from an offset on, by offset, a page at a time. Jobs may change in between. */
+  *parkedFrom(from: number): Generator<readonly ParkedJob[], void> {
+    const numbers = [...this.#pages.keys()].filter((page) => page >= pageOf(from));
+    for (const page of numbers.sort((one, other) => one - other)) {
+      yield this.#pages.get(page)?.parked.filter(({ offset }) => offset >= from) ?? [];
+    }
+  }
+
+  /** The first job that isn't finished. */
+  get firstKept(): number {
+    let first = this.floor;
+    for (const { parked } of this.#pages.values())
+      first = Math.min(first, parked[0]?.offset ?? first);
+    return first;
+  }
+
+  /** Parks an open or parked job. With undefined, finishes it. */
+  set(offset: number, job: ParkedJob | undefined): void {
+    const before = this.parked(offset);
+    if (before !== undefined || job !== undefined) {
+      const { parked } = this.#change(pageOf(offset));
+      parked.splice(placeOf(parked, offset), before ? 1 : 0, ...(job ? [job] : []));
+      this.#count(before, -1);
+      this.#count(job, 1);
+    }
+    if (offset === this.floor) {
+      this.#raiseFloor(offset + 1);
+    } else if (this.isOpen(offset)) {
+      this.#change(pageOf(offset)).closed[wordOf(offset)] = this.#wordAt(offset) | bitOf(offset);
+      this.closedCount += 1;
+    }
+    this.#tidy(pageOf(offset));
+  }
+
+  /** Finishes all jobs below an offset. @returns How many weren't finished. */
+  skipTo(offset: number): number {
+    const { floor, closedCount, parkedCount } = this;
+    for (const [page, { parked }] of this.#pages) {
+      const count = placeOf(parked, offset);
+      if (count === 0) continue;
+      for (const job of this.#change(page).parked.splice(0, count)) this.#count(job, -1);
+      this.#tidy(page);
+    }
+    if (offset > floor) this.#raiseFloor(offset);
+    return this.floor - floor - (closedCount - this.closedCount) + parkedCount - this.parkedCount;
+  }
+
+  /** Moves the floor to the first open job from an offset on, and clears the bits below it. */
+  #raiseFloor(from: number): void {
+    const floor = this.nextOpen(from);
+    for (let page = pageOf(this.floor); this.closedCount > 0 && page <= pageOf(floor); page += 1) {
+      if (!this.#pages.has(page)) continue;
+      const { closed } = this.#change(page);
+      for (const [at, word] of closed.entries()) {
+        const below = floor - page * pageJobs - at * wordBits;
+        if (below <= 0) break;
+        closed[at] = below < wordBits ? word & (-1 << below) : 0;
+        for (let gone = word ^ closed[at]; gone !== 0; gone &= gone - 1) this.closedCount -= 1;
+      }
+      this.#tidy(page);
+    }
+    this.floor = floor;
+  }
+
+  #wordAt(offset: number): number {
+    return this.#pages.get(pageOf(offset))?.closed[wordOf(offset)] ?? 0;
+  }
+
+  #change(page: number): Page {
+    const known = this.#changing.get(page);
+    if (known !== undefined) return known;
+    const { closed = Array<number>(pageJobs / wordBits).fill(0), parked = [] } =
+      this.#pages.get(page) ?? {};
+    const copy = { queue: this.#queue, page, closed: [...closed], parked: [...parked] };
+    this.#changing.set(page, copy);
+    this.#pages.set(page, copy);
+    return copy;
+  }
+
+  #tidy(page: number): void {
+    const row = this.#pages.get(page);
+    if (row?.parked.length !== 0 || row.closed.some((word) => word !== 0)) return;
+    this.#pages.delete(page);
+    this.#changing.delete(page);
+  }
+
+  #count(job: ParkedJob | undefined, sign: number): void {
+    if (job !== undefined) this.parkedCount += sign;
+    if (job?.state === "dead") this.deadCount += sign;
+  }
+}
+
+function pageOf(offset: number): number {
+  return Math.floor(offset / pageJobs);
+}
+
+function wordOf(offset: number): number {
+  return Math.floor((offset % pageJobs) / wordBits);
+}
+
+function bitOf(offset: number): number {
+  return 1 << (offset % wordBits);
+}
+
+/** Where a job is, or belongs, in a list that is sorted by offset. */
+function placeOf(jobs: readonly ParkedJob[], offset: number): number {
+  let [low, high] = [0, jobs.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((jobs[middle]?.offset ?? 0) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,273 @@
+/**
+ * Work queues: which jobs of a log are finished or parked, and which workers may hold some
+ * (ADR-0031). Who holds a job is only in the leader's memory (service/queues).
+ *
+ * Invariants: a queue's number is never used again. A finished job never changes again. Every job
+ * that isn't finished has its record in the log. A change that is repeated changes nothing.
+ */
+import type { QueueSettings } from "../../common/api/queues.js";
+import type { ParkedJob, QueueRow, Rows, WorkerRow } from "../../storage/checkpoint/rows.js";
+import { JobPages } from "./job-pages.js";
+
+/** These limits decide what an entry does, so changing one requires a new disk format. */
+export const queueCountMax = 10_000;
+export const workerCountMax = 1000;
+/**
+ * While a cluster has more parked jobs than this, new errors are cut short, to bound its memory.
+ */
+const longErrorsMax = 50_000;
+const shortErrorLength = 100;
+
+export type QueueChange =
+  | (Pick<QueueRow, "log" | "name" | "settings"> & {
+      readonly type: "create";
+      /** The first job. If this is outside of the log, the nearest end of the log counts. */
+      readonly from: number;
+    })
+  | ({ readonly queue: number } & (
+      | { readonly type: "set"; readonly settings: Partial<QueueSettings> }
+      | { readonly type: "delete" }
+      | { readonly type: "join"; readonly worker: string; readonly name: string }
+      | { readonly type: "leave"; readonly worker: string }
+      | { readonly type: "done"; readonly offsets: readonly number[] }
+      /** Parks jobs that are open. */
+      | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
+      /** Parks each job whose attempt with this number is still to be settled. */
+      | { readonly type: "fail"; readonly jobs: readonly (readonly [number, ParkedJob])[] }
+      | {
+          readonly type: "run" | "drop";
+          /** Only jobs that are parked, and dead or not as this says, are changed. */
+          readonly isDead: boolean;
+          readonly offsets: readonly number[];
+        }
+    ));
+
+export interface QueueAnswer {
+  /** undefined if there is no such queue. */
+  readonly queue: number | undefined;
+  /** How many queues, workers or jobs were added or changed. */
+  readonly count: number;
+}
+
+/** Finishes a job together with an append. */
+export interface JobStep {
+  readonly queue: number;
+  readonly offset: number;
+  readonly attempt: number;
+}
+
+/** Why an attempt can't be settled. */
+export type JobFault = "unknown-queue" | "job-finished" | "lease-lost";
+
+/** A queue's state. Only the table may change it. */
+export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
+  settings: QueueSettings;
+  done: number;
+  skipped: number;
+  readonly jobs: JobPages;
+  readonly workers: Map<string, WorkerRow>;
+  /** Called after a job has changed, and without an offset after the queue has. */
+  onChange?: ((offset?: number) => void) | undefined;
+}
+
+/** Where a log starts and ends; undefined if there is no such log. */
+type BoundsOf = (
+  log: number,
+) => { readonly startOffset: number; readonly endOffset: number } | undefined;
+
+export class QueueTable {
+  /** Every new queue gets a higher number than this. */
+  lastQueue: number;
+  /** In all queues. */
+  parkedCount = 0;
+  readonly #queues = new Map<number, Queue>();
+  /** By log, then by name. */
+  readonly #named = new Map<number, Map<string, Queue>>();
+  readonly #boundsOf: BoundsOf;
+
+  constructor({ queues, workers, jobPages }: Rows, lastQueue: number, boundsOf: BoundsOf) {
+    this.lastQueue = lastQueue;
+    this.#boundsOf = boundsOf;
+    for (const row of queues) this.#add(row);
+    for (const row of workers) this.#queues.get(row.queue)?.workers.set(row.worker, row);
+    for (const row of jobPages) {
+      this.#queues.get(row.queue)?.jobs.load(row);
+      this.parkedCount += row.parked.length;
+    }
+  }
+
+  /** By rising number. */
+  all(): Queue[] {
+    return [...this.#queues.values()];
+  }
+
+  get(queue: number): Queue | undefined {
+    return this.#queues.get(queue);
+  }
+
+  find(log: number, name: string): Queue | undefined {
+    return this.#named.get(log)?.get(name);
+  }
+
+  #of(log: number): Queue[] {
+    return [...(this.#named.get(log)?.values() ?? [])];
+  }
+
+  capture(): Pick<Rows, "queues" | "workers" | "jobPages"> {
+    const all = this.all();
+    return {
+      queues: all.map(({ queue, log, name, settings, jobs, done, skipped }) => {
+        return { queue, log, name, settings, floor: jobs.floor, done, skipped };
+      }),
+      workers: all.flatMap(({ workers }) =>
+        [...workers.values()].sort((one, other) => (one.worker < other.worker ? -1 : 1)),
+      ),
+      jobPages: all.flatMap(({ jobs }) => jobs.capture()),
+    };
+  }
+
+  #add({ floor, ...row }: QueueRow): void {
+    const queue = { ...row, jobs: new JobPages(row.queue, floor), workers: new Map() };
+    this.#queues.set(row.queue, queue);
+    this.#named.set(
+      row.log,
+      (this.#named.get(row.log) ?? new Map<string, Queue>()).set(row.name, queue),
+    );
+  }
+
+  apply(change: QueueChange, timestampMs: number): QueueAnswer {
+    if (change.type === "create") return this.#create(change);
+    const queue = this.#queues.get(change.queue);
+    return { queue: queue?.queue, count: queue ? this.#change(queue, change, timestampMs) : 0 };
+  }
+
+  #create({ log, name, settings, from }: QueueChange & { type: "create" }): QueueAnswer {
+    const known = this.find(log, name);
+    const bounds = this.#boundsOf(log);
+    if (known !== undefined || bounds === undefined || this.#queues.size >= queueCountMax) {
+      return { queue: known?.queue, count: 0 };
+    }
+    const floor = Math.min(Math.max(from, bounds.startOffset), bounds.endOffset);
+    this.lastQueue += 1;
+    this.#add({ queue: this.lastQueue, log, name, settings, floor, done: 0, skipped: 0 });
+    return { queue: this.lastQueue, count: 1 };
+  }
+
+  #change(queue: Queue, change: Exclude<QueueChange, { type: "create" }>, nowMs: number): number {
+    const { jobs, workers } = queue;
+    const each = <Item>(items: readonly Item[], act: (item: Item) => boolean): number =>
+      items.filter(act).length;
+    switch (change.type) {
+      case "set":
+        queue.settings = { ...queue.settings, ...change.settings };
+        for (const { worker, name } of workers.values()) join(queue, worker, name);
+        queue.onChange?.();
+        return 1;
+      case "delete":
+        this.#delete(queue);
+        return 1;
+      case "join":
+        if (workers.size >= workerCountMax && !workers.has(change.worker)) return 0;
+        join(queue, change.worker, change.name);
+        return 1;
+      case "leave":
+        return Number(workers.delete(change.worker));
+      case "done":
+        return each(
+          change.offsets,
+          (offset) => !isFinished(queue, offset) && this.#done(queue, offset),
+        );
+      case "park":
+        return each(
+          change.jobs,
+          (job) => jobs.isOpen(job.offset) && this.#set(queue, job.offset, job),
+        );
+      case "fail":
+        return each(change.jobs, ([attempt, job]) => {
+          const step = { queue: queue.queue, offset: job.offset, attempt };
+          return this.faultOf(step) === undefined && this.#set(queue, job.offset, job);
+        });
+      case "run":
+      case "drop":
+        return each(change.offsets, (offset) => {
+          const job = jobs.parked(offset);
+          if (job === undefined || (job.state === "dead") !== change.isDead) return false;
+          return this.#set(queue, offset, change.type === "run" ? dueAt(job, nowMs) : undefined);
+        });
+    }
+  }
+
+  #set(queue: Queue, offset: number, job: ParkedJob | undefined): true {
+    const error =
+      this.parkedCount > longErrorsMax ? job?.error?.slice(0, shortErrorLength) : undefined;
+    this.parkedCount -= queue.jobs.parkedCount;
+    // A slice would keep the whole text in memory, so it's copied.
+    queue.jobs.set(offset, job && error ? { ...job, error: Buffer.from(error).toString() } : job);
+    this.parkedCount += queue.jobs.parkedCount;
+    queue.onChange?.(offset);
+    return true;
+  }
+
+  #done(queue: Queue, offset: number): true {
+    queue.done += 1;
+    return this.#set(queue, offset, undefined);
+  }
+
+  #delete(queue: Queue): void {
+    this.parkedCount -= queue.jobs.parkedCount;
+    this.#queues.delete(queue.queue);
+    this.#named.get(queue.log)?.delete(queue.name);
+    queue.onChange?.();
+  }
+
+  dropLog(log: number): void {
+    for (const queue of this.#of(log)) this.#delete(queue);
+    this.#named.delete(log);
+  }
+
+  /** Why an attempt can't be settled, or undefined if it can. */
+  faultOf({ queue: number, offset, attempt }: JobStep): JobFault | undefined {
+    const queue = this.#queues.get(number);
+    if (queue === undefined) return "unknown-queue";
+    if (isFinished(queue, offset)) return "job-finished";
+    return (queue.jobs.parked(offset)?.attempts ?? 0) + 1 === attempt ? undefined : "lease-lost";
+  }
+
+  /** Finishes a job. Call this only if `faultOf` has returned undefined. */
+  step({ queue: number, offset }: JobStep): void {
+    const queue = this.#queues.get(number);
+    if (queue !== undefined) this.#done(queue, offset);
+  }
+
+  /** The first record of a log that a queue still needs. */
+  firstKept(log: number): number {
+    return this.#of(log).reduce((first, { jobs }) => Math.min(first, jobs.firstKept), Infinity);
+  }
+
+  /** Skips the jobs whose records a trim has deleted. */
+  trimmed(log: number, startOffset: number): void {
+    for (const queue of this.#of(log)) {
+      this.parkedCount -= queue.jobs.parkedCount;
+      const count = queue.jobs.skipTo(startOffset);
+      this.parkedCount += queue.jobs.parkedCount;
+      queue.skipped += count;
+      if (count > 0) queue.onChange?.();
+    }
+  }
+}
+
+/** No worker can finish a dead job, so it counts as finished here. */
+function isFinished({ jobs }: Queue, offset: number): boolean {
+  return !jobs.isOpen(offset) && (jobs.parked(offset)?.state ?? "dead") === "dead";
+}
+
+/** A worker's row has its longest lease, because a new leader must wait that long for it. */
+function join({ queue, workers, settings }: Queue, worker: string, name: string): void {
+  const leaseMs = Math.max(settings.leaseMs, workers.get(worker)?.leaseMs ?? 0);
+  workers.set(worker, { queue, worker, name, leaseMs });
+}
+
+function dueAt(job: ParkedJob, atMs: number): ParkedJob {
+  if (job.state === "retry") return { ...job, atMs };
+  return { offset: job.offset, state: "waiting", atMs, attempts: 0, hash: job.hash };
+}

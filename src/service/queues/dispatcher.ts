@@ -1,0 +1,438 @@
+/**
+ * Gives out and settles the jobs of one queue, for one term of its leader.
+ *
+ * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
+ * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
+ */
+import type {
+  Failure,
+  LeasedJob,
+  SettleRequest,
+  Settled,
+  TakeRequest,
+  Taken,
+} from "../../common/api/queues.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Random } from "../../common/random.js";
+import { recordBytes } from "../../common/record.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
+import { jobError } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import { waitForCall } from "../waiting.js";
+import type { BacklogLimits } from "./backlog.js";
+import { Backlog, changeJobsMax } from "./backlog.js";
+import { Holders } from "./holders.js";
+import { answerBytesMax, recordsAt } from "./job-records.js";
+import type { Lease, Worker } from "./leases.js";
+
+export interface DispatcherParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Pick<Logger, "warn">;
+  readonly limits: BacklogLimits;
+  /** Confirms that this node still leads. @throws ProglogError */
+  readonly confirmLead: () => Promise<void>;
+}
+
+/** A call that waits for jobs. */
+interface Waiting {
+  readonly max: number;
+  readonly leases: Lease[];
+  grantedMs: number;
+  readonly end: () => void;
+}
+
+const errorBytesMax = 1024;
+/** The pause after a read or an entry has failed. */
+const retryMs = 1000;
+/** The wall clock may jump, so a due time is checked at least this often. */
+const lookMsMax = 60_000;
+
+export class Dispatcher {
+  readonly queue: Queue;
+  readonly backlog: Backlog;
+  readonly holders: Holders;
+  readonly #parts: DispatcherParts;
+  /** In the order of their calls. */
+  readonly #waiting = new Map<Worker, Waiting>();
+  readonly #unsubscribe: () => void;
+  readonly #onClose: () => void;
+  /** The queue's order and its number of skipped jobs, when it last changed. */
+  #seen: { readonly order: string; readonly skipped: number };
+  /** Why the dispatcher has closed. */
+  #ended: ProglogError | undefined;
+  #isPumpDue = false;
+  #isReading = false;
+  #timer: Timer | undefined;
+  /** When the timer fires, by the monotonic clock. */
+  #lookAtMs = Infinity;
+
+  constructor(parts: DispatcherParts, queue: Queue, onClose: () => void) {
+    this.#onClose = onClose;
+    this.#parts = parts;
+    this.queue = queue;
+    this.#seen = { order: queue.settings.order, skipped: queue.skipped };
+    const shared = { ...parts, queue, change: this.#change.bind(this) };
+    // No earlier leader can have given out the records from here on.
+    const { endOffset } = parts.replica.logs.stateOf(queue.log);
+    this.backlog = new Backlog({
+      ...shared,
+      isFree: ({ offset, hash }) =>
+        !this.holders.leases.has(offset) &&
+        (this.holders.areKnown ||
+          (offset >= endOffset && (hash === 0 || this.#seen.order === "none"))),
+      onChange: () => this.#pumpSoon(),
+    });
+    this.holders = new Holders({
+      ...shared,
+      onLease: (lease, change) => this.#leaseChanged(lease, change),
+      onKnown: () => this.#reorder(),
+    });
+    this.backlog.lines.reorder(queue.settings.order === "key", []);
+    queue.onChange = (offset) =>
+      offset === undefined ? this.#queueChanged() : this.#jobChanged(offset);
+    this.#unsubscribe = parts.replica.onApplied(() => this.#pumpSoon(), queue.log);
+    if (!this.holders.areKnown) this.#lookAt(parts.clock.now());
+  }
+
+  /** Ends all calls with this error. */
+  close(error: ProglogError): void {
+    this.#ended ??= error;
+    this.queue.onChange = undefined;
+    this.#unsubscribe();
+    this.#onClose();
+    this.#timer?.cancel();
+    for (const { end } of this.#waiting.values()) end();
+  }
+
+  get isClosed(): boolean {
+    return this.#ended !== undefined;
+  }
+
+  #checkOpen(): void {
+    if (this.#ended !== undefined) throw this.#ended;
+  }
+
+  async #change(change: QueueChange, weight: number): Promise<number> {
+    this.#checkOpen();
+    const { queue, count } = await this.#parts.replica.change("queues", change, weight);
+    if (queue === undefined) throw jobError("unknown-queue");
+    return count;
+  }
+
+  async #confirm(): Promise<void> {
+    await this.#parts.confirmLead();
+    this.#checkOpen();
+  }
+
+  #jobChanged(offset: number): void {
+    this.backlog.follow(offset);
+    const lease = this.holders.leases.get(offset);
+    // An append has finished the job. Other entries end their leases themselves.
+    if (lease !== undefined && this.queue.jobs.parked(offset) === undefined)
+      this.holders.end(lease);
+    this.#pumpSoon();
+  }
+
+  #queueChanged(): void {
+    const { replica, logger } = this.#parts;
+    const { queue, log, name, settings, skipped } = this.queue;
+    if (replica.queues.get(queue) === undefined) {
+      this.close(jobError("unknown-queue"));
+      return;
+    }
+    const before = this.#seen;
+    this.#seen = { order: settings.order, skipped };
+    if (skipped > before.skipped) {
+      this.backlog.trimmed(replica.logs.stateOf(log).startOffset);
+      const count = skipped - before.skipped;
+      logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
+    }
+    if (settings.order !== before.order) this.#reorder();
+    this.#pumpSoon();
+  }
+
+  #reorder(): void {
+    const held = Array.from(this.holders.leases.values(), ({ hash }) => hash);
+    this.backlog.lines.reorder(this.queue.settings.order === "key", held);
+    this.#pumpSoon();
+  }
+
+  #leaseChanged({ offset, hash, untilMs }: Lease, change: 1 | -1): void {
+    this.backlog.lines.hold(hash, change);
+    this.#lookAt(untilMs);
+    if (change > 0) return;
+    this.backlog.lines.offer(offset);
+    this.#pumpSoon();
+  }
+
+  #pumpSoon(): void {
+    if (this.#isPumpDue) return;
+    this.#isPumpDue = true;
+    queueMicrotask(() => {
+      this.#isPumpDue = false;
+      if (!this.isClosed) this.#pump();
+    });
+  }
+
+  /** Gives the jobs that may start to the waiting calls, one to each in turn. */
+  #pump(): void {
+    const { clock } = this.#parts;
+    const dueMs = this.backlog.wake() - clock.wallNow();
+    if (dueMs < Infinity) this.#lookAt(clock.now() + Math.min(dueMs, lookMsMax));
+    const wanting = [...this.#waiting].filter(
+      ([, { max }]) => max > 0 && !this.queue.settings.paused,
+    );
+    let count = 0;
+    for (const [worker, call] of wanting) {
+      const job = count < 5 * changeJobsMax ? this.backlog.first : undefined;
+      if (job === undefined) break;
+      count += 1;
+      call.grantedMs = call.leases.length === 0 ? clock.now() : call.grantedMs;
+      call.leases.push(this.holders.grant(worker, job.offset, job.attempts + 1, job.hash));
+      if (call.leases.length < call.max) wanting.push([worker, call]);
+    }
+    for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
+    if (count < wanting.length) this.#read();
+  }
+
+  #read(): void {
+    const reading = this.#isReading ? undefined : this.backlog.read();
+    if (reading === undefined) return;
+    this.#isReading = true;
+    const again = (isLater: boolean): void => {
+      const go = (): void => {
+        this.#isReading = false;
+        this.#pumpSoon();
+      };
+      if (isLater) this.#parts.clock.setTimer(retryMs, go);
+      else go();
+    };
+    reading.then(
+      () => again(this.backlog.isStalled),
+      () => again(true),
+    );
+  }
+
+  #lookAt(atMs: number): void {
+    if (atMs >= this.#lookAtMs || this.isClosed) return;
+    const { clock } = this.#parts;
+    this.#timer?.cancel();
+    this.#lookAtMs = atMs;
+    this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
+      this.#lookAtMs = Infinity;
+      const { expired, nextMs } = this.holders.expire((worker) => this.#waiting.has(worker));
+      const failures = expired.map(
+        (lease) => [lease, { error: "The worker's lease has expired." }] as const,
+      );
+      this.#fail(failures).catch(() => this.#lookAt(clock.now() + retryMs));
+      this.#lookAt(nextMs);
+      this.#pump();
+    });
+  }
+
+  /** @throws ProglogError; the signal's reason. */
+  async take(request: TakeRequest, signal: AbortSignal | undefined): Promise<Taken> {
+    const { clock } = this.#parts;
+    const startMs = clock.now();
+    const worker = this.holders.heard(request.worker);
+    await this.holders.join(worker, request.workerName ?? request.worker);
+    this.#checkOpen();
+    const isCurrent = (request.turn ?? worker.turn) === worker.turn;
+    const call = isCurrent ? await this.#wait(worker, request, signal) : undefined;
+    const { leases = [], grantedMs = startMs } = call ?? {};
+    const { turn } = worker;
+    // The setting may have changed since the leases were given.
+    const leftMs = leases.map(({ untilMs }) => Math.floor(untilMs - grantedMs + 0.001));
+    const leaseMs = Math.min(this.queue.settings.leaseMs, ...leftMs);
+    worker.heardMs = clock.now();
+    this.#lookAt(worker.heardMs + leaseMs);
+    let jobs: LeasedJob[] = [];
+    try {
+      const [read] = await Promise.all([
+        this.#jobsOf(leases),
+        leases.length > 0 && this.#confirm(),
+      ]);
+      this.#checkOpen();
+      signal?.throwIfAborted();
+      jobs = read.filter(({ lease }) => this.holders.held(worker, lease) !== undefined);
+      return { jobs, leaseMs, waitedMs: Math.floor(grantedMs - startMs), turn };
+    } finally {
+      const given = new Set(jobs.map(({ lease }) => lease));
+      for (const lease of leases) if (!given.has(lease.text)) this.holders.release(lease);
+    }
+  }
+
+  async #wait(
+    worker: Worker,
+    request: TakeRequest,
+    signal: AbortSignal | undefined,
+  ): Promise<Waiting | undefined> {
+    const { clock } = this.#parts;
+    const { max, waitMs = 0, holding } = request;
+    if (!this.holders.has(worker)) return undefined;
+    if (holding !== undefined) this.holders.report(worker, holding);
+    let call: Waiting | undefined;
+    const subscribe = (listener: () => void): (() => void) => {
+      this.#waiting.get(worker)?.end();
+      call = { max, leases: [], grantedMs: clock.now(), end: listener };
+      this.#waiting.set(worker, call);
+      this.#pumpSoon();
+      // Even a call that doesn't wait gets the jobs that are in the log already.
+      const timer = clock.setTimer(waitMs, () => void this.#whenRead().then(listener));
+      return () => {
+        timer.cancel();
+        if (this.#waiting.get(worker) === call) this.#waiting.delete(worker);
+      };
+    };
+    await waitForCall(clock, subscribe, { timeoutMs: waitMs + retryMs, signal });
+    return call;
+  }
+
+  /** Resolves when no read is under way. */
+  async #whenRead(): Promise<void> {
+    for (
+      let reading = this.backlog.reading;
+      reading !== undefined;
+      reading = this.backlog.reading
+    ) {
+      await reading.catch(() => undefined);
+      await new Promise<void>((resolve) => this.#parts.clock.defer(resolve));
+    }
+  }
+
+  /** The records of as many of the leases as fit into an answer. */
+  async #jobsOf(leases: readonly Lease[]): Promise<LeasedJob[]> {
+    if (leases.length === 0) return [];
+    const byOffset = new Map(leases.map((lease) => [lease.offset, lease]));
+    const offsets = [...byOffset.keys()].sort((one, other) => one - other);
+    const jobs: LeasedJob[] = [];
+    let bytes = 0;
+    for await (const record of recordsAt(this.#parts.replica, this.queue.log, offsets)) {
+      const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
+      jobs.push({ record, attempt, lease: text });
+      bytes += recordBytes(record);
+      if (bytes > answerBytesMax) break;
+    }
+    return jobs;
+  }
+
+  /** @throws ProglogError */
+  async settle(request: SettleRequest): Promise<Settled> {
+    const { done = [], failed = [], renew = [], release = [] } = request;
+    const { clock } = this.#parts;
+    const { leaseMs } = this.queue.settings;
+    const worker = this.holders.find(request.worker);
+    const lost: string[] = [];
+    const earlier: Promise<unknown>[] = [];
+    const seen = new Set<string>();
+    /** The lease, if it can still be settled. */
+    const open = (text: string): Lease[] => {
+      if (seen.size === seen.add(text).size) return [];
+      const lease = this.holders.held(worker, text);
+      if (lease === undefined) lost.push(text);
+      else if (lease.settling !== undefined) earlier.push(lease.settling);
+      return lease === undefined || lease.settling !== undefined ? [] : [lease];
+    };
+    const entries = [
+      this.#settle(done.flatMap(open), (leases) => ({
+        type: "done",
+        queue: this.queue.queue,
+        offsets: leases.map(({ offset }) => offset),
+      })),
+      this.#fail(
+        failed.flatMap((failure) => open(failure.lease).map((lease) => [lease, failure] as const)),
+      ),
+    ];
+    for (const lease of release.flatMap(open)) this.holders.release(lease);
+    for (const lease of renew.flatMap(open))
+      lease.untilMs = Math.max(lease.untilMs, clock.now() + leaseMs);
+    if (request.leave === true && worker !== undefined) {
+      this.#waiting.get(worker)?.end();
+      entries.push(this.holders.leave(worker));
+    }
+    if (lost.length + renew.length + release.length > 0) entries.push(this.#confirm());
+    // An entry may be applied although the confirmation has failed.
+    const ends = await Promise.allSettled([...entries, ...earlier]);
+    for (const end of ends) if (end.status === "rejected") throw unsettled(end.reason);
+    return { lost, leaseMs };
+  }
+
+  /** Ends leases with entries. If an entry fails, its leases go on. */
+  async #settle(
+    leases: readonly Lease[],
+    changeOf: (some: readonly Lease[]) => QueueChange,
+  ): Promise<void> {
+    const entries: Promise<unknown>[] = [];
+    for (let at = 0; at < leases.length; at += changeJobsMax) {
+      const some = leases.slice(at, at + changeJobsMax);
+      const settling = this.#change(changeOf(some), some.length).then(
+        () => {
+          for (const lease of some) this.holders.end(lease);
+        },
+        (error: unknown) => {
+          for (const lease of some) lease.settling = undefined;
+          this.#lookAt(this.#parts.clock.now() + retryMs);
+          throw error;
+        },
+      );
+      for (const lease of some) lease.settling = settling;
+      entries.push(settling);
+    }
+    await Promise.all(entries);
+  }
+
+  async #fail(failures: readonly (readonly [Lease, Omit<Failure, "lease">])[]): Promise<void> {
+    const byLease = new Map(failures);
+    return this.#settle([...byLease.keys()], (leases) => ({
+      type: "fail",
+      queue: this.queue.queue,
+      jobs: leases.map((lease) => [lease.attempt, this.#failed(lease, byLease.get(lease) ?? {})]),
+    }));
+  }
+
+  /** What a job becomes after a failed attempt. */
+  #failed({ offset, attempt, hash }: Lease, failure: Omit<Failure, "lease">): ParkedJob {
+    const { clock, random } = this.#parts;
+    const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
+    const nowMs = clock.wallNow();
+    const error = cutToBytes(failure.error ?? "The attempt has failed.", errorBytesMax);
+    if (failure.retryMs !== undefined && failure.giveUp !== true) {
+      return {
+        offset,
+        state: "retry",
+        atMs: nowMs + failure.retryMs,
+        attempts: attempt - 1,
+        hash,
+        error,
+      };
+    }
+    if (failure.giveUp === true || attempt >= attempts) {
+      return { offset, state: "dead", atMs: nowMs, attempts: attempt, hash, error };
+    }
+    // Jobs that failed together shouldn't all come back together.
+    const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);
+    const atMs = nowMs + Math.round(Math.min(pauseMs, backoffMsMax));
+    return { offset, state: "retry", atMs, attempts: attempt, hash, error };
+  }
+}
+
+/** A call settles its jobs in several steps, so after an error some may be settled. */
+function unsettled(cause: unknown): ProglogError {
+  const { code, message } = ProglogError.from(cause);
+  if (code === "unknown-queue") return jobError(code);
+  return new ProglogError("outcome-unknown", `${message} Repeat the call.`, {
+    cause,
+    retryable: true,
+  });
+}
+
+/** The start of a text, without a part of a character. */
+function cutToBytes(text: string, bytesMax: number): string {
+  const bytes = Buffer.alloc(Math.min(bytesMax, 3 * text.length));
+  return bytes.toString("utf8", 0, bytes.write(text));
+}

@@ -1,0 +1,249 @@
+/**
+ * Who holds the jobs of one queue, as its leader knows it in one term: the workers and their
+ * leases.
+ *
+ * A new leader doesn't know the leases of earlier terms. It waits until each worker in the table
+ * has said what it holds, or its lease has passed. Meanwhile it takes over the leases that workers
+ * show. So an election repeats no work.
+ *
+ * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
+ * applied, so the next job of a key starts only after the one before it is durably settled.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
+import { workerCountMax } from "../../machine/queues/queue-table.js";
+import type { Replica } from "../../replica/replica.js";
+import type { Lease, LeaseName, Worker } from "./leases.js";
+import { isNewer, leaseText, parseLease } from "./leases.js";
+
+export interface HoldersParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly queue: Queue;
+  readonly change: (change: QueueChange, weight: number) => Promise<number>;
+  /** Called when a lease has begun (1) or ended (-1). */
+  readonly onLease: (lease: Lease, change: 1 | -1) => void;
+  /** Called when no worker can hold unknown leases any more. */
+  readonly onKnown: () => void;
+}
+
+export class Holders {
+  /** By the offset of their job. */
+  readonly leases = new Map<number, Lease>();
+  readonly #parts: HoldersParts;
+  readonly #term: number;
+  readonly #workers = new Map<string, Worker>();
+  /** The workers that may hold unknown leases, and until when. */
+  readonly #awaited = new Map<string, number>();
+  #serial = 0;
+
+  constructor(parts: HoldersParts) {
+    this.#parts = parts;
+    this.#term = parts.replica.term;
+    for (const { worker, leaseMs } of parts.queue.workers.values()) {
+      this.#awaited.set(worker, parts.clock.now() + leaseMs);
+      this.heard(worker).joined = Promise.resolve();
+    }
+  }
+
+  /** True if no worker can hold a lease that this leader doesn't know. */
+  get areKnown(): boolean {
+    return this.#awaited.size === 0;
+  }
+
+  /** Notes that a worker is alive. */
+  heard(id: string): Worker {
+    const heardMs = this.#parts.clock.now();
+    const fresh = { id, joined: undefined, heardMs };
+    const worker = this.#workers.get(id) ?? { ...fresh, leases: new Set(), turn: this.#nextTurn() };
+    worker.heardMs = heardMs;
+    this.#workers.set(id, worker);
+    return worker;
+  }
+
+  /** The worker with this id, if it has asked for jobs and hasn't left. */
+  find(id: string): Worker | undefined {
+    return this.#workers.has(id) ? this.heard(id) : undefined;
+  }
+
+  /** False once the worker has left. */
+  has(worker: Worker): boolean {
+    return this.#workers.get(worker.id) === worker;
+  }
+
+  /** The number of leases that a worker holds. */
+  countOf(id: string): number {
+    return this.#workers.get(id)?.leases.size ?? 0;
+  }
+
+  #nextTurn(): string {
+    this.#serial += 1;
+    return `${this.#term}.${this.#serial}`;
+  }
+
+  /** Gives the worker its row, if it has none. @throws ProglogError */
+  async join(worker: Worker, name: string): Promise<void> {
+    const { queue, change } = this.#parts;
+    worker.joined ??= change({ type: "join", queue: queue.queue, worker: worker.id, name }, 1).then(
+      (count) => {
+        if (count > 0) return;
+        throw new ProglogError(
+          "overloaded",
+          `The queue has reached its limit of ${workerCountMax} workers.`,
+        );
+      },
+    );
+    try {
+      await worker.joined;
+    } catch (error) {
+      // If the entry is applied after all, the next leader removes the row.
+      this.#forget(worker);
+      throw error;
+    }
+  }
+
+  /** Releases a worker's jobs, and removes its row. @throws ProglogError */
+  async leave(worker: Worker): Promise<void> {
+    const { queue, change } = this.#parts;
+    this.report(worker, []);
+    this.#forget(worker);
+    await change({ type: "leave", queue: queue.queue, worker: worker.id }, 1);
+  }
+
+  #forget(worker: Worker): void {
+    if (this.has(worker)) this.#workers.delete(worker.id);
+  }
+
+  /** Takes over the listed leases of earlier terms, and releases the worker's other leases. */
+  report(worker: Worker, holding: readonly string[]): void {
+    const texts = new Set(holding);
+    for (const lease of worker.leases) if (!texts.has(lease.text)) this.release(lease);
+    if (!this.#awaited.has(worker.id)) return;
+    for (const text of holding) this.held(worker, text);
+    this.#stopAwaiting(worker.id);
+  }
+
+  #stopAwaiting(id: string): void {
+    if (this.#awaited.delete(id) && this.areKnown) this.#parts.onKnown();
+  }
+
+  grant(worker: Worker, offset: number, attempt: number, hash: number): Lease {
+    worker.turn = this.#nextTurn();
+    const { queue } = this.#parts.queue;
+    return this.#begin(worker, {
+      queue,
+      offset,
+      attempt,
+      hash,
+      term: this.#term,
+      serial: this.#serial,
+    });
+  }
+
+  #begin(worker: Worker, name: LeaseName): Lease {
+    const { clock, queue, onLease } = this.#parts;
+    const { offset, attempt, hash, term, serial } = name;
+    // A lease of an earlier term may be longer than the queue's setting is now.
+    const untilMs = Math.max(
+      clock.now() + queue.settings.leaseMs,
+      this.#awaited.get(worker.id) ?? 0,
+    );
+    const text = leaseText(name);
+    const lease = {
+      queue: name.queue,
+      offset,
+      attempt,
+      hash,
+      term,
+      serial,
+      text,
+      worker,
+      untilMs,
+      settling: undefined,
+    };
+    this.leases.set(offset, lease);
+    worker.leases.add(lease);
+    onLease(lease, 1);
+    return lease;
+  }
+
+  /** The lease with this text, if this worker still holds it. */
+  held(worker: Worker | undefined, text: string): Lease | undefined {
+    const name = parseLease(text);
+    if (name === undefined || worker === undefined) return undefined;
+    const known = this.leases.get(name.offset);
+    if (known?.text === text)
+      return known.worker === worker && this.#lasts(known) ? known : undefined;
+    const isAwaited = (this.#awaited.get(worker.id) ?? -Infinity) > this.#parts.clock.now();
+    if (!isAwaited || !this.#mayBeUnknown(name)) return undefined;
+    if (known !== undefined) this.end(known);
+    return this.#begin(worker, name);
+  }
+
+  /** True if some worker may still hold the lease with this text. */
+  isInForce(text: string): boolean {
+    const name = parseLease(text);
+    if (name === undefined) return false;
+    const known = this.leases.get(name.offset);
+    if (known?.text === text) return this.#lasts(known) && known.settling === undefined;
+    return !this.areKnown && this.#mayBeUnknown(name);
+  }
+
+  #lasts({ untilMs }: Lease): boolean {
+    return untilMs > this.#parts.clock.now();
+  }
+
+  #mayBeUnknown(name: LeaseName): boolean {
+    const { replica, queue } = this.#parts;
+    const known = this.leases.get(name.offset);
+    if (name.queue !== queue.queue || name.term >= this.#term) return false;
+    if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
+      return false;
+    const { startOffset, endOffset } = replica.logs.stateOf(queue.log);
+    // A job that was skipped while it ran holds up its key until it ends.
+    return (
+      name.offset < startOffset ||
+      (name.offset < endOffset && replica.queues.faultOf(name) === undefined)
+    );
+  }
+
+  /** Ends a lease without an entry, unless an entry is about to end it. */
+  release(lease: Lease): void {
+    if (lease.settling === undefined) this.end(lease);
+  }
+
+  end(lease: Lease): void {
+    if (this.leases.get(lease.offset) !== lease) return;
+    this.leases.delete(lease.offset);
+    lease.worker.leases.delete(lease);
+    this.#parts.onLease(lease, -1);
+  }
+
+  /**
+   * Gives up on silent workers.
+   *
+   * @param isWaiting True if the worker waits in a call.
+   * @returns The leases that have expired, and when to look again.
+   */
+  expire(isWaiting: (worker: Worker) => boolean): { expired: Lease[]; nextMs: number } {
+    const { clock, queue } = this.#parts;
+    const nowMs = clock.now();
+    let nextMs = Infinity;
+    const hasPassed = (ms: number): boolean => {
+      if (ms > nowMs) nextMs = Math.min(nextMs, ms);
+      return ms <= nowMs;
+    };
+    for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#stopAwaiting(id);
+    for (const worker of this.#workers.values()) {
+      const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? queue.settings.leaseMs;
+      if (worker.leases.size > 0 || isWaiting(worker) || !hasPassed(worker.heardMs + leaseMs))
+        continue;
+      this.leave(worker).catch(() => undefined);
+    }
+    const expired = [...this.leases.values()].filter(
+      (lease) => hasPassed(lease.untilMs) && !lease.settling,
+    );
+    return { expired, nextMs };
+  }
+}

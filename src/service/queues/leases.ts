@@ -1,0 +1,56 @@
+/**
+ * Leases: a worker's right to run one attempt of a job. Only the leader's memory has them.
+ *
+ * The text of a lease has all that a new leader needs to take it over from the worker that shows
+ * it. Callers must treat the text as opaque.
+ */
+import type { JobStep } from "../../machine/queues/queue-table.js";
+
+export interface LeaseName extends JobStep {
+  /** Of the job's key. */
+  readonly hash: number;
+  /** The term of the leader that gave the lease, and the lease's number in that term. */
+  readonly term: number;
+  readonly serial: number;
+}
+
+export function leaseText({ queue, offset, attempt, hash, term, serial }: LeaseName): string {
+  return [queue, offset, attempt, hash >>> 0, term, serial]
+    .map((part) => part.toString(36))
+    .join(".");
+}
+
+/** @returns undefined if the text isn't that of a lease. */
+export function parseLease(text: string): LeaseName | undefined {
+  if (!/^[0-9a-z]{1,10}(\.[0-9a-z]{1,10}){5}$/.test(text)) return undefined;
+  const parts = text.split(".").map((part) => Number.parseInt(part, 36));
+  const [queue = 0, offset = 0, attempt = 0, hash = 0, term = 0, serial = 0] = parts;
+  return { queue, offset, attempt, hash: hash | 0, term, serial };
+}
+
+export function isNewer(one: LeaseName, other: LeaseName): boolean {
+  return (one.term - other.term || one.serial - other.serial) > 0;
+}
+
+/** A lease in force. */
+export interface Lease extends LeaseName {
+  readonly text: string;
+  readonly worker: Worker;
+  /** By the monotonic clock. */
+  untilMs: number;
+  /**
+   * Resolves when the entry that ends the lease is applied. undefined if there is no such entry.
+   */
+  settling: Promise<unknown> | undefined;
+}
+
+/** A worker, as the leader knows it. */
+export interface Worker {
+  readonly id: string;
+  readonly leases: Set<Lease>;
+  /** Resolves when the worker's row is committed, so that every later leader waits for it. */
+  joined: Promise<void> | undefined;
+  heardMs: number;
+  /** Changes whenever the worker gets jobs. */
+  turn: string;
+}

@@ -1,0 +1,410 @@
+/**
+ * The service for work queues, on top of this node's replica. Only the leader answers, because only
+ * it knows who holds which job (ADR-0031).
+ *
+ * Invariant: while this node leads and has applied an entry of its term, each queue has a
+ * dispatcher of that term. Otherwise, no queue has one.
+ */
+import type {
+  ChangeJobsRequest,
+  InQueue,
+  JobFinish,
+  JobSelection,
+  JobsPage,
+  ListJobsRequest,
+  ListedJob,
+  PutQueue,
+  PutQueueRequest,
+  QueueCounts,
+  QueueStatus,
+  QueuesPage,
+  QueuesRequest,
+  SettleRequest,
+  Settled,
+  TakeRequest,
+  Taken,
+} from "../../common/api/queues.js";
+import { queueDefaults } from "../../common/api/queues.js";
+import { ProglogError } from "../../common/errors.js";
+import { recordBytes } from "../../common/record.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
+import { queueCountMax } from "../../machine/queues/queue-table.js";
+import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import { noLeaderError, notApplied } from "../leader.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { checkName } from "../logs/replicated-logs.js";
+import { waitFor } from "../waiting.js";
+import type { BacklogLimits } from "./backlog.js";
+import { changeJobsMax } from "./backlog.js";
+import { checkPut, checkRange, checkSelection, checkSettle, checkTake } from "./checks.js";
+import type { DispatcherParts } from "./dispatcher.js";
+import { Dispatcher } from "./dispatcher.js";
+import { answerBytesMax, hashOf, recordsAt } from "./job-records.js";
+import { parseLease } from "./leases.js";
+
+export interface QueuesParts extends Omit<DispatcherParts, "limits" | "confirmLead"> {
+  readonly logs: ReplicatedLogs;
+  readonly queueLimits?: BacklogLimits | undefined;
+}
+
+/** What metrics and findings need to know about a queue. */
+export interface QueueReading extends QueueStatus {
+  /** True while the queue can't read on, because the cluster has too many parked jobs. */
+  readonly isStalled: boolean;
+}
+
+const queueLimits: BacklogLimits = { aheadMax: 100_000, parkedMax: 2_000_000 };
+/** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
+const scanWaitMs = 1000;
+
+export class Queues {
+  readonly #parts: QueuesParts & DispatcherParts;
+  readonly #dispatchers = new Map<number, Dispatcher>();
+  /** The term of the dispatchers; 0 if there are none. */
+  #term = 0;
+  #isClosed = false;
+  readonly #unsubscribe: readonly (() => void)[];
+
+  constructor(parts: QueuesParts) {
+    const { replica, logs, queueLimits: limits = queueLimits } = parts;
+    this.#parts = { ...parts, limits, confirmLead: async () => logs.confirmLead() };
+    this.#unsubscribe = [
+      replica.onChange(() => this.#follow()),
+      replica.onApplied(() => this.#follow()),
+    ];
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const end of this.#unsubscribe) end();
+    this.#follow();
+  }
+
+  #follow(): void {
+    const { replica } = this.#parts;
+    const leads = replica.isLeader && !this.#isClosed;
+    if (this.#term !== 0 && (!leads || this.#term !== replica.term)) {
+      const error = this.#isClosed ? stopping() : refusalError("not-leader");
+      for (const dispatcher of this.#dispatchers.values()) dispatcher.close(error);
+      this.#term = 0;
+    }
+    if (this.#term !== 0 || !leads || !replica.hasAppliedInTerm) return;
+    this.#term = replica.term;
+    for (const { queue } of replica.queues.all()) this.#dispatcherOf(queue);
+  }
+
+  #dispatcherOf(number: number | undefined): Dispatcher | undefined {
+    const queue = this.#parts.replica.queues.get(number ?? 0);
+    if (queue === undefined || this.#term === 0) return undefined;
+    const known = this.#dispatchers.get(queue.queue);
+    if (known !== undefined) return known;
+    const onClose = (): void => void this.#dispatchers.delete(queue.queue);
+    const dispatcher = new Dispatcher(this.#parts, queue, onClose);
+    this.#dispatchers.set(queue.queue, dispatcher);
+    return dispatcher;
+  }
+
+  /** Waits until this leader has dispatchers. @throws ProglogError */
+  async #lead(): Promise<void> {
+    const { replica, logs } = this.#parts;
+    if (replica.isLeader) await logs.catchUp();
+    this.#follow();
+    if (this.#term === 0) throw this.#isClosed ? stopping() : noLeaderError(replica);
+  }
+
+  /** The queue that a request names. A leader confirms that it still leads before it denies one. */
+  async #find({ log, logId, name, id }: InQueue): Promise<Dispatcher> {
+    const { replica, logs } = this.#parts;
+    for (let isConfirmed = false; ; isConfirmed = true) {
+      await this.#lead();
+      const number = replica.logTable.find(log) ?? -1;
+      const queue = number === (logId ?? number) ? replica.queues.find(number, name) : undefined;
+      const found =
+        queue?.queue === (id ?? queue?.queue) ? this.#dispatcherOf(queue?.queue) : undefined;
+      if (found !== undefined) return found;
+      if (isConfirmed && this.#term !== 0) {
+        await logs.find(log, logId).catch(notApplied);
+        throw jobError("unknown-queue");
+      }
+      await logs.confirmLead();
+    }
+  }
+
+  async put(request: PutQueueRequest): Promise<PutQueue> {
+    const { replica, logs } = this.#parts;
+    const { name, from = "earliest" } = request;
+    checkName(name, "queue");
+    const given = checkPut(request);
+    await this.#lead();
+    await logs.confirmLead();
+    const { id: log, endOffset } = await logs.find(request.log, request.logId).catch(notApplied);
+    let isNew = false;
+    if (request.id === undefined && replica.queues.find(log, name) === undefined) {
+      const first = from === "earliest" ? 0 : from === "latest" ? endOffset : from;
+      if (first > endOffset)
+        throw new ProglogError("invalid-request", "from is beyond the end of the log.");
+      await replica.formats.raise();
+      const settings = { ...queueDefaults, ...given };
+      const made = await replica.change("queues", {
+        type: "create",
+        log,
+        name,
+        settings,
+        from: first,
+      });
+      if (made.queue === undefined)
+        throw replica.logs.has(log) ? tooMany() : unknownLog("The log was deleted.");
+      isNew = made.count > 0;
+    }
+    const isChange = !isNew && request.ifNew !== true && Object.keys(given).length > 0;
+    const dispatcher = await this.#find({ ...request, logId: log }).catch((cause: unknown) => {
+      throw isNew ? afterChange(cause) : cause;
+    });
+    if (isChange) {
+      const { queue } = await replica.change("queues", {
+        type: "set",
+        queue: dispatcher.queue.queue,
+        settings: given,
+      });
+      if (queue === undefined) throw jobError("unknown-queue");
+    }
+    await this.#scan([dispatcher]);
+    return { queue: await this.#status(dispatcher, request.log), isNew };
+  }
+
+  async delete(request: InQueue): Promise<undefined> {
+    const { queue } = (await this.#find(request)).queue;
+    await this.#parts.replica.change("queues", { type: "delete", queue });
+  }
+
+  async status(request: InQueue): Promise<QueueStatus> {
+    await this.#lead();
+    await this.#parts.logs.confirmLead();
+    const dispatcher = await this.#find(request);
+    await this.#scan([dispatcher]);
+    return this.#status(dispatcher, request.log);
+  }
+
+  /** @param isVisible Says whether the caller may see the queues of a log. */
+  async list(request: QueuesRequest, isVisible: (log: string) => boolean): Promise<QueuesPage> {
+    const { log: wanted, after = "", limit = 1000 } = request;
+    checkRange("limit", limit);
+    await this.#lead();
+    await this.#parts.logs.confirmLead();
+    if (wanted !== undefined) await this.#parts.logs.find(wanted, request.logId);
+    await this.#lead();
+    // A space sorts before every character of a name.
+    const all = this.#all()
+      .filter(({ log }) => log === (wanted ?? log) && isVisible(log))
+      .map((found) => ({ ...found, place: `${found.log} ${found.dispatcher.queue.name}` }))
+      .filter(({ place }) => place > after.replace("/", " "))
+      .sort((one, other) => (one.place < other.place ? -1 : 1));
+    const page = all.slice(0, limit);
+    await this.#scan(page.map(({ dispatcher }) => dispatcher));
+    const queues: QueueStatus[] = [];
+    for (const { dispatcher, log } of page) queues.push(await this.#status(dispatcher, log));
+    return {
+      queues,
+      next: all.length > limit ? (page.at(-1)?.place.replace(" ", "/") ?? null) : null,
+    };
+  }
+
+  #all(): { readonly dispatcher: Dispatcher; readonly log: string }[] {
+    const { queues, logTable } = this.#parts.replica;
+    return queues.all().flatMap(({ queue, log }) => {
+      const dispatcher = this.#dispatcherOf(queue);
+      return dispatcher === undefined ? [] : [{ dispatcher, log: logTable.nameOf(log) ?? "" }];
+    });
+  }
+
+  /** All queues as this node sees them now, without a confirmation; none unless it leads. */
+  async readings(): Promise<QueueReading[]> {
+    const all = this.#all();
+    await this.#scan(all.map(({ dispatcher }) => dispatcher));
+    const readings: QueueReading[] = [];
+    for (const { dispatcher, log } of all) {
+      readings.push({
+        ...(await this.#status(dispatcher, log)),
+        isStalled: dispatcher.backlog.isStalled,
+      });
+    }
+    return readings;
+  }
+
+  async #scan(dispatchers: readonly Dispatcher[]): Promise<void> {
+    const scanning = (async () => {
+      for (const { backlog } of dispatchers) await backlog.scan().catch(() => undefined);
+    })();
+    await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
+  }
+
+  async #status({ queue, backlog, holders }: Dispatcher, log: string): Promise<QueueStatus> {
+    const { replica, clock } = this.#parts;
+    await replica.keys.readTurns.take(2 + backlog.lines.jobs.size / 500);
+    const unreadAtMs = await backlog.unreadAtMs().catch(() => Infinity);
+    backlog.wake();
+    const { jobs, settings, done, skipped } = queue;
+    const end = replica.logs.has(queue.log)
+      ? replica.logs.stateOf(queue.log).endOffset
+      : jobs.floor;
+    const held = [...holders.leases.keys()].filter(
+      (offset) => jobs.isOpen(offset) || backlog.lines.jobs.has(offset),
+    );
+    const { dueCount } = backlog;
+    const counts: QueueCounts = {
+      waiting: Math.max(0, end - jobs.floor - jobs.closedCount + dueCount - held.length),
+      active: held.length,
+      delayed: jobs.parkedCount - jobs.deadCount - dueCount,
+      dead: jobs.deadCount,
+      done,
+      skipped,
+    };
+    const oldestAtMs = Math.min(
+      unreadAtMs,
+      backlog.oldestAtMs((offset) => holders.leases.has(offset)),
+    );
+    const oldestMs = counts.waiting === 0 ? 0 : Math.max(0, clock.wallNow() - oldestAtMs);
+    const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
+      name,
+      active: holders.countOf(worker),
+    }));
+    return { log, name: queue.name, id: queue.queue, ...settings, ...counts, oldestMs, workers };
+  }
+
+  async take(request: TakeRequest, signal?: AbortSignal): Promise<Taken> {
+    checkTake(request);
+    return (await this.#find(request)).take(request, signal);
+  }
+
+  async settle(request: SettleRequest): Promise<Settled> {
+    checkSettle(request);
+    return (await this.#find(request)).settle(request);
+  }
+
+  async listJobs(request: ListJobsRequest): Promise<JobsPage> {
+    const { from = 0, limit = 100 } = request;
+    checkRange("limit", limit);
+    checkSelection({ ...request, offsets: [from] });
+    const dispatcher = await this.#selecting(request);
+    const jobs: ListedJob[] = [];
+    let bytes = 0;
+    for await (const some of this.#select(dispatcher, request, from)) {
+      const byOffset = new Map(some.map((job) => [job.offset, job]));
+      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, [
+        ...byOffset.keys(),
+      ])) {
+        if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
+        const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
+        jobs.push({ record, attempt: attempts, atMs, error });
+        bytes += recordBytes(record);
+      }
+    }
+    return { jobs, next: null };
+  }
+
+  /** @returns The number of jobs that were changed. */
+  async changeJobs(request: ChangeJobsRequest): Promise<{ readonly count: number }> {
+    const dispatcher = await this.#selecting(request);
+    let count = 0;
+    try {
+      for await (const some of this.#select(dispatcher, request, 0)) {
+        // A job may have changed while its key was read.
+        const offsets = some
+          .filter((job) => isIn(dispatcher, request, job))
+          .map(({ offset }) => offset);
+        count += await dispatcher.backlog.changeParked(
+          request.action,
+          request.state === "dead",
+          offsets,
+        );
+      }
+    } catch (error) {
+      throw count > 0 ? afterChange(error) : error;
+    }
+    return { count };
+  }
+
+  /** The queue, once it knows all of its delayed and dead jobs. */
+  async #selecting(selection: JobSelection): Promise<Dispatcher> {
+    checkSelection(selection);
+    await this.#lead();
+    await this.#parts.logs.confirmLead();
+    const dispatcher = await this.#find(selection);
+    await dispatcher.backlog.scan().catch((cause: unknown) => {
+      const { code, message } = ProglogError.from(cause);
+      throw code === "outcome-unknown"
+        ? new ProglogError("unavailable", message, { cause })
+        : cause;
+    });
+    dispatcher.backlog.wake();
+    return dispatcher;
+  }
+
+  /** The selected jobs by offset, in groups that fit into a change. */
+  async *#select(
+    dispatcher: Dispatcher,
+    selection: JobSelection,
+    from: number,
+  ): AsyncGenerator<ParkedJob[], void> {
+    const { key } = selection;
+    const hash = hashOf(key);
+    const offsets = selection.offsets && new Set(selection.offsets);
+    const withKey = async (jobs: ParkedJob[]): Promise<ParkedJob[]> => {
+      if (key === undefined) return jobs;
+      const found = new Set<number>();
+      for await (const record of recordsAt(
+        this.#parts.replica,
+        dispatcher.queue.log,
+        jobs.map(({ offset }) => offset),
+      )) {
+        if (record.key === key) found.add(record.offset);
+      }
+      return jobs.filter(({ offset }) => found.has(offset));
+    };
+    const group: ParkedJob[] = [];
+    for await (const page of dispatcher.backlog.parkedFrom(from)) {
+      const named = page.filter(
+        (job) => (key === undefined || job.hash === hash) && offsets?.has(job.offset) !== false,
+      );
+      group.push(...named.filter((job) => isIn(dispatcher, selection, job)));
+      if (group.length >= changeJobsMax) yield await withKey(group.splice(0, changeJobsMax));
+    }
+    yield await withKey(group);
+  }
+
+  /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
+  stepOf({ log, queue: name, lease }: JobFinish): JobStep | ProglogError {
+    const { queues, logTable } = this.#parts.replica;
+    this.#follow();
+    const dispatcher = this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, name)?.queue);
+    if (dispatcher === undefined) return jobError("unknown-queue");
+    const step = parseLease(lease);
+    if (step?.queue !== dispatcher.queue.queue) return jobError("lease-lost");
+    const fault =
+      queues.faultOf(step) ?? (dispatcher.holders.isInForce(lease) ? undefined : "lease-lost");
+    return fault === undefined ? step : jobError(fault);
+  }
+}
+
+function isIn(
+  { queue, backlog, holders }: Dispatcher,
+  { state }: JobSelection,
+  job: ParkedJob,
+): boolean {
+  if (queue.jobs.parked(job.offset) !== job) return false;
+  return state === "dead"
+    ? job.state === "dead"
+    : backlog.isDelayed(job) && !holders.leases.has(job.offset);
+}
+
+/** The error of a call that has already changed something. */
+function afterChange(cause: unknown): ProglogError {
+  const detail = `A part of the change was made. ${ProglogError.from(cause).message}`;
+  return new ProglogError("outcome-unknown", detail, { cause });
+}
+
+function tooMany(): ProglogError {
+  const detail = `The cluster has reached its limit of ${queueCountMax} queues. Delete some first.`;
+  return new ProglogError("overloaded", detail, { retryable: false });
+}
