@@ -197,7 +197,8 @@ export class Backlog {
 
   /** The first open job that isn't in the lines. */
   get #unread(): number {
-    return this.#parts.queue.jobs.nextOpen(this.#next);
+    this.#next = this.#parts.queue.jobs.nextOpen(this.#next);
+    return this.#next;
   }
 
   /** Reads further jobs, unless that is under way. @returns undefined if there are none to read. */

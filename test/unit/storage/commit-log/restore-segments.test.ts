@@ -36,7 +36,7 @@ async function restore(
   const segments = await restoreSegments(parts, refs, kept);
   expect(counted.openCountMax()).toBe(1);
   for (const segment of segments) await segment.close();
-  expect(segments).toMatchObject(refs);
+  expect(segments.map(({ ref }) => ref)).toEqual(refs);
   return faults;
 }
 

@@ -1,0 +1,58 @@
+/** The pages of a queue's jobs agree with a plain model, also across checkpoints. */
+import { expect, test } from "vitest";
+
+import { randomInteger } from "../../../src/common/random.js";
+import { JobPages } from "../../../src/machine/queues/job-pages.js";
+import type { ParkedJob } from "../../../src/storage/checkpoint/rows.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
+
+const span = 700;
+
+test.each([0, 250, 2 ** 40 + 31])("random changes from offset %i on", (start) => {
+  const random = new SeededRandom(start % 1000);
+  const offsets = Array.from({ length: span }, (_, at) => start + at);
+  const model = new Map<number, ParkedJob | "open">(offsets.map((offset) => [offset, "open"]));
+  let pages = new JobPages(1, start);
+  let captured = { rows: pages.capture(), text: "[]" };
+  for (let step = 1; step <= 1500; step += 1) {
+    const left = [...model.keys()];
+    const offset = left[randomInteger(random, step % 2 === 0 ? 5 : left.length)];
+    if (offset === undefined) continue;
+    const choice = random.next();
+    if (choice < 0.005) {
+      const to = Math.min(left[0] ?? 0, offset) + randomInteger(random, 70);
+      const skipped = left.filter((one) => one < to && model.delete(one));
+      expect(pages.skipTo(Math.min(to, start + span))).toBe(skipped.length);
+    } else if (choice < 0.4) {
+      model.delete(offset);
+      pages.set(offset, undefined);
+    } else {
+      const state = choice < 0.6 ? "dead" : "delayed";
+      const job = { offset, state, atMs: step, attempts: 0, hash: 0 } as const;
+      model.set(offset, job);
+      pages.set(offset, job);
+    }
+    if (step % 20 !== 0) continue;
+    expect(JSON.stringify(captured.rows)).toBe(captured.text);
+    const rows = pages.capture();
+    captured = { rows, text: JSON.stringify(rows) };
+    const open = offsets.filter((one) => model.get(one) === "open");
+    const parked = [...model.values()].filter((job) => job !== "open");
+    const floor = open[0] ?? start + span;
+    const loaded = new JobPages(1, pages.floor);
+    for (const row of rows) loaded.load(row);
+    for (const one of [pages, loaded]) {
+      expect(offsets.filter((at) => one.isOpen(at))).toEqual(open);
+      expect([...one.parkedFrom(0)].flat()).toEqual(parked);
+      expect(one).toMatchObject({
+        floor,
+        closedCount: start + span - floor - open.length,
+        parkedCount: parked.length,
+        deadCount: parked.filter(({ state }) => state === "dead").length,
+        firstKept: Math.min(floor, ...model.keys()),
+      });
+    }
+    expect(rows.filter((row) => row.parked.length === 0 && !row.closed.some(Boolean))).toEqual([]);
+    if (step % 100 === 0) pages = loaded;
+  }
+});
