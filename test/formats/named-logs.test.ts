@@ -67,6 +67,16 @@ async function expectKeysKept(httpAddr: string): Promise<void> {
   expect(await ask(httpAddr, "GET /Data?key=k1")).toMatchObject({ messages: [{ offset: 0 }] });
 }
 
+/** The retry becomes due a day after the data was written, so it may count as waiting. */
+async function expectQueueKept(httpAddr: string): Promise<void> {
+  const path = "/logs/orders/queues/senders";
+  const queue = await ask(httpAddr, `GET ${path}`);
+  expect(queue).toMatchObject({ id: 1, attempts: 7, order: "none", done: 2, dead: 1 });
+  expect(Number(queue["waiting"]) + Number(queue["delayed"])).toBe(2);
+  const { jobs } = await ask(httpAddr, `GET ${path}/dead`);
+  expect(jobs).toMatchObject([{ offset: 0, attempt: 1, error: "no address" }]);
+}
+
 describe.each([2, 3])("format %i", (format) => {
   beforeEach(async () => unpack(format));
 
@@ -81,6 +91,7 @@ describe.each([2, 3])("format %i", (format) => {
         expect(found).toMatchObject(answers);
         await expectRepeatsKnown(httpAddr);
         await expectKeysKept(httpAddr);
+        if (format >= 3) await expectQueueKept(httpAddr);
         const trimmed = await ask(httpAddr, "GET /logs/trimmed/data?offset=1");
         expect(trimmed).toMatchObject({ code: "offset-trimmed" });
       });
@@ -134,5 +145,6 @@ test("restores a backup of a whole cluster of format 3, without its claims", asy
     }
     await expectRepeatsKnown(httpAddr);
     await expectKeysKept(httpAddr);
+    await expectQueueKept(httpAddr);
   });
 });

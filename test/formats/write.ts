@@ -81,6 +81,28 @@ async function claim(cursor: string, holder: string): Promise<unknown> {
   return (await must(`POST /logs/orders/cursors/${cursor}/claim`, { holder }))["epoch"];
 }
 
+/** Takes the next jobs of the queue `senders`. @returns Their leases. */
+async function take(max: number): Promise<unknown[]> {
+  const { jobs } = await must("POST /logs/orders/queues/senders/take", { worker: "w", max });
+  return (jobs as Answer[]).map((job) => job["lease"]);
+}
+
+/** Leaves the first order dead, the second one waiting for its retry, and the third one done. */
+async function queueBefore(): Promise<void> {
+  const settings = { order: "none", backoffMs: 86_400_000, deadMs: 3e12, leaseMs: 1000 };
+  await must("PUT /logs/orders/queues/senders", settings);
+  const [first, second, third] = await take(3);
+  const failed = [{ lease: first, error: "no address", giveUp: true }, { lease: second }];
+  await must("POST /logs/orders/queues/senders/settle", { worker: "w", failed, done: [third] });
+}
+
+/** Finishes the fourth order with an append, and leaves the fifth one open. */
+async function queueAfter(): Promise<void> {
+  const job = { log: "orders", queue: "senders", lease: (await take(1))[0] };
+  await must("POST /logs/late/data", { message: "sent", job });
+  await must("PUT /logs/orders/queues/senders", { attempts: 7 });
+}
+
 async function beforeCheckpoint(): Promise<void> {
   await must("POST /Data", { message: "first", key: "k1", headers: { h: "1" } });
   await must("POST /Data", { message: { n: 1 } }, { "Idempotency-Key": "order-1" });
@@ -90,6 +112,8 @@ async function beforeCheckpoint(): Promise<void> {
   for (const name of ["invoices", "deleted", "trimmed", "empty"])
     await must(`PUT /logs/${name}`, {});
   for (const sequence of [1, 2, 3]) await order(sequence);
+
+  if (Number(format) >= 3) await queueBefore();
 
   await must("POST /logs/deleted/data", { message: "gone" });
   await must("PUT /logs/deleted/cursors/gone", { offset: 1 });
@@ -116,6 +140,7 @@ async function afterCheckpoint(): Promise<void> {
   await must("PUT /logs/default/cursors/reader", { offset: 8 });
   await must("PUT /logs/late", {});
   await must("POST /logs/late/data", { message: "late" });
+  if (Number(format) >= 3) await queueAfter();
 
   // Whether the last invoice is appended depends on the epoch that the new cursor's claim gets.
   await bill(1, await claim("billing", "second worker"));
