@@ -61,10 +61,10 @@ export class MembershipWorld {
       replica: this.#replica(),
       cluster: {
         join: async (request: JoinRequest) => Promise.resolve(this.changes.push(request)),
-        change: async (change: object) => {
-          this.changes.push(change);
-          return this.onLeave();
-        },
+      },
+      call: async (type: string, request: object) => {
+        this.changes.push({ type, ...request });
+        return this.onLeave();
       },
       peers: this.#peers(),
       resolve: async (address: string) => Promise.resolve([address]),
@@ -140,7 +140,7 @@ export class MembershipWorld {
         return this.answer(address);
       },
       form: async (address: string, request: FormRequest) => this.form(address, request),
-      status: async () => Promise.resolve({ members: this.heardMembers }),
+      call: async () => Promise.resolve({ members: this.heardMembers }),
     };
   }
 

@@ -572,7 +572,7 @@ test("no cursor is created and no log is changed while a member runs a release t
   expect(replica.formats.needed).toBe(1);
 });
 
-test("10 000 cursors that move in one turn share entries of 1000 changes", async () => {
+test("10 000 cursors that move in one turn share entries of 2000 changes", async () => {
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");
   const { cursors, logs } = node;
@@ -588,7 +588,7 @@ test("10 000 cursors that move in one turn share entries of 1000 changes", async
   await put(0);
   const before = replica.appliedIndex;
   for (const offset of [1, 2]) await put(offset);
-  expect(replica.appliedIndex - before).toBe(2 * 10);
+  expect(replica.appliedIndex - before).toBe(2 * 5);
   expect(replica.cursors.rows().filter(({ offset }) => offset === 2)).toHaveLength(10_000);
   const more = cursors.change({ log: "default", name: "one-more", type: "put", offset: 0 });
   await expect(more).rejects.toMatchObject({ code: "overloaded" });
