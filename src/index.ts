@@ -27,8 +27,17 @@ export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
-export type { CreateLogOptions, ListLogsOptions, LogOptions } from "./client/core/logs.js";
-export type { ClientLog, RecordStream, StreamValue } from "./client/grpc/client-log.js";
+export type { Table, TableOptions } from "./client/core/keys/table.js";
+export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
+export type { StandardSchema } from "./client/core/typed/values.js";
+export type {
+  CreateLogOptions,
+  JsonOptions,
+  ListLogsOptions,
+  LogOptions,
+  SchemaOptions,
+} from "./client/core/logs.js";
+export type { ClientLog, RecordStream, StreamValue, TypedLog } from "./client/grpc/client-log.js";
 export type {
   AddedMember,
   AdminOptions,
@@ -48,7 +57,7 @@ export type {
   KeyStream,
   KeyUpdateOptions,
   LastOffset,
-} from "./client/core/key-stream.js";
+} from "./client/core/keys/key-stream.js";
 export type { Consistency, ConsumeOptions, From, ReadOptions } from "./client/core/read-options.js";
 export type { BatchReceipt } from "./client/grpc/produce/produce-call.js";
 export type { ClientOptions, ProducerLimits } from "./client/grpc/options.js";

@@ -6,26 +6,28 @@
  */
 import { createServer } from "node:http";
 
-import { Client, json } from "proglog";
+import { Client } from "proglog";
+import { z } from "zod";
 
+const Order = z.object({ id: z.string(), tickets: z.int().positive() });
 const ticketsForSale = 10;
 const requestTimeoutMs = 5000;
 
 const servers = process.argv.slice(2);
 const client = await Client.connect({ servers: servers.length > 0 ? servers : ["127.0.0.1:8400"] });
 await client.createLog("tickets", { keys: true });
-const concert = client.log("tickets").stream("concert-7");
+const concert = client.log("tickets", { schema: Order }).stream("concert-7");
 
 /** Places an order once, however often it is sent. Returns undefined if too few tickets are left. */
 async function place(order, signal) {
   let placed;
   const decide = ({ records }) => {
-    const orders = records.map((record) => record.json());
+    const orders = records.map(({ data }) => data);
     placed = orders.find(({ id }) => id === order.id);
     const sold = orders.reduce((sum, { tickets }) => sum + tickets, 0);
     if (placed !== undefined || sold + order.tickets > ticketsForSale) return undefined;
     placed = order;
-    return json(order);
+    return order;
   };
   await concert.update(decide, { signal });
   return placed;
@@ -34,7 +36,7 @@ async function place(order, signal) {
 /** Returns undefined if there is no such order. */
 async function find(id, signal) {
   const { records } = await concert.read({ signal });
-  return records.map((record) => record.json()).find((order) => order.id === id);
+  return records.map(({ data }) => data).find((order) => order.id === id);
 }
 
 /** PUT /orders/{id}?tickets=2 places an order, GET /orders/{id} shows it. */

@@ -5,25 +5,34 @@
  * An append fails with an error whose `outcome` says what happened to the record. So does any
  * other change. Reads fail with `unavailable`.
  */
+import { hostname } from "node:os";
+
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
 import type { LogDescription } from "../common/api/log-description.js";
 import { backoffMs } from "../common/random.js";
+import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
 import { Calls } from "./core/calls.js";
 import type { Attend, CallOptions } from "./core/calls.js";
 import { KeysCheck } from "./core/keys-check.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
-import type { CreateLogOptions, ListLogsOptions, LogOptions } from "./core/logs.js";
+import type {
+  CreateLogOptions,
+  JsonOptions,
+  ListLogsOptions,
+  LogOptions,
+  OpenOptions,
+  SchemaOptions,
+} from "./core/logs.js";
 import { Hold } from "./core/open-calls.js";
-import { checkRead } from "./core/read-options.js";
 import type { Deadline } from "./core/retries.js";
 import { pauseBeforeTry } from "./core/try-pause.js";
 import { Channels } from "./grpc/channel.js";
 import { ClientLog } from "./grpc/client-log.js";
-import type { ClientLogParts } from "./grpc/client-log.js";
-import { ClusterAdmin } from "./grpc/cluster-admin.js";
+import type { ClientKinds, ClientLogParts, TypedLog } from "./grpc/client-log.js";
+import { ClusterAdmin } from "./core/cluster-admin.js";
 import { LogReads } from "./grpc/consume/log-reads.js";
 import type { ClientChannels } from "./grpc/node-calls.js";
 import type { ClientOptions, ResolvedOptions } from "./grpc/options.js";
@@ -44,6 +53,8 @@ export interface ClientStatus {
 /** What a client uses to reach nodes. The simulator replaces these parts. */
 export interface ClientParts extends Pick<ClientLogParts, "hold" | "attendLoop"> {
   readonly attend: Attend;
+  /** The first part of the name in a claim. A simulation leaves it out, so that its runs repeat. */
+  readonly reader?: string;
   readonly channels: ClientChannels;
 }
 
@@ -64,7 +75,7 @@ export class Client extends ClientLog implements AsyncDisposable {
   readonly #channels: ClientChannels;
   readonly #shared: ClientLogParts;
   readonly #calls: Calls;
-  readonly #logs: Logs<ClientLog>;
+  readonly #logs: Logs<ClientKinds, ClientLog>;
   #closed: Promise<void> | undefined;
 
   /**
@@ -75,18 +86,22 @@ export class Client extends ClientLog implements AsyncDisposable {
   constructor(options: ClientOptions);
   constructor(options: ClientOptions, parts?: ClientParts) {
     const resolved = resolveClientOptions(options);
-    const { channels, hold, attend, attendLoop } = parts ?? realParts(resolved);
+    const { channels, attend, reader = "reader", ...rest } = parts ?? realParts(resolved);
     const reads = LogReads.of(resolved, channels);
     const transport = new GrpcTransport(reads, channels);
-    const calls = new Calls({ ...resolved, transport, hold, attend });
-    const shared = { hold, attendLoop, options: resolved, reads, producers: new Set<Producer>() };
+    const calls = new Calls({ ...resolved, transport, hold: rest.hold, attend });
+    const shared = { ...rest, reader, options: resolved, reads, producers: new Set<Producer>() };
     const lookup = new LogLookup(defaultLogName, calls);
     super(lookup, { ...shared, keys: new KeysCheck(reads, channels) });
     this.#channels = channels;
     this.#shared = shared;
     this.#calls = calls;
-    this.#logs = new Logs<ClientLog>(this, lookup, (named) => new ClientLog(named, shared));
-    this.cluster = new ClusterAdmin(calls);
+    this.#logs = new Logs<ClientKinds, ClientLog>(
+      this,
+      lookup,
+      (named) => new ClientLog(named, shared),
+    );
+    this.cluster = new ClusterAdmin(calls, isAddress);
   }
 
   /**
@@ -111,12 +126,18 @@ export class Client extends ClientLog implements AsyncDisposable {
   /**
    * Returns the log with this name. It has the same methods for records as the client.
    *
+   * With `schema` or `json`, it returns a view of the log whose appends take values of a type and
+   * store JSON, and whose records have `data`.
+   *
    * The log is looked up on first use. If it is deleted, all calls on the returned object fail
    * with `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again.
    *
    * @throws ProglogError `invalid-request` for a wrong or unknown option.
    */
-  log(name: string, options: LogOptions = {}): ClientLog {
+  log<Input, Output>(name: string, options: SchemaOptions<Input, Output>): TypedLog<Input, Output>;
+  log<Data = unknown>(name: string, options: JsonOptions): TypedLog<Data>;
+  log(name: string, options?: LogOptions): ClientLog;
+  log(name: string, options: OpenOptions = {}): ClientLog | TypedLog<unknown> {
     return this.#logs.open(name, options);
   }
 
@@ -164,9 +185,8 @@ export class Client extends ClientLog implements AsyncDisposable {
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
   async status(options: CallOptions = {}): Promise<ClientStatus> {
-    checkRead(options);
     const { servers } = this.#shared.reads.parts;
-    await this.#calls.attend(this.#calls.within(options, async (one) => this.#untilAnswered(one)));
+    await this.#calls.run(options, [], async (limits) => this.#untilAnswered(limits));
     if (servers.refusal !== undefined) throw servers.refusal;
     const { members } = servers;
     return { leader: members.find((server) => server.isLeader) ?? null, servers: members };
@@ -216,7 +236,8 @@ export function realParts(options: ResolvedOptions): ClientParts {
   const secrets = secretsFrom(options, clock);
   const credentials = (): ChannelCredentials => credentialsWith(secrets);
   const channels = new Channels({ clock, credentials, traceparent });
-  return { channels, hold: new Hold(), attend: (work) => work };
+  const reader = `${hostname().slice(0, 150)}-${String(process.pid)}`;
+  return { channels, reader, hold: new Hold(), attend: (work) => work };
 }
 
 /** `Client` with its internal second argument, which the simulator uses. */

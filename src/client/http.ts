@@ -10,6 +10,8 @@
  * Invariant: closing the client ends every call under way.
  */
 import type { Clock } from "../common/clock.js";
+import type { ClusterStatus } from "../common/api/cluster-status.js";
+import type { ServerInfo } from "./core/cluster-admin.js";
 import type { LogDescription } from "../common/api/log-description.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
@@ -17,22 +19,36 @@ import type { TraceOption } from "./core/active-trace.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
+import { ClusterAdmin } from "./core/cluster-admin.js";
 import { closedError, invalid } from "./core/errors.js";
 import { checkPorts, refuseUnknownOptions } from "./core/known-options.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
-import type { CreateLogOptions, ListLogsOptions, LogOptions } from "./core/logs.js";
-import { checkRead } from "./core/read-options.js";
+import type {
+  CreateLogOptions,
+  JsonOptions,
+  ListLogsOptions,
+  LogOptions,
+  OpenOptions,
+  SchemaOptions,
+} from "./core/logs.js";
 import { checkToken } from "./core/token.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { logPath } from "./fetch/bindings.js";
 import { HttpLog } from "./fetch/log.js";
+import type { HttpKinds, HttpLogParts, HttpTypedLog } from "./fetch/log.js";
 import { HttpServers } from "./fetch/servers.js";
 import { FetchTransport } from "./fetch/transport.js";
 
 export { ProglogError } from "../common/errors.js";
 export type { CursorDescription, LogDescription } from "../common/api/log-description.js";
-export type { HttpProduceOptions, HttpReceipt, HttpValue } from "./fetch/appends.js";
+export type {
+  HttpBatchOptions,
+  HttpBatchReceipt,
+  HttpProduceOptions,
+  HttpReceipt,
+  HttpValue,
+} from "./fetch/appends.js";
 export type { CallOptions as HttpCallOptions } from "./core/calls.js";
 export type { SetCursorOptions as HttpSetCursorOptions } from "./core/log-base.js";
 export type {
@@ -41,8 +57,8 @@ export type {
   LogOptions as HttpLogOptions,
 } from "./core/logs.js";
 export type { ConsumeOptions as HttpConsumeOptions } from "./core/read-options.js";
-export type { HttpLog, HttpRecordStream } from "./fetch/log.js";
-export type { HttpCursorRecord, HttpRecord } from "./fetch/record.js";
+export type { HttpLog, HttpRecordStream, HttpTypedLog } from "./fetch/log.js";
+export type { HttpConsumedRecord, HttpCursorRecord, HttpRecord } from "./fetch/record.js";
 export type { IfUnchanged, KeyOptions } from "./core/key-options.js";
 export type {
   Decision,
@@ -52,7 +68,13 @@ export type {
   KeyStream,
   KeyUpdateOptions,
   LastOffset,
-} from "./core/key-stream.js";
+} from "./core/keys/key-stream.js";
+export type { Table, TableOptions } from "./core/keys/table.js";
+export type { RecordInput } from "./core/record-input.js";
+export type { TypedInput, WithData } from "./core/typed/typed-log.js";
+export type { StandardSchema } from "./core/typed/values.js";
+export type { JsonOptions, SchemaOptions } from "./core/logs.js";
+export type { ClusterAdmin, ServerInfo } from "./core/cluster-admin.js";
 export { json } from "./core/record-input.js";
 
 /** Options of an `HttpClient`. Only `servers` is required. */
@@ -84,6 +106,14 @@ export interface HttpClientOptions {
   readonly random?: Random;
 }
 
+/** What `GET /cluster` shows, and the fields of `Client.status()`. */
+export interface HttpClientStatus extends ClusterStatus {
+  /** null if no leader is known. */
+  readonly leader: ServerInfo | null;
+  /** All members, including the leader. */
+  readonly servers: readonly ServerInfo[];
+}
+
 const clientNames = [
   ...["servers", "token", "deliveryTimeoutMs", "readTimeoutMs", "appendsWaitingMax"],
   ...["fetch", "clock", "random", "traceparent"],
@@ -94,8 +124,11 @@ const clientNames = [
  * itself use the default log.
  */
 export class HttpClient extends HttpLog {
+  /** Shows and changes the members and the leader of the cluster. */
+  readonly cluster: ClusterAdmin;
   readonly #calls: Calls;
-  readonly #logs: Logs<HttpLog>;
+  readonly #pending: HttpLogParts["pending"];
+  readonly #logs: Logs<HttpKinds, HttpLog>;
   readonly #closing: AbortController;
 
   /** @throws ProglogError `invalid-request` for a wrong or unknown option. */
@@ -125,13 +158,17 @@ export class HttpClient extends HttpLog {
       servers,
       closing: closing.signal,
       known: { position: 0 },
+      pending: new Map<Promise<unknown>, LogLookup>(),
       appendsWaitingMax: options.appendsWaitingMax ?? 10_000,
     };
     const lookup = new LogLookup(defaultLogName, new Calls(shared));
     super(lookup, parts);
     this.#calls = lookup.calls;
     this.#closing = closing;
-    this.#logs = new Logs<HttpLog>(this, lookup, (named) => {
+    this.#pending = parts.pending;
+    // The server checks the form of an address.
+    this.cluster = new ClusterAdmin(lookup.calls, (given) => typeof given === "string");
+    this.#logs = new Logs<HttpKinds, HttpLog>(this, lookup, (named) => {
       // Refuses a name that can't be part of a path.
       logPath(named.name);
       return new HttpLog(named, parts);
@@ -141,12 +178,21 @@ export class HttpClient extends HttpLog {
   /**
    * Returns the log with this name. It has the same methods for records as the client.
    *
+   * With `schema` or `json`, it returns a view of the log whose appends take values of a type and
+   * store JSON, and whose records have `data`.
+   *
    * The log is looked up on first use. If it is deleted, all calls on the returned object fail
    * with `unknown-log`, even if a new log gets the name. For the new log, call `log(name)` again.
    *
    * @throws ProglogError `invalid-request` for a wrong or unknown option.
    */
-  log(name: string, options: LogOptions = {}): HttpLog {
+  log<Input, Output>(
+    name: string,
+    options: SchemaOptions<Input, Output>,
+  ): HttpTypedLog<Input, Output>;
+  log<Data = unknown>(name: string, options: JsonOptions): HttpTypedLog<Data>;
+  log(name: string, options?: LogOptions): HttpLog;
+  log(name: string, options: OpenOptions = {}): HttpLog | HttpTypedLog<unknown> {
     return this.#logs.open(name, options);
   }
 
@@ -180,10 +226,26 @@ export class HttpClient extends HttpLog {
     await this.#logs.delete(name, options);
   }
 
-  /** Returns what `GET /cluster` shows: the members, the leader, and offsets. */
-  async status(options: CallOptions = {}): Promise<unknown> {
-    checkRead(options);
-    return this.#calls.within(options, async (limits) => this.#calls.ask("status", {}, limits));
+  /**
+   * Resolves when every append so far has succeeded or failed, in all logs. Doesn't reject if one
+   * fails.
+   */
+  override async flush(): Promise<void> {
+    await Promise.allSettled(this.#pending.keys());
+  }
+
+  /**
+   * Returns what `GET /cluster` shows, and the members as `Client.status()` lists them.
+   *
+   * @throws ProglogError `unavailable` if no server answers in time; the signal's reason.
+   */
+  async status(options: CallOptions = {}): Promise<HttpClientStatus> {
+    const status = await this.cluster.status(options);
+    const servers = status.members.map(({ id, name, rpcAddr, httpAddr, voter }) => {
+      return { id, name, rpcAddr, httpAddr, voter, isLeader: id === status.leader?.id };
+    });
+    const leader = status.leader && { ...status.leader, voter: true, isLeader: true };
+    return { ...status, leader, servers };
   }
 
   /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */

@@ -41,7 +41,9 @@ export type TextFields = Record<string, string>;
 export function noAnswerText(details: string): string {
   const [, why] =
     /^No connection established\. Last error: (?:Error: )?(.+?)\. Res/.exec(details) ?? [];
-  return `The node did not answer: ${why ?? details}.`;
+  const hint = "That may be its HTTP port. Use its gRPC port, 8400 by default.";
+  const isOther = details.includes("Protocol error");
+  return `The node did not answer: ${why ?? details}.${isOther ? ` ${hint}` : ""}`;
 }
 
 function valueFromText(text: string): string | number | boolean {

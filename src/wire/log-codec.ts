@@ -45,6 +45,8 @@ export interface BatchRequest {
   readonly timeoutMs: number;
   readonly producerId?: string;
   readonly sequence?: number;
+  /** Replaces `producerId`. */
+  readonly idempotencyKey?: string | undefined;
   /** As in `ProducerSequence`. */
   readonly since?: number | undefined;
   /** 0 stands for a majority. */
@@ -162,6 +164,7 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     else if (field === 14) request.traceparents = withTrace(request.traceparents, reader.bytes());
     else if (field === 16) request.logName = reader.text("log_name");
     else if (field === 17) request.since = reader.safeInteger("since");
+    else if (field === 30) request.idempotencyKey = reader.text("idempotency_key");
     else reader.skip();
   }
   return request;
@@ -259,6 +262,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   const producer = producerId === undefined ? undefined : Buffer.from(producerId);
   const move = request.cursor === undefined ? undefined : encodeMove(request.cursor);
   const { ifUnchanged, logName, since } = request;
+  const key = request.idempotencyKey === undefined ? noBytes : Buffer.from(request.idempotencyKey);
   const name = logName === undefined ? noBytes : Buffer.from(logName);
   const conditions = ifUnchanged === undefined ? undefined : encodeConditions(ifUnchanged);
   const traces = request.traceparents?.map((text) => Buffer.from(text, "latin1")) ?? noTraces;
@@ -278,6 +282,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
       (conditions === undefined ? 0 : presentLengthFieldBytes(conditions.length)) +
       traces.reduce((sum, text) => sum + presentLengthFieldBytes(text.length), 0) +
       withLongTag(lengthFieldBytes(name.length)) +
+      withLongTag(lengthFieldBytes(key.length)) +
       withLongTag(presentFieldBytes(since)),
   );
   writer.varintField(1, id);
@@ -296,6 +301,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   for (const text of traces) writer.presentBytesField(14, text);
   writer.bytesField(16, name);
   if (since !== undefined) writer.presentVarintField(17, since);
+  writer.bytesField(30, key);
   return writer.finish();
 }
 

@@ -39,6 +39,12 @@ export interface AppendTerms<CursorItem> {
    */
   readonly after?: CursorItem | undefined;
   /**
+   * A name of 1 to 126 bytes for this append, such as the id of the request that it handles. If any
+   * program has already appended to this log with the same name, the call adds nothing, and returns
+   * the first append's offset. The cluster remembers the newest 32 768 names of all logs together.
+   */
+  readonly idempotencyKey?: string | undefined;
+  /**
    * How long the call may take, retries included, in milliseconds; default `deliveryTimeoutMs` of
    * the client or producer.
    */
@@ -50,13 +56,22 @@ export interface AppendTerms<CursorItem> {
   readonly signal?: AbortSignal | undefined;
 }
 
-export const termNames = ["expectedOffset", "ifUnchanged", "w", "after", "timeoutMs", "signal"];
+export const termNames = [
+  "expectedOffset",
+  "ifUnchanged",
+  "w",
+  "after",
+  "idempotencyKey",
+  "timeoutMs",
+  "signal",
+];
 
 /** @throws ProglogError `invalid-request` */
 export function checkTerms(options: AppendTerms<unknown>): void {
   const { expectedOffset, w = "all" } = options;
   checkInteger("expectedOffset", expectedOffset);
   checkTimeout(options);
+  if (options.idempotencyKey !== undefined) checkKeyed(options);
   // 1 isn't allowed: an answer before the commit wouldn't mean that the record stays in the log.
   if (w === "majority" || w === "all" || (Number.isInteger(w) && w >= 2 && w < 2 ** 32)) return;
   throw invalid('Option w must be "majority", "all", or a number of members from 2 up.');
@@ -66,4 +81,16 @@ export function checkTerms(options: AppendTerms<unknown>): void {
 export function checkInteger(name: string, value: number | undefined): void {
   if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) return;
   throw invalid(`Option ${name} must be an integer from 0 to 2^53-1.`);
+}
+
+/** Refuses the names that an HTTP header can't carry unchanged, so that both clients agree. */
+function checkKeyed({ idempotencyKey: key, after }: AppendTerms<unknown>): void {
+  const isText = typeof key === "string" && !/^ | $|[\p{Cc}\p{Cs}\ufffd]/u.test(key);
+  const bytes = isText ? new TextEncoder().encode(key).length : 0;
+  if (bytes < 1 || bytes > 126) {
+    const form = "1 to 126 bytes, without control characters or spaces at its ends";
+    throw invalid(`Option idempotencyKey must be a string of ${form}.`);
+  }
+  // A repeat wouldn't move the cursor.
+  if (after !== undefined) throw invalid("An append with after needs no idempotencyKey.");
 }

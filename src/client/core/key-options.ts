@@ -24,11 +24,11 @@ export interface KeyOptions {
 export const matchNames = ["key", "keyPrefix"];
 
 /** @throws ProglogError `invalid-request` */
-export function matchOf({ key, keyPrefix }: KeyOptions): KeyMatch | undefined {
+export function matchOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undefined {
   if (key !== undefined && keyPrefix !== undefined) {
     throw invalid("Give either the option key or keyPrefix, not both.");
   }
-  if (key !== undefined) return { key: checkKey(key) };
+  if (key !== undefined) return { key: checkKey(key), ...(last !== undefined && { last }) };
   return keyPrefix === undefined ? undefined : { keyPrefix: checkKey(keyPrefix) };
 }
 

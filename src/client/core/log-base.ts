@@ -12,15 +12,18 @@ import { leavable } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange } from "./errors.js";
-import { KeyTurns } from "./key-lock.js";
+import { KeyTurns } from "./keys/key-lock.js";
 import { matchOf } from "./key-options.js";
-import { KeyStream } from "./key-stream.js";
-import type { KeyAppends, KeyTerms } from "./key-stream.js";
+import { KeyStream } from "./keys/key-stream.js";
+import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import type { LogLookup } from "./log-lookup.js";
 import { checkConsume, checkCursorName, checkOffset, checkRead, startOf } from "./read-options.js";
 import type { Consistency, ConsumeOptions, From, ReadOptions } from "./read-options.js";
 import type { Deadline } from "./retries.js";
 import { WaitLimit } from "./wait-limit.js";
+import { present } from "../../common/assert.js";
+import { Table } from "./keys/table.js";
+import type { Keyed, TableOptions } from "./keys/table.js";
 
 /** Options of `setCursor`. */
 export interface SetCursorOptions extends CallOptions {
@@ -47,6 +50,8 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms> extends Ke
   /** The first part of a reader's name in a claim. */
   readonly reader: string;
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<Item>;
+  /** Finds the offset at which a loop from there would start. */
+  offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
   /**
    * Yields the records in groups, each of which ends early if the signal aborts. A number says that
    * no further record before this offset matches.
@@ -54,29 +59,59 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms> extends Ke
    * @param loop The loop that the records belong to, if it has a cursor.
    */
   records(range: Range, loop?: CursorLoop): AsyncIterable<Generator<Item, void> | number>;
-  /** Like `attend`, for each loop over records. */
-  readonly attendLoop?: ((loop: Loop<Item>, options: ConsumeOptions) => Loop<Item>) | undefined;
+  /** Returns what a table keeps of an untyped record, or undefined if it removes its key. */
+  rowOf(record: Item): (() => Item) | undefined;
+  /** Only for a typed view: the transport of the log itself. */
+  readonly untyped?: RecordTransport<Keyed, never, Terms>;
+  readonly attendLoop?: AttendLoop | undefined;
+}
+
+/** Like `Attend`, for each loop over records. */
+export type AttendLoop = <T>(loop: Loop<T>, options: ConsumeOptions) => Loop<T>;
+
+/** What a log is made of. Its typed views share these parts. */
+export interface LogParts<Item, Terms extends KeyTerms> {
+  readonly log: LogLookup;
+  readonly calls: Calls;
+  readonly transport: RecordTransport<Item, never, Terms>;
+  readonly turns: KeyTurns;
+}
+
+const allParts = new WeakMap<object, unknown>();
+
+export function partsOf<Item, Terms extends KeyTerms>(log: object): LogParts<Item, Terms> {
+  return present(allParts.get(log), "every log has its parts") as LogParts<Item, Terms>;
 }
 
 type Loop<Item> = AsyncGenerator<Item, void, undefined>;
 
+/** Where a loop's records go, and what ends the loop. */
+interface Delivery<Item> {
+  /** Aborts when the program leaves the loop. */
+  readonly left: AbortSignal;
+  readonly ready: Ready<Item>;
+  readonly loop?: CursorLoop;
+  /** Only with `key`: as in `KeyMatch`. */
+  readonly last?: number | undefined;
+}
+
 /** A log, without its appends. `CursorItem` is a record from a loop with a cursor. */
-export class LogBase<
-  Item extends { readonly offset: number },
-  CursorItem extends Item,
-  Value,
-  Terms extends KeyTerms,
-> {
+export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms extends KeyTerms> {
   readonly #log: LogLookup;
   readonly #calls: Calls;
   readonly #transport: RecordTransport<Item, Value, Terms>;
   readonly #turns: KeyTurns;
 
-  constructor(log: LogLookup, transport: RecordTransport<Item, Value, Terms>) {
+  constructor(
+    log: LogLookup,
+    transport: RecordTransport<Item, Value, Terms>,
+    turns = new KeyTurns(log.calls.parts.clock),
+  ) {
     this.#log = log;
     this.#calls = log.calls;
     this.#transport = transport;
-    this.#turns = new KeyTurns(log.calls.parts.clock);
+    this.#turns = turns;
+    allParts.set(this, { log, calls: log.calls, transport, turns });
   }
 
   /**
@@ -89,7 +124,28 @@ export class LogBase<
    */
   async read(offset: number, options: ReadOptions = {}): Promise<Item> {
     checkOffset(offset);
-    return readLog(this.#log, options, async (...terms) => this.#transport.read(offset, ...terms));
+    return this.#ask(options, async (...terms) => this.#transport.read(offset, ...terms));
+  }
+
+  /**
+   * Returns the offset that the next record will get: one above the offset of the newest record.
+   */
+  async endOffset(options: ReadOptions = {}): Promise<number> {
+    return this.#ask(options, async (...terms) => this.#transport.offsetOf("latest", ...terms));
+  }
+
+  async #ask<T>(
+    options: ReadOptions,
+    read: (consistency: Consistency, limits: Deadline) => Promise<T>,
+    use?: "loop",
+  ): Promise<T> {
+    checkRead(options);
+    const { consistency = "linearizable" } = options;
+    const steps = async (limits: Deadline): Promise<T> => {
+      await this.#log.find(limits, consistency, use);
+      return read(consistency, limits);
+    };
+    return this.#log.watch(this.#calls.attend(this.#calls.within(options, steps)));
   }
 
   /**
@@ -111,11 +167,17 @@ export class LogBase<
   ): AsyncGenerator<CursorItem, void, undefined>;
   consume(options?: ConsumeOptions): AsyncGenerator<Item, void, undefined>;
   consume(options: ConsumeOptions = {}): Loop<Item> {
+    return this.#loop(options);
+  }
+
+  #loop(options: ConsumeOptions, last?: number): Loop<Item> {
+    const { cursor, limit } = Object(options) as ConsumeOptions;
     const loop = leavable<Item>((left, ready) => {
-      const { cursor } = Object(options) as ConsumeOptions;
-      return cursor === undefined
-        ? this.#records(options, left, ready)
-        : this.#recordsFrom(cursor, options, left);
+      const records =
+        cursor === undefined
+          ? this.#records(options, { left, last, ready: limit === undefined ? ready : {} })
+          : this.#recordsFrom(cursor, options, left);
+      return limit === undefined ? records : firstOf(records, limit);
     });
     return this.#transport.attendLoop?.(loop, options) ?? loop;
   }
@@ -123,16 +185,23 @@ export class LogBase<
   /** Reads from where a cursor stands. */
   async *#recordsFrom(name: string, options: ConsumeOptions, left: AbortSignal): Loop<Item> {
     checkConsume(options);
-    const { cursor: _, exclusive = false, ...rest } = options;
+    const { cursor: _, exclusive = false, start, holder, leaseMs, ...rest } = options;
     const { clock, readTimeoutMs } = this.#calls.parts;
     const open = this.#calls.begin(options.signal, left);
     try {
       const { signal } = open;
       const patienceMs = options.follow === true ? Infinity : (options.timeoutMs ?? readTimeoutMs);
-      await this.#log.find({ signal, deadlineMs: clock.now() + patienceMs });
-      const loop = new CursorLoop(this.#log, { name, reader: this.#transport.reader });
+      const limits = { signal, deadlineMs: clock.now() + patienceMs };
+      await this.#log.find(limits, "linearizable", "loop");
+      const first = startOf({ from: start });
+      const findStart = async (one: Deadline): Promise<number> =>
+        this.#transport.offsetOf(first, "linearizable", one);
+      const loop = new CursorLoop(this.#log, {
+        ...{ name, reader: this.#transport.reader, holder, leaseMs },
+        findStart: first === "earliest" ? undefined : findStart,
+      });
       yield* loop.records({ exclusive, signal, patienceMs }, (from) =>
-        this.#records({ ...rest, from }, left, {}, loop),
+        this.#records({ ...rest, from }, { left, ready: {}, loop }),
       );
     } catch (error) {
       this.#log.note(error);
@@ -144,13 +213,11 @@ export class LogBase<
 
   async *#records(
     options: ConsumeOptions,
-    left: AbortSignal,
-    ready: Ready<Item>,
-    loop?: CursorLoop,
+    { left, ready, loop, last }: Delivery<Item>,
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
-    const [from, match] = [startOf(options), matchOf(options)];
+    const [from, match] = [startOf(options), matchOf(options, last)];
     const { clock, readTimeoutMs } = this.#calls.parts;
     const timeoutMs = follow ? undefined : (options.timeoutMs ?? readTimeoutMs);
     const limit = new WaitLimit(clock, timeoutMs);
@@ -159,7 +226,7 @@ export class LogBase<
     const deadlineMs = clock.now() + (timeoutMs ?? Infinity);
     const range = { from, follow, match, consistency, signal, deadlineMs, limit };
     try {
-      await this.#log.find(range, consistency);
+      await this.#log.find(range, consistency, "loop");
       for await (const items of this.#transport.records(range, loop)) {
         if (typeof items === "number") loop?.leaveOut(items);
         else yield* (ready.items = items);
@@ -183,9 +250,31 @@ export class LogBase<
     return new KeyStream(key, {
       calls: this.#calls,
       turns: this.#turns,
-      appends: this.#transport,
-      consume: (options) => this.consume(options),
+      transport: this.#transport,
+      consume: (options, last) => this.#loop(options, last),
     });
+  }
+
+  /**
+   * Reads the log, and returns the newest record of each key. The table then follows the log until
+   * it is closed, or the client is. A JSON `null` or an empty value removes its key, and records
+   * without a key are left out.
+   *
+   * @throws the errors of `consume`.
+   */
+  async table(options: TableOptions = {}): Promise<Table<Item>> {
+    const transport = this.#transport;
+    const untyped = new LogBase(this.#log, transport.untyped ?? transport);
+    const end = async (...terms: [Consistency, Deadline]): Promise<number> =>
+      transport.offsetOf("latest", ...terms);
+    return Table.open<Item>(
+      {
+        endOffset: async (limits) => this.#ask(limits, end, "loop"),
+        consume: (range) => untyped.consume(range),
+        rowOf: (record) => transport.rowOf(record),
+      },
+      options,
+    );
   }
 
   /**
@@ -257,17 +346,10 @@ export class LogBase<
   }
 }
 
-/** Makes a read of a program, once the log is found. */
-export async function readLog<T>(
-  log: LogLookup,
-  options: ReadOptions,
-  read: (consistency: Consistency, limits: Deadline) => Promise<T>,
-): Promise<T> {
-  checkRead(options);
-  const { consistency = "linearizable" } = options;
-  const steps = async (limits: Deadline): Promise<T> => {
-    await log.find(limits, consistency);
-    return read(consistency, limits);
-  };
-  return log.watch(log.calls.attend(log.calls.within(options, steps)));
+async function* firstOf<Item>(loop: Loop<Item>, count: number): Loop<Item> {
+  let left = count;
+  for await (const item of loop) {
+    yield item;
+    if ((left -= 1) === 0) return;
+  }
 }

@@ -18,7 +18,7 @@ export const defaultLogName = "default";
 export class LogLookup {
   readonly name: string;
   readonly calls: Calls;
-  /** True: the first append creates the log if it doesn't exist. */
+  /** True: the first append or loop creates the log if it doesn't exist. */
   mayCreate = false;
   #id: number | undefined;
   /** True once the leader has confirmed that the log exists. */
@@ -72,19 +72,23 @@ export class LogLookup {
   /**
    * Finds the id, unless it is known.
    *
-   * @param use With `local`, a node may answer without the leader. For an `append`, the log is
-   *   created if that is allowed.
+   * @param consistency With `local`, a node may answer without the leader.
+   * @param use An `append` or a `loop` creates the log if that is allowed.
    * @throws ProglogError `unknown-log` if the log doesn't exist; the signal's reason.
    */
-  async find(limits: Deadline, use: Consistency | "append" = "linearizable"): Promise<number> {
-    const isLocal = use === "local";
+  async find(
+    limits: Deadline,
+    consistency: Consistency = "linearizable",
+    use?: "append" | "loop",
+  ): Promise<number> {
+    const isLocal = consistency === "local";
     if (this.#id === 0 || this.#isConfirmed || (isLocal && this.#id !== undefined)) return this.id;
     const { name, calls } = this;
     try {
       const found = await calls.parts.transport
-        .idOf(name, isLocal ? use : "linearizable", limits)
+        .idOf(name, consistency, limits)
         .catch(async (error: unknown) => {
-          const mayCreate = this.mayCreate && use === "append" && this.#id === undefined;
+          const mayCreate = this.mayCreate && use !== undefined && this.#id === undefined;
           if (!mayCreate || !hasCode(error, "unknown-log")) throw error;
           return (await calls.ask("putLog", { log: name, settings: {} }, limits)).log.id;
         });

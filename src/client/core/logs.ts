@@ -9,15 +9,33 @@ import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
 import { refuseUnknownOptions } from "./known-options.js";
 import { LogLookup } from "./log-lookup.js";
+import { TypedView } from "./typed/typed-log.js";
+import type { Kinds, PlainLog } from "./typed/typed-log.js";
+import { Values } from "./typed/values.js";
+import type { StandardSchema } from "./typed/values.js";
 
 /** Options of `client.log()`. */
 export interface LogOptions {
   /**
-   * True: the first append creates the log if it doesn't exist. The caller then needs the right
-   * `admin`. Default false.
+   * True: the first append or loop creates the log if it doesn't exist. The caller then needs the
+   * right `admin`. Default false.
    */
   readonly create?: boolean | undefined;
 }
+
+/** Options of `client.log()` for values that a schema checks. */
+export interface SchemaOptions<Input, Output> extends LogOptions {
+  /** Any Standard Schema that validates synchronously. */
+  readonly schema: StandardSchema<Input, Output>;
+}
+
+/** Options of `client.log()` for JSON values that nothing checks. */
+export interface JsonOptions extends LogOptions {
+  readonly json: true;
+}
+
+/** The options of all forms of `client.log()`. */
+export type OpenOptions = Partial<SchemaOptions<unknown, unknown> & JsonOptions>;
 
 /**
  * Options of `client.createLog()`. If `retentionBytes` or `retentionMs` is left out, a new log
@@ -33,7 +51,7 @@ export interface ListLogsOptions extends CallOptions {
 
 const retentionNames = ["retentionBytes", "retentionMs"] as const;
 
-export class Logs<Log> {
+export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   readonly #calls: Calls;
   readonly #make: (lookup: LogLookup) => Log;
   /** The logs that the program uses, by name. */
@@ -46,9 +64,12 @@ export class Logs<Log> {
     this.#open.set(lookup.name, { log, lookup });
   }
 
-  open(name: string, options: LogOptions): Log {
-    refuseUnknownOptions(options, ["create"]);
+  open(name: string, options: OpenOptions): Log | TypedView<unknown, unknown, K> {
+    refuseUnknownOptions(options, ["create", "schema", "json"]);
     checkName(name);
+    const { schema, json = false } = options as OpenOptions & { readonly json?: unknown };
+    if (typeof json !== "boolean") throw invalid("Option json must be true or false.");
+    const values = schema !== undefined || json ? new Values(schema) : undefined;
     let known = this.#open.get(name);
     if (known === undefined) {
       const lookup = new LogLookup(name, this.#calls);
@@ -59,7 +80,7 @@ export class Logs<Log> {
       });
     }
     if (options.create === true) known.lookup.mayCreate = true;
-    return known.log;
+    return values === undefined ? known.log : new TypedView(known.log, values);
   }
 
   async list(options: ListLogsOptions): Promise<LogDescription[]> {

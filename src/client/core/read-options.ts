@@ -54,21 +54,44 @@ export interface ConsumeOptions extends KeyOptions {
    * that there are no more, in milliseconds; default `readTimeoutMs` of the client.
    */
   readonly timeoutMs?: number | undefined;
+  /** Ends the loop after this many records. */
+  readonly limit?: number | undefined;
   /**
    * Instead of `from`: the name of a cursor. The loop starts where the cursor stands, and each
-   * record has `commit()`, which moves the cursor. A missing cursor is created at the start of the
-   * log.
+   * record has `commit()`, which moves the cursor. A missing cursor is created.
    */
   readonly cursor?: string | undefined;
+  /** Only with `cursor`: where a missing cursor is created, as for `from`; default `earliest`. */
+  readonly start?: From | undefined;
   /**
    * Only with `cursor`. True: the loop waits until no other reader holds the cursor, then claims
    * it, and holds it until the loop ends. Default false.
    */
   readonly exclusive?: boolean | undefined;
+  /**
+   * Only with `exclusive`: the reader's name, which the cursor shows as its `holder`. Default: the
+   * host, the process id and some random digits.
+   */
+  readonly holder?: string | undefined;
+  /**
+   * Only with `exclusive`: if the reader falls silent, how long it keeps the cursor before another
+   * can take over, in milliseconds, from 1000 to 30 000 (the default).
+   */
+  readonly leaseMs?: number | undefined;
 }
 
 const readNames = ["consistency", "signal", "timeoutMs"];
-const consumeNames = ["from", "follow", ...matchNames, ...readNames, "cursor", "exclusive"];
+/** Options that need another one. */
+const needs = { start: "cursor", exclusive: "cursor", holder: "exclusive", leaseMs: "exclusive" };
+const consumeNames = [
+  "from",
+  "follow",
+  "limit",
+  "cursor",
+  ...Object.keys(needs),
+  ...matchNames,
+  ...readNames,
+];
 
 /** @throws ProglogError `invalid-request` */
 export function checkRead(options: object, names: readonly string[] = readNames): void {
@@ -92,20 +115,36 @@ export function checkTimeout(options: object): void {
 /** @throws ProglogError `invalid-request` */
 export function checkConsume(options: object): void {
   checkRead(options, consumeNames);
-  const { from, follow, timeoutMs, cursor, exclusive } = options as Record<string, unknown>;
-  if (cursor !== undefined) {
-    checkCursorName(cursor);
-    if (from !== undefined)
-      throw invalid("A cursor says where the loop starts, so leave out the option from.");
-  } else if (exclusive !== undefined) {
-    throw invalid("Option exclusive needs the option cursor.");
+  const given = options as Readonly<Record<string, unknown>>;
+  const { from, start, follow, timeoutMs, cursor, limit = 1, leaseMs = 1000 } = given;
+  if (cursor !== undefined) checkCursorName(cursor);
+  if (cursor !== undefined && from !== undefined) {
+    throw invalid("A cursor says where the loop starts, so use the option start instead of from.");
+  }
+  for (const [name, needed] of Object.entries(needs)) {
+    const isMissing = given[name] !== undefined && (given[needed] ?? false) === false;
+    if (isMissing) throw invalid(`Option ${name} needs the option ${needed}.`);
   }
   if (Boolean(follow) && timeoutMs !== undefined) {
     throw invalid("A loop with follow has no timeoutMs; end it with a signal.");
   }
+  if (!isWithin(limit, 1, Infinity)) throw invalid("Option limit must be an integer from 1 up.");
+  if (!isWithin(leaseMs, 1000, 30_000)) {
+    throw invalid("Option leaseMs must be an integer from 1000 to 30 000.");
+  }
+  if (typeof (given["holder"] ?? "") !== "string") throw invalid("Option holder must be a string.");
+  checkFrom("from", from);
+  checkFrom("start", start);
+}
+
+function isWithin(given: unknown, least: number, most: number): boolean {
+  return Number.isSafeInteger(given) && Number(given) >= least && Number(given) <= most;
+}
+
+function checkFrom(name: string, from: unknown): void {
   if (from === undefined || from === "earliest" || from === "latest") return;
   if (Number.isSafeInteger(from) || (from instanceof Date && !Number.isNaN(from.getTime()))) return;
-  throw invalid('Option from must be an offset, -n, "earliest", "latest" or a Date.');
+  throw invalid(`Option ${name} must be an offset, -n, "earliest", "latest" or a Date.`);
 }
 
 /** @throws ProglogError `invalid-request` */

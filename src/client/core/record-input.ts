@@ -48,6 +48,12 @@ export interface RecordInput {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
+/** Returns a record as it is, and makes one of a bare value. */
+export function inputOf(given: RecordInput | RecordValue): RecordInput {
+  const isInput = typeof given === "object" && (given as unknown) !== null && "value" in given;
+  return isInput ? given : { value: given as RecordValue };
+}
+
 /**
  * Checks a record at run time, for callers without types.
  *

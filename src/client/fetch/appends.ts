@@ -17,25 +17,28 @@ import { backoffMs } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
 import { copiesMs } from "../core/producer-pool.js";
 import { asError, unknownOutcome } from "./errors.js";
-import type { HttpServers, PlainInit } from "./servers.js";
+import type { HttpServers } from "./servers.js";
 import { toJson } from "./servers.js";
 import { conditionsOf } from "../core/key-options.js";
-import { refuseUnknownOptions } from "../core/known-options.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
-import { checkRecord, JsonValue } from "../core/record-input.js";
+import { JsonValue } from "../core/record-input.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
 import type { Try } from "../core/retries.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { checkTerms, termNames } from "../core/append-options.js";
+import { checkTerms } from "../core/append-options.js";
 import type { AppendTerms } from "../core/append-options.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
-import { dataPath } from "./bindings.js";
+import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
+import type { RecordInput } from "../core/record-input.js";
 import type { HttpCursorRecord } from "./record.js";
 
+/** Options of `produceBatch`. */
+export type HttpBatchOptions = AppendTerms<HttpCursorRecord>;
+
 /** Options of `produce`. */
-export interface HttpProduceOptions extends AppendTerms<HttpCursorRecord> {
+export interface HttpProduceOptions extends HttpBatchOptions {
   /** Stored with the record. Several records may have the same key. */
   readonly key?: string | undefined;
   /** Names and values that are stored with the record. */
@@ -48,12 +51,23 @@ export interface HttpReceipt {
   readonly offset: number;
   /** When the leader accepted the record, in milliseconds since 1970. */
   readonly timestampMs: number;
+  /**
+   * Only with an `idempotencyKey`: true if the log already had an append with this key. That append
+   * may be an earlier try of the same call.
+   */
+  readonly duplicate?: boolean;
+}
+
+/** Where the records of a batch are. `offset` is that of the first record. */
+export interface HttpBatchReceipt extends Required<HttpReceipt> {
+  /** Number of records. */
+  readonly count: number;
 }
 
 /** The value of a record. */
 export type HttpValue = string | Uint8Array | JsonValue;
 /** The options that are sent to the server. */
-type Terms = Omit<HttpProduceOptions, "signal" | "after" | "timeoutMs">;
+type Terms = Omit<HttpBatchOptions, "signal" | "after" | "timeoutMs">;
 
 export interface HttpAppendsParts {
   readonly servers: HttpServers;
@@ -68,24 +82,17 @@ export interface HttpAppendsParts {
   readonly closing: AbortSignal;
 }
 
-const produceNames = ["key", "headers", ...termNames];
 const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
 const messagesMax = 1000;
 const messageCharsMax = 256 * 1024;
-/** No node accepts a longer request, however large its records may be. */
-const requestCharsMax = (16 * 1024 + 64) * 1024;
-/** A node accepts 16 KiB for the URL and the headers of a request together. */
-const pathCharsMax = 16 * 1024;
-/** The fields and parameters that release 0.2.0 refuses. */
-const newerNames = ["since", "json"];
 /** Errors that a single append in a request may have caused. */
 const ownFaults: ReadonlySet<string> = new Set(["record-too-large", "invalid-request"]);
 
 /** One call of `produce`. */
 class Append {
-  /** One value, or several that are appended as a batch. */
-  readonly values: readonly HttpValue[];
+  /** One record, or several that are appended as a batch. */
+  readonly records: readonly RecordInput[];
   readonly terms: Terms;
   /** How the append moves a cursor. */
   readonly move: Promise<CursorMove> | undefined;
@@ -105,27 +112,22 @@ class Append {
   readonly #reject: (error: ProglogError) => void;
 
   constructor(
-    values: readonly HttpValue[],
-    options: HttpProduceOptions,
+    records: readonly RecordInput[],
+    options: HttpBatchOptions,
     deadlineMs: number,
     move: Promise<CursorMove> | undefined,
   ) {
-    const { key, expectedOffset } = options;
+    const { expectedOffset, idempotencyKey } = options;
     const conditions = conditionsOf(options.ifUnchanged);
     const ifUnchanged = conditions && Object.fromEntries(conditions.map(entryOf));
-    const headers = options.headers === undefined ? undefined : { ...options.headers };
     // `majority` is the default, so such a call can share a request with others.
     const w = options.w === "majority" ? undefined : options.w;
-    // Copy the values, because the caller may change them before the record is sent, or between
-    // tries.
-    this.values = values.map((value) =>
-      value instanceof Uint8Array ? new Uint8Array(value) : value,
-    );
-    this.terms = { key, headers, expectedOffset, ifUnchanged, w };
+    this.records = records;
+    this.terms = { expectedOffset, ifUnchanged, w, idempotencyKey };
     this.deadlineMs = deadlineMs;
     this.move = move;
     const hasTerms = Object.values(this.terms).some((term) => term !== undefined);
-    const isPlain = values.length === 1 && !(values[0] instanceof Uint8Array);
+    const isPlain = records.length === 1 && records.every(isBare);
     this.isAlone = hasTerms || move !== undefined || !isPlain;
     let ends: { resolve: (receipt: HttpReceipt) => void; reject: (error: Error) => void };
     this.promise = new Promise((resolve, reject) => {
@@ -136,8 +138,8 @@ class Append {
   }
 
   get chars(): number {
-    return this.values.reduce(
-      (sum, value) => sum + (value instanceof JsonValue ? value.text : value).length,
+    return this.records.reduce(
+      (sum, { value }) => sum + (value instanceof JsonValue ? value.text : value).length,
       0,
     );
   }
@@ -222,18 +224,13 @@ export class HttpAppends {
    * @throws ProglogError whose `outcome` says what happened to the record.
    */
   async add(
-    values: readonly HttpValue[],
-    options: HttpProduceOptions,
+    given: readonly RecordInput[],
+    options: HttpBatchOptions,
     move?: Promise<CursorMove>,
   ): Promise<HttpReceipt> {
-    refuseUnknownOptions(options, produceNames);
     checkTerms(options);
-    const { key, headers: given } = options;
-    const [headers] = values.map((value) => checkRecord({ value, key, headers: given }));
-    if (values.length === 0) throw invalid("A batch must have at least one record.");
-    if (values.length > 1 && values.some((value) => value instanceof Uint8Array)) {
-      throw invalid("Over HTTP, bytes can't be part of a batch. Append them alone.");
-    }
+    const records = given.map(copyOf);
+    if (records.length === 0) throw invalid("A batch must have at least one record.");
     const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
     const { timeoutMs = deliveryTimeoutMs } = options;
     const signal = signalOf(options.signal);
@@ -246,7 +243,7 @@ export class HttpAppends {
     }
     if (signal?.aborted === true) throw abortedError(false, signal);
     const deadlineMs = clock.now() + timeoutMs;
-    const append = new Append(values, { ...options, headers }, deadlineMs, move);
+    const append = new Append(records, options, deadlineMs, move);
     append.traceparent = this.#parts.servers.traceparent();
     this.#queue.add(append);
     append.timer = clock.setTimer(timeoutMs, () => {
@@ -363,7 +360,7 @@ export class HttpAppends {
     const move = sending.appends[0]?.move;
     const onFailure = (error: ProglogError): void => void (sending.last = notApplied(error));
     try {
-      await this.#parts.log.find({ ...limits, onFailure }, "append");
+      await this.#parts.log.find({ ...limits, onFailure }, "linearizable", "append");
       return move === undefined ? undefined : await unlessAborted(move, limits.signal);
     } catch (thrown) {
       throw notApplied(asError(thrown, "not_applied"));
@@ -391,12 +388,13 @@ export class HttpAppends {
     try {
       const [traceparent = null] = tracesOfCalls(open) ?? [];
       const answer = await servers.withNewer(server, newerNames, async (isOld) => {
-        const request = checkSize(requestOf(open, { ...terms, since, isOld }, log));
+        const request = requestOf(open, { ...terms, since, isOld }, log);
         return servers.ask(server, { ...request, ...limits, traceparent }, toJson);
       });
-      const { offset, timestampMs } = receiptOf(answer);
+      const { offset, timestampMs, duplicate } = receiptOf(answer);
+      const keyed = open[0]?.terms.idempotencyKey === undefined ? {} : { duplicate };
       for (const [nth, append] of open.entries()) {
-        append.settle({ offset: offset + nth, timestampMs });
+        append.settle({ offset: offset + nth, timestampMs, ...keyed });
       }
     } finally {
       sending.isUnderWay = false;
@@ -425,99 +423,15 @@ export class HttpAppends {
   }
 }
 
-interface AppendRequest {
-  readonly path: string;
-  readonly init: PlainInit & { readonly body: string | Blob };
-}
-
-/**
- * Refuses a request that is too large for any node. The node would cut the connection, so the
- * client would take the outcome for unknown, and delay other calls with its retries.
- *
- * @throws ProglogError `record-too-large`, `invalid-request`
- */
-function checkSize(request: AppendRequest): AppendRequest {
-  const { body } = request.init;
-  if (request.path.length > pathCharsMax) {
-    const detail = "With bytes as the value, the key, headers and conditions must fit in 16 KiB.";
-    throw new ProglogError("invalid-request", detail);
-  }
-  if ((typeof body === "string" ? body.length : body.size) <= requestCharsMax) return request;
-  const detail = "The append is over 16 MiB, so no node accepts it.";
-  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestCharsMax } });
-}
-
-/**
- * Makes the request for some appends.
- *
- * @param sent `timeoutMs` is how long the server may wait for the copies that `w` asks for.
- */
-function requestOf(
-  appends: readonly Append[],
-  sent: {
-    readonly producerId: string;
-    readonly sequence: number;
-    readonly since: number;
-    readonly timeoutMs: number;
-    readonly cursor: CursorMove | undefined;
-    /** True for a server that refuses `newerNames`. */
-    readonly isOld: boolean;
-  },
-  log: LogLookup,
-): AppendRequest {
-  const [first] = appends;
-  const [only] = first?.values ?? [];
-  const { producerId, sequence, cursor, isOld } = sent;
-  const since = isOld ? undefined : sent.since;
-  const timeoutMs = first?.terms.w === undefined ? undefined : sent.timeoutMs;
-  if (first !== undefined && only instanceof Uint8Array) {
-    const query = new URLSearchParams({ producerId, sequence: String(sequence) });
-    const { key, headers = {}, expectedOffset, ifUnchanged, w } = first.terms;
-    if (since !== undefined) query.set("since", String(since));
-    if (key !== undefined) query.set("key", key);
-    if (expectedOffset !== undefined) query.set("expectedOffset", String(expectedOffset));
-    if (ifUnchanged !== undefined) query.set("ifUnchanged", JSON.stringify(ifUnchanged));
-    if (w !== undefined) query.set("w", String(w));
-    if (timeoutMs !== undefined) query.set("timeoutMs", String(timeoutMs));
-    if (cursor !== undefined) query.set("cursor", JSON.stringify(cursor));
-    for (const [name, value] of Object.entries(headers)) query.set(`header.${name}`, value);
-    const type = { "content-type": "application/octet-stream" };
-    // `fetch` can send a Blob again after a redirect, but not an array.
-    const body = new Blob([only]);
-    return { path: dataPath(log, query.toString()), init: { method: "POST", headers: type, body } };
-  }
-  const values = appends.flatMap((append) => append.values);
-  const texts = values.map((value) =>
-    value instanceof JsonValue ? value.text : JSON.stringify(value),
-  );
-  // Without this field, the server would store `json("42")` as the text 42.
-  const hasJsonString = values.some((value) => value instanceof JsonValue && /^"/.test(value.text));
-  const json = hasJsonString && !isOld ? values.map((one) => one instanceof JsonValue) : undefined;
-  const message =
-    texts.length === 1 ? `"message":${texts[0] ?? ""}` : `"messages":[${texts.join(",")}]`;
-  // Insert the JSON text unchanged. Parsing it would round large numbers.
-  const terms = JSON.stringify({
-    ...first?.terms,
-    producerId,
-    sequence,
-    since,
-    timeoutMs,
-    cursor,
-    json,
-  });
-  const body = `{${message},${terms.slice(1)}`;
-  const headers = { "content-type": "application/json" };
-  return { path: dataPath(log), init: { method: "POST", headers, body } };
-}
-
 function entryOf({ key, lastOffset }: KeyCondition): [string, number | null] {
   return [key, lastOffset];
 }
 
 /** @throws ProglogError if the answer isn't from a node. It may be from a proxy, for example. */
-function receiptOf(answer: unknown): HttpReceipt {
-  const { offset, timestamp } = Object(answer) as Readonly<Record<string, unknown>>;
-  if (typeof offset === "number") return { offset, timestampMs: Date.parse(String(timestamp)) };
+function receiptOf(answer: unknown): Required<HttpReceipt> {
+  const { offset, timestamp, duplicate } = Object(answer) as Readonly<Record<string, unknown>>;
+  const timestampMs = Date.parse(String(timestamp));
+  if (typeof offset === "number") return { offset, timestampMs, duplicate: duplicate === true };
   const detail = "The server's answer doesn't say where the record is.";
   throw new ProglogError("unavailable", detail, { outcome: "unknown" });
 }

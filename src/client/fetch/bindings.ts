@@ -20,7 +20,7 @@ interface Binding<N extends ClientName> {
 }
 
 /** The fields and parameters that release 0.2.0 refuses. */
-export const newerNames = ["logId", "from"];
+export const newerNames = ["logId", "from", "leaseMs"];
 
 const cursorRoutes = {
   put: ["PUT", ""],
@@ -64,7 +64,10 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       return [method, cursorPath(log, name) + suffix, sent];
     },
   },
-  status: { send: () => ["GET", "/cluster"] },
+  status: {
+    send: () => ["GET", "/cluster"],
+    take: (json) => ({ ...(json as Out<"status">), members: listIn(json, "members") }),
+  },
   explain: { send: () => ["GET", "/cluster/explain"] },
   addMember: { send: (member) => ["POST", "/cluster/members", member] },
   removeMember: { send: ({ id }) => ["DELETE", memberPath(id)], take: nothing },

@@ -24,14 +24,15 @@ import { linkedAbort } from "../core/linked-abort.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { startMaxOf } from "../core/read-options.js";
-import type { Consistency } from "../core/read-options.js";
+import type { Consistency, From } from "../core/read-options.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
 import { HttpCursorRecord, pageStartOf, progressOf, recordOf } from "./record.js";
-import type { HttpRecord } from "./record.js";
+import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";
 import { HttpStream } from "./stream.js";
 import type { FetchParts, FetchTransport } from "./transport.js";
+import type { Deadline } from "../core/retries.js";
 
 export interface HttpConsumerParts extends FetchParts {
   readonly transport: FetchTransport;
@@ -39,11 +40,15 @@ export interface HttpConsumerParts extends FetchParts {
   readonly log: LogLookup;
 }
 
-type Groups = AsyncGenerator<Generator<HttpRecord, void> | number, void, undefined>;
+type Groups = AsyncGenerator<Generator<HttpConsumedRecord, void> | number, void, undefined>;
 
 /** The result of waiting: records, the end, or the server at which to continue. */
 type Taken =
-  | { readonly kind: "records"; readonly records: readonly HttpRecord[]; readonly next: number }
+  | {
+      readonly kind: "records";
+      readonly records: readonly HttpConsumedRecord[];
+      readonly next: number;
+    }
   | { readonly kind: "end" }
   | { readonly kind: "behind"; readonly better: string };
 
@@ -52,6 +57,22 @@ const backoff = { baseMs: 50, maxMs: 1000 };
 const quietMs = 3000;
 /** How long a server may take to say whether it has a record. */
 const askMs = 1000;
+
+/** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
+export async function placeOf(
+  { transport, log }: Pick<HttpConsumerParts, "transport" | "log">,
+  from: From,
+  consistency: Consistency,
+  limits: Deadline,
+): Promise<ReturnType<typeof pageStartOf>> {
+  if (typeof from === "number" && from >= 0) return { start: from, end: Infinity };
+  const start = from instanceof Date ? `timestamp:${from.toISOString()}` : String(from);
+  const path = dataPath(
+    log,
+    `from=${encodeURIComponent(start)}&limit=1&consistency=${consistency}`,
+  );
+  return transport.get(path, limits, async (answer) => pageStartOf(await answer.json()));
+}
 
 export class HttpConsumer {
   readonly #parts: HttpConsumerParts;
@@ -79,7 +100,8 @@ export class HttpConsumer {
 
   /** Yields the records. @throws ProglogError that a retry can't fix; the signal's reason. */
   async *groups(loop: CursorLoop | undefined): Groups {
-    const { start, end } = await this.#findStart();
+    const { from, consistency } = this.#range;
+    const { start, end } = await placeOf(this.#parts, from, consistency, this.#range);
     this.#start = this.#next = start;
     this.#startMax = startMaxOf(this.#range, end);
     try {
@@ -89,18 +111,10 @@ export class HttpConsumer {
     }
   }
 
-  async #findStart(): Promise<ReturnType<typeof pageStartOf>> {
-    const { from, consistency } = this.#range;
-    if (typeof from === "number" && from >= 0) return { start: from, end: Infinity };
-    const start = from instanceof Date ? `timestamp:${from.toISOString()}` : String(from);
-    const query = `from=${encodeURIComponent(start)}&limit=1&consistency=${consistency}`;
-    const { transport, log } = this.#parts;
-    return transport.get(dataPath(log, query), this.#range, async (answer) =>
-      pageStartOf(await answer.json()),
-    );
-  }
-
-  *#each(records: readonly HttpRecord[], loop?: CursorLoop): Generator<HttpRecord, void> {
+  *#each(
+    records: readonly HttpConsumedRecord[],
+    loop?: CursorLoop,
+  ): Generator<HttpConsumedRecord, void> {
     for (const record of records) {
       if (this.#range.signal.aborted) return;
       if (record.offset < this.#next) continue;
@@ -201,7 +215,9 @@ export class HttpConsumer {
 
   get #keyQuery(): string {
     const { match } = this.#range;
-    return match === undefined ? "" : `&${new URLSearchParams(match).toString()}`;
+    return match === undefined
+      ? ""
+      : `&${new URLSearchParams(match as Record<string, string>).toString()}`;
   }
 
   /** @throws ProglogError `unavailable` if the stream breaks or doesn't consist of records. */
@@ -230,8 +246,11 @@ export class HttpConsumer {
    *
    * @throws SyntaxError, ProglogError
    */
-  #parse(lines: readonly string[]): { readonly records: HttpRecord[]; readonly next: number } {
-    const records: HttpRecord[] = [];
+  #parse(lines: readonly string[]): {
+    readonly records: HttpConsumedRecord[];
+    readonly next: number;
+  } {
+    const records: HttpConsumedRecord[] = [];
     let next = 0;
     for (const line of lines) {
       const shown: unknown = JSON.parse(line);

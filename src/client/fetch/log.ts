@@ -6,25 +6,55 @@
  * to one log doesn't delay the others.
  */
 import type { CursorMove } from "../../common/api/log-description.js";
-import type { KeyStream } from "../core/key-stream.js";
+import { termNames } from "../core/append-options.js";
+import { invalid } from "../core/errors.js";
+import type { KeyStream } from "../core/keys/key-stream.js";
+import { refuseUnknownOptions } from "../core/known-options.js";
 import { LogBase } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
+import { inputOf } from "../core/record-input.js";
+import type { RecordInput } from "../core/record-input.js";
+import type { TypedView } from "../core/typed/typed-log.js";
 import { HttpAppends } from "./appends.js";
-import type { HttpAppendsParts, HttpProduceOptions, HttpReceipt, HttpValue } from "./appends.js";
+import type {
+  HttpAppendsParts,
+  HttpBatchOptions,
+  HttpBatchReceipt,
+  HttpProduceOptions,
+  HttpReceipt,
+  HttpValue,
+} from "./appends.js";
 import { dataPath } from "./bindings.js";
-import { HttpConsumer } from "./consumer.js";
+import { HttpConsumer, placeOf } from "./consumer.js";
 import { HttpCursorRecord, recordOf } from "./record.js";
-import type { HttpRecord } from "./record.js";
+import type { HttpConsumedRecord } from "./record.js";
 import type { FetchTransport } from "./transport.js";
 
 type StreamTerms = Omit<HttpProduceOptions, "key" | "expectedOffset">;
+type StreamValue = HttpValue | RecordInput;
 
 /** Reads and appends the records of one key. `log.stream(key)` returns one. */
-export type HttpRecordStream = KeyStream<HttpRecord, HttpValue, StreamTerms>;
+export type HttpRecordStream = KeyStream<HttpConsumedRecord, StreamValue, StreamTerms>;
+
+/** The types of this client's records, options and receipts. */
+export interface HttpKinds {
+  readonly item: HttpConsumedRecord;
+  readonly cursorItem: HttpCursorRecord;
+  readonly streamTerms: StreamTerms;
+  readonly produceOptions: HttpProduceOptions;
+  readonly batchOptions: HttpBatchOptions;
+  readonly receipt: HttpReceipt;
+  readonly batchReceipt: HttpBatchReceipt;
+}
+
+/** A log with typed values. `client.log(name, { schema })` returns one. */
+export type HttpTypedLog<Input, Output = Input> = TypedView<Input, Output, HttpKinds>;
 
 export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
   readonly transport: FetchTransport;
+  /** The client's appends that haven't ended, each with its log. */
+  readonly pending: Map<Promise<unknown>, LogLookup>;
 }
 
 /**
@@ -32,34 +62,54 @@ export interface HttpLogParts extends Omit<HttpAppendsParts, "log"> {
  * connections to a server.
  */
 const apartMax = 3;
+const produceNames = ["key", "headers", ...termNames];
 
 /** Appends to one log and reads it. `client.log(name)` returns one. */
-export class HttpLog extends LogBase<HttpRecord, HttpCursorRecord, HttpValue, StreamTerms> {
+export class HttpLog extends LogBase<
+  HttpConsumedRecord,
+  HttpCursorRecord,
+  StreamValue,
+  StreamTerms
+> {
   readonly #log: LogLookup;
+  readonly #pending: HttpLogParts["pending"];
   readonly #appends: HttpAppends;
   /** The queues for appends with a `w` or `ifUnchanged`. */
   readonly #apart: IdleProducers<HttpAppends>;
+  /**
+   * The queues for updates with `after`. In the other queues, they could wait behind later calls
+   * that wait for them.
+   */
+  readonly #updates: IdleProducers<HttpAppends>;
 
   constructor(log: LogLookup, parts: HttpLogParts) {
-    const makeQueue = (): HttpAppends => new HttpAppends({ ...parts, log });
-    // In the other queues, an update with `after` could wait behind later calls that wait for it.
-    const updates = new IdleProducers(makeQueue, apartMax);
+    const own = { ...parts, log };
     super(log, {
-      reader: "http",
+      reader: readerName(),
       read: async (offset, consistency, limits) => {
         const path = dataPath(log, `offset=${String(offset)}&consistency=${consistency}`);
         return parts.transport.get(path, limits, async (answer) => recordOf(await answer.json()));
       },
-      records: (range, loop) => new HttpConsumer({ ...parts, log }, range).groups(loop),
+      offsetOf: async (...asked) => (await placeOf(own, ...asked)).start,
+      records: (range, loop) => new HttpConsumer(own, range).groups(loop),
+      rowOf: (record) =>
+        record.message === (record.isJson ? null : "") ? undefined : () => record,
       loopOf: (after) => HttpCursorRecord.loopOf(after),
-      append: async (key, values, terms, move) =>
-        move === undefined
-          ? this.#append(values, { ...terms, key })
-          : log.watch(updates.run(async (queue) => queue.add(values, { ...terms, key }, move))),
+      inputOf,
+      append: async (records, { headers, ...terms }, move) => {
+        const withHeaders = (): RecordInput[] => {
+          refuseUnknownOptions(terms, termNames);
+          return records.map((record) => ({ headers, ...record }));
+        };
+        return this.#append(withHeaders, terms, move);
+      },
     });
+    const makeQueue = (): HttpAppends => new HttpAppends(own);
     this.#log = log;
+    this.#pending = parts.pending;
     this.#appends = makeQueue();
     this.#apart = new IdleProducers(makeQueue, apartMax);
+    this.#updates = new IdleProducers(makeQueue, apartMax);
   }
 
   /**
@@ -71,18 +121,80 @@ export class HttpLog extends LogBase<HttpRecord, HttpCursorRecord, HttpValue, St
    * @throws ProglogError whose `outcome` says what happened to the record.
    */
   async produce(value: HttpValue, options: HttpProduceOptions = {}): Promise<HttpReceipt> {
-    return this.#append([value], options);
+    const records = (): RecordInput[] => {
+      refuseUnknownOptions(options, produceNames);
+      return [{ value, key: options.key, headers: options.headers }];
+    };
+    return this.#append(records, options);
   }
 
-  async #append(values: readonly HttpValue[], options: HttpProduceOptions): Promise<HttpReceipt> {
-    const { after, ifUnchanged } = Object(options) as HttpProduceOptions;
-    const isApart = waitsForCopies(options) || ifUnchanged !== undefined;
-    const add = async (move?: Promise<CursorMove>): Promise<HttpReceipt> =>
-      isApart
-        ? this.#apart.run(async (appends) => appends.add(values, options, move))
-        : this.#appends.add(values, options, move);
-    if (after === undefined) return this.#log.watch(add());
-    const loop = HttpCursorRecord.loopOf(after);
-    return this.#log.watch(loop.append(after.offset + 1, this.#log.calls, add));
+  /**
+   * Appends either all of the records, with consecutive offsets, or none. Batches are appended in
+   * the order of the calls, with the same exceptions as for `produce`.
+   *
+   * @throws ProglogError whose `outcome` says what happened to the records.
+   */
+  async produceBatch(
+    records: readonly (RecordInput | HttpValue)[],
+    options: HttpBatchOptions = {},
+  ): Promise<HttpBatchReceipt> {
+    let count = 0;
+    const inputs = (): RecordInput[] => {
+      refuseUnknownOptions(options, termNames);
+      const isList: boolean = Array.isArray(records);
+      if (!isList) throw invalid("A batch must be a list of records.");
+      count = records.length;
+      return records.map(inputOf);
+    };
+    return { duplicate: false, ...(await this.#append(inputs, options)), count };
   }
+
+  /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
+  async flush(): Promise<void> {
+    const own = [...this.#pending].filter(([, log]) => log === this.#log);
+    await Promise.allSettled(own.map(async ([call]) => call));
+  }
+
+  /**
+   * @param records If it throws, the call counts as a failed append for the cursor of `after`.
+   * @param taken The move, if the call has already taken its turn in the loop of `after`.
+   */
+  async #append(
+    records: () => readonly RecordInput[],
+    options: HttpBatchOptions,
+    taken?: Promise<CursorMove>,
+  ): Promise<HttpReceipt> {
+    const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
+    const isApart = waitsForCopies(options) || ifUnchanged !== undefined;
+    const pool = taken !== undefined ? this.#updates : isApart ? this.#apart : undefined;
+    const add = async (move?: Promise<CursorMove>): Promise<HttpReceipt> =>
+      pool === undefined
+        ? this.#appends.add(records(), options, move)
+        : pool.run(async (appends) => appends.add(records(), options, move));
+    const call =
+      after === undefined || taken !== undefined
+        ? add(taken)
+        : HttpCursorRecord.loopOf(after).append(after.offset + 1, this.#log.calls, add);
+    this.#pending.set(call, this.#log);
+    try {
+      return await this.#log.watch(call);
+    } finally {
+      this.#pending.delete(call);
+    }
+  }
+}
+
+/** What a platform may tell about the host and the process. */
+interface Platform {
+  readonly location?: { readonly hostname?: string };
+  readonly process?: {
+    readonly pid?: number;
+    readonly getBuiltinModule?: (name: "os") => { hostname(): string } | undefined;
+  };
+}
+
+function readerName(): string {
+  const { process, location } = globalThis as unknown as Platform;
+  const host = process?.getBuiltinModule?.("os")?.hostname() ?? location?.hostname;
+  return ["http", host?.slice(0, 150), process?.pid].filter((part) => part !== undefined).join("-");
 }

@@ -42,9 +42,52 @@ export function progressOf(shown: unknown): number | undefined {
   return offset === undefined && typeof next === "number" ? next : undefined;
 }
 
+/** A record that was read from the log, with the methods that `Client`'s records have. */
+export class HttpConsumedRecord implements HttpRecord {
+  readonly offset: number;
+  readonly timestampMs: number;
+  readonly message: unknown;
+  readonly key: string | undefined;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly #isJson: boolean;
+
+  constructor(record: HttpRecord, isJson: boolean) {
+    this.offset = record.offset;
+    this.timestampMs = record.timestampMs;
+    this.message = record.message;
+    this.key = record.key;
+    this.headers = record.headers;
+    this.#isJson = isJson;
+  }
+
+  /** True if it was appended as JSON. */
+  get isJson(): boolean {
+    return this.#isJson;
+  }
+
+  /** Returns the value as UTF-8 text. */
+  text(): string {
+    const { message } = this;
+    if (this.#isJson) return JSON.stringify(message);
+    return message instanceof Uint8Array ? new TextDecoder().decode(message) : String(message);
+  }
+
+  /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
+  json(): unknown {
+    return this.#isJson ? this.message : JSON.parse(this.text());
+  }
+}
+
 /** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
-export function recordOf(shown: unknown): HttpRecord {
-  const { offset, timestamp, message, key, headers, encoding, unparsed } = Object(shown) as {
+export function recordOf(shown: unknown): HttpConsumedRecord {
+  const {
+    offset,
+    timestamp,
+    message,
+    key,
+    headers = {},
+    ...marks
+  } = Object(shown) as {
     readonly offset?: number;
     readonly timestamp: string;
     readonly message: unknown;
@@ -52,16 +95,15 @@ export function recordOf(shown: unknown): HttpRecord {
     readonly headers?: Readonly<Record<string, string>>;
     readonly encoding?: string;
     readonly unparsed?: boolean;
+    readonly json?: boolean;
   };
   if (typeof offset !== "number") throw notOfNode();
-  const decode = encoding === "base64" ? bytesOf : unparsed === true ? parsed : undefined;
-  return {
-    offset,
-    timestampMs: Date.parse(timestamp),
-    message: typeof message === "string" && decode !== undefined ? decode(message) : message,
-    key,
-    headers: headers ?? {},
-  };
+  const decode =
+    marks.encoding === "base64" ? bytesOf : marks.unparsed === true ? parsed : undefined;
+  const value = typeof message === "string" && decode !== undefined ? decode(message) : message;
+  const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
+  const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
+  return new HttpConsumedRecord(record, isJson);
 }
 
 /** Parses JSON that nests too deep for a server. Returns the text if it isn't JSON after all. */
@@ -81,20 +123,11 @@ function bytesOf(base64: string): Uint8Array {
 }
 
 /** A record from a loop with a cursor. */
-export class HttpCursorRecord implements HttpRecord {
-  readonly offset: number;
-  readonly timestampMs: number;
-  readonly message: unknown;
-  readonly key: string | undefined;
-  readonly headers: Readonly<Record<string, string>>;
+export class HttpCursorRecord extends HttpConsumedRecord {
   readonly #loop: CursorLoop;
 
-  constructor(record: HttpRecord, loop: CursorLoop) {
-    this.offset = record.offset;
-    this.timestampMs = record.timestampMs;
-    this.message = record.message;
-    this.key = record.key;
-    this.headers = record.headers;
+  constructor(record: HttpConsumedRecord, loop: CursorLoop) {
+    super(record, record.isJson);
     this.#loop = loop;
   }
 

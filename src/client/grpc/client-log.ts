@@ -5,37 +5,37 @@
  * and closes these shared parts. Each log has its own producers, so a slow append to one log
  * doesn't delay the others.
  */
-import { hostname } from "node:os";
-
 import type { CursorMove } from "../../common/api/log-description.js";
 import type { LogRecord } from "../../common/record.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
-import { closedError, invalid } from "../core/errors.js";
-import type { KeyStream } from "../core/key-stream.js";
+import { closedError } from "../core/errors.js";
+import type { KeyStream } from "../core/keys/key-stream.js";
 import type { KeysCheck } from "../core/keys-check.js";
 import { noOptions } from "../core/known-options.js";
-import { LogBase, readLog } from "../core/log-base.js";
-import type { Range } from "../core/log-base.js";
+import { LogBase } from "../core/log-base.js";
+import type { AttendLoop, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Hold } from "../core/open-calls.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
-import type { ConsumeOptions, ReadOptions } from "../core/read-options.js";
+import type { ConsumeOptions } from "../core/read-options.js";
 import { ownRecords } from "./consume/consumed-batch.js";
 import type { LogReads } from "./consume/log-reads.js";
 import { RangeReader } from "./consume/range-reader.js";
 import type { ResolvedOptions } from "./options.js";
 import { resolveProducerLimits } from "./options.js";
 import type { BatchReceipt } from "./produce/produce-call.js";
-import { isInput, Producer, promised } from "./produce/producer.js";
+import { Producer, promised } from "./produce/producer.js";
 import type {
   AppendOptions,
   ProduceOptions,
   ProducerOptions,
   Receipt,
 } from "./produce/producer.js";
-import { ConsumedRecord } from "./record.js";
+import { ConsumedRecord, rowOf } from "./record.js";
 import type { RecordInput, RecordValue } from "./record.js";
+import { inputOf } from "../core/record-input.js";
+import type { TypedView } from "../core/typed/typed-log.js";
 
 export type { ConsumeOptions } from "../core/read-options.js";
 
@@ -46,6 +46,20 @@ export type StreamValue = RecordValue | RecordInput;
 export type RecordStream = KeyStream<ConsumedRecord, StreamValue, StreamTerms>;
 
 type StreamTerms = Omit<AppendOptions, "expectedOffset" | "sequence">;
+
+/** The types of this client's records, options and receipts. */
+export interface ClientKinds {
+  readonly item: ConsumedRecord;
+  readonly cursorItem: CursorRecord;
+  readonly streamTerms: StreamTerms;
+  readonly produceOptions: Omit<ProduceOptions, "sequence">;
+  readonly batchOptions: Omit<AppendOptions, "sequence">;
+  readonly receipt: Receipt;
+  readonly batchReceipt: BatchReceipt;
+}
+
+/** A log with typed values. `client.log(name, { schema })` returns one. */
+export type TypedLog<Input, Output = Input> = TypedView<Input, Output, ClientKinds>;
 
 /** A loop over records. */
 export type RecordLoop = AsyncGenerator<ConsumedRecord, void, undefined>;
@@ -59,6 +73,8 @@ export interface ClientLogParts {
    * check (keys-check.ts).
    */
   readonly keys?: KeysCheck | undefined;
+  /** The first part of the name in a claim. */
+  readonly reader: string;
   readonly hold: Hold;
   /** Like `attend`, for each loop over records. */
   readonly attendLoop?: ((loop: RecordLoop, options: ConsumeOptions) => RecordLoop) | undefined;
@@ -86,13 +102,6 @@ interface Apart {
   readonly updates: IdleProducers<Producer>;
 }
 
-/** Returns the value as a record with this key. @throws ProglogError `invalid-request` */
-function withKey(value: StreamValue, key: string): RecordInput {
-  const input: RecordInput = isInput(value) ? value : { value };
-  if (input.key === undefined || input.key === key) return { ...input, key };
-  throw invalid("The record's key differs from the stream's key.");
-}
-
 /**
  * A log of the cluster. `client.log(name)` returns one, and the client itself is the `ClientLog` of
  * the default log.
@@ -108,15 +117,15 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   constructor(log: LogLookup, parts: ClientLogParts) {
     const reads = parts.reads.ofLog(log);
     super(log, {
-      reader: hostname(),
-      attendLoop: parts.attendLoop,
+      reader: parts.reader,
+      attendLoop: parts.attendLoop as AttendLoop | undefined,
       read: async (...asked) => new ConsumedRecord(await reads.read(...asked)),
       records: (range, loop) => this.#groups(range, loop),
       loopOf: (after) => CursorRecord.loopOf(after),
-      append: async (key, values, terms, move) => {
-        const records = values.map((value) => withKey(value, key));
-        return this.#appendToStream(records, terms, move);
-      },
+      offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,
+      rowOf,
+      inputOf,
+      append: async (...asked) => this.#appendToStream(...asked),
     });
     this.#log = log;
     this.#parts = parts;
@@ -203,9 +212,8 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   producer(options: ProducerOptions = {}): Producer {
     const { options: own, reads, keys, hold, producers } = this.#parts;
     if (this.#log.calls.isClosed) throw closedError("not_applied");
-    const { requestTimeoutMs, clock, random, traceparent } = own;
+    const { clock, random, traceparent } = own;
     const producer = new Producer(options, resolveProducerLimits(own, options), {
-      requestTimeoutMs,
       clock,
       random,
       traceparent,
@@ -246,13 +254,6 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     }
   }
 
-  /**
-   * Returns the offset that the next record will get: one above the offset of the newest record.
-   */
-  async endOffset(options: ReadOptions = {}): Promise<number> {
-    return readLog(this.#log, options, async (...terms) => this.#reads.end(...terms));
-  }
-
   async *#groups(
     range: Range,
     loop: CursorLoop | undefined,
@@ -268,7 +269,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   async #appendToStream(
     records: readonly RecordInput[],
     options: Omit<AppendOptions, "sequence">,
-    move: Promise<CursorMove> | undefined,
+    move?: Promise<CursorMove>,
   ): Promise<BatchReceipt> {
     if (move === undefined || options.after === undefined) {
       return this.produceBatch(records, options);

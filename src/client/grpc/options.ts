@@ -176,6 +176,12 @@ export function resolveClientOptions(options: ClientOptions): ResolvedOptions {
 
 /** The limits of one producer. Two of them have short names. */
 export interface OwnLimits extends Partial<ProducerLimits> {
+  /** As for the client. For a producer, it limits each lookup of its log. */
+  readonly readTimeoutMs?: number;
+  /** As for the client. */
+  readonly requestTimeoutMs?: number;
+  /** As for the client. */
+  readonly refreshMs?: number;
   /** Short name of `lingerMs`. */
   readonly linger?: number;
   /** Short name of `batchRecordsMax`. */
@@ -185,7 +191,7 @@ export interface OwnLimits extends Partial<ProducerLimits> {
 const limitNames = [...Object.keys(ranges), "whenFull", "linger", "batch", "id", "sequence"];
 
 /** Replaces the client's limits with a producer's own. @throws ProglogError `invalid-request` */
-export function resolveProducerLimits(options: ResolvedOptions, own: OwnLimits): ProducerLimits {
+export function resolveProducerLimits(options: ResolvedOptions, own: OwnLimits): ResolvedOptions {
   refuseUnknownOptions(own, limitNames);
   const { linger: lingerMs, batch: batchRecordsMax, ...limits } = own;
   const resolved = { ...options, ...given({ lingerMs, batchRecordsMax }), ...given(limits) };

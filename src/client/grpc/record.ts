@@ -84,3 +84,13 @@ export class ConsumedRecord {
     return JSON.parse(this.text()) as unknown;
   }
 }
+
+/** Copies a record for a table, which must not keep its whole batch in memory. */
+export function rowOf(record: ConsumedRecord): (() => ConsumedRecord) | undefined {
+  const { offset, timestampMs, key = "", headers, value, isJson } = record;
+  if (value.length === 0 || (isJson && /^\s*null\s*$/.test(value.toString("latin1", 0, 64))))
+    return undefined;
+  const own = { value: Buffer.from(value), ...(isJson && { json: true as const }) };
+  const copy = new ConsumedRecord({ offset, timestampMs, key, headers, ...own });
+  return () => copy;
+}

@@ -20,8 +20,9 @@ import type { ClusterStatus } from "../../common/api/cluster-status.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
 import type { Deadline } from "../core/retries.js";
+import type { ServerInfo } from "../core/cluster-admin.js";
 
-export type { Deadline };
+export type { Deadline, ServerInfo };
 
 /** The part of a node's status that the client uses. */
 export type ServerList = Pick<
@@ -29,22 +30,6 @@ export type ServerList = Pick<
   "clusterId" | "term" | "commitIndex" | "leader" | "members"
 > &
   Partial<Pick<ClusterStatus, "node">>;
-
-/** A member of the cluster, in the list that a node returned. */
-export interface ServerInfo {
-  /** Its unique id. */
-  readonly id: string;
-  /** Its name. Two members may have the same one. */
-  readonly name: string;
-  /** Its gRPC address. */
-  readonly rpcAddr: string;
-  /** Its HTTP address. */
-  readonly httpAddr: string;
-  /** False for a learner, which serves reads but doesn't vote. */
-  readonly voter: boolean;
-  /** True for the leader, as far as is known. */
-  readonly isLeader: boolean;
-}
 
 export interface ServersParts {
   readonly seeds: readonly string[];
@@ -231,8 +216,11 @@ export class Servers {
 
   /** True if the list of members is older than `refreshMs`. */
   get isStale(): boolean {
-    const { clock, refreshMs } = this.#parts;
-    return this.#refreshedMs === undefined || clock.now() - this.#refreshedMs >= refreshMs;
+    return this.isOlderThan(this.#parts.refreshMs);
+  }
+
+  isOlderThan(ageMs: number): boolean {
+    return this.#parts.clock.now() - (this.#refreshedMs ?? -Infinity) >= ageMs;
   }
 
   /**

@@ -58,6 +58,19 @@ export const schemas = {
       },
       key: text,
       headers: { type: "object", additionalProperties: text },
+      each: {
+        type: "array",
+        description: "Instead of key and headers: those of each message, and its encoding",
+        items: {
+          type: "object",
+          additionalProperties: false,
+          properties: {
+            key: text,
+            headers: { type: "object", additionalProperties: text },
+            encoding: { const: "base64" },
+          },
+        },
+      },
       expectedOffset: integer,
       producerId: { ...producerId, description: "The producer's id, which makes a retry safe" },
       sequence: {
@@ -146,6 +159,7 @@ export const schemas = {
       key: text,
       headers: { type: "object", additionalProperties: text },
       encoding: { const: "base64" },
+      json: { const: true, description: "The message is a string that was stored as JSON" },
       unparsed: { const: true, description: "The message is the text of JSON that nests too deep" },
     },
   },

@@ -62,7 +62,7 @@ const optionNames = [
 ] as const;
 const queryNames: ReadonlySet<string> = new Set([...optionNames, "cursor", "ifUnchanged"]);
 const fieldNames: ReadonlySet<string> = new Set([
-  ...["message", "messages", "json", "headers", "cursor", "ifUnchanged"],
+  ...["message", "messages", "json", "each", "headers", "cursor", "ifUnchanged"],
   ...optionNames,
 ]);
 /**
@@ -73,7 +73,8 @@ const headerPattern = /^header(?:\[(.+)\]|\.(.+))$/s;
 
 type Envelope = Pick<NewContent, "key" | "headers">;
 
-const [quote, backslash] = [0x22, 0x5c];
+const eachNames: ReadonlySet<string> = new Set(["key", "headers", "encoding"]);
+const [quote, backslash, openBrace] = [0x22, 0x5c, 0x7b];
 const nothing = Buffer.alloc(0);
 /** Work below this, in the units of `Turns`, isn't worth a step of its own. */
 const stepWorkMin = 50;
@@ -121,8 +122,44 @@ export function* parseJsonAppend(
     contents.push(contentOf(text, marks[contents.length]));
   }
   if (bytes.length / 512 >= stepWorkMin) yield bytes.length / 512;
-  const request = { records: encode(envelope, contents, limits), ...conditions };
-  return { request, isBatch: message === undefined, mayCreate };
+  const records =
+    fields["each"] === undefined
+      ? encode(envelope, contents, limits)
+      : yield* encodeEach(fields, contents, limits);
+  return { request: { records, ...conditions }, isBatch: message === undefined, mayCreate };
+}
+
+/** Encodes messages that have their own keys, headers and encodings in the field `each`. */
+function* encodeEach(
+  { each, key, headers }: Readonly<Record<string, unknown>>,
+  contents: readonly RecordContent[],
+  limits: Limits,
+): Steps<Buffer> {
+  const wrong = "The field each needs an object for each message, and replaces key and headers.";
+  const isList = Array.isArray(each) && each.length === contents.length;
+  if (!isList || key !== undefined || headers !== undefined) throw invalid(wrong, "each");
+  const parts: Buffer[] = [];
+  for (const [nth, content] of contents.entries()) {
+    const text: unknown = each[nth];
+    if (!Buffer.isBuffer(text) || text[0] !== openBrace) throw invalid(wrong, "each");
+    yield 1 + (text.length + content.value.length) / 512;
+    const found = new AppendFields(eachNames, 0);
+    yield* scanJsonObject(text, found);
+    const { fields, unknown } = found;
+    if (unknown !== undefined) refuseUnknownFields({ [unknown]: null }, eachNames);
+    const decoded =
+      fields["encoding"] === undefined ? content : bytesOf(content, fields["encoding"]);
+    parts.push(encode(jsonEnvelope(fields), [decoded], limits));
+  }
+  return Buffer.concat(parts);
+}
+
+function bytesOf({ value, json }: RecordContent, encoding: unknown): RecordContent {
+  const text = Buffer.from(value).toString("latin1");
+  const bytes = Buffer.from(text, "base64");
+  if (encoding === "base64" && json !== true && bytes.toString("base64") === text)
+    return { value: bytes };
+  throw invalid('An encoding must be "base64", and its message a string in base64.', "each");
 }
 
 /** Takes the whole body as one record, and its options from the query. */

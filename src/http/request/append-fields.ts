@@ -9,8 +9,9 @@ const [openBracket, openBrace] = [0x5b, 0x7b];
 
 export class AppendFields implements JsonVisitor {
   /**
-   * As from JSON.parse, but `message` and the items of `messages` are Buffers with their JSON text,
-   * and an object of `headers` is a Map. A list or an object is cut off once it has too many items.
+   * As from JSON.parse, but `message` and the items of `messages` and `each` are Buffers with their
+   * JSON text, and an object of `headers` is a Map. A list or an object is cut off once it has too
+   * many items.
    */
   readonly fields: Record<string, unknown> = {};
   /** The first name that isn't known. */
@@ -43,7 +44,7 @@ export class AppendFields implements JsonVisitor {
     if (depth === 1) {
       this.fields[this.#field] = this.#fieldValue(json, start, end);
     } else if (this.#wantsItem) {
-      const isText = this.#field === "messages";
+      const isText = this.#field === "messages" || this.#field === "each";
       const item = isText ? json.subarray(start, end) : plainValue(json, start, end);
       (this.#items ??= new Map()).set(this.#itemName ?? this.#items.size, item);
     }

@@ -10,6 +10,7 @@ import type { Consistency, RangeStart } from "../../service/api.js";
 import { integer } from "../openapi/description.js";
 import type { IntegerRange } from "../openapi/description.js";
 import { invalid } from "./json-body.js";
+import { lastMax } from "../../common/api/keys.js";
 
 /** The parameters of one request. */
 export class Query {
@@ -77,8 +78,10 @@ export class Query {
   /** Which records to return, by their keys; undefined for all. */
   match(): KeyMatch | undefined {
     const [key, keyPrefix] = [this.#values.get("key"), this.#values.get("keyPrefix")];
+    const last = this.integer("last", { minimum: 1, maximum: lastMax });
+    if (key === undefined && last !== undefined) throw invalid("last needs a key.", "last");
     if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
-    if (keyPrefix === undefined) return { key };
+    if (keyPrefix === undefined) return last === undefined ? { key } : { key, last };
     throw invalid("Give either key or keyPrefix, not both.", "keyPrefix");
   }
 

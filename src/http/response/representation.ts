@@ -110,6 +110,8 @@ function otherFields(record: LogRecord, headers: string): string {
 /** The field that says how to decode the message, if it needs one, and the closing brace. */
 function endOf(isText: boolean, json: Buffer | JsonFault | undefined): string {
   if (!isText) return ',"encoding":"base64"}';
+  // Without this field, the JSON string "42" would look like the text 42.
+  if (Buffer.isBuffer(json) && json[0] === 0x22) return ',"json":true}';
   return json !== undefined && "kind" in json && json.kind === "depth" ? ',"unparsed":true}' : "}";
 }
 

@@ -21,9 +21,10 @@ import { traceIdOf } from "../request/request-span.js";
 import { isLarge } from "./representation.js";
 import { problemEvent, StreamWriter } from "./stream-writer.js";
 import type { StreamType } from "./stream-writer.js";
+import { resumed as resumedMatch } from "../../common/api/keys.js";
 
 const streamNames: ReadonlySet<string> = new Set([
-  ...["from", "cursor", "key", "keyPrefix", "limit", "follow", "consistency"],
+  ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],
 ]);
 /**
  * How long a stream that follows the log waits for its first batch before it sends its headers. If
@@ -132,7 +133,7 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
     request: {
       isResumed,
       follow,
-      match: given.match(),
+      match: isResumed ? resumedMatch(given.match()) : given.match(),
       consistency: given.consistency(),
       span: exchange.span,
     },

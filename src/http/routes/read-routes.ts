@@ -26,10 +26,11 @@ import {
 import type { Route } from "./route-table.js";
 import { rangeStart } from "./range-start.js";
 import { serveStream } from "../response/stream.js";
+import { lastMax } from "../../common/api/keys.js";
 
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([
-  ...["from", "cursor", "key", "keyPrefix", "limit", "consistency"],
+  ...["from", "cursor", "key", "keyPrefix", "last", "limit", "consistency"],
 ]);
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
@@ -58,6 +59,11 @@ const read: Route = {
     query("cursor", "Start where this cursor of the log stands, instead of at from", text),
     query("key", "Only records with this key", text),
     query("keyPrefix", "Only records whose keys start with this", text),
+    query("last", "With key: only its newest this many records", {
+      type: "integer",
+      minimum: 1,
+      maximum: lastMax,
+    }),
     query("limit", "The most records to return; in a page 1000 by default, at most 10 000", {
       type: "integer",
       minimum: 1,

@@ -27,6 +27,7 @@ import type { CallContext, Decoded } from "../server/call-gate.js";
 import { requireDecoded } from "../server/call-gate.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import type { LogFields } from "../../service/log-sources.js";
+import { lastMax } from "../../common/api/keys.js";
 
 /** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
 const waitMs = 60_000;
@@ -185,9 +186,12 @@ export function consumeStream(parts: ConsumeParts) {
 }
 
 /** @throws ProglogError `invalid-request` */
-function matchFrom({ key, keyPrefix }: ConsumeBatchesRequest): KeyMatch | undefined {
+function matchFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | undefined {
+  if (last !== undefined && (key === undefined || last < 1 || last > lastMax)) {
+    throw new ProglogError("invalid-request", `last needs a key, and is from 1 to ${lastMax}.`);
+  }
   if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
-  if (keyPrefix === undefined) return { key };
+  if (keyPrefix === undefined) return last === undefined ? { key } : { key, last };
   throw new ProglogError("invalid-request", "Give either key or key_prefix, not both.");
 }
 

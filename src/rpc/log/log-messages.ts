@@ -20,7 +20,7 @@ import type {
   WriteConcern,
 } from "../../service/api.js";
 import { isCommitted } from "../../service/api.js";
-import { namedProducer, relayedProducer } from "../../service/records/producer.js";
+import { keyedProducer, namedProducer, relayedProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import type { BatchRequest } from "../../wire/log-codec.js";
 import type { SplitRequest } from "../../wire/many-headers.js";
@@ -31,6 +31,7 @@ export interface ProducerFields {
   readonly producerId?: string | undefined;
   readonly sequence?: number | undefined;
   readonly since?: number | undefined;
+  readonly idempotencyKey?: string | undefined;
 }
 
 /**
@@ -41,9 +42,13 @@ export interface ProducerFields {
  * @throws ProglogError `invalid-request`.
  */
 export function producerFrom(
-  { producerId, sequence, since }: ProducerFields,
+  { producerId, sequence, since, idempotencyKey }: ProducerFields,
   read: (id: string, sequence: number) => ProducerSequence,
 ): ProducerSequence | undefined {
+  if (idempotencyKey !== undefined) {
+    if (producerId === undefined) return { ...keyedProducer(idempotencyKey), since };
+    throw new ProglogError("invalid-request", "Give either producer_id or idempotency_key.");
+  }
   if (producerId === undefined && sequence === undefined) return undefined;
   if (producerId === undefined) {
     throw new ProglogError("invalid-request", "A sequence needs a producer_id.");

@@ -48,6 +48,7 @@ import { PageFill } from "./page-fill.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor, waitForCall } from "../waiting.js";
 import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
+import { startOfNewest } from "./newest-of-key.js";
 
 export interface ReplicatedLogOptions {
   /** Maximum bytes of one record's value, key and headers. */
@@ -523,10 +524,11 @@ export class ReplicatedLog implements LogService {
     };
     // If the start doesn't depend on the end, records are served at once, even if nobody can
     // confirm the end.
-    if (isFromEnd(request.from)) await untilEndKnown();
+    if (startsFromEnd(request)) await untilEndKnown();
     else untilEndKnown().catch(() => undefined);
     let offset = await this.#startOf(request.from);
     if (offset < this.#records.startOffset) offset = this.#startAgain(request.from, offset);
+    if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset);
     let hasBegun = false;
     const progress = new Progress(this.#clock);
     const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
@@ -573,6 +575,16 @@ export class ReplicatedLog implements LogService {
     progress.report(offset);
   }
 
+  /** With `last`, moves the start of a read to the newest records of the key. */
+  async #skipOlder(match: KeyMatch, from: number, end: number): Promise<number> {
+    if (!("key" in match) || match.last === undefined) return from;
+    const parts = { index: await this.#openIndex(), turns: this.#replica.keys.readTurns };
+    const range = { from, to: Math.min(end, this.#end) };
+    return startOfNewest(parts, { ...match, last: match.last }, range).catch((error: unknown) => {
+      throw this.#reported(error, "The log");
+    });
+  }
+
   #matchReader(match: KeyMatch): MatchReader {
     return new MatchReader({
       match,
@@ -595,8 +607,9 @@ export class ReplicatedLog implements LogService {
    * Where a stream ends: never if it follows the log, otherwise after every record that was
    * acknowledged before the request. A local read ends where this node's log does.
    */
-  async #endOf({ from, follow, consistency, signal }: StreamRequest): Promise<number> {
-    const isConfirmed = consistency !== "local" && (!follow || isFromEnd(from));
+  async #endOf(request: StreamRequest): Promise<number> {
+    const { follow, consistency, signal } = request;
+    const isConfirmed = consistency !== "local" && (!follow || startsFromEnd(request));
     if (isConfirmed) await this.confirm(signal);
     return follow ? Infinity : this.#end;
   }
@@ -632,6 +645,11 @@ export class ReplicatedLog implements LogService {
     const endOffset = this.#isGone ? 0 : this.#end;
     return { nodeName: this.#nodeName, term: this.#replica.term, endOffset };
   }
+}
+
+/** True if the first record of a read depends on where the log ends. */
+function startsFromEnd({ from, match }: StreamRequest): boolean {
+  return isFromEnd(from) || (match !== undefined && "last" in match);
 }
 
 /** Says when a stream without matching records should report its progress. */

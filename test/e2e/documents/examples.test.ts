@@ -260,6 +260,17 @@ describe("order-service.mjs", () => {
   });
 });
 
+test("feature-flags.mjs serves the newest value of a flag, in at most 15 lines", async () => {
+  expect(read("docs/examples/feature-flags.mjs").trim().split("\n").length).toBeLessThan(16);
+  const [command = ""] = commandsOf("docs/recipes/feature-flags.md");
+  const url = `${await new Program(command).url()}/dark-mode`;
+  const served = async (): Promise<unknown> => (await fetch(url)).json();
+  for (const value of [true, null]) {
+    await client.log("flags").produce(json(value), { key: "dark-mode" });
+    await expect.poll(served, { timeout: 20_000 }).toBe(value ?? false);
+  }
+});
+
 test("standby-worker.mjs takes over from a worker that is stopped, killed or paused", async () => {
   const [command = ""] = commandsOf("docs/recipes/standby-worker.md");
   const from = await client.endOffset();

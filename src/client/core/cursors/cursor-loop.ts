@@ -22,6 +22,11 @@ export interface CursorParts {
   readonly name: string;
   /** The prefix of the reader's name in a claim. Random hex digits are added to it. */
   readonly reader: string;
+  /** The whole name, if the program has chosen one. */
+  readonly holder?: string | undefined;
+  readonly leaseMs?: number | undefined;
+  /** Says where a missing cursor is created. Default: at the start of the log. */
+  readonly findStart?: ((limits: Deadline) => Promise<number>) | undefined;
 }
 
 export interface LoopTerms {
@@ -31,10 +36,10 @@ export interface LoopTerms {
   readonly patienceMs: number;
 }
 
-/** How long a claim lasts without a renewal. */
+/** How long a claim lasts without a renewal, by default. */
 const claimMs = 30_000;
-/** How often a claim is renewed. */
-const renewMs = 5000;
+/** A claim is renewed after this time, or after a quarter of a shorter lease. */
+const renewMsMax = 5000;
 /** How long a node lets a claim wait in line, and how long the answer may take after that. */
 const [lineMs, answerMs] = [30_000, 5000];
 /** How long a change may take that the program hasn't asked for: a release, or a skip. */
@@ -51,7 +56,8 @@ export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit" | "append">;
 export class CursorLoop {
   readonly #log: LogLookup;
   readonly #calls: Calls;
-  readonly #reader: string;
+  readonly #parts: CursorParts;
+  readonly #leaseMs: number;
   /** What each request says about the cursor. */
   readonly #place: { readonly log: string; readonly name: string };
   /** The cursor's id. It keeps the loop from moving a later cursor with the same name. */
@@ -60,7 +66,7 @@ export class CursorLoop {
   #epoch = 0;
   #holder = "";
   /**
-   * The claim certainly lasts until this time, which is `claimMs` after the last successful renewal
+   * The claim certainly lasts until this time, which is a lease after the last successful renewal
    * was sent.
    */
   #heldUntilMs = Infinity;
@@ -82,11 +88,12 @@ export class CursorLoop {
   #renewal: Timer | undefined;
 
   /** @param log The log, which has been found. */
-  constructor(log: LogLookup, { name, reader }: CursorParts) {
+  constructor(log: LogLookup, parts: CursorParts) {
     this.#log = log;
     this.#calls = log.calls;
-    this.#reader = reader;
-    this.#place = { log: log.name, name };
+    this.#parts = parts;
+    this.#leaseMs = parts.leaseMs ?? claimMs;
+    this.#place = { log: log.name, name: parts.name };
   }
 
   get epoch(): number {
@@ -182,8 +189,9 @@ export class CursorLoop {
    */
   async claim(signal: AbortSignal, patienceMs: number): Promise<number> {
     const { random, clock } = this.#calls.parts;
-    this.#holder = `${this.#reader}-${random.uuid().slice(0, 8)}`;
-    this.#heldUntilMs = clock.now() + claimMs;
+    const { holder, reader } = this.#parts;
+    this.#holder = holder ?? `${reader}-${random.uuid().slice(0, 8)}`;
+    this.#heldUntilMs = clock.now() + this.#leaseMs;
     const claimed = await this.#claim(this.#holder, signal, patienceMs);
     this.#epoch = claimed.epoch;
     this.#renewLater();
@@ -214,14 +222,16 @@ export class CursorLoop {
       } catch (error) {
         if (!hasCode(error, "unknown-cursor")) throw error;
       }
-      const to = await this.#log.startOffset(limits);
+      const start = await this.#parts.findStart?.(limits);
+      const to = Math.max(start ?? 0, await this.#log.startOffset(limits));
       try {
-        const created = await this.#put({ from: 0, to }, limits);
-        if (created.offset === to) this.#createdAtEnd = to + created.lag;
+        // With `from`, the put never moves a cursor that another reader has just created.
+        const created = await this.#put({ from: start === undefined ? 0 : to, to }, limits);
+        if (created.offset === to && start === undefined) this.#createdAtEnd = to + created.lag;
         return created;
       } catch (error) {
-        // Another reader has created the cursor and claimed it in the meantime.
-        if (!hasCode(error, "cursor-taken")) throw error;
+        // Another reader has created the cursor in the meantime.
+        if (!hasCode(error, "cursor-taken") && !hasCode(error, "cursor-moved")) throw error;
       }
     }
   }
@@ -234,11 +244,13 @@ export class CursorLoop {
     const { clock } = this.#calls.parts;
     for (;;) {
       const found = await this.#findOrCreate({ signal, deadlineMs: clock.now() + patienceMs });
-      // An earlier try may have succeeded although its answer was lost.
-      if (found.holder === holder) return found;
+      // An earlier try may have succeeded although its answer was lost. A name that the program has
+      // chosen doesn't prove that, because another reader may have it too.
+      if (found.holder === holder && this.#parts.holder === undefined) return found;
       // A new cursor is claimed without waiting. If another reader has it, it isn't new any more.
       const waitMs = this.#createdAtEnd > 0 ? 0 : lineMs;
-      const request = { type: "claim", ...this.#place, id: found.id, holder, waitMs } as const;
+      const claim = { id: found.id, holder, waitMs, leaseMs: this.#parts.leaseMs };
+      const request = { type: "claim", ...this.#place, ...claim } as const;
       try {
         const limits = { signal, deadlineMs: clock.now() + patienceMs };
         return await this.#calls.ask("changeCursor", request, limits, { tryMsMax: answerMs });
@@ -256,10 +268,11 @@ export class CursorLoop {
   #renewLater(): void {
     const { clock } = this.#calls.parts;
     const { signal } = this.#releasing;
+    const renewMs = Math.min(renewMsMax, this.#leaseMs / 4);
     this.#renewal = clock.setTimer(renewMs, () => {
       // Claims don't expire while there is no leader. So if this renewal fails, it's enough to wait
       // for the next one.
-      void this.#renew({ signal, deadlineMs: clock.now() + renewMs })
+      void this.#renew({ signal, deadlineMs: clock.now() + renewMsMax })
         .catch(() => undefined)
         .then(() => {
           if (!signal.aborted && this.#hasClaim) this.#renewLater();
@@ -268,11 +281,12 @@ export class CursorLoop {
   }
 
   async #renew(limits: Deadline): Promise<void> {
-    const claim = { id: this.#id, holder: this.#holder, epoch: this.#epoch };
+    const { leaseMs } = this.#parts;
+    const claim = { id: this.#id, holder: this.#holder, epoch: this.#epoch, leaseMs };
     const sentMs = this.#calls.parts.clock.now();
     try {
       await this.#change({ type: "claim", ...this.#place, ...claim }, limits);
-      this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + claimMs);
+      this.#heldUntilMs = Math.max(this.#heldUntilMs, sentMs + this.#leaseMs);
     } catch (error) {
       throw this.#noteLoss(error);
     }
@@ -293,10 +307,9 @@ export class CursorLoop {
   }
 
   async #put({ from, to }: Stretch, limits: Deadline): Promise<CursorDescription> {
-    const logId = this.#log.id;
     // A cursor's id names its log too.
-    const meant =
-      this.#id === undefined ? { logId } : { id: this.#id, from: from > 0 ? from : undefined };
+    const which = this.#id === undefined ? { logId: this.#log.id } : { id: this.#id };
+    const meant = { ...which, ...(from > 0 && { from }) };
     const epoch = await this.#epochNow(limits);
     return this.#change({ type: "put", ...this.#place, ...meant, offset: to, epoch }, limits);
   }

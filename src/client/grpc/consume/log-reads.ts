@@ -15,7 +15,7 @@ import { isThereAfter } from "../../core/find-record.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
 import type { ResolvedOptions } from "../options.js";
-import type { Consistency } from "../../core/read-options.js";
+import type { Consistency, From } from "../../core/read-options.js";
 import { hasCode } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { readRules, withRetries } from "../../core/retries.js";
@@ -123,6 +123,20 @@ export class LogReads {
   /** Returns the offset that the next record gets. @throws ProglogError; the signal's reason. */
   async end(consistency: Consistency, limits: Deadline): Promise<number> {
     return this.ask(limits, async (node, tryLimits) => endOf(node, { consistency }, tryLimits));
+  }
+
+  /** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
+  async placeOf(
+    from: From,
+    consistency: Consistency,
+    limits: Deadline,
+  ): Promise<{ readonly start: number; readonly end: number }> {
+    if (from === "earliest") return { start: 0, end: Infinity };
+    if (typeof from === "number" && from >= 0) return { start: from, end: Infinity };
+    const end = await this.end(consistency, limits);
+    if (from instanceof Date)
+      return { start: await this.firstSince(from.getTime(), end, limits), end };
+    return { start: from === "latest" ? end : Math.max(0, end + from), end };
   }
 
   /**

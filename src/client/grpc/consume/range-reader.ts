@@ -26,6 +26,7 @@ import { unlessAborted } from "../../core/open-calls.js";
 import { trimmedTo } from "../../core/errors.js";
 import type { Range } from "../../core/log-base.js";
 import { startMaxOf } from "../../core/read-options.js";
+import { resumed } from "../../../common/api/keys.js";
 
 export interface RangeRequest extends Range {
   /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */
@@ -76,19 +77,25 @@ export class RangeReader {
 
   /** Yields the batches. @throws ProglogError that a retry can't fix; the signal's reason. */
   async *batches(): AsyncGenerator<RecordBatch, void, undefined> {
-    this.#next = await this.#start();
+    const { from, follow, consistency, signal } = this.#request;
+    const { start, end } = await this.#reads.placeOf(from, consistency, this.#request);
+    [this.#next, this.#endAtStart] = [start, end];
+    const asking = follow && from === "earliest" ? linkedAbort(signal) : undefined;
+    if (asking !== undefined) this.#learnEnd(asking.signal);
     try {
       yield* this.#fromNext();
     } finally {
+      asking?.end();
       this.#request.limit.stop();
     }
   }
 
   async *#fromNext(): AsyncGenerator<RecordBatch, void, undefined> {
-    const { signal, follow, match, consistency, limit, traceparent } = this.#request;
+    const { signal, follow, consistency, limit, traceparent } = this.#request;
     while (this.#next < this.#to) {
       limit.start(this.#next);
       const address = await this.#choose();
+      const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
       const request = { offset: this.#next, follow, match, consistency, traceparent };
       const reader = new BatchReader(this.#reads.parts.channels.to(address), request);
       const openedMs = this.#reads.parts.clock.now();
@@ -132,14 +139,17 @@ export class RangeReader {
     return isProgress ? batch : cutOut(batch, from, this.#to);
   }
 
-  async #start(): Promise<number> {
-    const { from, consistency } = this.#request;
-    if (from === "earliest") return 0;
-    if (typeof from === "number" && from >= 0) return from;
-    const end = await this.#reads.end(consistency, this.#request);
-    this.#endAtStart = end;
-    if (from instanceof Date) return this.#reads.firstSince(from.getTime(), end, this.#request);
-    return from === "latest" ? end : Math.max(0, end + from);
+  /**
+   * Learns where the log ends, while the first stream is opened. The reader can then tell whether
+   * retention has deleted records that were appended after it began.
+   */
+  #learnEnd(signal: AbortSignal): void {
+    const { consistency, traceparent } = this.#request;
+    this.#reads.end(consistency, { signal, deadlineMs: Infinity, traceparent }).then(
+      (end) => (this.#endAtStart = end),
+      // The stream reports a lasting error too.
+      () => undefined,
+    );
   }
 
   async #choose(): Promise<string> {

@@ -27,9 +27,9 @@ export interface BatchReceipt {
   /** When the leader accepted the records, in milliseconds since 1970. */
   readonly timestampMs: number;
   /**
-   * Only for a producer with an id: true if the log already had an append with this sequence. That
-   * append may be an earlier try of the same call. The other fields describe the records in the
-   * log.
+   * Only with an `idempotencyKey`, or for a producer with an id: true if the log already had an
+   * append with this key or sequence. That append may be an earlier try of the same call. The other
+   * fields describe the records in the log.
    */
   readonly duplicate: boolean;
 }
@@ -39,8 +39,9 @@ export interface EntryTerms {
   readonly expectedOffset: number | undefined;
   readonly ifUnchanged?: readonly KeyCondition[] | undefined;
   readonly w: WriteConcern | undefined;
-  /** Only for a producer with an id. */
+  /** Only for a producer with an id. With an `idempotencyKey`, it is 0. */
   readonly sequence: number | undefined;
+  readonly idempotencyKey?: string | undefined;
   readonly sinceMs: number;
   readonly deadlineMs: number;
   /** True if this call must not share an append with other calls. */
@@ -74,6 +75,7 @@ export class ProduceCall implements Encoded {
   isHeld = false;
   /** True while the call is in the buffer, but not yet in a frame. */
   isQueued = false;
+  readonly idempotencyKey: string | undefined;
   readonly sequence: number | undefined;
   readonly sinceMs: number;
   readonly deadlineMs: number;
@@ -95,6 +97,7 @@ export class ProduceCall implements Encoded {
     this.ifUnchanged = terms.ifUnchanged;
     this.w = terms.w;
     this.sequence = terms.sequence;
+    this.idempotencyKey = terms.idempotencyKey;
     this.sinceMs = terms.sinceMs;
     this.deadlineMs = terms.deadlineMs;
     this.isAlone = terms.isAlone;
@@ -136,11 +139,8 @@ export interface ProduceBatch {
    */
   ordinal: number;
   sequence: number;
-  /**
-   * The cluster's position that the client knew when the frame got its sequence. Undefined for a
-   * producer with an id.
-   */
-  since: number | undefined;
+  /** The cluster's position that the client knew when the frame got its sequence. */
+  since: number;
   /** True while the frame waits for an answer on the open stream. */
   isSent: boolean;
   /** True once the node was told to stop waiting for copies. */
@@ -181,13 +181,14 @@ export function requestOf(
   log: WhichLog,
 ): BatchRequest {
   const { records, count, sequence, since, entries } = frame;
-  const { expectedOffset, w, cursor, ifUnchanged } = entries[0] ?? {};
+  const { expectedOffset, w, cursor, ifUnchanged, idempotencyKey } = entries[0] ?? {};
   return {
     id,
     records,
     count,
     timeoutMs,
-    producerId,
+    // Release 0.2.0 would ignore the key, but it refuses a sequence without a producer.
+    ...(idempotencyKey === undefined ? { producerId } : { idempotencyKey }),
     sequence,
     since,
     log: log.log,

@@ -8,8 +8,8 @@
  *   only the last five appends of a producer.
  * - A frame that is sent again keeps its sequence, unless the log has said that this sequence was
  *   never applied.
- * - A frame's `since` changes only together with its sequence. So a cluster that has forgotten the
- *   producer never takes a repeat, or a frame that the repeat could follow, for a new append.
+ * - A frame's `since` changes only while no try can have been applied. So a cluster that has
+ *   forgotten the producer never takes a repeat, or a frame that it could follow, for a new append.
  * - No new frame is sent while another one has to be sent again.
  */
 import type { Clock, Timer } from "../../../common/clock.js";
@@ -34,24 +34,22 @@ import {
 import type { RecordChannels } from "../log-channels.js";
 import { whichLog } from "../log-channels.js";
 import type { LogLookup } from "../../core/log-lookup.js";
-import type { ProducerLimits } from "../options.js";
+import type { ResolvedOptions } from "../options.js";
 import { rememberedAppends } from "../options.js";
 import type { Servers } from "../servers.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 
 export interface LinkParts {
   readonly id: string;
-  /** True if the caller chose the producer's id. Each entry then already has its sequence. */
-  readonly isNamed: boolean;
-  readonly limits: ProducerLimits;
-  /** How long a node waits for the commit of one try. */
-  readonly requestTimeoutMs: number;
+  readonly limits: ResolvedOptions;
   readonly servers: Servers;
   readonly channels: RecordChannels;
   readonly log: LogLookup;
   readonly clock: Clock;
   readonly random: Random;
 }
+
+type Unsure = Pick<ProduceBatch, "sequence" | "since"> & Pick<ProduceCall, "idempotencyKey">;
 
 /** How long a node may take to accept a stream. */
 const acceptMs = { baseMs: 1000, maxMs: 8000 };
@@ -111,6 +109,8 @@ export class ProducerLink {
   #nextSequence = 0;
   /** The `since` of the frame with the highest sequence. */
   #since: number | undefined;
+  /** The newest append with a name of the program's that has ended with an unknown outcome. */
+  #unsure: Unsure | undefined;
   #lastError: ProglogError | undefined;
 
   /** @param settle Resolves or rejects an entry. */
@@ -172,7 +172,7 @@ export class ProducerLink {
       void this.#connect();
       return;
     }
-    if (servers.isStale) void servers.refresh();
+    if (servers.isOlderThan(this.#parts.limits.refreshMs)) void servers.refresh();
     if (!this.#stream.isAccepted) return;
     this.#sendAll(this.#stream);
   }
@@ -221,10 +221,15 @@ export class ProducerLink {
 
   /** Finds the id of the log. @returns False if nothing can be sent now. */
   async #findLog(): Promise<boolean> {
-    const { log, clock, requestTimeoutMs } = this.#parts;
-    const deadlineMs = clock.now() + requestTimeoutMs;
+    const { log, clock, limits } = this.#parts;
+    const deadlineMs = clock.now() + limits.readTimeoutMs;
+    const onFailure = (error: ProglogError): void => void (this.#lastError = notApplied(error));
     try {
-      await log.find({ signal: this.#closing.signal, deadlineMs }, "append");
+      await log.find(
+        { signal: this.#closing.signal, deadlineMs, onFailure },
+        "linearizable",
+        "append",
+      );
       return true;
     } catch (thrown) {
       if (this.#isClosed) return false;
@@ -249,7 +254,7 @@ export class ProducerLink {
       if (entries.length === 0) return;
       const ordinal = this.#nextOrdinal++;
       const sequence = entries[0]?.sequence ?? this.#nextSequence++;
-      const frame = frameOf(entries, { ordinal, sequence, since: this.#takeSince() });
+      const frame = frameOf(entries, { ordinal, sequence, since: this.#takeSince(entries) });
       this.#frames.push(frame);
       this.#isSingle = entries.length === 1;
       this.#send(stream, frame);
@@ -257,10 +262,18 @@ export class ProducerLink {
   }
 
   /** Returns the `since` for a frame that gets a new sequence. */
-  #takeSince(): number | undefined {
-    const { isNamed, servers } = this.#parts;
-    if (!isNamed) this.#since = servers.position;
-    return this.#since;
+  #takeSince([entry]: readonly ProduceCall[]): number {
+    const { position } = this.#parts.servers;
+    if (entry?.sequence === undefined) return (this.#since = position);
+    return this.#unsureOf(entry)?.since ?? position;
+  }
+
+  /** The earlier frame that the program repeats with this entry, if it may have been applied. */
+  #unsureOf(entry: ProduceCall | undefined): Unsure | undefined {
+    const { sequence, idempotencyKey } = entry ?? {};
+    const unsure = this.#unsure;
+    const isSame = unsure?.sequence === sequence && unsure?.idempotencyKey === idempotencyKey;
+    return isSame ? unsure : undefined;
   }
 
   /**
@@ -305,7 +318,7 @@ export class ProducerLink {
   }
 
   #send(stream: BatchStream, frame: ProduceBatch): void {
-    const { clock, requestTimeoutMs, id: producerId, log } = this.#parts;
+    const { clock, limits, id: producerId, log } = this.#parts;
     const nowMs = clock.now();
     let deadlineMs = 0;
     for (const entry of frame.entries) deadlineMs = Math.max(deadlineMs, entry.deadlineMs);
@@ -314,7 +327,7 @@ export class ProducerLink {
     const leftMs = deadlineMs - nowMs;
     const isPlain = frame.entries[0]?.w === undefined;
     const timeoutMs = isPlain
-      ? Math.max(1, Math.ceil(Math.min(requestTimeoutMs, leftMs)))
+      ? Math.max(1, Math.ceil(Math.min(limits.requestTimeoutMs, leftMs)))
       : copiesMs(leftMs);
     const id = this.#nextId++;
     if (this.#sent.size === 0) this.#heardMs = nowMs;
@@ -347,7 +360,7 @@ export class ProducerLink {
     const wasFull = this.#backlog.isFull;
     this.#remove(frame);
     const { offset, count, timestampMs, isDuplicate: duplicate = false } = response;
-    const { isNamed } = this.#parts;
+    const isNamed = isNamedFrame(frame);
     if (!isNamed && count !== frame.count) {
       const detail = "The log has another append with this producer's sequence.";
       this.#fail(frame, new ProglogError("internal", detail));
@@ -374,7 +387,8 @@ export class ProducerLink {
 
   #refused(frame: ProduceBatch, error: ProglogError): void {
     if (error.leader !== undefined) this.#parts.servers.learnLeader(error.leader);
-    const isTooOld = error.code === "sequence-too-old" && !this.#parts.isNamed;
+    const isTooOld =
+      error.code === "sequence-too-old" && (!isNamedFrame(frame) || "position" in error.fields);
     // The outcome of this error is about earlier tries, and the client knows more about those.
     if (error.outcome === "unknown" && !isTooOld) frame.mayBeApplied = true;
     const open = frame.entries.filter((entry) => !entry.isSettled);
@@ -407,9 +421,12 @@ export class ProducerLink {
     const { position } = error.fields;
     if (typeof position === "number") this.#parts.servers.position = position;
     const mayBeForgotten = position !== undefined || frame.since !== this.#since;
-    if (frame.mayBeApplied && mayBeForgotten) {
+    const mayBeApplied = frame.mayBeApplied || this.#unsureOf(frame.entries[0]) !== undefined;
+    if (mayBeApplied && mayBeForgotten) {
       this.#remove(frame);
       this.#fail(frame, forgottenError(error));
+    } else if (isNamedFrame(frame)) {
+      frame.since = this.#parts.servers.position;
     } else {
       this.#renumber(frame);
     }
@@ -418,7 +435,7 @@ export class ProducerLink {
   /** Gives a frame a new sequence. The log has never applied the old sequence, and never will. */
   #renumber(frame: ProduceBatch): void {
     frame.sequence = this.#nextSequence++;
-    frame.since = this.#takeSince();
+    frame.since = this.#takeSince(frame.entries);
     frame.ordinal = this.#nextOrdinal++;
     frame.mayBeApplied = false;
     this.#frames = [...this.#frames.filter((other) => other !== frame), frame];
@@ -439,6 +456,10 @@ export class ProducerLink {
   #remove(frame: ProduceBatch): void {
     // The end of its stream may have removed the frame already.
     if (!this.#frames.includes(frame)) return;
+    if (frame.mayBeApplied && isNamedFrame(frame)) {
+      const { sequence, since, entries } = frame;
+      this.#unsure = { sequence, since, idempotencyKey: entries[0]?.idempotencyKey };
+    }
     this.#frames = this.#frames.filter((other) => other !== frame);
     this.#backlog.release(frame.entries);
   }
@@ -602,4 +623,9 @@ export class ProducerLink {
     this.#drop();
     this.wake();
   }
+}
+
+/** True if the program has named the append, by a producer's id and a sequence, or by a key. */
+function isNamedFrame({ entries }: ProduceBatch): boolean {
+  return entries[0]?.sequence !== undefined;
 }

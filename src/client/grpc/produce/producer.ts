@@ -28,7 +28,7 @@ import type { KeysCheck } from "../../core/keys-check.js";
 import { noOptions, refuseUnknownOptions } from "../../core/known-options.js";
 import { onAbort, signalOf } from "../../core/on-abort.js";
 import type { Hold } from "../../core/open-calls.js";
-import type { OwnLimits, ProducerLimits } from "../options.js";
+import type { OwnLimits, ResolvedOptions } from "../options.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
 import type { RecordInput, RecordValue } from "../record.js";
@@ -37,6 +37,7 @@ import { invalid } from "../../core/errors.js";
 import { checkInteger, checkTerms, termNames } from "../../core/append-options.js";
 import type { AppendTerms } from "../../core/append-options.js";
 import type { Calls } from "../../core/calls.js";
+import { inputOf } from "../../core/record-input.js";
 
 /** Where a record was appended: its `offset` and `timestampMs`, and whether it is a `duplicate`. */
 export type Receipt = Omit<BatchReceipt, "count">;
@@ -73,7 +74,7 @@ export interface ProducerOptions extends OwnLimits {
   readonly sequence?: number | undefined;
 }
 
-export interface ProducerParts extends Omit<LinkParts, "limits" | "isNamed" | "id"> {
+export interface ProducerParts extends Omit<LinkParts, "limits" | "id"> {
   /** Only for the default log. */
   readonly keys?: KeysCheck | undefined;
   readonly hold: Hold;
@@ -82,8 +83,6 @@ export interface ProducerParts extends Omit<LinkParts, "limits" | "isNamed" | "i
   readonly traceparent: TraceSource;
 }
 
-/** Largest append: the default limit of a node. */
-const appendBytesMax = 4 * 1024 * 1024;
 /**
  * Maximum bytes of an append's records and conditions together. A node ends a stream at a message
  * above 18 MiB, and other appends use the same stream. The rest is for the message's other fields.
@@ -121,7 +120,7 @@ function receiptOf({ offset, timestampMs, duplicate }: BatchReceipt): Receipt {
 export class Producer implements AsyncDisposable {
   /** The given id, or a random one. */
   readonly id: string;
-  readonly #limits: ProducerLimits;
+  readonly #limits: ResolvedOptions;
   readonly #isNamed: boolean;
   readonly #clock: Clock;
   readonly #keys: KeysCheck | undefined;
@@ -138,7 +137,7 @@ export class Producer implements AsyncDisposable {
   readonly #closing = new AbortController();
 
   /** @throws ProglogError `invalid-request`. */
-  constructor(options: ProducerOptions, limits: ProducerLimits, parts: ProducerParts) {
+  constructor(options: ProducerOptions, limits: ResolvedOptions, parts: ProducerParts) {
     checkProducer(options);
     this.id = options.id ?? `~${parts.random.uuid()}`;
     this.#isNamed = options.id !== undefined;
@@ -152,7 +151,7 @@ export class Producer implements AsyncDisposable {
     this.#onClose = parts.onClose;
     this.#traceparent = parts.traceparent;
     this.#backlog = new Backlog(limits, (run) => parts.clock.defer(run));
-    const link = { ...parts, limits: this.#limits, id: this.id, isNamed: this.#isNamed };
+    const link = { ...parts, limits: this.#limits, id: this.id };
     this.#link = new ProducerLink(link, this.#backlog, (entry, result) =>
       this.#settle(entry, result),
     );
@@ -165,11 +164,11 @@ export class Producer implements AsyncDisposable {
    * @throws ProglogError whose `outcome` says what happened to the record.
    */
   produce(value: RecordValue, options: ProduceOptions = noOptions): Promise<Receipt> {
-    return promised(() => {
+    const contents = (): NewContent[] => {
       refuseUnknownOptions(options, produceNames);
-      const { key, headers } = options;
-      return this.#append(() => [contentOf({ value, key, headers })], options, receiptOf);
-    });
+      return [contentOf({ value, key: options.key, headers: options.headers })];
+    };
+    return promised(() => this.#append(contents, options, receiptOf));
   }
 
   /**
@@ -181,16 +180,13 @@ export class Producer implements AsyncDisposable {
     records: readonly (RecordInput | RecordValue)[],
     options: AppendOptions = noOptions,
   ): Promise<BatchReceipt> {
-    return promised(() => {
+    const contents = (): NewContent[] => {
       refuseUnknownOptions(options, appendNames);
       const isList: boolean = Array.isArray(records);
       if (!isList) throw invalid("A batch must be a list of records.");
-      const contents = (): NewContent[] =>
-        records.map((record) =>
-          isInput(record) ? contentOfInput(record) : contentOf({ value: record }),
-        );
-      return this.#append(contents, options, (receipt) => receipt);
-    });
+      return records.map((record) => contentOfInput(inputOf(record)));
+    };
+    return promised(() => this.#append(contents, options, (receipt) => receipt));
   }
 
   /**
@@ -267,7 +263,7 @@ export class Producer implements AsyncDisposable {
     options: AppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
   ): Promise<Result> {
-    const { after } = options;
+    const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);
     const send = async (move: Promise<CursorMove>): Promise<BatchReceipt> =>
       this.#send(contents(), options, (receipt) => receipt, move);
@@ -288,11 +284,7 @@ export class Producer implements AsyncDisposable {
     if (contents.length === 0) throw invalid("A batch must have at least one record.");
     let bytes = 0;
     for (const content of contents) bytes += recordBytes(content);
-    if (bytes > appendBytesMax) {
-      const limit = String(appendBytesMax);
-      const detail = `The append has ${String(bytes)} bytes; the limit is ${limit}.`;
-      throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
-    }
+    checkMessage(bytes);
     if (options !== noOptions) checkAppend(options, this.#isNamed);
     const signal = signalOf(options.signal);
     if (signal?.aborted === true) throw aborted(signal);
@@ -336,22 +328,30 @@ export class Producer implements AsyncDisposable {
   }
 
   #terms(options: AppendOptions, bytes: number, move: object | undefined): EntryTerms {
-    const { expectedOffset, w, timeoutMs = this.#limits.deliveryTimeoutMs } = options;
+    const {
+      expectedOffset,
+      w,
+      idempotencyKey,
+      timeoutMs = this.#limits.deliveryTimeoutMs,
+    } = options;
     // Round the time, because JavaScript engines store a fraction as a separate object.
     const sinceMs = Math.floor(this.#clock.now());
     const ifUnchanged = conditionsOf(options.ifUnchanged);
     if (ifUnchanged !== undefined) checkMessage(bytes + textBytesOf({ ifUnchanged }));
     // `majority` is the default, so a call that asks for it can share an append with other calls.
     const copies = w === "majority" ? undefined : w;
+    const keyed = idempotencyKey === undefined ? undefined : 0;
+    const sequence = this.#isNamed ? this.#takeSequence(options.sequence) : keyed;
     return {
       expectedOffset,
       ifUnchanged,
       w: copies,
-      sequence: this.#isNamed ? this.#takeSequence(options.sequence) : undefined,
+      sequence,
+      idempotencyKey,
       sinceMs,
       deadlineMs: sinceMs + timeoutMs,
       isAlone:
-        this.#isNamed ||
+        sequence !== undefined ||
         travelsAlone({ expectedOffset, ifUnchanged, writeConcern: copies, cursor: move }),
     };
   }
@@ -423,10 +423,6 @@ function contentOfInput(record: RecordInput): NewContent {
   return contentOf(record);
 }
 
-export function isInput(record: unknown): record is RecordInput {
-  return typeof record === "object" && record !== null && "value" in record;
-}
-
 function checkProducer({ id, sequence }: ProducerOptions): void {
   if (id === undefined) {
     if (sequence === undefined) return;
@@ -444,12 +440,13 @@ function checkAppend(options: AppendOptions, isNamed: boolean): void {
   checkTerms(options);
   checkInteger("sequence", sequence);
   if (sequence !== undefined && !isNamed) throw invalid("A sequence needs a producer with an id.");
+  if (options.idempotencyKey === undefined || !isNamed) return;
+  throw invalid("A producer with an id has sequences, so it takes no idempotencyKey.");
 }
 
 function checkMessage(bytes: number): void {
   if (bytes <= messageBytesMax) return;
-  const size = `The append has ${String(bytes)} bytes with the keys of ifUnchanged`;
-  const detail = `${size}; the limit is ${String(messageBytesMax)}.`;
+  const detail = `The append has ${String(bytes)} bytes; the limit is ${String(messageBytesMax)}.`;
   throw new ProglogError("record-too-large", detail, { fields: { bytesMax: messageBytesMax } });
 }
 

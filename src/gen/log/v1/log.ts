@@ -466,7 +466,14 @@ export interface ProduceBatchRequest {
     | string
     | undefined;
   /** As in ProduceRequest. */
-  since?: bigint | undefined;
+  since?:
+    | bigint
+    | undefined;
+  /**
+   * Instead of producer_id: the same as the HTTP header Idempotency-Key. Send a sequence of 0 too,
+   * so that release 0.2.0 refuses the append instead of ignoring the key.
+   */
+  idempotencyKey?: string | undefined;
 }
 
 /** At most 4096 batches. */
@@ -576,7 +583,11 @@ export interface ConsumeBatchesRequest {
     | string
     | undefined;
   /** The name of the log, as in ProduceRequest. */
-  logName?: string | undefined;
+  logName?:
+    | string
+    | undefined;
+  /** With `key`: start at its newest this many records, from 1 to 1000. Release 0.2.0 ignores this. */
+  last?: number | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -2869,6 +2880,7 @@ function createBaseProduceBatchRequest(): ProduceBatchRequest {
     together: undefined,
     logName: undefined,
     since: undefined,
+    idempotencyKey: undefined,
   };
 }
 
@@ -2936,6 +2948,9 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
         throw new globalThis.Error("value provided for field message.since of type uint64 too large");
       }
       writer.uint32(136).uint64(message.since);
+    }
+    if (message.idempotencyKey !== undefined) {
+      writer.uint32(242).string(message.idempotencyKey);
     }
     return writer;
   },
@@ -3087,6 +3102,14 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
             }
 
             message.since = reader.uint64() as bigint;
+            continue;
+          }
+          case 30: {
+            if (tag !== 242) {
+              break;
+            }
+
+            message.idempotencyKey = reader.string();
             continue;
           }
         }
@@ -3778,6 +3801,7 @@ function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
     key: undefined,
     keyPrefix: undefined,
     logName: undefined,
+    last: undefined,
   };
 }
 
@@ -3806,6 +3830,9 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.logName !== undefined) {
       writer.uint32(58).string(message.logName);
+    }
+    if (message.last !== undefined) {
+      writer.uint32(64).uint32(message.last);
     }
     return writer;
   },
@@ -3877,6 +3904,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             }
 
             message.logName = reader.string();
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.last = reader.uint32();
             continue;
           }
         }

@@ -3,8 +3,8 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { KeyStream } from "../../../../src/client/core/key-stream.js";
-import { KeyTurns } from "../../../../src/client/core/key-lock.js";
+import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
+import { KeyTurns } from "../../../../src/client/core/keys/key-lock.js";
 import { callsOf } from "../answers.js";
 import { HandClock, turns } from "../hand-clock.js";
 
@@ -79,9 +79,10 @@ test("updates of a key follow each other without a pause, even after one that fa
       await Promise.resolve();
       yield* records;
     },
-    appends: {
+    transport: {
+      inputOf: (value) => ({ value: String(value) }),
       loopOf: () => expect.unreachable("no call has the option after"),
-      append: async (_key, values: readonly number[]) => {
+      append: async (values) => {
         const offset = records.length;
         records.push(...values.map((_, at) => ({ offset: offset + at })));
         return Promise.resolve({ offset, timestampMs: 0 });

@@ -5,9 +5,9 @@ import { expect, test } from "vitest";
 
 import { conditionsOf, matchOf } from "../../../../src/client/core/key-options.js";
 import type { IfUnchanged } from "../../../../src/client/core/key-options.js";
-import { KeyStream } from "../../../../src/client/core/key-stream.js";
-import type { KeyUpdateOptions } from "../../../../src/client/core/key-stream.js";
-import { KeyTurns } from "../../../../src/client/core/key-lock.js";
+import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
+import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.js";
+import { KeyTurns } from "../../../../src/client/core/keys/key-lock.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { keyConditionsMax } from "../../../../src/common/api/keys.js";
 import { randomFrom } from "../../storage/simulated.js";
@@ -36,10 +36,11 @@ function start(...errors: Error[]) {
       reads.push(options);
       yield await Promise.resolve({ offset: 0 });
     },
-    appends: {
+    transport: {
+      inputOf: (value) => ({ value: value as string }),
       loopOf: () => expect.unreachable("no call has the option after"),
-      append: async (_key, values, terms) => {
-        appends.push({ ...terms, values });
+      append: async (records, terms) => {
+        appends.push({ ...terms, values: records.map(({ value }) => value) });
         const error = errors.shift();
         return error === undefined ? { offset: 1, timestampMs: 0 } : Promise.reject(error);
       },

@@ -109,7 +109,7 @@ test("a stream reads its records, and refuses an append if lastOffset is out of 
   const bytes = new Uint8Array([0xff]);
   expect(await order.append(bytes, { lastOffset: 1 })).toMatchObject({ lastOffset: 2 });
   expect(node.records[2]).toMatchObject({ key: "__proto__", value: Buffer.from(bytes) });
-  for (const wrong of [["text", bytes], []]) {
+  for (const wrong of [["text", 7 as never], []]) {
     expect(await failureOf(order.append(wrong))).toMatchObject({ code: "invalid-request" });
   }
 });

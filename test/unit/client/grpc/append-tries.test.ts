@@ -420,7 +420,7 @@ test("a producer accepts what is exactly at a limit, and refuses what is just be
   expect(() => client.producer({ id: `${"é".repeat(63)}x` })).toThrow("126 bytes");
   expect(() => client.producer({ id: "p", sequence: -1 })).toThrow("sequence");
   // Each record takes 5 bytes more than its value.
-  const half = Buffer.alloc(2 * 1024 * 1024 - 5);
+  const half = Buffer.alloc(9 * 1024 * 1024 - 4096 - 5);
   const calls = [
     client.produceBatch([half, half]),
     client.produceBatch([half, Buffer.alloc(half.length + 1)]),

@@ -9,7 +9,7 @@ function forgottenAt(position: number) {
   return refusal("sequence-too-old", { outcome: "unknown", fields: { position } });
 }
 
-test("only an append with a made-up id has a position, and that id starts with ~", async () => {
+test("every append has a position, and an id that the client makes up starts with ~", async () => {
   const nodes = new HandNodes();
   const client = nodes.client();
   watch(client.produce("a"));
@@ -17,7 +17,7 @@ test("only an append with a made-up id has a position, and that id starts with ~
   await turns();
   expect(nodes.appends.requests).toMatchObject([
     { producerId: expect.stringMatching(/^~/), since: 0 },
-    { producerId: "till", since: undefined },
+    { producerId: "till", since: 0 },
   ]);
 });
 
@@ -81,4 +81,36 @@ test("the position of one cluster isn't sent to another", async () => {
   watch(client.produce("b"));
   await turns();
   expect(nodes.appends.requests.at(-1)).toMatchObject({ since: 0 });
+});
+
+test.each([
+  ["a producer with an id", { id: "till" }, { sequence: 4 }],
+  ["an idempotency key", {}, { idempotencyKey: "k" }],
+])("an append with %s is never sent anew once it may be forgotten", async (_, own, options) => {
+  const nodes = new HandNodes();
+  const producer = nodes.client().producer(own);
+  const call = watch(producer.produce("a", options));
+  await turns();
+  await nodes.appends.refuse(forgottenAt(70));
+  const [first, second] = nodes.appends.requests;
+  expect([first?.since, second?.since, second?.sequence]).toEqual([0, 70, first?.sequence]);
+  await nodes.appends.end("broken");
+  await nodes.appends.refuse(forgottenAt(80));
+  const repeat = watch(producer.produce("a", options));
+  await turns();
+  await nodes.appends.refuse(forgottenAt(80));
+  expect([call.end, repeat.end]).toMatchObject([{ outcome: "unknown" }, { outcome: "unknown" }]);
+  expect(nodes.appends.requests.map(({ since }) => since)).toEqual([70, 70]);
+});
+
+test("a producer's own timeout for a request is sent, and so is an append over 4 MiB", async () => {
+  const nodes = new HandNodes();
+  watch(
+    nodes
+      .client()
+      .producer({ requestTimeoutMs: 700 })
+      .produce(new Uint8Array(5 << 20)),
+  );
+  await turns();
+  expect(nodes.appends.requests.map(({ timeoutMs }) => timeoutMs)).toEqual([700]);
 });

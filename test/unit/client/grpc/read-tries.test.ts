@@ -152,7 +152,7 @@ describe("a loop", () => {
         return Promise.reject(refusal("offset-out-of-range", { fields: { endOffset: 1 } }));
       },
     });
-    await loopOn(nodes, { follow: true });
+    await loopOn(nodes, { from: 0, follow: true });
     await nodes.reads.give(0, ["a"]);
     await nodes.clock.advance(10_000);
     expect(confirmations).toBe(0);
@@ -194,4 +194,15 @@ test("a search by time counts trimmed records as old, and fails with any other e
   error = refusal("permission-denied");
   const { loop } = await loopOn(nodes, { from: new Date(80) });
   expect(loop.end).toBe(error);
+});
+
+test("a loop from the earliest record skips only records that were there when it began", async () => {
+  const nodes = new HandNodes();
+  const end = refusal("offset-out-of-range", { fields: { endOffset: 5 } });
+  nodes.calls = () => ({ read: async () => Promise.reject(end) });
+  const { loop } = await loopOn(nodes, { follow: true });
+  await nodes.reads.end(refusal("offset-trimmed", { fields: { startOffset: 5 } }));
+  expect(nodes.reads.request.offset).toBe(5);
+  await nodes.reads.end(refusal("offset-trimmed", { fields: { startOffset: 6 } }));
+  expect(loop.end).toMatchObject({ code: "offset-trimmed", fields: { startOffset: 6 } });
 });

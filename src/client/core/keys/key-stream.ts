@@ -5,20 +5,21 @@
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
  * key.
  */
-import { sleep } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { CursorMove } from "../../common/api/log-description.js";
-import { backoffMs } from "../../common/random.js";
-import type { Calls } from "./calls.js";
-import type { RecordsLoop } from "./cursors/cursor-loop.js";
-import { trimmedTo } from "./errors.js";
-import { checkKey } from "./key-options.js";
-import type { IfUnchanged, KeyOptions } from "./key-options.js";
-import { refuseUnknownOptions } from "./known-options.js";
+import { sleep } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import { backoffMs } from "../../../common/random.js";
+import type { Calls } from "../calls.js";
+import type { RecordsLoop } from "../cursors/cursor-loop.js";
+import { hasCode, invalid, trimmedTo } from "../errors.js";
+import { checkKey } from "../key-options.js";
+import type { IfUnchanged, KeyOptions } from "../key-options.js";
+import { refuseUnknownOptions } from "../known-options.js";
 import type { KeyTurns } from "./key-lock.js";
-import { linkedAbort } from "./linked-abort.js";
-import { unlessAborted } from "./open-calls.js";
-import { checkTimeout } from "./read-options.js";
+import { linkedAbort } from "../linked-abort.js";
+import { unlessAborted } from "../open-calls.js";
+import { checkTimeout } from "../read-options.js";
+import type { RecordInput } from "../record-input.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
@@ -68,10 +69,11 @@ export type Decision<Value> = Value | readonly Value[] | undefined;
 
 /** How a client appends to the stream of a key. */
 export interface KeyAppends<Value, Terms extends KeyTerms> {
-  /** Appends records with the key, all or none. */
+  /** Makes a record of a value. @throws ProglogError */
+  inputOf(value: Value): RecordInput;
+  /** Appends records, all or none. */
   append(
-    key: string,
-    values: readonly Value[],
+    records: readonly RecordInput[],
     options: Terms,
     /** Replaces the option `after`, if the call has already taken its turn in the loop. */
     move?: Promise<CursorMove>,
@@ -82,8 +84,9 @@ export interface KeyAppends<Value, Terms extends KeyTerms> {
 
 /** The parts of the log that a key's stream uses. */
 export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
-  readonly consume: (options: KeyOptions & KeyReadOptions) => AsyncIterable<Item>;
-  readonly appends: KeyAppends<Value, Terms>;
+  /** @param last If given, the loop may leave out all but this many of the newest records. */
+  readonly consume: (options: KeyOptions & KeyReadOptions, last?: number) => AsyncIterable<Item>;
+  readonly transport: KeyAppends<Value, Terms>;
   /** Shared by all streams of the log. */
   readonly turns: KeyTurns;
   readonly calls: Calls;
@@ -133,16 +136,36 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
    * @throws ProglogError `keys-not-kept` and those of `consume`; the signal's reason.
    */
   async read(options: KeyReadOptions = {}): Promise<KeyState<Item>> {
+    const records = await this.#read(options);
+    return { records, lastOffset: records.at(-1)?.offset ?? null };
+  }
+
+  /**
+   * Returns the newest record of the key, or undefined if it has none. The nodes don't send the
+   * earlier records.
+   *
+   * @throws the errors of `read`.
+   */
+  async last(options: KeyReadOptions = {}): Promise<Item | undefined> {
+    const records = await this.#read(options, 1).catch(async (error: unknown) => {
+      // Release 0.2.0 refuses this parameter over HTTP.
+      if (!hasCode(error, "invalid-request") || error.fields["field"] !== "last") throw error;
+      return this.#read(options);
+    });
+    return records.at(-1);
+  }
+
+  async #read(options: KeyReadOptions, last?: number): Promise<readonly Item[]> {
     refuseUnknownOptions(options, ["signal", "timeoutMs"]);
     const { clock, readTimeoutMs } = this.#parts.calls.parts;
     const deadlineMs = clock.now() + (options.timeoutMs ?? readTimeoutMs);
     for (;;) {
       const records: Item[] = [];
       try {
-        for await (const record of this.#parts.consume({ ...options, key: this.key })) {
+        for await (const record of this.#parts.consume({ ...options, key: this.key }, last)) {
           records.push(record);
         }
-        return { records, lastOffset: records.at(-1)?.offset ?? null };
+        return records;
       } catch (error) {
         // Retention has overtaken the read. Deleted records count as never written, so start again.
         if (trimmedTo(error) === 0 || clock.now() >= deadlineMs) throw error;
@@ -174,15 +197,26 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
       lastOffset === undefined
         ? terms.ifUnchanged
         : { ...terms.ifUnchanged, [this.key]: lastOffset };
-    const list = listOf(values);
-    const receipt = await this.#parts.appends.append(
-      this.key,
-      list,
+    const { transport } = this.#parts;
+    let records: RecordInput[];
+    try {
+      records = listOf(values).map((value) => this.#withKey(transport.inputOf(value)));
+    } catch (error) {
+      // An update has already taken its turn in the loop.
+      return failAppend(this.#parts, move === undefined ? terms.after : undefined, error);
+    }
+    const { offset, timestampMs } = await transport.append(
+      records,
       { ...terms, ifUnchanged },
       move,
     );
-    const { offset, timestampMs } = receipt;
-    return { offset, lastOffset: offset + list.length - 1, timestampMs };
+    return { offset, lastOffset: offset + records.length - 1, timestampMs };
+  }
+
+  #withKey(input: RecordInput): RecordInput {
+    const { key } = this;
+    if (input.key === undefined || input.key === key) return { ...input, key };
+    throw invalid("The record's key differs from the stream's key.");
   }
 
   /**
@@ -203,8 +237,8 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   ): Promise<KeyReceipt | undefined> {
     const after = options?.after;
     if (after === undefined) return this.#update(decide, options, undefined);
-    const { appends, calls } = this.#parts;
-    return appends
+    const { transport, calls } = this.#parts;
+    return transport
       .loopOf(after)
       .append(after.offset + 1, calls, async (move) => this.#update(decide, options, move));
   }
@@ -277,6 +311,20 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
     if (!(error instanceof ProglogError) || error.code !== "key-changed") return false;
     return error.outcome === "not_applied" && error.fields["key"] === this.key;
   }
+}
+
+/**
+ * Rejects an append that was refused before it reached a producer. With `after`, it still counts as
+ * a failed append, so that no later call moves the cursor past the record.
+ */
+export async function failAppend<Terms extends KeyTerms>(
+  { transport, calls }: Pick<KeyStreamParts<unknown, never, Terms>, "transport" | "calls">,
+  after: Terms["after"],
+  error: unknown,
+): Promise<never> {
+  const fail = async (): Promise<never> => Promise.reject(error);
+  if (after === undefined) return fail();
+  return transport.loopOf(after).append(after.offset + 1, calls, fail);
 }
 
 function listOf<Value>(values: Decision<Value>): readonly Value[] {

@@ -6,7 +6,7 @@
  * anyway. So an update waits only briefly for an earlier update that hangs, and never waits past
  * its own deadline.
  */
-import type { Clock } from "../../common/clock.js";
+import type { Clock } from "../../../common/clock.js";
 
 /** Maximum length of a turn. After this time, the next update starts anyway. */
 const turnMs = 1000;

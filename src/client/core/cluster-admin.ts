@@ -1,0 +1,122 @@
+/**
+ * `client.cluster`: shows and changes the members and the leader.
+ *
+ * The leader decides whether a change is safe. Only addresses are checked here.
+ */
+import type { AddedMember } from "../../common/api/cluster-change.js";
+import { ProglogError } from "../../common/errors.js";
+import { shownValue } from "../../common/shown-value.js";
+import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
+import type { In, Out } from "../../common/api/operations.js";
+import type { CallOptions, Calls, ClientName } from "./calls.js";
+
+/** A member of the cluster, in the list that a node returned. */
+export interface ServerInfo {
+  /** Its unique id. */
+  readonly id: string;
+  /** Its name. Two members may have the same one. */
+  readonly name: string;
+  /** Its gRPC address. */
+  readonly rpcAddr: string;
+  /** Its HTTP address. */
+  readonly httpAddr: string;
+  /** False for a learner, which serves reads but doesn't vote. */
+  readonly voter: boolean;
+  /** True for the leader, as far as is known. */
+  readonly isLeader: boolean;
+}
+
+/** Shows and changes the members and the leader of a cluster. Available as `client.cluster`. */
+export class ClusterAdmin {
+  readonly #calls: Calls;
+  readonly #isAddress: (given: unknown) => boolean;
+
+  constructor(calls: Calls, isAddress: (given: unknown) => boolean) {
+    this.#calls = calls;
+    this.#isAddress = isAddress;
+  }
+
+  /**
+   * Returns what `GET /cluster` shows: the members, the leader, offsets, and whether there is a
+   * quorum. Without a leader, it returns what one node knows.
+   *
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   */
+  async status(options: CallOptions = {}): Promise<ClusterStatus> {
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("status", {}, one));
+  }
+
+  /**
+   * Returns what `GET /cluster/explain` shows: what is wrong in the cluster, and what to do. The
+   * node that gets the call asks the other members to find this out.
+   *
+   * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
+   */
+  async explain(options: CallOptions = {}): Promise<Explanation> {
+    return this.#calls.run(options, [], async (one) => this.#calls.ask("explain", {}, one));
+  }
+
+  /**
+   * Adds the node at a gRPC address as a learner. If the node is already a member, it keeps its
+   * role.
+   *
+   * After the error `outcome-unknown`, look at the members before you try again. This applies to
+   * all changes.
+   *
+   * @throws ProglogError `member-unreachable`, `wrong-cluster`, `member-removed`, `unsafe-change`,
+   *   `outcome-unknown`, or the last error if no try succeeds within `timeoutMs`; the signal's
+   *   reason.
+   */
+  async addMember(rpcAddr: string, options: CallOptions = {}): Promise<AddedMember> {
+    if (!this.#isAddress(rpcAddr)) {
+      throw new ProglogError("invalid-request", `${shownValue(rpcAddr)} isn't host:port.`);
+    }
+    return this.#change("addMember", { rpcAddr }, options);
+  }
+
+  /**
+   * Removes a member, even if it is dead.
+   *
+   * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
+   */
+  async removeMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("removeMember", { id }, options);
+  }
+
+  /**
+   * Makes a learner a voter. The learner must have caught up.
+   *
+   * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
+   */
+  async promoteMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("promoteMember", { id }, options);
+  }
+
+  /**
+   * Makes a member a learner. It stays a learner until `promoteMember` is called for it.
+   *
+   * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
+   */
+  async demoteMember(id: string, options: CallOptions = {}): Promise<void> {
+    await this.#change("demoteMember", { id }, options);
+  }
+
+  /**
+   * Makes a voter the leader. Resolves when the old leader has stepped down. `status()` names the
+   * new leader a moment later.
+   *
+   * @param id The voter; `undefined` picks the follower whose log is furthest ahead.
+   * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
+   */
+  async transferLeader(id: string | undefined, options: CallOptions = {}): Promise<void> {
+    await this.#change("transferLeader", { id }, options);
+  }
+
+  async #change<N extends ClientName>(
+    name: N,
+    asked: In<N>,
+    options: CallOptions,
+  ): Promise<Out<N>> {
+    return this.#calls.change(options, [], async (limits) => this.#calls.ask(name, asked, limits));
+  }
+}

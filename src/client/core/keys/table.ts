@@ -1,0 +1,150 @@
+/**
+ * The newest record of each key of a log, in memory, kept current by a loop that follows the log.
+ *
+ * Invariant: a table never serves old records without a word. Once its loop has failed, reading the
+ * table throws the loop's error.
+ */
+import type { CallOptions } from "../calls.js";
+import { invalid, isClosing } from "../errors.js";
+import { refuseUnknownOptions } from "../known-options.js";
+import type { ConsumeOptions } from "../read-options.js";
+
+/** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
+export interface TableOptions extends CallOptions {
+  /** Only keys that start with this. The log must then keep an index by key. */
+  readonly keyPrefix?: string | undefined;
+  /** Gets the error that has stopped the table, and that of each new value that is invalid. */
+  readonly onError?: ((error: unknown) => void) | undefined;
+}
+
+/** What a table needs of a record. */
+export interface Keyed {
+  readonly offset: number;
+  readonly key: string | undefined;
+}
+
+export interface TableParts<Row> {
+  /** Creates the log if that is allowed, and says where it ends. */
+  readonly endOffset: (options: CallOptions) => Promise<number>;
+  readonly consume: (options: ConsumeOptions) => AsyncGenerator<Keyed, void, undefined>;
+  /**
+   * Returns a function that gives the record to the program, or undefined if the record removes its
+   * key. The function throws if the value is invalid.
+   */
+  readonly rowOf: (record: never) => (() => Row) | undefined;
+}
+
+/** The newest record of each key, kept current. `await log.table()` returns one. */
+export class Table<Row> {
+  readonly #parts: TableParts<Row>;
+  readonly #rows = new Map<string, () => Row>();
+  readonly #listeners = new Set<(key: string, record: Row | undefined) => void>();
+  readonly #closing = new AbortController();
+  #onError: TableOptions["onError"];
+  #following: Promise<void> | undefined;
+  #failure: { readonly error: unknown } | undefined;
+
+  private constructor(parts: TableParts<Row>) {
+    this.#parts = parts;
+  }
+
+  /** Resolves when the table has every record that was acknowledged before the call. */
+  static async open<Row>(parts: TableParts<Row>, options: TableOptions): Promise<Table<Row>> {
+    refuseUnknownOptions(options, ["keyPrefix", "onError", "signal", "timeoutMs"]);
+    const { keyPrefix, onError, ...limits } = options;
+    if (onError !== undefined) checkFunction(onError, "Option onError");
+    const table = new Table(parts);
+    let from = await parts.endOffset(limits);
+    for await (const record of parts.consume({ keyPrefix, ...limits })) {
+      table.#take(record);
+      from = Math.max(from, record.offset + 1);
+    }
+    table.#onError = onError;
+    table.#following = table.#follow({ keyPrefix, from, follow: true });
+    return table;
+  }
+
+  /** Number of keys. @throws the error that has stopped the table. */
+  get size(): number {
+    return this.#current.size;
+  }
+
+  /**
+   * Returns the newest record of a key, or undefined.
+   *
+   * @throws ProglogError `invalid-value` if that record doesn't fit the log's schema; the error
+   * that
+   *   has stopped the table.
+   */
+  get(key: string): Row | undefined {
+    return this.#current.get(key)?.();
+  }
+
+  /** Yields each key with its newest record. @throws the errors of `get`. */
+  *entries(): IterableIterator<[string, Row]> {
+    for (const [key, row] of this.#current) yield [key, row()];
+  }
+
+  /**
+   * Calls a function after each change, with the key and its new record, or with undefined if the
+   * key was removed.
+   *
+   * @returns A function that removes the listener.
+   */
+  onChange(listener: (key: string, record: Row | undefined) => void): () => void {
+    checkFunction(listener, "A listener");
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Stops following the log. The table keeps its records. Closing the client does the same. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await this.#following;
+  }
+
+  get #current(): ReadonlyMap<string, () => Row> {
+    if (this.#failure !== undefined) throw this.#failure.error;
+    return this.#rows;
+  }
+
+  async #follow(range: ConsumeOptions): Promise<void> {
+    const { signal } = this.#closing;
+    try {
+      for await (const record of this.#parts.consume({ ...range, signal })) this.#take(record);
+    } catch (error) {
+      if (signal.aborted || isClosing(error)) return;
+      this.#failure = { error };
+      apart(() => this.#onError?.(error));
+    }
+  }
+
+  #take(record: Keyed): void {
+    const { key } = record;
+    if (key === undefined) return;
+    const row = this.#parts.rowOf(record as never);
+    if (row !== undefined) this.#rows.set(key, row);
+    else if (!this.#rows.delete(key)) return;
+    // An invalid value doesn't matter if a later record replaces it before the table is open.
+    if (this.#following === undefined) return;
+    try {
+      const shown = row?.();
+      for (const listener of this.#listeners) apart(() => listener(key, shown));
+    } catch (error) {
+      apart(() => this.#onError?.(error));
+    }
+  }
+}
+
+/** Calls a function of the program. Its error doesn't stop the table, but stays unhandled. */
+function apart(call: () => void): void {
+  try {
+    call();
+  } catch (error) {
+    void Promise.reject(error);
+  }
+}
+
+function checkFunction(given: unknown, what: string): void {
+  if (typeof given !== "function") throw invalid(`${what} must be a function.`);
+}

@@ -1,0 +1,140 @@
+/**
+ * A view of a log whose values have a type. Appends take values and store JSON, and records have
+ * `data`. Everything else is the log's own: its producers, its order of appends, and its cursors.
+ *
+ * Invariant: a loop never passes a record whose value is invalid. It ends there with an error.
+ */
+import type { Keyed } from "../keys/table.js";
+import { failAppend } from "../keys/key-stream.js";
+import type { KeyTerms } from "../keys/key-stream.js";
+import { invalid } from "../errors.js";
+import { refuseUnknownOptions } from "../known-options.js";
+import { LogBase, partsOf } from "../log-base.js";
+import type { RecordTransport } from "../log-base.js";
+import type { JsonValue, RecordInput } from "../record-input.js";
+import type { Values } from "./values.js";
+
+/** A record of a typed log. */
+export type WithData<Item, Data> = Item & {
+  /** Its value, parsed and checked. */
+  readonly data: Data;
+};
+
+/** A record to append to a typed log. */
+export interface TypedInput<Data> extends Omit<RecordInput, "value"> {
+  readonly data: Data;
+}
+
+/** The types that differ between the two clients. */
+export interface Kinds {
+  readonly item: Keyed & { json(): unknown };
+  readonly cursorItem: Keyed & { json(): unknown };
+  readonly streamTerms: KeyTerms;
+  readonly produceOptions: KeyTerms;
+  readonly batchOptions: KeyTerms;
+  readonly receipt: object;
+  readonly batchReceipt: object;
+}
+
+/** The appends of the log itself. */
+export interface PlainLog<K extends Kinds> {
+  produce(value: JsonValue, options?: K["produceOptions"]): Promise<K["receipt"]>;
+  produceBatch(records: RecordInput[], options?: K["batchOptions"]): Promise<K["batchReceipt"]>;
+  flush(): Promise<void>;
+}
+
+/** A log with typed values. `client.log(name, { schema })` returns one. */
+export class TypedView<Input, Output, K extends Kinds> extends LogBase<
+  WithData<K["item"], Output>,
+  WithData<K["item"] & K["cursorItem"], Output>,
+  Input,
+  K["streamTerms"]
+> {
+  readonly #plain: PlainLog<K>;
+  readonly #values: Values<Input, Output>;
+
+  constructor(plain: PlainLog<K>, values: Values<Input, Output>) {
+    const { log, transport, turns } = partsOf<K["item"], K["streamTerms"]>(plain);
+    super(log, typed(transport, values), turns);
+    this.#plain = plain;
+    this.#values = values;
+  }
+
+  /**
+   * Checks a value, and appends it as JSON, as the log's own `produce` does.
+   *
+   * @throws ProglogError `invalid-value`; those of the log's `produce`.
+   */
+  produce(data: Input, options?: K["produceOptions"]): Promise<K["receipt"]> {
+    try {
+      return this.#plain.produce(this.#values.encode(data), options);
+    } catch (error) {
+      return failAppend(partsOf(this), options?.after, error);
+    }
+  }
+
+  /**
+   * Checks the values, and appends either all of them, with consecutive offsets, or none.
+   *
+   * @throws ProglogError `invalid-value`; those of the log's `produceBatch`.
+   */
+  produceBatch(
+    records: readonly TypedInput<Input>[],
+    options?: K["batchOptions"],
+  ): Promise<K["batchReceipt"]> {
+    try {
+      const isList: boolean = Array.isArray(records);
+      if (!isList) throw invalid("A batch must be a list of records.");
+      const inputs = records.map((record) => this.#inputOf(record));
+      return this.#plain.produceBatch(inputs, options);
+    } catch (error) {
+      return failAppend(partsOf(this), options?.after, error);
+    }
+  }
+
+  #inputOf(record: TypedInput<Input>): RecordInput {
+    if (!("data" in Object(record))) throw invalid("Each record of the batch needs a field data.");
+    // A record that was read can be appended again, although it has more fields.
+    if (!("timestampMs" in record)) refuseUnknownOptions(record, ["data", "key", "headers"]);
+    return { value: this.#values.encode(record.data), key: record.key, headers: record.headers };
+  }
+
+  /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
+  async flush(): Promise<void> {
+    await this.#plain.flush();
+  }
+}
+
+function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms>(
+  plain: RecordTransport<Item, never, Terms>,
+  values: Values<Input, Output>,
+): RecordTransport<WithData<Item, Output>, Input, Terms> {
+  const withData = (record: Item): WithData<Item, Output> =>
+    Object.assign(record, { data: values.decode(record) });
+  return {
+    ...plain,
+    untyped: plain.untyped ?? plain,
+    inputOf: (data) => ({ value: values.encode(data) }),
+    read: async (...asked) => withData(await plain.read(...asked)),
+    async *records(...asked) {
+      let failure: { readonly error: unknown } | undefined;
+      // A group must never throw, so it ends early, and the loop throws.
+      const each = function* (items: Iterable<Item>): Generator<WithData<Item, Output>, void> {
+        try {
+          for (const item of items) yield withData(item);
+        } catch (error) {
+          failure = { error };
+        }
+      };
+      for await (const items of plain.records(...asked)) {
+        yield typeof items === "number" ? items : each(items);
+        if (failure !== undefined) throw failure.error;
+      }
+    },
+    rowOf: (record) => {
+      const row = plain.rowOf(record);
+      let made: WithData<Item, Output> | undefined;
+      return row && (() => (made ??= withData(row())));
+    },
+  };
+}

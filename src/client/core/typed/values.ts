@@ -1,0 +1,95 @@
+/**
+ * Checks the values of a typed log with a Standard Schema (https://standardschema.dev).
+ *
+ * Invariant: a value that an append accepts can be read again. For that, the schema checks the
+ * value as JSON gives it back, and the log stores the schema's input. The schema's defaults and
+ * transformations apply when a record is read.
+ */
+import { ProglogError } from "../../../common/errors.js";
+import { invalid } from "../errors.js";
+import { json } from "../record-input.js";
+import type { JsonValue } from "../record-input.js";
+
+interface Issue {
+  readonly message: string;
+  readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+}
+
+type Result<Output> =
+  { readonly value: Output; readonly issues?: undefined } | { readonly issues: readonly Issue[] };
+
+/** A schema of zod, valibot, ArkType or any other library that follows Standard Schema. */
+export interface StandardSchema<Input = unknown, Output = Input> {
+  readonly "~standard": {
+    readonly version: 1;
+    readonly validate: (value: unknown) => Result<Output> | Promise<Result<Output>>;
+    readonly types?: { readonly input: Input; readonly output: Output } | undefined;
+  };
+}
+
+/** How many of a schema's issues an error names. */
+const issuesMax = 3;
+
+export class Values<Input, Output> {
+  readonly #schema: StandardSchema<Input, Output> | undefined;
+
+  /** @param schema Undefined: every JSON value fits. @throws ProglogError `invalid-request` */
+  constructor(schema: StandardSchema<Input, Output> | undefined) {
+    const { "~standard": standard } = Object(schema) as Partial<StandardSchema>;
+    if (schema !== undefined && typeof standard?.validate !== "function") {
+      throw invalid("Option schema must be a Standard Schema, such as one of zod or valibot.");
+    }
+    this.#schema = schema;
+  }
+
+  /** @throws ProglogError `invalid-value` */
+  encode(data: Input): JsonValue {
+    const value = attempt(() => json(data), "The value can't be written as JSON.");
+    if (this.#schema !== undefined) this.#check(JSON.parse(value.text));
+    return value;
+  }
+
+  /** @throws ProglogError `invalid-value`, with the field `offset`. */
+  decode(record: { readonly offset: number; json(): unknown }): Output {
+    const { offset } = record;
+    const detail = `The value at offset ${String(offset)} isn't JSON.`;
+    return this.#check(
+      attempt(() => record.json(), detail, offset),
+      offset,
+    );
+  }
+
+  #check(value: unknown, offset?: number): Output {
+    if (this.#schema === undefined) return value as Output;
+    const { "~standard": standard } = this.#schema;
+    const which = offset === undefined ? "The value" : `The value at offset ${String(offset)}`;
+    const result = attempt(() => standard.validate(value), `${which} broke the schema.`, offset);
+    if ("then" in result) {
+      // Nobody waits for this result.
+      result.catch(() => undefined);
+      throw invalid("The schema must validate synchronously.");
+    }
+    if (result.issues === undefined) return result.value;
+    const why = result.issues.slice(0, issuesMax).map(textOf).join("; ");
+    throw unfit(`${which} doesn't fit the schema: ${why}`, offset, result.issues);
+  }
+}
+
+function textOf({ message, path = [] }: Issue): string {
+  const steps = path.map((step) => String(typeof step === "object" ? step.key : step));
+  return steps.length === 0 ? message : `${steps.join(".")}: ${message}`;
+}
+
+function attempt<T>(step: () => T, detail: string, offset?: number): T {
+  try {
+    return step();
+  } catch (cause) {
+    throw unfit(detail, offset, cause);
+  }
+}
+
+/** @param offset Undefined for a value that was about to be appended. */
+function unfit(detail: string, offset: number | undefined, cause: unknown): ProglogError {
+  const read = offset === undefined ? {} : { outcome: null, fields: { offset } };
+  return new ProglogError("invalid-value", detail, { ...read, cause });
+}

@@ -1,0 +1,153 @@
+/**
+ * Writes the appends of an HTTP client as a request (docs/reference/http.md).
+ *
+ * Invariant: a request has newer fields only if it needs them, so that older servers accept it.
+ */
+import type { CursorMove } from "../../common/api/log-description.js";
+import { ProglogError } from "../../common/errors.js";
+import type { AppendTerms } from "../core/append-options.js";
+import { refuseUnknownOptions } from "../core/known-options.js";
+import type { LogLookup } from "../core/log-lookup.js";
+import { checkRecord, JsonValue } from "../core/record-input.js";
+import type { RecordInput, RecordValue } from "../core/record-input.js";
+import { dataPath } from "./bindings.js";
+import type { PlainInit } from "./servers.js";
+
+/** No node accepts a longer request, however large its records may be. */
+const requestCharsMax = (16 * 1024 + 64) * 1024;
+/** A node accepts 16 KiB for the URL and the headers of a request together. */
+const pathCharsMax = 16 * 1024;
+/** The fields and parameters that release 0.2.0 refuses. */
+export const newerNames = ["since", "json"];
+
+/** One call of the program. `terms` has only the options that are sent to the server. */
+interface Append {
+  readonly records: readonly RecordInput[];
+  readonly terms: AppendTerms<never>;
+}
+
+/**
+ * Checks a record and copies it, because the caller may change it before it is sent, or between
+ * tries.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+export function copyOf(record: RecordInput): RecordInput {
+  refuseUnknownOptions(record, ["value", "key", "headers"]);
+  const headers = checkRecord(record);
+  const { value, key } = record;
+  return { value: value instanceof Uint8Array ? new Uint8Array(value) : value, key, headers };
+}
+
+/** True if the record can share a request with those of other calls. */
+export function isBare({ value, key, headers }: RecordInput): boolean {
+  return key === undefined && headers === undefined && !(value instanceof Uint8Array);
+}
+
+interface AppendRequest {
+  readonly path: string;
+  readonly init: PlainInit & { readonly body: string | Blob };
+}
+
+/**
+ * Refuses a request that is too large for any node. The node would cut the connection, so the
+ * client would take the outcome for unknown, and delay other calls with its retries.
+ *
+ * @throws ProglogError `record-too-large`, `invalid-request`
+ */
+function checkSize(request: AppendRequest): AppendRequest {
+  const { body } = request.init;
+  if (request.path.length > pathCharsMax) {
+    const detail = "With bytes as the value, the key, headers and conditions must fit in 16 KiB.";
+    throw new ProglogError("invalid-request", detail);
+  }
+  if ((typeof body === "string" ? body.length : body.size) <= requestCharsMax) return request;
+  const detail = "The append is over 16 MiB, so no node accepts it.";
+  throw new ProglogError("record-too-large", detail, { fields: { bytesMax: requestCharsMax } });
+}
+
+/**
+ * Makes the request for some appends.
+ *
+ * @param sent `timeoutMs` is how long the server may wait for the copies that `w` asks for.
+ */
+export function requestOf(
+  appends: readonly Append[],
+  sent: {
+    readonly producerId: string;
+    readonly sequence: number;
+    readonly since: number;
+    readonly timeoutMs: number;
+    readonly cursor: CursorMove | undefined;
+    /** True for a server that refuses `newerNames`. */
+    readonly isOld: boolean;
+  },
+  log: LogLookup,
+): AppendRequest {
+  const { idempotencyKey, ...given } = appends[0]?.terms ?? {};
+  const records = appends.flatMap((append) => append.records);
+  const { producerId, sequence, cursor, isOld } = sent;
+  const terms = {
+    ...given,
+    ...(idempotencyKey === undefined && { producerId, sequence }),
+    since: isOld ? undefined : sent.since,
+    timeoutMs: given.w === undefined ? undefined : sent.timeoutMs,
+    cursor,
+  };
+  const own: Record<string, string> = {};
+  // A header carries bytes, which a node reads as UTF-8.
+  if (idempotencyKey !== undefined) {
+    own["idempotency-key"] = latin1Of(new TextEncoder().encode(idempotencyKey));
+  }
+  const [first] = records;
+  if (records.length > 1 || !(first?.value instanceof Uint8Array)) {
+    const headers = { "content-type": "application/json", ...own };
+    const body = jsonBodyOf(records, terms, isOld);
+    return checkSize({ path: dataPath(log), init: { method: "POST", headers, body } });
+  }
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries({ ...terms, key: first.key })) {
+    if (value === undefined) continue;
+    query.set(name, typeof value === "string" ? value : JSON.stringify(value));
+  }
+  for (const [name, value] of Object.entries(first.headers ?? {}))
+    query.set(`header.${name}`, value);
+  const headers = { "content-type": "application/octet-stream", ...own };
+  // `fetch` can send a Blob again after a redirect, but not an array.
+  const init = { method: "POST", headers, body: new Blob([first.value]) };
+  return checkSize({ path: dataPath(log, query.toString()), init });
+}
+
+function jsonBodyOf(records: readonly RecordInput[], terms: object, isOld: boolean): string {
+  const values = records.map(({ value }) => value);
+  const texts = values.map(textOf);
+  // Without this field, the server would store `json("42")` as the text 42.
+  const hasJsonString = values.some((value) => value instanceof JsonValue && /^"/.test(value.text));
+  const json = hasJsonString && !isOld ? values.map((one) => one instanceof JsonValue) : undefined;
+  const each = records.map(({ value, key, headers }) => {
+    return { key, headers, encoding: value instanceof Uint8Array ? "base64" : undefined };
+  });
+  const [first] = each;
+  const shared = JSON.stringify(first);
+  const isAlike =
+    first?.encoding === undefined && each.every((one) => JSON.stringify(one) === shared);
+  const message =
+    texts.length === 1 ? `"message":${texts[0] ?? ""}` : `"messages":[${texts.join(",")}]`;
+  // Insert the JSON text unchanged. Parsing it would round large numbers.
+  const rest = JSON.stringify({ ...(isAlike ? first : { each }), ...terms, json }).slice(1);
+  return `{${message}${rest === "}" ? "" : ","}${rest}`;
+}
+
+function textOf(value: RecordValue): string {
+  if (value instanceof JsonValue) return value.text;
+  return JSON.stringify(value instanceof Uint8Array ? btoa(latin1Of(value)) : value);
+}
+
+/** Returns a string with one character for each byte. */
+function latin1Of(bytes: Uint8Array): string {
+  let text = "";
+  for (let at = 0; at < bytes.length; at += 4096) {
+    text += String.fromCharCode(...bytes.subarray(at, at + 4096));
+  }
+  return text;
+}
