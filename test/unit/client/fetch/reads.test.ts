@@ -1,75 +1,371 @@
-/** The HTTP client with servers that hang and callers that give up. */
+/** Reads and loops over HTTP, with servers that hang, break off or fall behind. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { HttpClient } from "../../../../src/client/http.js";
-import type {
-  HttpClientOptions,
-  HttpConsumeOptions,
-  HttpProduceOptions,
-} from "../../../../src/client/http.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
-import { FakeWeb } from "./fake-web.js";
-import type { FakeServer } from "./fake-web.js";
+import { HttpClient, json } from "../../../../src/client/http.js";
+import { startGateway } from "../../http/harness.js";
+import { MemoryNode } from "../../http/memory-services.js";
+import { failureOf, until } from "../grpc/fake-cluster.js";
 import { HandClock, turns } from "../hand-clock.js";
+import { FakeWeb } from "./fake-web.js";
+import { linesOf, openDesk, shown, timestamp, timestampMs, watch, watchLoop } from "./http-desk.js";
+import { Reading, Writing, sceneOf } from "./scene.js";
 
-interface Scene {
-  readonly web: FakeWeb;
-  readonly clock: HandClock;
-  readonly client: HttpClient;
-  readonly servers: readonly [FakeServer, FakeServer, FakeServer];
-}
+test("a loop gives the same records whatever size the parts of an answer have", async () => {
+  const bytes = new TextEncoder().encode(`\n${linesOf(0)}\r\n${linesOf(1, 2)} `);
+  for (const size of [1, 2, 7, 50, 100, bytes.length]) {
+    const { client, next } = openDesk();
+    const read = watch(client.stream("k").read());
+    await (await next()).answer({ messages: [], next: 0 });
+    const stream = await (await next()).stream();
+    for (let at = 0; at < bytes.length; at += size)
+      void stream.write(bytes.subarray(at, at + size));
+    await stream.end();
+    expect(read.value?.records.map(({ message }) => message)).toEqual(["é0", "é1", "é2"]);
+  }
+});
 
-function sceneOf(count = 3, options: Partial<HttpClientOptions> = {}): Scene {
-  const web = new FakeWeb(count);
+test.each([
+  ["ends in the middle of a line", linesOf(1).slice(0, 9)],
+  ["has a line without a record, although the loop has no key", '{"next":9}\n'],
+])("an answer that %s isn't the end of the log", async (_, text) => {
+  const { client, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0 }));
+  const stream = await (await next()).stream();
+  await stream.write(linesOf(0));
+  await stream.write(text);
+  await stream.end();
+  expect(await next(100)).toMatchObject({ line: "b GET /Data", query: { from: "1" } });
+  expect(loop).toMatchObject({ offsets: [0], isDone: false });
+});
+
+test("a record may take longer than the loop's time limit while parts of it arrive", async () => {
+  const { client, clock, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0, timeoutMs: 4000 }));
+  const stream = await (await next()).stream();
+  for (const part of linesOf(0).split("")) {
+    await clock.advance(500);
+    await stream.write(part);
+  }
+  await stream.end();
+  expect(loop).toEqual({ offsets: [0], isDone: true, value: undefined });
+});
+
+test("a loop without follow gives each silent server twice the time of the one before", async () => {
+  const { client, clock, next } = openDesk();
+  watchLoop(client.consume({ from: 0, timeoutMs: 60_000 }));
+  for (const [pauseMs, patienceMs] of [
+    [0, 3000],
+    [100, 6000],
+    [200, 12_000],
+  ] as const) {
+    const { init } = await next(pauseMs);
+    await clock.advance(patienceMs - 1);
+    expect(init.signal?.aborted).toBe(false);
+    await clock.advance(1);
+    expect(init.signal?.aborted).toBe(true);
+  }
+});
+
+test("a loop that follows gives each silent server twice the time of the one before", async () => {
+  const { client, clock, next, requests } = openDesk();
+  watchLoop(client.consume({ from: 0, follow: true }));
+  for (const patienceMs of [3000, 6000, 12_000]) {
+    await (await next()).stream();
+    const { length } = requests;
+    await clock.advance(patienceMs - 1);
+    expect(requests).toHaveLength(length);
+    const question = await next(1);
+    expect(question.query).toEqual({ offset: "0", consistency: "local" });
+    await question.answer(shown(0));
+  }
+});
+
+test("a loop that follows leaves a server that never starts its answer, even if no record is missing", async () => {
+  const { client, next } = openDesk({ readTimeoutMs: 1000 });
+  watchLoop(client.consume({ from: 0, follow: true }));
+  await next();
+  expect(await next(1100)).toMatchObject({
+    line: "b GET /Data",
+    query: { from: "0", follow: "true", consistency: "linearizable" },
+  });
+});
+
+test("after a reconnect, a quiet loop asks where the log ends until the leader has said it", async () => {
+  const { client, next } = openDesk({ servers: ["http://a.test"] });
+  const loop = watchLoop(client.consume({ from: 0, follow: true }));
+  const first = await (await next()).stream();
+  await first.write(linesOf(0));
+  await first.end();
+  await (await next(100)).stream();
+  const atEnd = ["offset-out-of-range", { endOffset: 1 }] as const;
+  for (const check of ["unconfirmed", "confirmed", "none", "none"]) {
+    const question = await next(3000);
+    expect(question.query).toEqual({ offset: "1", consistency: "local" });
+    await question.refuse(...atEnd);
+    if (check === "none") continue;
+    const asked = await next();
+    expect(asked.query).toEqual({ offset: "1", consistency: "linearizable" });
+    await (check === "confirmed" ? asked.refuse(...atEnd) : asked.refuse("cannot-confirm"));
+  }
+  expect(loop.isDone).toBe(false);
+});
+
+test("after a failure, a loop reads on if the leader has more records than the server gave", async () => {
+  const { client, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0 }));
+  await (await next()).breakOff();
+  const behind = await (await next(100)).stream();
+  await behind.write(linesOf(0));
+  await behind.end();
+  const question = await next();
+  expect(question.query).toEqual({ offset: "1", consistency: "linearizable" });
+  await question.answer(shown(1));
+  const rest = await (await next()).stream();
+  await rest.write(linesOf(1));
+  await rest.end();
+  expect(loop).toEqual({ offsets: [0, 1], isDone: true, value: undefined });
+});
+
+test("after a failure, a local loop ends without asking the leader", async () => {
+  const { client, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0, consistency: "local" }));
+  await (await next()).breakOff();
+  await (await (await next(100)).stream()).end();
+  expect(loop).toEqual({ offsets: [], isDone: true, value: undefined });
+});
+
+test.each([
+  ["progress after a record", `${linesOf(2)}{"next":5}\n`, [2], "5"],
+  ["a record after progress", `{"next":5}\n${linesOf(7)}`, [7], "8"],
+  ["progress around a record", `{"next":2}\n${linesOf(3)}{"next":9}\n`, [3], "9"],
+])("a loop by key that gets %s at once continues after both", async (_, text, offsets, from) => {
+  const { client, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
+  const stream = await (await next()).stream();
+  await stream.write(text);
+  const question = await next(3000);
+  expect(question.query).toEqual({ from, key: "k", limit: "1", consistency: "local" });
+  await stream.breakOff();
+  expect((await next(100)).query).toMatchObject({ from, key: "k", follow: "true" });
+  expect(loop.offsets).toEqual(offsets);
+});
+
+test.each([
+  [new Date(timestampMs), `timestamp:${timestamp}`, { messages: [shown(4)], next: 9 }, "4"],
+  [-3, "-3", { messages: [shown(4)], next: 5 }, "4"],
+  [undefined, "earliest", { messages: [], next: 6 }, "6"],
+])("a loop from %j asks a server where that is", async (from, asked, page, start) => {
+  const { client, next } = openDesk();
+  watchLoop(client.consume({ from }));
+  const question = await next();
+  expect(question.query).toMatchObject({ from: asked, limit: "1" });
+  await question.answer(page);
+  expect((await next()).query).toMatchObject({ from: start, follow: "false" });
+});
+
+test("only a value that is marked as base64 is decoded", async () => {
+  const { client, next } = openDesk();
+  for (const [encoding, message] of [
+    ["base64", new Uint8Array([0xff, 0, 0x80])],
+    [undefined, "/wCA"],
+  ] as const) {
+    const read = watch(client.read(0));
+    await (await next()).answer({ offset: 0, timestamp, message: "/wCA", encoding });
+    expect(read.value).toEqual({ offset: 0, timestampMs, message, key: undefined, headers: {} });
+  }
+});
+
+const readTimeoutMs = 10_000;
+
+test("a program may take longer for each record than the time limit for a server's answer", async () => {
+  const web = new FakeWeb(1);
   const clock = new HandClock();
+  const servers = web.servers.map(({ url }) => url);
+  const client = new HttpClient({ servers, fetch: web.fetch, clock, readTimeoutMs });
+  onTestFinished(() => client.close());
+  web.append("one", "two", "three");
+  const values: unknown[] = [];
+  for await (const { message } of client.consume()) {
+    values.push(message);
+    await clock.advance(2 * readTimeoutMs);
+  }
+  expect(values).toEqual(["one", "two", "three"]);
+});
+
+test("a loop may last for hours while records arrive", async () => {
+  const clock = new HandClock();
+  let sent = 0;
+  const pull = async (body: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+    await new Promise<void>((resolve) => clock.setTimer(readTimeoutMs / 5, resolve));
+    const record = { offset: sent, timestamp: "", message: "x" };
+    body.enqueue(new TextEncoder().encode(`${JSON.stringify(record)}\n`));
+    sent += 1;
+  };
+  const headers = { "content-type": "application/x-ndjson" };
   const client = new HttpClient({
-    servers: web.servers.map(({ url }) => url),
-    fetch: web.fetch,
+    servers: ["http://a.test"],
+    fetch: async () => Promise.resolve(new Response(new ReadableStream({ pull }), { headers })),
     clock,
-    ...options,
+    readTimeoutMs,
   });
   onTestFinished(() => client.close());
-  return { web, clock, client, servers: web.servers as unknown as Scene["servers"] };
-}
+  const reading = (async () => {
+    for await (const { offset } of client.consume({ from: 0 })) if (offset === 99) return offset;
+    return undefined;
+  })();
+  await clock.advance(25 * readTimeoutMs);
+  expect(await reading).toBe(99);
+});
 
-/** The answer of a node that knows no leader. */
-function refusal(): Response {
-  const problem = { code: "no-leader", detail: "", outcome: "not_applied", retryable: true };
-  return Response.json(problem, { status: 503 });
-}
-
-/** A loop over the log, with what it has read so far. */
-class Reading {
-  readonly values: string[] = [];
-  readonly ended: Promise<unknown>;
-
-  constructor(client: HttpClient, options: HttpConsumeOptions) {
-    this.ended = this.#run(client, options).catch((error: unknown) => error);
+test("a loop recovers from the last of many breaks as quickly as from the first", async () => {
+  const web = new FakeWeb(2);
+  const clock = new HandClock();
+  const servers = web.servers.map(({ url }) => url);
+  const client = new HttpClient({ servers, fetch: web.fetch, clock });
+  const records = client.consume({ from: 0, follow: true });
+  onTestFinished(() => client.close());
+  /** Appends a record, and expects the loop to have it in time. */
+  const expectSoon = async (withinMs: number): Promise<void> => {
+    const next = records.next();
+    await clock.advance(0);
+    web.append(String(web.log.length));
+    let offset: number | undefined;
+    void next.then(({ value }) => (offset = value?.offset));
+    await clock.advance(withinMs);
+    expect(offset).toBe(web.log.length - 1);
+  };
+  await expectSoon(0);
+  for (let time = 0; time < 15; time += 1) {
+    const reading = web.servers.find(({ openStreams }) => openStreams > 0);
+    if (reading === undefined) throw new Error("the loop reads from a server");
+    // If a server breaks its stream, the loop leaves it after a moment. If a server hangs, the loop
+    // leaves it after some seconds.
+    if (time % 2 === 0) reading.write("broken\n");
+    else reading.life = "hung";
+    await expectSoon(time % 2 === 0 ? 200 : 3500);
+    reading.life = "well";
   }
+});
 
-  async #run(client: HttpClient, options: HttpConsumeOptions): Promise<void> {
-    for await (const { offset, message } of client.consume(options)) {
-      this.values.push(`${String(offset)} ${String(message)}`);
-    }
-  }
+async function start(): Promise<{ node: MemoryNode; client: HttpClient; urls: string[] }> {
+  const node = new MemoryNode();
+  const gateways = [await startGateway({}, node), await startGateway({}, node)];
+  const urls = gateways.map(({ url }) => url);
+  const client = new HttpClient({ servers: urls });
+  onTestFinished(() => client.close());
+  return { node, client, urls };
 }
 
-/** An append, and how it ended. */
-class Writing {
-  receipt: unknown;
-  error: ProglogError | undefined;
-
-  constructor(client: HttpClient, value: string, options?: HttpProduceOptions) {
-    client.produce(value, options).then(
-      (receipt) => {
-        this.receipt = receipt;
-      },
-      (error: unknown) => {
-        this.error = error as ProglogError;
-      },
-    );
-  }
+async function offsets(loop: AsyncIterable<{ readonly offset: number }>): Promise<number[]> {
+  const found: number[] = [];
+  for await (const { offset } of loop) found.push(offset);
+  return found;
 }
+
+test("a loop yields only the records with a key or a prefix", async () => {
+  const { node, client } = await start();
+  const keys = ["order-7", "a&b=ä", "order-8", "order-7"];
+  node.add(...keys.map((key) => ({ value: Buffer.from("x"), key })));
+  expect(await offsets(client.consume({ key: "order-7" }))).toEqual([0, 3]);
+  expect(await offsets(client.consume({ key: "a&b=ä" }))).toEqual([1]);
+  expect(await offsets(client.consume({ keyPrefix: "order-", from: 1 }))).toEqual([2, 3]);
+  expect(await offsets(client.consume({ key: "none" }))).toEqual([]);
+  node.keepsKeys = false;
+  expect(await failureOf(client.consume({ key: "a" }).next())).toMatchObject({
+    code: "keys-not-kept",
+  });
+});
+
+test("a loop that follows a key continues after the last progress", async () => {
+  const { node, client } = await start();
+  let nowMs = 0;
+  node.progressClock = { now: () => (nowMs += 1000) };
+  const add = (key: string): void => node.add({ value: Buffer.from("x"), key });
+  add("b");
+  const next = client.consume({ key: "a", follow: true }).next();
+  await until("the stream waits for more", () => node.waiting === 1);
+  add("b");
+  await until("the stream waits for more", () => node.waiting === 1);
+  // If the loop began again at its start, it would fail, because the records there are trimmed.
+  node.failStreamsAt = 2;
+  add("b");
+  await until("the stream has failed", () => node.openStreams === 0);
+  node.trim(2);
+  node.failStreamsAt = Infinity;
+  add("a");
+  expect((await next).value).toMatchObject({ offset: 3 });
+});
+
+test("a loop leaves a quiet stream by key only if another server has a record with the key", async () => {
+  const web = new FakeWeb(2);
+  const clock = new HandClock();
+  const pages: string[] = [];
+  let found: readonly object[] = [];
+  const client = new HttpClient({
+    servers: web.servers.map(({ url }) => url),
+    clock,
+    fetch: async (input, init) => {
+      const { searchParams, origin } = new URL(input instanceof Request ? input.url : input);
+      if (!searchParams.has("limit") || !searchParams.has("key")) return web.fetch(input, init);
+      pages.push(`${origin} ${searchParams.get("key") ?? ""}`);
+      return Response.json({ messages: found, next: 5 });
+    },
+  });
+  onTestFinished(() => client.close());
+  const next = client.consume({ key: "a", follow: true }).next();
+  const [first, second] = web.servers;
+  await until("the stream is open", () => first?.openStreams === 1);
+  await clock.advance(3500);
+  await until("the other server was asked", () => pages.length === 1);
+  expect(pages).toEqual([`${second?.url ?? ""} a`]);
+  expect(first?.openStreams).toBe(1);
+  found = [{ offset: 0 }];
+  await clock.advance(3500);
+  await until("the loop has gone to the other server", () => second?.openStreams === 1);
+  web.append("found");
+  expect((await next).value).toMatchObject({ message: "found" });
+});
+
+test("a stream reads its records, and refuses an append if lastOffset is out of date", async () => {
+  const { node, client } = await start();
+  const order = client.stream("__proto__");
+  expect(await order.read()).toEqual({ records: [], lastOffset: null });
+  const created = await order.append([json({ event: "placed" }), "paid"], {
+    lastOffset: null,
+    headers: { by: "me" },
+  });
+  expect(created).toMatchObject({ offset: 0, lastOffset: 1 });
+  const { records } = await order.read();
+  expect(records).toMatchObject([
+    { message: { event: "placed" }, key: "__proto__", headers: { by: "me" } },
+    { message: "paid", key: "__proto__" },
+  ]);
+  expect(await failureOf(order.append("late", { lastOffset: 0 }))).toMatchObject({
+    code: "key-changed",
+    outcome: "not_applied",
+    fields: { key: "__proto__", lastOffset: 1 },
+  });
+  const bytes = new Uint8Array([0xff]);
+  expect(await order.append(bytes, { lastOffset: 1 })).toMatchObject({ lastOffset: 2 });
+  expect(node.records[2]).toMatchObject({ key: "__proto__", value: Buffer.from(bytes) });
+  for (const wrong of [["text", 7 as never], []]) {
+    expect(await failureOf(order.append(wrong))).toMatchObject({ code: "invalid-request" });
+  }
+});
+
+test("if many programs update a stream at once, each update sees all earlier records", async () => {
+  const { node, client, urls } = await start();
+  const other = new HttpClient({ servers: urls.toReversed() });
+  onTestFinished(() => other.close());
+  const add = async (one: HttpClient): Promise<unknown> =>
+    one.stream("count").update(({ records }) => String(records.length));
+  await Promise.all(
+    Array.from({ length: 20 }, async (_, at) => add(at % 2 === 0 ? client : other)),
+  );
+  expect(node.records.map(({ value }) => value.toString())).toEqual(
+    Array.from({ length: 20 }, (_, at) => String(at)),
+  );
+});
 
 describe("a loop that follows", () => {
   test("moves from a server that hangs to one that has the next record, and misses none", async () => {
@@ -525,344 +821,5 @@ describe("the current server, which all calls share,", () => {
     expect(reading.values).toEqual(["0 one", "1 two"]);
     expect(after.map((count, nth) => count - (before[nth] ?? 0)).filter(Boolean)).toEqual([1]);
     expect(after[0]).toBe(1);
-  });
-});
-
-describe("an append that waits for copies", () => {
-  test("doesn't delay others, and fails before its deadline if there are too few copies", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      deliveryTimeoutMs: 3000,
-      fetch: async (input, init) => {
-        const answer = await web.fetch(input, init);
-        const { w, timeoutMs } = JSON.parse(init?.body as string) as Record<string, unknown>;
-        if (w === undefined) return answer;
-        await new Promise<void>((resolve) => clock.setTimer(Number(timeoutMs), resolve));
-        init?.signal?.throwIfAborted();
-        const problem = { code: "write-concern-timeout", outcome: "applied", offset: 0 };
-        return Response.json(problem, { status: 504 });
-      },
-    });
-    onTestFinished(() => client.close());
-    const copied = [new Writing(client, "a", { w: "all" }), new Writing(client, "b", { w: 3 })];
-    await turns();
-    const plain = new Writing(client, "plain");
-    await turns();
-    expect(plain.receipt).toMatchObject({ offset: 2 });
-    expect(copied.map(({ error }) => error)).toEqual([undefined, undefined]);
-    await clock.advance(2900);
-    const late = { code: "write-concern-timeout", outcome: "applied" };
-    expect(copied.map(({ error }) => error)).toMatchObject([late, late]);
-  });
-});
-
-describe("an append", () => {
-  test("ends at its own deadline, even if later ones share its request", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
-    servers[0].life = "hung";
-    const first = new Writing(client, "first");
-    await clock.advance(1000);
-    const early = new Writing(client, "early");
-    await clock.advance(28_000);
-    const late = new Writing(client, "late");
-    await clock.advance(2500);
-    expect([first.error?.code, early.error?.code]).toEqual(["outcome-unknown", "outcome-unknown"]);
-    expect(late.error).toBeUndefined();
-    servers[0].life = "well";
-    await clock.advance(13_000);
-    expect(late.receipt).toMatchObject({ offset: 1 });
-    expect([web.log, clock.timerCount]).toEqual([["early", "late"], 0]);
-  });
-
-  test("is sent again after an answer without an offset, which can't be from a node", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    let calls = 0;
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      fetch: async (input, init) => {
-        calls += 1;
-        return calls === 1 ? Response.json({ status: "ok" }) : web.fetch(input, init);
-      },
-    });
-    onTestFinished(() => client.close());
-    const writing = new Writing(client, "x");
-    await clock.advance(2000);
-    expect(writing.receipt).toMatchObject({ offset: 0 });
-    expect(web.log).toEqual(["x"]);
-  });
-
-  test.each([
-    ["the connection broke", () => Promise.reject(new TypeError("terminated"))],
-    ["a proxy failed", async () => Promise.resolve(new Response("<html>", { status: 502 }))],
-  ])(
-    "ends with an unknown outcome if %s in one try, whatever later tries return",
-    async (_what, answer) => {
-      const web = new FakeWeb(1);
-      const clock = new HandClock();
-      const bodies: string[] = [];
-      const client = new HttpClient({
-        servers: web.servers.map(({ url }) => url),
-        clock,
-        deliveryTimeoutMs: 5000,
-        fetch: async (input, init) => {
-          bodies.push(init?.body as string);
-          if (bodies.length > 1) return refusal();
-          await web.fetch(input, init);
-          return answer();
-        },
-      });
-      onTestFinished(() => client.close());
-      const stop = new AbortController();
-      const given = new Writing(client, "given up", { signal: stop.signal });
-      const late = new Writing(client, "late");
-      await clock.advance(1000);
-      expect(bodies.length).toBeGreaterThan(1);
-      stop.abort();
-      await clock.advance(5000);
-      expect([given.error?.outcome, late.error?.outcome]).toEqual(["unknown", "unknown"]);
-      expect(new Set(bodies).size).toBe(1);
-      expect(web.log).toEqual(["given up", "late"]);
-    },
-  );
-
-  test("keeps its place in the order if another append in its request is refused", async () => {
-    const web = new FakeWeb(1);
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      fetch: async (input, init) => {
-        await turns();
-        if (!(init?.body as string).includes("large")) return web.fetch(input, init);
-        const problem = { code: "record-too-large", outcome: "not_applied", retryable: false };
-        return Response.json(problem, { status: 413 });
-      },
-    });
-    onTestFinished(() => client.close());
-    const early = ["a", "large", "b"].map((value) => new Writing(client, value));
-    await turns();
-    await client.produce("c");
-    expect(web.log).toEqual(["a", "b", "c"]);
-    expect(early.map(({ error }) => error?.code)).toEqual([
-      undefined,
-      "record-too-large",
-      undefined,
-    ]);
-  });
-
-  test("ends with an unknown outcome if the client is closed before its answer", async () => {
-    const { client, servers } = sceneOf(1);
-    servers[0].life = "hung";
-    const sent = new Writing(client, "sent");
-    await turns();
-    const waiting = new Writing(client, "waiting");
-    client.close();
-    await turns();
-    expect([sent.error?.outcome, waiting.error?.outcome]).toEqual(["unknown", "not_applied"]);
-  });
-
-  test("is refused if too many others wait", async () => {
-    const { web, clock, client, servers } = sceneOf(1, { appendsWaitingMax: 2 });
-    servers[0].life = "hung";
-    const all = [new Writing(client, "under way")];
-    await turns();
-    for (const value of ["a", "b", "c"]) all.push(new Writing(client, value));
-    await turns();
-    expect(all.map(({ error }) => error?.code)).toEqual([
-      ...[undefined, undefined, undefined],
-      "overloaded",
-    ]);
-    servers[0].life = "well";
-    await clock.advance(15_000);
-    expect(web.log).toEqual(["under way", "a", "b"]);
-  });
-
-  test("is sent again if a node answers that it doesn't know the outcome", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    let tries = 0;
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      fetch: async (input, init) => {
-        const answer = await web.fetch(input, init);
-        tries += 1;
-        if (tries > 1) return answer;
-        const problem = { code: "outcome-unknown", outcome: "unknown", retryable: false };
-        return Response.json(problem, { status: 504 });
-      },
-    });
-    onTestFinished(() => client.close());
-    const writing = new Writing(client, "x");
-    await clock.advance(2000);
-    expect(writing.receipt).toMatchObject({ offset: 0 });
-    expect([web.log, tries]).toEqual([["x"], 2]);
-  });
-
-  test("keeps its headers if the caller changes their object later", async () => {
-    const web = new FakeWeb(1);
-    const bodies: string[] = [];
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      fetch: async (input, init) => {
-        bodies.push(init?.body as string);
-        return web.fetch(input, init);
-      },
-    });
-    onTestFinished(() => client.close());
-    const headers = { nth: "1" };
-    const first = client.produce("a", { headers });
-    headers.nth = "2";
-    await Promise.all([first, client.produce("b", { headers })]);
-    const sent = bodies.map((body) => (JSON.parse(body) as { headers: unknown }).headers);
-    expect(sent).toEqual([{ nth: "1" }, { nth: "2" }]);
-  });
-
-  test("shares a request with others if `w` is majority, the default", async () => {
-    const { web, client, servers } = sceneOf(1);
-    const all = ["a", "b", "c"].map((value) => new Writing(client, value, { w: "majority" }));
-    await turns();
-    const receipts = all.map(({ receipt }) => receipt);
-    expect(receipts).toMatchObject([{ offset: 0 }, { offset: 1 }, { offset: 2 }]);
-    expect([web.log, servers[0].requests.length]).toEqual([["a", "b", "c"], 1]);
-  });
-});
-
-describe("an append that its caller gives up", () => {
-  test("before it is sent ends with not_applied, and is never sent", async () => {
-    const { web, client, servers } = sceneOf();
-    const aborted = AbortSignal.abort(new Error("too late"));
-    await expect(client.produce("x", { signal: aborted })).rejects.toMatchObject({
-      code: "unavailable",
-      outcome: "not_applied",
-      cause: new Error("too late"),
-    });
-    servers[0].life = "hung";
-    const first = new Writing(client, "first");
-    await turns();
-    const stop = new AbortController();
-    const waiting = new Writing(client, "waiting", { signal: stop.signal });
-    const next = new Writing(client, "next");
-    stop.abort();
-    await turns();
-    expect(waiting.error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
-    expect(first.error).toBeUndefined();
-    client.close();
-    await turns();
-    expect(next.error).toMatchObject({ outcome: "not_applied" });
-    expect(web.log).toEqual([]);
-  });
-
-  test("while it is under way ends with an unknown outcome, and its request is aborted", async () => {
-    const { web, clock, client, servers } = sceneOf(1);
-    servers[0].life = "hung";
-    const stop = new AbortController();
-    const writing = new Writing(client, "x", { signal: stop.signal });
-    await turns();
-    expect(web.pending).toBe(1);
-    const next = new Writing(client, "next");
-    servers[0].life = "well";
-    stop.abort(new Error("enough"));
-    await turns();
-    const { error } = writing;
-    expect(error).toMatchObject({ code: "outcome-unknown", outcome: "unknown", retryable: false });
-    expect(error?.cause).toEqual(new Error("enough"));
-    expect(web.pending).toBe(0);
-    expect(next.receipt).toMatchObject({ offset: 0 });
-    expect([web.log, clock.timerCount]).toEqual([["next"], 0]);
-  });
-
-  test("doesn't abort a request that others share", async () => {
-    const { web, clock, client, servers } = sceneOf();
-    servers[0].life = "hung";
-    const stops = [new AbortController(), new AbortController()];
-    const given = stops.map(({ signal }, nth) => new Writing(client, `given ${nth}`, { signal }));
-    const kept = new Writing(client, "kept");
-    await turns();
-    for (const stop of stops) stop.abort();
-    await turns();
-    expect(given.map(({ error }) => error?.code)).toEqual(["outcome-unknown", "outcome-unknown"]);
-    expect(web.pending).toBe(1);
-    await clock.advance(13_000);
-    expect(kept.receipt).toMatchObject({ offset: 2 });
-    expect(web.log).toEqual(["given 0", "given 1", "kept"]);
-  });
-
-  test("between refused tries ends with not_applied, and is left out of the next try", async () => {
-    const { web, clock, client: _, servers } = sceneOf();
-    let refusals = 0;
-    const client = new HttpClient({
-      servers: [servers[0].url],
-      clock,
-      fetch: async (input, init) => {
-        if (refusals > 0) return web.fetch(input, init);
-        refusals += 1;
-        const problem = { code: "no-leader", detail: "", outcome: "not_applied", retryable: true };
-        return Response.json(problem, { status: 503 });
-      },
-    });
-    onTestFinished(() => client.close());
-    const stop = new AbortController();
-    const given = new Writing(client, "given", { signal: stop.signal });
-    const kept = new Writing(client, "kept");
-    await turns();
-    stop.abort();
-    await turns();
-    expect([refusals, given.error?.outcome]).toEqual([1, "not_applied"]);
-    await clock.advance(2000);
-    expect(kept.receipt).toMatchObject({ offset: 0 });
-    expect(web.log).toEqual(["kept"]);
-  });
-
-  test("is never appended after it ended with not_applied, even if others of its request are retried", async () => {
-    const web = new FakeWeb(1);
-    const clock = new HandClock();
-    const bodies: string[] = [];
-    const client = new HttpClient({
-      servers: web.servers.map(({ url }) => url),
-      clock,
-      fetch: async (input, init) => {
-        bodies.push(init?.body as string);
-        if (bodies.length === 1) return refusal();
-        const answer = await web.fetch(input, init);
-        // The client doesn't know whether the second try was applied.
-        if (bodies.length === 2) throw new TypeError("the connection broke");
-        return answer;
-      },
-    });
-    onTestFinished(() => client.close());
-    const stop = new AbortController();
-    const before = new Writing(client, "before");
-    const given = new Writing(client, "given up", { signal: stop.signal });
-    const after = new Writing(client, "after");
-    await turns();
-    stop.abort();
-    await clock.advance(10_000);
-    expect(given.error).toMatchObject({ outcome: "not_applied" });
-    expect(web.log).toEqual(["before", "after"]);
-    expect(bodies[2]).toBe(bodies[1]);
-    expect([before.receipt, after.receipt]).toMatchObject([{ offset: 0 }, { offset: 1 }]);
-  });
-
-  test("leaves no listener on its signal", async () => {
-    const { client, servers } = sceneOf();
-    const { signal } = new AbortController();
-    let listeners = 0;
-    const { addEventListener, removeEventListener } = signal;
-    signal.addEventListener = (...given: Parameters<typeof addEventListener>) => {
-      listeners += 1;
-      addEventListener.apply(signal, given);
-    };
-    signal.removeEventListener = (...given: Parameters<typeof removeEventListener>) => {
-      listeners -= 1;
-      removeEventListener.apply(signal, given);
-    };
-    await Promise.all([client.produce("a", { signal }), client.produce("b", { signal })]);
-    for await (const _ of client.consume({ signal })) expect(listeners).toBeGreaterThan(0);
-    await client.read(0, { signal });
-    expect([listeners, servers[0].openStreams]).toEqual([0, 0]);
   });
 });

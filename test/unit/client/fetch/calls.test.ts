@@ -1,6 +1,7 @@
-/** How long the tries of a call over HTTP take, and what the call reports. */
-import { expect, test } from "vitest";
+/** What all calls over HTTP share: tries, deadlines, options and the platform. */
+import { expect, onTestFinished, test, vi } from "vitest";
 
+import { webClock, webRandom } from "../../../../src/client/core/web-system.js";
 import type { HttpCallOptions, HttpClient } from "../../../../src/client/http.js";
 import { turns } from "../hand-clock.js";
 import { linesOf, openDesk, shown, timestampMs, watch } from "./http-desk.js";
@@ -182,4 +183,84 @@ test.each(["deliveryTimeoutMs", "readTimeoutMs", "appendsWaitingMax"])(
 
 test("one wrong server among right ones is refused", () => {
   expect(() => openDesk({ servers: ["http://a.test", "b.test"] })).toThrow("Option servers");
+});
+
+const timeoutMs = 1000;
+type Steps = (client: HttpClient) => Promise<unknown>;
+
+const calls: readonly (readonly [string, Steps])[] = [
+  ["produce", async (client) => client.log("orders").produce("x", { timeoutMs })],
+  ["read", async (client) => client.log("orders").read(0, { timeoutMs })],
+  ["deleteLog", async (client) => client.deleteLog("orders", { timeoutMs })],
+  ["setCursor", async (client) => client.log("orders").setCursor("mails", 1, { timeoutMs })],
+  ["deleteCursor", async (client) => client.log("orders").deleteCursor("mails", { timeoutMs })],
+];
+
+test.each(calls)("the time for a slow lookup counts towards the timeout of %s", async (_, call) => {
+  const { client, clock, next } = openDesk();
+  const watched = watch(call(client));
+  const lookup = await next();
+  await clock.advance(900);
+  await lookup.findLog(1);
+  await next(99);
+  expect(watched.isDone).toBe(false);
+  await clock.advance(1);
+  expect(watched.error).toBeInstanceOf(Error);
+});
+
+test.each(calls)("a pause between tries of %s ends at the deadline", async (_, call) => {
+  const { client, clock, next, requests } = openDesk();
+  const watched = watch(call(client));
+  await (await next()).findLog(1);
+  await (await next(990)).refuse("no-quorum");
+  await clock.advance(10);
+  expect(watched.error).toMatchObject({ code: "no-quorum" });
+  await clock.advance(10_000);
+  expect(requests).toHaveLength(2);
+});
+
+test("a pause after a try with an unknown outcome ends at the deadline", async () => {
+  const { client, clock, next } = openDesk();
+  const watched = watch(client.produce("x", { timeoutMs }));
+  const asked = await next();
+  await clock.advance(990);
+  await asked.breakOff();
+  await clock.advance(10);
+  expect(watched.error).toMatchObject({ outcome: "unknown" });
+});
+
+test("an append that waits for a commit of its cursor is never sent after its deadline", async () => {
+  const { client, clock, next, requests } = openDesk();
+  const loop = client.consume({ cursor: "till" });
+  const taken = Promise.all([loop.next(), loop.next()]);
+  await (await next()).answer({ id: 3, offset: 0, epoch: 0, holder: null });
+  await (await (await next()).stream()).write(linesOf(0, 1));
+  const [first, second] = (await taken).map(({ value }) => value ?? undefined);
+  watch(Promise.resolve(first?.commit()));
+  const append = watch(client.produce("late", { after: second, timeoutMs }));
+  await clock.advance(timeoutMs);
+  expect(append.error).toMatchObject({ outcome: "not_applied" });
+  await clock.advance(20_000);
+  expect(requests.filter(({ body }) => "message" in body)).toEqual([]);
+});
+
+test("a timer fires after its delay unless it is cancelled, and time ignores the date", () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const startMs = webClock.now();
+  const fired: number[] = [];
+  const fire = (): void => void fired.push(webClock.now() - startMs);
+  webClock.setTimer(100, fire);
+  webClock.setTimer(50, fire).cancel();
+  vi.setSystemTime(0);
+  vi.advanceTimersByTime(200);
+  expect([fired, webClock.wallNow()]).toEqual([[100], 200]);
+});
+
+test("ids are UUIDs of version 4, and differ", () => {
+  const ids = new Set(Array.from({ length: 200 }, () => webRandom.uuid()));
+  expect(ids.size).toBe(200);
+  for (const id of ids) {
+    expect(id).toMatch(/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+  }
 });
