@@ -18,6 +18,7 @@ plugins:
       - importSuffix=.js
       - env=node
       - forceLong=bigint
+      - useJsTypeOverride=true
       - oneof=unions-value
       - useExactTypes=false
       - outputJsonMethods=false

@@ -5,7 +5,7 @@
 import type { Call } from "../common/api/operations.js";
 import { operations } from "../common/api/operations.js";
 import type { Context, Handlers, SharedServices } from "../service/handlers.js";
-import { checkScope, sharedHandlers } from "../service/handlers.js";
+import { checkScope, passedOn, sharedHandlers } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { GatewayLogs } from "./logs.js";
 import type { GatewayMembers } from "./members.js";
@@ -26,9 +26,10 @@ export function gatewayCall(parts: GatewayCallParts): Call<Context> {
     checkScope(request, scope);
     const own = ownHandlers[name];
     if (own !== undefined) return own(parts, request, context);
-    if (operations[name].at === "any") return logs.ask(name, request, signal);
+    const passed = passedOn(name, request, scope);
+    if (operations[name].at === "any") return logs.ask(name, passed, signal);
     return members.onLeader(async ({ rpcAddr }) => {
-      const answer = await peers.call(rpcAddr, name, request, { signal, isForwarded: true });
+      const answer = await peers.call(rpcAddr, name, passed, { signal, isForwarded: true });
       // The next caller must find the new leader.
       if (name === "transferLeader") await members.refresh(rpcAddr);
       return answer;

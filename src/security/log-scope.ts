@@ -28,6 +28,11 @@ export class LogScope {
     this.isWhole = users.some(({ logs }) => logs === undefined);
   }
 
+  /** The names and prefixes of the caller's logs; undefined for all logs. */
+  get patterns(): readonly string[] | undefined {
+    return this.isWhole ? undefined : this.#users.flatMap(({ logs = [] }) => logs);
+  }
+
   has(log: string): boolean {
     return this.isWhole || this.#users.some(({ logs = [] }) => logs.some((one) => fits(log, one)));
   }
@@ -56,6 +61,7 @@ export class LogScope {
 /** The scope of callers without limits. */
 export const everyLog = new LogScope([{ shown: "The caller" }]);
 
-function fits(log: string, pattern: string): boolean {
+/** True if the log has this name, or if it starts with this prefix followed by `*`. */
+export function fits(log: string, pattern: string): boolean {
   return pattern.endsWith("*") ? log.startsWith(pattern.slice(0, -1)) : log === pattern;
 }

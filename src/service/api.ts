@@ -17,6 +17,7 @@ import type {
   LogsRequest,
   PutLog,
 } from "../common/api/log-description.js";
+import type { CursorsPage, Listing } from "../common/api/operations.js";
 import type { JobFinish } from "../common/api/queues.js";
 import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
@@ -257,6 +258,8 @@ export interface LogChanges {
 export interface CursorsService {
   /** @param logId If given, a log with this name and another id counts as unknown. */
   list(log: string, logId?: number): Promise<readonly CursorDescription[]>;
+  /** Lists the cursors of all logs that the caller may see. */
+  listAll(request: Listing, isVisible: (log: string) => boolean): Promise<CursorsPage>;
   /** @throws ProglogError unknown-log, unknown-cursor, cannot-confirm. */
   find(log: string, name: string, logId?: number): Promise<CursorDescription>;
   /**

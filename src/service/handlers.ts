@@ -6,10 +6,11 @@
  * pass it around, and it could be applied long after its caller gave up.
  */
 import { requireAdded } from "../common/api/cluster-change.js";
-import type { Call, In, Name, Out } from "../common/api/operations.js";
+import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { operations } from "../common/api/operations.js";
 import type { LeaderHint } from "../common/errors.js";
 import type { LogScope } from "../security/log-scope.js";
+import { fits } from "../security/log-scope.js";
 import type {
   ClusterChanges,
   ClusterService,
@@ -22,6 +23,7 @@ import type { LogSources } from "./log-sources.js";
 import { recordsOf } from "./log-sources.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
+import type { Queues } from "./queues/queues.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
 
 /** What a server knows about a call besides its request. The caller has the necessary right. */
@@ -44,6 +46,7 @@ export interface SharedServices {
 export interface NodeServices extends LogSources {
   readonly logs: LogsService & LogChanges;
   readonly cursors: CursorsService;
+  readonly queues: Queues;
   readonly cluster: ClusterService & ClusterChanges;
 }
 
@@ -82,6 +85,17 @@ const handlers: Handlers<NodeServices> = {
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
   listCursors: async ({ cursors }, { log, logId }) => cursors.list(log, logId),
   changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),
+  listAllCursors: async ({ cursors }, request, { scope }) =>
+    cursors.listAll(request, visibleTo(request, scope)),
+  putQueue: async ({ queues }, request) => queues.put(request),
+  findQueue: async ({ queues }, request) => queues.status(request),
+  listQueues: async ({ queues }, request, { scope }) =>
+    queues.list(request, visibleTo(request, scope)),
+  deleteQueue: async ({ queues }, request) => queues.delete(request),
+  takeJobs: async ({ queues }, request, { signal }) => queues.take(request, signal),
+  settleJobs: async ({ queues }, request) => queues.settle(request),
+  listJobs: async ({ queues }, request) => queues.listJobs(request),
+  changeJobs: async ({ queues }, request) => queues.changeJobs(request),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;
@@ -107,6 +121,16 @@ export function checkScope(request: In<Name>, scope: LogScope): void {
   if ("log" in request && typeof request.log === "string") scope.check(request.log);
 }
 
+function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boolean {
+  return (log) => scope.has(log) && within?.some((pattern) => fits(log, pattern)) !== false;
+}
+
+/** The request as it is passed on. The next server doesn't know the original caller's logs. */
+export function passedOn<N extends Name>(name: N, request: In<N>, scope: LogScope): In<N> {
+  const isListing = name === "listQueues" || name === "listAllCursors";
+  return isListing && !scope.isWhole ? { ...request, within: scope.patterns } : request;
+}
+
 /** How a node reaches the leader. */
 export interface Relay {
   /** The leader, if it is known and isn't this node. */
@@ -125,6 +149,7 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
     const leader = operations[name].at === "leader" ? otherLeader() : undefined;
     if (leader === undefined) return handlers[name](services, request, context);
     if (isForwarded === true) throw notLeaderError(leader);
-    return peers.call(leader.rpcAddr, name, request, { signal, isForwarded: true });
+    const passed = passedOn(name, request, scope);
+    return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });
   };
 }

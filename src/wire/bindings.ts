@@ -26,6 +26,7 @@ import {
   settingsFromWire,
   settingsToWire,
 } from "./logs.js";
+import * as queues from "./queues.js";
 import { offsetFrom } from "./records.js";
 
 /**
@@ -124,6 +125,84 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     log.changeCursor,
     [cursorChangeToWire, cursorChangeFromWire],
     [(found) => ({ cursor: cursorToWire(found) }), (wire) => cursorFromWire(wire.cursor)],
+  ),
+  listAllCursors: bind(log.listAllCursors, queues.listing, [
+    ({ cursors, next }) => ({ cursors: cursors.map(cursorToWire), next: next ?? undefined }),
+    ({ cursors, next = null }) => ({ cursors: cursors.map(cursorFromWire), next }),
+  ]),
+  putQueue: bind(
+    log.putQueue,
+    [queues.putToWire, queues.putFromWire],
+    [
+      ({ queue, isNew }) => ({ queue: queues.queueToWire(queue), created: isNew }),
+      ({ queue, created }) => ({ queue: queues.queueFromWire(queue), isNew: created }),
+    ],
+  ),
+  findQueue: bind(
+    log.getQueue,
+    [queues.named, queues.unnamed],
+    [(found) => ({ queue: queues.queueToWire(found) }), ({ queue }) => queues.queueFromWire(queue)],
+  ),
+  listQueues: bind(log.listQueues, queues.listing, [
+    (page) => ({ queues: page.queues.map(queues.queueToWire), next: page.next ?? undefined }),
+    (page) => ({ queues: page.queues.map(queues.queueFromWire), next: page.next ?? null }),
+  ]),
+  deleteQueue: bind(log.deleteQueue, [queues.named, queues.unnamed], nothing),
+  takeJobs: bind(
+    log.takeJobs,
+    [
+      (asked) => ({ ...queues.named(asked), holding: queues.listToWire(asked.holding) }),
+      (wire) => ({ ...queues.unnamed(wire), holding: wire.holding?.items }),
+    ],
+    [
+      ({ jobs, waitedMs, ...rest }) => ({
+        ...rest,
+        jobs: jobs.map(queues.jobToWire),
+        waitedMs: Math.floor(waitedMs),
+      }),
+      (wire) => ({ ...wire, jobs: wire.jobs.map(queues.jobFromWire) }),
+    ],
+  ),
+  settleJobs: bind(
+    log.settleJobs,
+    [queues.settleToWire, queues.settleFromWire],
+    [({ lost, leaseMs }) => ({ lost: [...lost], leaseMs }), same],
+  ),
+  listJobs: bind(
+    log.listJobs,
+    [
+      (asked) => ({ ...queues.selectionToWire(asked), from: queues.longToWire(asked.from) }),
+      (wire) => ({
+        ...queues.selectionFromWire(wire),
+        from: queues.longFromWire(wire.from, "from"),
+        limit: wire.limit,
+      }),
+    ],
+    [
+      ({ jobs, next }) => ({
+        jobs: jobs.map((job) => ({
+          ...queues.jobToWire(job),
+          atMs: Math.ceil(job.atMs),
+          error: job.error ?? undefined,
+        })),
+        next: queues.longToWire(next),
+      }),
+      ({ jobs, next }) => ({
+        jobs: jobs.map((job) => ({ ...queues.jobFromWire(job), error: job.error ?? null })),
+        next: queues.longFromWire(next, "next") ?? null,
+      }),
+    ],
+  ),
+  changeJobs: bind(
+    log.changeJobs,
+    [
+      queues.selectionToWire,
+      (wire) => ({
+        ...queues.selectionFromWire(wire),
+        action: queues.oneOf(wire.action, "action", "run", "drop"),
+      }),
+    ],
+    [same, same],
   ),
   outcome: bind(
     log.getOutcome,

@@ -16,9 +16,10 @@ import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import type { KeyCondition } from "../common/api/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
+import type { JobFinish } from "../common/api/queues.js";
 import type { RecordBatch } from "../common/record.js";
 import { tracesMax } from "../common/traceparent.js";
-import { LogService, ProduceError } from "../gen/log/v1/log.js";
+import { JobFinish as WireJob, LogService, ProduceError } from "../gen/log/v1/log.js";
 import type { SplitRequest } from "./many-headers.js";
 import { decodeSplitRequest } from "./many-headers.js";
 import type { Uint64 } from "./protobuf.js";
@@ -63,6 +64,7 @@ export interface BatchRequest {
   readonly logName?: string | undefined;
   /** A cursor to move together with the append. */
   readonly cursor?: CursorMove | undefined;
+  readonly job?: JobFinish | undefined;
   readonly ifUnchanged?: readonly KeyCondition[] | undefined;
   /** The traces that the batch belongs to; undefined if there are none. */
   readonly traceparents?: readonly string[] | undefined;
@@ -147,6 +149,7 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     count: 0,
     timeoutMs: 0,
   };
+  let finish: ReturnType<typeof decodeJob> | undefined;
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
     if (field === 1) request.id = reader.uint64();
     else if (field === 2) request.records = reader.bytes();
@@ -165,9 +168,10 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     else if (field === 16) request.logName = reader.text("log_name");
     else if (field === 17) request.since = reader.safeInteger("since");
     else if (field === 30) request.idempotencyKey = reader.text("idempotency_key");
+    else if (field === 18) finish = decodeJob(reader.message());
     else reader.skip();
   }
-  return request;
+  return finish === undefined ? request : { ...request, ...finish };
 }
 
 /**
@@ -203,6 +207,19 @@ function decodeMove(reader: FieldReader): CursorMove {
   }
   const { id, ...rest } = move;
   return id === 0 ? rest : move;
+}
+
+function decodeJob(reader: FieldReader): { readonly job: JobFinish; readonly count: number } {
+  const job = { log: "", queue: "", lease: "" };
+  let count = 0;
+  for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
+    if (field === 1) job.log = reader.text("job.log");
+    else if (field === 2) job.queue = reader.text("job.queue");
+    else if (field === 3) job.lease = reader.text("job.lease");
+    else if (field === 4) count = reader.uint32("job.count");
+    else reader.skip();
+  }
+  return { job, count };
 }
 
 function decodeConditions(reader: FieldReader): KeyCondition[] {
@@ -257,7 +274,10 @@ function encodeMove({ log, name, id = 0, from, to, epoch = 0 }: CursorMove): Buf
 
 export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest>): Buffer {
   if ("together" in request) return joined(batchesField, request.together.map(encodeBatchRequest));
-  const { id, records, count, expectedOffset, timeoutMs, producerId, sequence } = request;
+  const { id, records, expectedOffset, timeoutMs, producerId, sequence, job } = request;
+  // A server that doesn't know jobs must refuse the batch. It does, because it finds no count.
+  const count = job === undefined ? request.count : 0;
+  const finish = job && Buffer.from(WireJob.encode({ ...job, count: request.count }).finish());
   const { copies = 0, allCopies = false, isWithdrawn = false, log = 0 } = request;
   const producer = producerId === undefined ? undefined : Buffer.from(producerId);
   const move = request.cursor === undefined ? undefined : encodeMove(request.cursor);
@@ -283,6 +303,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
       traces.reduce((sum, text) => sum + presentLengthFieldBytes(text.length), 0) +
       withLongTag(lengthFieldBytes(name.length)) +
       withLongTag(lengthFieldBytes(key.length)) +
+      withLongTag(lengthFieldBytes(finish?.length ?? 0)) +
       withLongTag(presentFieldBytes(since)),
   );
   writer.varintField(1, id);
@@ -302,6 +323,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   writer.bytesField(16, name);
   if (since !== undefined) writer.presentVarintField(17, since);
   writer.bytesField(30, key);
+  if (finish !== undefined) writer.bytesField(18, finish);
   return writer.finish();
 }
 

@@ -4,10 +4,12 @@
  */
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";
+import type { InQueue, QueueStatus } from "../../common/api/queues.js";
 import type { ClientName } from "../core/calls.js";
 import { invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { notOfNode } from "./errors.js";
+import { recordOf } from "./record.js";
 import type { Asked } from "./servers.js";
 
 /** A method, a path, and the fields of the body, or of the query if the method has no body. */
@@ -19,8 +21,10 @@ interface Binding<N extends ClientName> {
   readonly take?: (json: object, response: Response) => Out<N>;
 }
 
-/** The fields and parameters that release 0.2.0 refuses. */
-export const newerNames = ["logId", "from", "leaseMs"];
+/** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
+export function newerNamesOf([, path]: Sent): readonly string[] {
+  return /^\/logs\/[^/]+\/queues/.test(path) ? [] : ["logId", "from", "leaseMs"];
+}
 
 const cursorRoutes = {
   put: ["PUT", ""],
@@ -33,6 +37,21 @@ const nothing = (): undefined => undefined;
 const memberPath = (id: string): string => `/cluster/members/${segment(id)}`;
 const cursorPath = (log: string, name: string): string =>
   `${logPath(log)}/cursors/${segment(name)}`;
+const queuePath = ({ log, name }: InQueue): string => `${logPath(log)}/queues/${segment(name)}`;
+
+/** A call whose other fields are sent as they are. */
+function toQueue(method: string, suffix: string, { log, name, ...fields }: InQueue): Sent {
+  return [method, queuePath({ log, name }) + suffix, fields];
+}
+
+/** The jobs of an answer. Each `record` is an `HttpRecord`, unlike in the table of operations. */
+function jobsIn<Job>(json: object): Job[] {
+  return listIn<Readonly<Record<string, unknown>>>(json, "jobs").map((job) => {
+    const { attempt, lease, error, diedAt, dueAt = diedAt } = job;
+    const rest = typeof dueAt === "string" ? { error, atMs: Date.parse(dueAt) } : { lease };
+    return { record: recordOf(job), attempt, ...rest } as Job;
+  });
+}
 
 /** The binding of each operation. */
 export const bindings: { readonly [N in ClientName]: Binding<N> } = {
@@ -68,6 +87,34 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     send: () => ["GET", "/cluster"],
     take: (json) => ({ ...(json as Out<"status">), members: listIn(json, "members") }),
   },
+  listAllCursors: { send: (page) => ["GET", "/cursors", page] },
+  putQueue: {
+    send: ({ settings, ...queue }) => toQueue("PUT", "", { ...settings, ...queue }),
+    take: (json, { status }) => {
+      if (!("id" in json)) throw notOfNode();
+      return { queue: json as QueueStatus, isNew: status === 201 };
+    },
+  },
+  findQueue: { send: (queue) => toQueue("GET", "", queue) },
+  listQueues: {
+    send: ({ log, ...page }) => ["GET", `${log === undefined ? "" : logPath(log)}/queues`, page],
+  },
+  deleteQueue: { send: (queue) => toQueue("DELETE", "", queue), take: nothing },
+  takeJobs: {
+    send: (request) => toQueue("POST", "/take", request),
+    take: (json) => ({ ...(json as Out<"takeJobs">), jobs: jobsIn(json) }),
+  },
+  settleJobs: { send: (request) => toQueue("POST", "/settle", request) },
+  listJobs: {
+    send: ({ state, ...request }) => toQueue("GET", `/${state}`, request),
+    take: (json) => ({ ...(json as Out<"listJobs">), jobs: jobsIn(json) }),
+  },
+  changeJobs: {
+    send: ({ state, action, ...request }) =>
+      action === "drop"
+        ? toQueue("DELETE", `/${state}`, request)
+        : toQueue("POST", state === "dead" ? "/dead/retry" : "/delayed/run", request),
+  },
   explain: { send: () => ["GET", "/cluster/explain"] },
   addMember: { send: (member) => ["POST", "/cluster/members", member] },
   removeMember: { send: ({ id }) => ["DELETE", memberPath(id)], take: nothing },
@@ -76,11 +123,12 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   transferLeader: { send: (to) => ["POST", "/cluster/leader", to], take: nothing },
 };
 
-/** @param isOld True for a server that refuses `newerNames`. */
+/** @param isOld True for a server that refuses the newer names. */
 export function requestOf(sent: Sent, isOld: boolean): Pick<Asked, "path" | "init"> {
   const [method, path, fields = {}] = sent;
+  const refused = isOld ? newerNamesOf(sent) : [];
   const given = Object.entries(fields).filter(
-    ([name, value]) => value !== undefined && !(isOld && newerNames.includes(name)),
+    ([name, value]) => value !== undefined && !refused.includes(name),
   );
   if (method !== "GET" && method !== "DELETE") {
     const headers = { "content-type": "application/json" };

@@ -13,7 +13,7 @@ import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
-import { bindings, logPath, newerNames, requestOf } from "./bindings.js";
+import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, notOfNode } from "./errors.js";
 import type { HttpServers } from "./servers.js";
 
@@ -50,7 +50,7 @@ export class FetchTransport implements Transport {
     const read = async (response: Response): Promise<Out<N>> =>
       take(response.status === 204 ? {} : (Object(await response.json()) as object), response);
     try {
-      return await servers.withNewer(to, newerNames, async (isOld) =>
+      return await servers.withNewer(to, newerNamesOf(sent), async (isOld) =>
         servers.ask(to, { ...requestOf(sent, isOld), ...one }, read),
       );
     } catch (thrown) {

@@ -6,11 +6,14 @@
  * others aren't. An append with a producer may already be in the log. An append with a write
  * concern may wait a long time for its answer.
  */
+import type { JobFinish } from "./queues.js";
+
 export interface AppendTerms {
   readonly expectedOffset?: number | undefined;
   readonly producer?: object | undefined;
   readonly writeConcern?: number | string | undefined;
   readonly cursor?: object | undefined;
+  readonly job?: object | undefined;
   readonly ifUnchanged?: readonly object[] | undefined;
   readonly timeoutMs?: number | undefined;
   /** Number of the log; undefined for the default log. */
@@ -22,8 +25,8 @@ export interface AppendTerms {
 export const togetherMax = { count: 4096, bytes: 1024 * 1024 };
 
 export function travelsAlone(append: AppendTerms): boolean {
-  const { expectedOffset, producer, writeConcern, cursor, ifUnchanged } = append;
-  const conditions = [expectedOffset, cursor, ifUnchanged];
+  const { expectedOffset, producer, writeConcern, cursor, job, ifUnchanged } = append;
+  const conditions = [expectedOffset, cursor, job, ifUnchanged];
   const isConditional = conditions.some((condition) => condition !== undefined);
   return isConditional || producer !== undefined || writeConcern !== undefined;
 }
@@ -60,6 +63,7 @@ export function inMessages<Item>(
 export interface AppendTexts {
   readonly logName?: string | undefined;
   readonly cursor?: { readonly log: string; readonly name: string } | undefined;
+  readonly job?: JobFinish | undefined;
   readonly ifUnchanged?: readonly { readonly key: string }[] | undefined;
 }
 
@@ -67,9 +71,10 @@ export interface AppendTexts {
 const conditionBytesMax = 20;
 
 /** Returns at most how many bytes these parts add to a message. */
-export function textBytesOf({ logName, cursor, ifUnchanged }: AppendTexts): number {
+export function textBytesOf({ logName, cursor, job, ifUnchanged }: AppendTexts): number {
   let bytes = logName === undefined ? 0 : Buffer.byteLength(logName);
   if (cursor !== undefined) bytes += Buffer.byteLength(cursor.log + cursor.name);
+  if (job !== undefined) bytes += Buffer.byteLength(job.log + job.queue + job.lease);
   if (ifUnchanged === undefined) return bytes;
   for (const { key } of ifUnchanged) bytes += conditionBytesMax + Buffer.byteLength(key);
   return bytes;

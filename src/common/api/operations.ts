@@ -18,11 +18,26 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
+import type * as queue from "./queues.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
 interface InLog {
   readonly log: string;
   readonly logId?: number | undefined;
+}
+
+/** Asks for a page of the queues or cursors of several logs. */
+export interface Listing {
+  readonly after?: string | undefined;
+  readonly limit?: number | undefined;
+  /** The logs of the original caller, as in the access file. Relays and gateways set it. */
+  readonly within?: readonly string[] | undefined;
+}
+
+/** Cursors by log and name. `next` is `after` for the next page, or null on the last one. */
+export interface CursorsPage {
+  readonly cursors: readonly CursorDescription[];
+  readonly next: string | null;
 }
 
 /** With `isLocal`, the node answers from its own state, without asking other members. */
@@ -43,6 +58,15 @@ interface Shapes {
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
   changeCursor: [CursorRequest, CursorDescription];
+  listAllCursors: [Listing, CursorsPage];
+  putQueue: [queue.PutQueueRequest, queue.PutQueue];
+  findQueue: [queue.InQueue, queue.QueueStatus];
+  listQueues: [queue.QueuesRequest & Listing, queue.QueuesPage];
+  deleteQueue: [queue.InQueue, undefined];
+  takeJobs: [queue.TakeRequest, queue.Taken];
+  settleJobs: [queue.SettleRequest, queue.Settled];
+  listJobs: [queue.ListJobsRequest, queue.JobsPage];
+  changeJobs: [queue.ChangeJobsRequest, { readonly count: number }];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -71,7 +95,7 @@ export interface Operation<N extends Name = Name> {
   readonly kind: "read" | "write";
   /** `never`: send the call again only if it certainly wasn't applied. */
   readonly repeat: "safe" | "never";
-  /** True if a read may take seconds, because the node asks other members. */
+  /** True if the call may take seconds, because the node asks other members or reads much. */
   readonly isSlow?: true;
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;
@@ -79,6 +103,7 @@ export interface Operation<N extends Name = Name> {
 
 const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
 const write = { right: "write", at: "leader", kind: "write", repeat: "never" } as const;
+const leaderRead = { ...read, at: "leader", isSlow: true } as const;
 const admin = { ...write, right: "admin" } as const;
 
 /** The rules of each operation. */
@@ -90,6 +115,15 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findCursor: read,
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs },
+  listAllCursors: read,
+  putQueue: { ...write, repeat: "safe" },
+  findQueue: leaderRead,
+  listQueues: leaderRead,
+  deleteQueue: write,
+  takeJobs: { ...write, repeat: "safe", waitMs: ({ waitMs = 0 }) => waitMs },
+  settleJobs: { ...write, repeat: "safe" },
+  listJobs: leaderRead,
+  changeJobs: { ...write, isSlow: true },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

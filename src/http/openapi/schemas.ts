@@ -5,6 +5,7 @@
  */
 import { errorTable } from "../../common/errors.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
+import { queueRanges } from "../../common/api/queues.js";
 import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
 import { producerNameBytesMax } from "../../service/records/producer.js";
@@ -27,6 +28,8 @@ export const writeConcern = {
 } as const;
 
 export const timeoutMs = { type: "integer", minimum: 1, maximum: 600_000 } as const;
+
+export const delayMs = { type: "integer", ...queueRanges.delayMs } as const;
 
 const tags = {
   type: "object",
@@ -99,6 +102,15 @@ export const schemas = {
           "Append only if each key's newest record is at this offset; null: no record has the key",
         maxProperties: keyConditionsMax,
         additionalProperties: { ...integer, type: ["integer", "null"] },
+      },
+      delayMs: { ...delayMs, description: "Queues run the records as jobs after this time" },
+      runAt: { ...timestamp, description: "Queues run the records as jobs from this time on" },
+      job: {
+        type: "object",
+        description: "Also finishes a job. If that fails, nothing is appended",
+        required: ["log", "queue", "lease"],
+        additionalProperties: false,
+        properties: { log: text, queue: text, lease: text },
       },
       cursor: {
         type: "object",

@@ -6,6 +6,9 @@
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
+import type { JobFinish } from "../../common/api/queues.js";
+import { delayHeaders, queueRanges } from "../../common/api/queues.js";
+import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Steps } from "../../common/read-budget.js";
 import {
   encodeAlike,
@@ -59,6 +62,9 @@ const optionNames = [
   "w",
   "writeConcern",
   "create",
+  "job",
+  "delayMs",
+  "runAt",
 ] as const;
 const queryNames: ReadonlySet<string> = new Set([...optionNames, "cursor", "ifUnchanged"]);
 const fieldNames: ReadonlySet<string> = new Set([
@@ -82,7 +88,7 @@ const stepWorkMin = 50;
 /** The options that decide whether an append is applied, and when it is answered. */
 type Conditions = Pick<
   AppendRequest,
-  "expectedOffset" | "producer" | "timeoutMs" | "writeConcern" | "cursor" | "ifUnchanged"
+  "expectedOffset" | "producer" | "timeoutMs" | "writeConcern" | "cursor" | "job" | "ifUnchanged"
 >;
 
 /** True for application/json and its relatives, such as application/cloudevents+json. */
@@ -106,7 +112,7 @@ export function* parseJsonAppend(
   if (message !== undefined && messages !== undefined) {
     throw invalid("Give either message or messages, not both.", "messages");
   }
-  const envelope = jsonEnvelope(fields);
+  const envelope = jsonEnvelope(fields, delayOf(fields["delayMs"], fields["runAt"]));
   const conditions = jsonConditions(fields, idempotencyKey);
   const mayCreate = booleanField("create", fields["create"]) ?? false;
   const texts = Buffer.isBuffer(message) ? [message] : batchOf(messages, limits);
@@ -131,10 +137,11 @@ export function* parseJsonAppend(
 
 /** Encodes messages that have their own keys, headers and encodings in the field `each`. */
 function* encodeEach(
-  { each, key, headers }: Readonly<Record<string, unknown>>,
+  { each, key, headers, delayMs, runAt }: Readonly<Record<string, unknown>>,
   contents: readonly RecordContent[],
   limits: Limits,
 ): Steps<Buffer> {
+  const delay = delayOf(delayMs, runAt);
   const wrong = "The field each needs an object for each message, and replaces key and headers.";
   const isList = Array.isArray(each) && each.length === contents.length;
   if (!isList || key !== undefined || headers !== undefined) throw invalid(wrong, "each");
@@ -149,7 +156,7 @@ function* encodeEach(
     if (unknown !== undefined) refuseUnknownFields({ [unknown]: null }, eachNames);
     const decoded =
       fields["encoding"] === undefined ? content : bytesOf(content, fields["encoding"]);
-    parts.push(encode(jsonEnvelope(fields), [decoded], limits));
+    parts.push(encode(jsonEnvelope(fields, delay), [decoded], limits));
   }
   return Buffer.concat(parts);
 }
@@ -178,10 +185,12 @@ export function parseRawAppend(
     headers[name] = value;
     hasHeaders = true;
   }
+  const delay = delayOf(query.integer("delayMs", queueRanges.delayMs), query.text("runAt"));
+  if (delay !== undefined) headers[delay.header] = delay.value;
   const key = query.text("key");
   const envelope = {
     ...(key === undefined ? {} : { key }),
-    ...(hasHeaders ? { headers } : {}),
+    ...(hasHeaders || delay !== undefined ? { headers } : {}),
   };
   const conditions = queryConditions(query, source.idempotencyKey);
   const request = { records: encode(envelope, [{ value: bytes }], limits), ...conditions };
@@ -190,12 +199,14 @@ export function parseRawAppend(
 
 function queryConditions(query: Query, idempotencyKey: string | undefined): Conditions {
   const [cursor, ifUnchanged] = [query.text("cursor"), query.text("ifUnchanged")];
+  const job = query.text("job");
   return conditionsOf({
     expectedOffset: query.integer("expectedOffset", integer),
     producer: producerOfQuery(query, idempotencyKey),
     timeoutMs: query.integer("timeoutMs", timeoutRange),
     writeConcern: concernOf(countText(query.text("w")), countText(query.text("writeConcern"))),
     cursor: cursorMoveOf(cursor === undefined ? undefined : jsonOf(cursor)),
+    job: jobOf(job === undefined ? undefined : jsonOf(job)),
     ifUnchanged: keyConditionsOf(ifUnchanged === undefined ? undefined : jsonOf(ifUnchanged)),
   });
 }
@@ -238,13 +249,29 @@ function batchOf(messages: unknown, limits: Limits): readonly Buffer[] {
   return messages as Buffer[];
 }
 
-function jsonEnvelope(fields: Readonly<Record<string, unknown>>): Envelope {
-  const { key, headers } = fields;
+type Delay = { readonly header: string; readonly value: string } | undefined;
+
+/** The header that delays the records as jobs. @throws ProglogError `invalid-request` */
+function delayOf(delayMs: unknown, runAt: unknown): Delay {
+  if (runAt === undefined) {
+    const ms = integerField("delayMs", delayMs, queueRanges.delayMs);
+    return ms === undefined ? undefined : { header: delayHeaders.delayMs, value: String(ms) };
+  }
+  if (delayMs !== undefined) throw invalid("Give either delayMs or runAt, not both.", "runAt");
+  const atMs = typeof runAt === "string" ? parseTimestamp(runAt) : undefined;
+  if (atMs === undefined)
+    throw invalid("The field runAt must be a time such as 2030-01-31T12:00:00Z.", "runAt");
+  return { header: delayHeaders.runAt, value: new Date(atMs).toISOString() };
+}
+
+function jsonEnvelope(fields: Readonly<Record<string, unknown>>, delay: Delay): Envelope {
+  const { key, headers = delay && new Map() } = fields;
   if (key !== undefined && !isText(key)) throw invalid("The field key must be a string.", "key");
   if (headers === undefined) return key === undefined ? {} : { key };
   if (!(headers instanceof Map)) {
     throw invalid("The field headers must be an object of strings.", "headers");
   }
+  if (delay !== undefined) headers.set(delay.header, delay.value);
   if (headers.size > headerCountMax) {
     throw invalid(`A record can have at most ${String(headerCountMax)} headers.`, "headers");
   }
@@ -266,6 +293,7 @@ function jsonConditions(
     timeoutMs: integerField("timeoutMs", timeoutMs, timeoutRange),
     writeConcern: concernOf(w, writeConcern),
     cursor: cursorMoveOf(fields["cursor"]),
+    job: jobOf(fields["job"]),
     ifUnchanged: keyConditionsOf(fields["ifUnchanged"]),
   });
 }
@@ -293,6 +321,16 @@ function cursorMoveOf(value: unknown): CursorMove | undefined {
     "The field cursor needs log, name, from and to, and from can't be above to.",
     "cursor",
   );
+}
+
+/** The job that an append finishes. @throws ProglogError `invalid-request` */
+function jobOf(value: unknown): JobFinish | undefined {
+  if (value === undefined) return undefined;
+  const given: Readonly<Record<string, unknown>> = typeof value === "object" ? { ...value } : {};
+  refuseUnknownFields(given, new Set(["log", "queue", "lease"]));
+  const { log, queue, lease } = given;
+  if (isText(log) && isText(queue) && isText(lease)) return { log, queue, lease };
+  throw invalid("The field job needs the strings log, queue and lease.", "job");
 }
 
 /**
@@ -345,13 +383,14 @@ function concernOf(short: unknown, long: unknown): WriteConcern | undefined {
 function conditionsOf(given: {
   readonly [Name in keyof Conditions]: Conditions[Name] | undefined;
 }): Conditions {
-  const { expectedOffset, producer, timeoutMs, writeConcern, cursor, ifUnchanged } = given;
+  const { expectedOffset, producer, timeoutMs, writeConcern, cursor, job, ifUnchanged } = given;
   return {
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(producer === undefined ? {} : { producer }),
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(writeConcern === undefined ? {} : { writeConcern }),
     ...(cursor === undefined ? {} : { cursor }),
+    ...(job === undefined ? {} : { job }),
     ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
   };
 }

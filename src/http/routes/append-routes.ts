@@ -19,7 +19,7 @@ import { refuseQuery } from "../request/query.js";
 import { timestampText } from "../response/representation.js";
 import type { Route } from "./route-table.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
-import { producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
+import { delayMs, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
 
 const location = {
   Location: { description: "The address of the first record", schema: text },
@@ -59,6 +59,9 @@ const append: Route = {
       type: "boolean",
     }),
     query("cursor", "If the body isn't JSON: the field cursor of an Append, as JSON", text),
+    query("job", "If the body isn't JSON: the field job of an Append, as JSON", text),
+    query("delayMs", "If the body isn't JSON: the field delayMs of an Append", delayMs),
+    query("runAt", "If the body isn't JSON: the field runAt of an Append", text),
     query("ifUnchanged", "If the body isn't JSON: the field ifUnchanged, as JSON", text),
     idempotencyKey,
   ],
@@ -90,6 +93,9 @@ const append: Route = {
     "unknown-cursor",
     "cursor-moved",
     "cursor-taken",
+    "unknown-queue",
+    "job-finished",
+    "lease-lost",
     "keys-not-kept",
     "key-changed",
     "record-too-large",
@@ -132,6 +138,7 @@ async function serveAppend(
   const { span } = exchange;
   const request = span === undefined ? parsed.request : { ...parsed.request, span };
   if (request.cursor !== undefined) exchange.scopeOf("write").check(request.cursor.log);
+  if (request.job !== undefined) exchange.scopeOf("write").check(request.job.log);
   const release = slots.take(request);
   try {
     const { log } = exchange;

@@ -139,7 +139,7 @@ export function concernFrom({ copies, allCopies = false }: CopyFields): {
  * @throws ProglogError `invalid-request`.
  */
 export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): AppendRequest {
-  const { records, expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
+  const { records, expectedOffset, timeoutMs, cursor, job, ifUnchanged } = request;
   const producer = producerFrom(request, isForwarded ? relayedProducer : namedProducer);
   return {
     records,
@@ -147,6 +147,7 @@ export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): Ap
     ...(producer === undefined ? {} : { producer }),
     ...(timeoutMs === 0 ? {} : { timeoutMs }),
     ...(cursor === undefined ? {} : { cursor }),
+    ...(job === undefined ? {} : { job }),
     ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
     ...concernFrom(request),
     ...(isForwarded ? { forwarded: true } : {}),

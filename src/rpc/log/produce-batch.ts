@@ -179,6 +179,7 @@ export class ProduceBatchStream {
         append = { ...append, records: Buffer.from(append.records) };
       }
       if (request.cursor !== undefined) this.#context.scope.check(request.cursor.log);
+      if (request.job !== undefined) this.#context.scope.check(request.job.log);
       checkBatch(request, this.#parts.options.recordBytesMax);
       this.#parts.gate.enter(bytes, isPatient(append.writeConcern));
     } catch (error) {

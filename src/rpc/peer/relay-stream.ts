@@ -204,7 +204,7 @@ export class RelayStream {
     if (first === undefined || this.#isClosed) return;
     const id = this.#nextId++;
     const { expectedOffset, timeoutMs, producer, writeConcern, log } = first.request;
-    const { logName, cursor, ifUnchanged } = first.request;
+    const { logName, cursor, job, ifUnchanged } = first.request;
     const records =
       appends.length === 1
         ? first.request.records
@@ -222,6 +222,7 @@ export class RelayStream {
       log,
       logName,
       cursor,
+      job,
       ifUnchanged,
       traceparents: tracesOf(appends),
     };

@@ -9,6 +9,7 @@
 import { claimLeaseMs } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
+import type { CursorsPage, Listing } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
 import { cursorError } from "../../replica/refusals.js";
@@ -18,6 +19,7 @@ import type { CursorDescription, CursorRequest, CursorsService } from "../api.js
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
+import { checkRange } from "../queues/checks.js";
 import { waitForCall } from "../waiting.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
@@ -72,6 +74,23 @@ export class Cursors implements CursorsService {
     const { id } = await logs.find(log, logId);
     const rows = replica.cursors.rows().filter((row) => row.log === id);
     return rows.map((row) => this.#describe(log, row));
+  }
+
+  async listAll(request: Listing, isVisible: (log: string) => boolean): Promise<CursorsPage> {
+    const { replica, logs } = this.#parts;
+    const { after = "", limit = 1000 } = request;
+    checkRange("limit", limit);
+    if (leaderHint(replica) !== undefined) await logs.confirm();
+    // A space sorts before every character of a name.
+    const all = replica.cursors
+      .rows()
+      .map((row) => ({ row, log: replica.logTable.nameOf(row.log) ?? "" }))
+      .map(({ row, log }) => ({ row, log, place: `${log} ${row.name}` }))
+      .filter(({ log, place }) => isVisible(log) && place > after.replace("/", " "))
+      .sort((one, other) => (one.place < other.place ? -1 : 1));
+    const last = all.length > limit ? all[limit - 1] : undefined;
+    const cursors = all.slice(0, limit).map(({ log, row }) => this.#describe(log, row));
+    return { cursors, next: last?.place.replace(" ", "/") ?? null };
   }
 
   async find(log: string, name: string, logId?: number): Promise<CursorDescription> {

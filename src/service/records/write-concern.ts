@@ -29,7 +29,7 @@ const copiesMax = 2 ** 32 - 1;
  * @throws ProglogError invalid-request, write-concern-unsatisfiable.
  */
 export function checkConcern(request: AppendRequest): void {
-  const { writeConcern, expectedOffset, cursor, ifUnchanged } = request;
+  const { writeConcern, expectedOffset, cursor, job, ifUnchanged } = request;
   if (writeConcern === undefined || typeof writeConcern === "string") return;
   if (!Number.isSafeInteger(writeConcern)) {
     const detail = 'A write concern must be a number of members, "majority" or "all".';
@@ -41,6 +41,7 @@ export function checkConcern(request: AppendRequest): void {
   const condition =
     (expectedOffset !== undefined && "expectedOffset") ||
     (cursor !== undefined && "a cursor") ||
+    (job !== undefined && "a job") ||
     (ifUnchanged !== undefined && "ifUnchanged");
   if (condition === false) return;
   const what = `A write concern of 1 can't be combined with ${condition}`;

@@ -491,7 +491,8 @@ function memoryCursors(node: MemoryNode): CursorsService {
     node.cursorRequests.push(request);
     return find(request.log, request.name);
   };
-  return { find, list, change };
+  const listAll = async () => ({ cursors: await list("default"), next: null });
+  return { find, list, listAll, change };
 }
 
 function refuseUnconfirmed(node: MemoryNode): void {

@@ -469,6 +469,10 @@ export interface ProduceBatchRequest {
   since?:
     | bigint
     | undefined;
+  /** A job to finish together with the append. */
+  job?:
+    | JobFinish
+    | undefined;
   /**
    * Instead of producer_id: the same as the HTTP header Idempotency-Key. Send a sequence of 0 too,
    * so that release 0.2.0 refuses the append instead of ignoring the key.
@@ -597,6 +601,285 @@ export interface ConsumeBatchesResponse {
   timestampMs: bigint;
   /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
   records: Buffer;
+}
+
+/** Finishes a job together with an append. Both happen, or neither. */
+export interface JobFinish {
+  log: string;
+  queue: string;
+  lease: string;
+  /**
+   * Number of records in the batch. Leave the batch's own count at 0: a server that is too old to
+   * know jobs then refuses the batch, instead of appending it without finishing the job.
+   */
+  count: number;
+}
+
+/** A list whose absence means something else than an empty list. */
+export interface Texts {
+  items: string[];
+}
+
+export interface Offsets {
+  items: bigint[];
+}
+
+export interface ListAllCursorsRequest {
+  /** The `next` of the page before. */
+  after?:
+    | string
+    | undefined;
+  /** 1 to 1000, which is the default. */
+  limit?:
+    | number
+    | undefined;
+  /**
+   * Only these logs: names, or prefixes followed by `*`. A server that relays the call of a caller
+   * with limited rights replaces them.
+   */
+  within: Texts | undefined;
+}
+
+export interface ListAllCursorsResponse {
+  /** By log and name. */
+  cursors: Cursor[];
+  /** Missing on the last page. */
+  next?: string | undefined;
+}
+
+/** Names a queue. With an id, the call is refused if another queue or log has the name now. */
+export interface QueueName {
+  log: string;
+  name: string;
+  id?: number | undefined;
+  logId?: number | undefined;
+}
+
+/** An answer has all of these. docs/reference/http.md describes them. */
+export interface QueueSettings {
+  attempts?: number | undefined;
+  backoffMs?: number | undefined;
+  backoffMsMax?: number | undefined;
+  leaseMs?: number | undefined;
+  deadMs?:
+    | bigint
+    | undefined;
+  /** "key" or "none". */
+  order?: string | undefined;
+  paused?: boolean | undefined;
+}
+
+export interface Queue {
+  log: string;
+  name: string;
+  /** Never used again for another queue. */
+  id: number;
+  settings:
+    | QueueSettings
+    | undefined;
+  /** The number of jobs in each state. */
+  waiting: number;
+  active: number;
+  delayed: number;
+  dead: number;
+  done: number;
+  skipped: number;
+  /** The time since the oldest waiting job became due. */
+  oldestMs: number;
+  workers: QueueWorker[];
+}
+
+export interface QueueWorker {
+  name: string;
+  /** Number of jobs that it holds. */
+  active: number;
+}
+
+export interface PutQueueRequest {
+  queue:
+    | QueueName
+    | undefined;
+  /** Missing settings stay as they are, or get their defaults. */
+  settings:
+    | QueueSettings
+    | undefined;
+  /** The first job of a new queue. By default, it is the log's first record. */
+  from:
+    | { $case: "offset"; value: bigint }
+    | //
+    /** "earliest" or "latest". */
+    { $case: "edge"; value: string }
+    | undefined;
+  /** Leave the settings of an existing queue as they are. */
+  ifNew?: boolean | undefined;
+}
+
+export interface PutQueueResponse {
+  queue: Queue | undefined;
+  created: boolean;
+}
+
+export interface GetQueueRequest {
+  queue: QueueName | undefined;
+}
+
+export interface GetQueueResponse {
+  queue: Queue | undefined;
+}
+
+/** The first fields are as in ListAllCursorsRequest. */
+export interface ListQueuesRequest {
+  after?: string | undefined;
+  limit?: number | undefined;
+  within:
+    | Texts
+    | undefined;
+  /** Only the queues of this log. */
+  log?: string | undefined;
+  logId?: number | undefined;
+}
+
+export interface ListQueuesResponse {
+  /** By log and name. */
+  queues: Queue[];
+  /** Missing on the last page. */
+  next?: string | undefined;
+}
+
+export interface DeleteQueueRequest {
+  queue: QueueName | undefined;
+}
+
+export interface DeleteQueueResponse {
+}
+
+export interface TakeJobsRequest {
+  queue:
+    | QueueName
+    | undefined;
+  /** Must differ from that of every other worker of the queue. */
+  worker: string;
+  /** What people see. The default is `worker`. */
+  workerName?:
+    | string
+    | undefined;
+  /** Maximum number of jobs, up to 1000. */
+  max: number;
+  /** How long to wait for a job, up to 60000. */
+  waitMs?:
+    | number
+    | undefined;
+  /** All leases that the worker has. Its other leases are released. */
+  holding:
+    | Texts
+    | undefined;
+  /**
+   * The turn of the last answer, or "" at first. If it is outdated, the call only returns the
+   * current one.
+   */
+  turn?: string | undefined;
+}
+
+export interface TakeJobsResponse {
+  jobs: LeasedJob[];
+  /** The leases last at least until waited_ms and lease_ms after the call was sent. */
+  leaseMs: number;
+  waitedMs: number;
+  turn: string;
+}
+
+export interface LeasedJob {
+  record:
+    | Record
+    | undefined;
+  /** From 1. */
+  attempt: number;
+  lease: string;
+}
+
+/** The lists name leases, at most 10000 in all. */
+export interface SettleJobsRequest {
+  queue: QueueName | undefined;
+  worker: string;
+  done: string[];
+  failed: JobFailure[];
+  renew: string[];
+  /** Gives jobs back. That costs no attempt. */
+  release: string[];
+  /** The worker closes, and releases all other jobs. */
+  leave?: boolean | undefined;
+}
+
+export interface JobFailure {
+  lease: string;
+  error?:
+    | string
+    | undefined;
+  /** Run the job again after this time, and don't count the attempt. */
+  retryMs?:
+    | bigint
+    | undefined;
+  /** The job is dead at once. */
+  giveUp?: boolean | undefined;
+}
+
+export interface SettleJobsResponse {
+  /** The leases that had already ended. */
+  lost: string[];
+  /** Renewed leases last at least this long after the call was sent. */
+  leaseMs: number;
+}
+
+/** All jobs in a state, or those with these offsets and this key. */
+export interface JobSelection {
+  /** "dead" or "delayed". */
+  state: string;
+  offsets: Offsets | undefined;
+  key?: string | undefined;
+}
+
+export interface ListJobsRequest {
+  queue: QueueName | undefined;
+  selection:
+    | JobSelection
+    | undefined;
+  /** The `next` of the page before. */
+  from?:
+    | bigint
+    | undefined;
+  /** 1 to 1000. The default is 100. */
+  limit?: number | undefined;
+}
+
+export interface ListJobsResponse {
+  jobs: ListedJob[];
+  /** Missing on the last page. */
+  next?: bigint | undefined;
+}
+
+export interface ListedJob {
+  record:
+    | Record
+    | undefined;
+  /** Number of attempts that have failed. */
+  attempt: number;
+  /** When it died, or when it is due, in milliseconds since 1970. */
+  atMs: number;
+  error?: string | undefined;
+}
+
+export interface ChangeJobsRequest {
+  queue: QueueName | undefined;
+  selection:
+    | JobSelection
+    | undefined;
+  /** "run" makes the jobs due now, and gives dead ones all attempts again. "drop" finishes them. */
+  action: string;
+}
+
+export interface ChangeJobsResponse {
+  /** Number of jobs that were changed. */
+  count: number;
 }
 
 function createBaseCursor(): Cursor {
@@ -2880,6 +3163,7 @@ function createBaseProduceBatchRequest(): ProduceBatchRequest {
     together: undefined,
     logName: undefined,
     since: undefined,
+    job: undefined,
     idempotencyKey: undefined,
   };
 }
@@ -2948,6 +3232,9 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
         throw new globalThis.Error("value provided for field message.since of type uint64 too large");
       }
       writer.uint32(136).uint64(message.since);
+    }
+    if (message.job !== undefined) {
+      JobFinish.encode(message.job, writer.uint32(146).fork()).join();
     }
     if (message.idempotencyKey !== undefined) {
       writer.uint32(242).string(message.idempotencyKey);
@@ -3102,6 +3389,14 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
             }
 
             message.since = reader.uint64() as bigint;
+            continue;
+          }
+          case 18: {
+            if (tag !== 146) {
+              break;
+            }
+
+            message.job = JobFinish.decode(reader, reader.uint32());
             continue;
           }
           case 30: {
@@ -4012,6 +4307,2178 @@ export const ConsumeBatchesResponse: MessageFns<ConsumeBatchesResponse> = {
   },
 };
 
+function createBaseJobFinish(): JobFinish {
+  return { log: "", queue: "", lease: "", count: 0 };
+}
+
+export const JobFinish: MessageFns<JobFinish> = {
+  encode(message: JobFinish, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.queue !== "") {
+      writer.uint32(18).string(message.queue);
+    }
+    if (message.lease !== "") {
+      writer.uint32(26).string(message.lease);
+    }
+    if (message.count !== 0) {
+      writer.uint32(32).uint32(message.count);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): JobFinish {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseJobFinish();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.queue = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.lease = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.count = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTexts(): Texts {
+  return { items: [] };
+}
+
+export const Texts: MessageFns<Texts> = {
+  encode(message: Texts, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.items) {
+      writer.uint32(10).string(v!);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Texts {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTexts();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.items.push(reader.string());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseOffsets(): Offsets {
+  return { items: [] };
+}
+
+export const Offsets: MessageFns<Offsets> = {
+  encode(message: Offsets, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.items.length !== 0) {
+      writer.uint32(10).fork();
+      for (const v of message.items) {
+        if (BigInt.asUintN(64, v) !== v) {
+          throw new globalThis.Error("a value provided in array field items of type uint64 is too large");
+        }
+        writer.uint64(v);
+      }
+      writer.join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Offsets {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseOffsets();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag === 8) {
+              message.items.push(reader.uint64() as bigint);
+
+              continue;
+            }
+
+            if (tag === 10) {
+              const end2 = reader.uint32() + reader.pos;
+              while (reader.pos < end2) {
+                message.items.push(reader.uint64() as bigint);
+              }
+
+              continue;
+            }
+
+            break;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListAllCursorsRequest(): ListAllCursorsRequest {
+  return { after: undefined, limit: undefined, within: undefined };
+}
+
+export const ListAllCursorsRequest: MessageFns<ListAllCursorsRequest> = {
+  encode(message: ListAllCursorsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.after !== undefined) {
+      writer.uint32(10).string(message.after);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(16).uint32(message.limit);
+    }
+    if (message.within !== undefined) {
+      Texts.encode(message.within, writer.uint32(26).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListAllCursorsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListAllCursorsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.after = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.within = Texts.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListAllCursorsResponse(): ListAllCursorsResponse {
+  return { cursors: [], next: undefined };
+}
+
+export const ListAllCursorsResponse: MessageFns<ListAllCursorsResponse> = {
+  encode(message: ListAllCursorsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.cursors) {
+      Cursor.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      writer.uint32(18).string(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListAllCursorsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListAllCursorsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.cursors.push(Cursor.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.next = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseQueueName(): QueueName {
+  return { log: "", name: "", id: undefined, logId: undefined };
+}
+
+export const QueueName: MessageFns<QueueName> = {
+  encode(message: QueueName, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.name !== "") {
+      writer.uint32(18).string(message.name);
+    }
+    if (message.id !== undefined) {
+      writer.uint32(24).uint32(message.id);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(32).uint32(message.logId);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): QueueName {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseQueueName();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.id = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseQueueSettings(): QueueSettings {
+  return {
+    attempts: undefined,
+    backoffMs: undefined,
+    backoffMsMax: undefined,
+    leaseMs: undefined,
+    deadMs: undefined,
+    order: undefined,
+    paused: undefined,
+  };
+}
+
+export const QueueSettings: MessageFns<QueueSettings> = {
+  encode(message: QueueSettings, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.attempts !== undefined) {
+      writer.uint32(8).uint32(message.attempts);
+    }
+    if (message.backoffMs !== undefined) {
+      writer.uint32(16).uint32(message.backoffMs);
+    }
+    if (message.backoffMsMax !== undefined) {
+      writer.uint32(24).uint32(message.backoffMsMax);
+    }
+    if (message.leaseMs !== undefined) {
+      writer.uint32(32).uint32(message.leaseMs);
+    }
+    if (message.deadMs !== undefined) {
+      if (BigInt.asUintN(64, message.deadMs) !== message.deadMs) {
+        throw new globalThis.Error("value provided for field message.deadMs of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.deadMs);
+    }
+    if (message.order !== undefined) {
+      writer.uint32(50).string(message.order);
+    }
+    if (message.paused !== undefined) {
+      writer.uint32(56).bool(message.paused);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): QueueSettings {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseQueueSettings();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.attempts = reader.uint32();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.backoffMs = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.backoffMsMax = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.leaseMs = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.deadMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.order = reader.string();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.paused = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseQueue(): Queue {
+  return {
+    log: "",
+    name: "",
+    id: 0,
+    settings: undefined,
+    waiting: 0,
+    active: 0,
+    delayed: 0,
+    dead: 0,
+    done: 0,
+    skipped: 0,
+    oldestMs: 0,
+    workers: [],
+  };
+}
+
+export const Queue: MessageFns<Queue> = {
+  encode(message: Queue, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.name !== "") {
+      writer.uint32(18).string(message.name);
+    }
+    if (message.id !== 0) {
+      writer.uint32(24).uint32(message.id);
+    }
+    if (message.settings !== undefined) {
+      QueueSettings.encode(message.settings, writer.uint32(34).fork()).join();
+    }
+    if (message.waiting !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.waiting)) !== BigInt(message.waiting)) {
+        throw new globalThis.Error("value provided for field BigInt(message.waiting) of type uint64 too large");
+      }
+      writer.uint32(40).uint64(BigInt(message.waiting));
+    }
+    if (message.active !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.active)) !== BigInt(message.active)) {
+        throw new globalThis.Error("value provided for field BigInt(message.active) of type uint64 too large");
+      }
+      writer.uint32(48).uint64(BigInt(message.active));
+    }
+    if (message.delayed !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.delayed)) !== BigInt(message.delayed)) {
+        throw new globalThis.Error("value provided for field BigInt(message.delayed) of type uint64 too large");
+      }
+      writer.uint32(56).uint64(BigInt(message.delayed));
+    }
+    if (message.dead !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.dead)) !== BigInt(message.dead)) {
+        throw new globalThis.Error("value provided for field BigInt(message.dead) of type uint64 too large");
+      }
+      writer.uint32(64).uint64(BigInt(message.dead));
+    }
+    if (message.done !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.done)) !== BigInt(message.done)) {
+        throw new globalThis.Error("value provided for field BigInt(message.done) of type uint64 too large");
+      }
+      writer.uint32(72).uint64(BigInt(message.done));
+    }
+    if (message.skipped !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.skipped)) !== BigInt(message.skipped)) {
+        throw new globalThis.Error("value provided for field BigInt(message.skipped) of type uint64 too large");
+      }
+      writer.uint32(80).uint64(BigInt(message.skipped));
+    }
+    if (message.oldestMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.oldestMs)) !== BigInt(message.oldestMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.oldestMs) of type uint64 too large");
+      }
+      writer.uint32(88).uint64(BigInt(message.oldestMs));
+    }
+    for (const v of message.workers) {
+      QueueWorker.encode(v!, writer.uint32(98).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Queue {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseQueue();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.id = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.settings = QueueSettings.decode(reader, reader.uint32());
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.waiting = longToNumber(reader.uint64());
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.active = longToNumber(reader.uint64());
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.delayed = longToNumber(reader.uint64());
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.dead = longToNumber(reader.uint64());
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.done = longToNumber(reader.uint64());
+            continue;
+          }
+          case 10: {
+            if (tag !== 80) {
+              break;
+            }
+
+            message.skipped = longToNumber(reader.uint64());
+            continue;
+          }
+          case 11: {
+            if (tag !== 88) {
+              break;
+            }
+
+            message.oldestMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 12: {
+            if (tag !== 98) {
+              break;
+            }
+
+            message.workers.push(QueueWorker.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseQueueWorker(): QueueWorker {
+  return { name: "", active: 0 };
+}
+
+export const QueueWorker: MessageFns<QueueWorker> = {
+  encode(message: QueueWorker, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.name !== "") {
+      writer.uint32(10).string(message.name);
+    }
+    if (message.active !== 0) {
+      writer.uint32(16).uint32(message.active);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): QueueWorker {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseQueueWorker();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.active = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBasePutQueueRequest(): PutQueueRequest {
+  return { queue: undefined, settings: undefined, from: undefined, ifNew: undefined };
+}
+
+export const PutQueueRequest: MessageFns<PutQueueRequest> = {
+  encode(message: PutQueueRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.settings !== undefined) {
+      QueueSettings.encode(message.settings, writer.uint32(18).fork()).join();
+    }
+    switch (message.from?.$case) {
+      case "offset":
+        if (BigInt.asUintN(64, message.from.value) !== message.from.value) {
+          throw new globalThis.Error("value provided for field message.from.value of type uint64 too large");
+        }
+        writer.uint32(24).uint64(message.from.value);
+        break;
+      case "edge":
+        writer.uint32(34).string(message.from.value);
+        break;
+    }
+    if (message.ifNew !== undefined) {
+      writer.uint32(40).bool(message.ifNew);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): PutQueueRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBasePutQueueRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.settings = QueueSettings.decode(reader, reader.uint32());
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.from = { $case: "offset", value: reader.uint64() as bigint };
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.from = { $case: "edge", value: reader.string() };
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.ifNew = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBasePutQueueResponse(): PutQueueResponse {
+  return { queue: undefined, created: false };
+}
+
+export const PutQueueResponse: MessageFns<PutQueueResponse> = {
+  encode(message: PutQueueResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      Queue.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.created !== false) {
+      writer.uint32(16).bool(message.created);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): PutQueueResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBasePutQueueResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = Queue.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.created = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetQueueRequest(): GetQueueRequest {
+  return { queue: undefined };
+}
+
+export const GetQueueRequest: MessageFns<GetQueueRequest> = {
+  encode(message: GetQueueRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetQueueRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetQueueRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetQueueResponse(): GetQueueResponse {
+  return { queue: undefined };
+}
+
+export const GetQueueResponse: MessageFns<GetQueueResponse> = {
+  encode(message: GetQueueResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      Queue.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetQueueResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetQueueResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = Queue.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListQueuesRequest(): ListQueuesRequest {
+  return { after: undefined, limit: undefined, within: undefined, log: undefined, logId: undefined };
+}
+
+export const ListQueuesRequest: MessageFns<ListQueuesRequest> = {
+  encode(message: ListQueuesRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.after !== undefined) {
+      writer.uint32(10).string(message.after);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(16).uint32(message.limit);
+    }
+    if (message.within !== undefined) {
+      Texts.encode(message.within, writer.uint32(26).fork()).join();
+    }
+    if (message.log !== undefined) {
+      writer.uint32(34).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(40).uint32(message.logId);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListQueuesRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListQueuesRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.after = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.within = Texts.decode(reader, reader.uint32());
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListQueuesResponse(): ListQueuesResponse {
+  return { queues: [], next: undefined };
+}
+
+export const ListQueuesResponse: MessageFns<ListQueuesResponse> = {
+  encode(message: ListQueuesResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.queues) {
+      Queue.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      writer.uint32(18).string(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListQueuesResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListQueuesResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queues.push(Queue.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.next = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseDeleteQueueRequest(): DeleteQueueRequest {
+  return { queue: undefined };
+}
+
+export const DeleteQueueRequest: MessageFns<DeleteQueueRequest> = {
+  encode(message: DeleteQueueRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteQueueRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseDeleteQueueRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseDeleteQueueResponse(): DeleteQueueResponse {
+  return {};
+}
+
+export const DeleteQueueResponse: MessageFns<DeleteQueueResponse> = {
+  encode(_: DeleteQueueResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteQueueResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseDeleteQueueResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTakeJobsRequest(): TakeJobsRequest {
+  return {
+    queue: undefined,
+    worker: "",
+    workerName: undefined,
+    max: 0,
+    waitMs: undefined,
+    holding: undefined,
+    turn: undefined,
+  };
+}
+
+export const TakeJobsRequest: MessageFns<TakeJobsRequest> = {
+  encode(message: TakeJobsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.worker !== "") {
+      writer.uint32(18).string(message.worker);
+    }
+    if (message.workerName !== undefined) {
+      writer.uint32(26).string(message.workerName);
+    }
+    if (message.max !== 0) {
+      writer.uint32(32).uint32(message.max);
+    }
+    if (message.waitMs !== undefined) {
+      writer.uint32(40).uint32(message.waitMs);
+    }
+    if (message.holding !== undefined) {
+      Texts.encode(message.holding, writer.uint32(50).fork()).join();
+    }
+    if (message.turn !== undefined) {
+      writer.uint32(58).string(message.turn);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TakeJobsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTakeJobsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.worker = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.workerName = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.max = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.waitMs = reader.uint32();
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.holding = Texts.decode(reader, reader.uint32());
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.turn = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTakeJobsResponse(): TakeJobsResponse {
+  return { jobs: [], leaseMs: 0, waitedMs: 0, turn: "" };
+}
+
+export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
+  encode(message: TakeJobsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.jobs) {
+      LeasedJob.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.leaseMs !== 0) {
+      writer.uint32(16).uint32(message.leaseMs);
+    }
+    if (message.waitedMs !== 0) {
+      writer.uint32(24).uint32(message.waitedMs);
+    }
+    if (message.turn !== "") {
+      writer.uint32(34).string(message.turn);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TakeJobsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTakeJobsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.jobs.push(LeasedJob.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.leaseMs = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.waitedMs = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.turn = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseLeasedJob(): LeasedJob {
+  return { record: undefined, attempt: 0, lease: "" };
+}
+
+export const LeasedJob: MessageFns<LeasedJob> = {
+  encode(message: LeasedJob, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.record !== undefined) {
+      Record.encode(message.record, writer.uint32(10).fork()).join();
+    }
+    if (message.attempt !== 0) {
+      writer.uint32(16).uint32(message.attempt);
+    }
+    if (message.lease !== "") {
+      writer.uint32(26).string(message.lease);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): LeasedJob {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseLeasedJob();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.record = Record.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.attempt = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.lease = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSettleJobsRequest(): SettleJobsRequest {
+  return { queue: undefined, worker: "", done: [], failed: [], renew: [], release: [], leave: undefined };
+}
+
+export const SettleJobsRequest: MessageFns<SettleJobsRequest> = {
+  encode(message: SettleJobsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.worker !== "") {
+      writer.uint32(18).string(message.worker);
+    }
+    for (const v of message.done) {
+      writer.uint32(26).string(v!);
+    }
+    for (const v of message.failed) {
+      JobFailure.encode(v!, writer.uint32(34).fork()).join();
+    }
+    for (const v of message.renew) {
+      writer.uint32(42).string(v!);
+    }
+    for (const v of message.release) {
+      writer.uint32(50).string(v!);
+    }
+    if (message.leave !== undefined) {
+      writer.uint32(56).bool(message.leave);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SettleJobsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSettleJobsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.worker = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.done.push(reader.string());
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.failed.push(JobFailure.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.renew.push(reader.string());
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.release.push(reader.string());
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.leave = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseJobFailure(): JobFailure {
+  return { lease: "", error: undefined, retryMs: undefined, giveUp: undefined };
+}
+
+export const JobFailure: MessageFns<JobFailure> = {
+  encode(message: JobFailure, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.lease !== "") {
+      writer.uint32(10).string(message.lease);
+    }
+    if (message.error !== undefined) {
+      writer.uint32(18).string(message.error);
+    }
+    if (message.retryMs !== undefined) {
+      if (BigInt.asUintN(64, message.retryMs) !== message.retryMs) {
+        throw new globalThis.Error("value provided for field message.retryMs of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.retryMs);
+    }
+    if (message.giveUp !== undefined) {
+      writer.uint32(32).bool(message.giveUp);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): JobFailure {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseJobFailure();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.lease = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.error = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.retryMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.giveUp = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSettleJobsResponse(): SettleJobsResponse {
+  return { lost: [], leaseMs: 0 };
+}
+
+export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
+  encode(message: SettleJobsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.lost) {
+      writer.uint32(10).string(v!);
+    }
+    if (message.leaseMs !== 0) {
+      writer.uint32(16).uint32(message.leaseMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SettleJobsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSettleJobsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.lost.push(reader.string());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.leaseMs = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseJobSelection(): JobSelection {
+  return { state: "", offsets: undefined, key: undefined };
+}
+
+export const JobSelection: MessageFns<JobSelection> = {
+  encode(message: JobSelection, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.state !== "") {
+      writer.uint32(10).string(message.state);
+    }
+    if (message.offsets !== undefined) {
+      Offsets.encode(message.offsets, writer.uint32(18).fork()).join();
+    }
+    if (message.key !== undefined) {
+      writer.uint32(26).string(message.key);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): JobSelection {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseJobSelection();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.state = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.offsets = Offsets.decode(reader, reader.uint32());
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListJobsRequest(): ListJobsRequest {
+  return { queue: undefined, selection: undefined, from: undefined, limit: undefined };
+}
+
+export const ListJobsRequest: MessageFns<ListJobsRequest> = {
+  encode(message: ListJobsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.selection !== undefined) {
+      JobSelection.encode(message.selection, writer.uint32(18).fork()).join();
+    }
+    if (message.from !== undefined) {
+      if (BigInt.asUintN(64, message.from) !== message.from) {
+        throw new globalThis.Error("value provided for field message.from of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.from);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(32).uint32(message.limit);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListJobsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListJobsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.selection = JobSelection.decode(reader, reader.uint32());
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.from = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListJobsResponse(): ListJobsResponse {
+  return { jobs: [], next: undefined };
+}
+
+export const ListJobsResponse: MessageFns<ListJobsResponse> = {
+  encode(message: ListJobsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.jobs) {
+      ListedJob.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      if (BigInt.asUintN(64, message.next) !== message.next) {
+        throw new globalThis.Error("value provided for field message.next of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListJobsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListJobsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.jobs.push(ListedJob.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.next = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListedJob(): ListedJob {
+  return { record: undefined, attempt: 0, atMs: 0, error: undefined };
+}
+
+export const ListedJob: MessageFns<ListedJob> = {
+  encode(message: ListedJob, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.record !== undefined) {
+      Record.encode(message.record, writer.uint32(10).fork()).join();
+    }
+    if (message.attempt !== 0) {
+      writer.uint32(16).uint32(message.attempt);
+    }
+    if (message.atMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.atMs)) !== BigInt(message.atMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.atMs) of type uint64 too large");
+      }
+      writer.uint32(24).uint64(BigInt(message.atMs));
+    }
+    if (message.error !== undefined) {
+      writer.uint32(34).string(message.error);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListedJob {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListedJob();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.record = Record.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.attempt = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.atMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.error = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseChangeJobsRequest(): ChangeJobsRequest {
+  return { queue: undefined, selection: undefined, action: "" };
+}
+
+export const ChangeJobsRequest: MessageFns<ChangeJobsRequest> = {
+  encode(message: ChangeJobsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.selection !== undefined) {
+      JobSelection.encode(message.selection, writer.uint32(18).fork()).join();
+    }
+    if (message.action !== "") {
+      writer.uint32(26).string(message.action);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ChangeJobsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseChangeJobsRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.selection = JobSelection.decode(reader, reader.uint32());
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.action = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseChangeJobsResponse(): ChangeJobsResponse {
+  return { count: 0 };
+}
+
+export const ChangeJobsResponse: MessageFns<ChangeJobsResponse> = {
+  encode(message: ChangeJobsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.count !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.count)) !== BigInt(message.count)) {
+        throw new globalThis.Error("value provided for field BigInt(message.count) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.count));
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ChangeJobsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseChangeJobsResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.count = longToNumber(reader.uint64());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 /** Log appends records and reads them back by offset. */
 export type LogService = typeof LogService;
 export const LogService = {
@@ -4175,6 +6642,98 @@ export const LogService = {
       Buffer.from(ChangeCursorResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ChangeCursorResponse => ChangeCursorResponse.decode(value),
   },
+  /** Lists the cursors of all logs. */
+  listAllCursors: {
+    path: "/log.v1.Log/ListAllCursors" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListAllCursorsRequest): Buffer =>
+      Buffer.from(ListAllCursorsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ListAllCursorsRequest => ListAllCursorsRequest.decode(value),
+    responseSerialize: (value: ListAllCursorsResponse): Buffer =>
+      Buffer.from(ListAllCursorsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ListAllCursorsResponse => ListAllCursorsResponse.decode(value),
+  },
+  /** Creates a work queue, or changes its settings. */
+  putQueue: {
+    path: "/log.v1.Log/PutQueue" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: PutQueueRequest): Buffer => Buffer.from(PutQueueRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): PutQueueRequest => PutQueueRequest.decode(value),
+    responseSerialize: (value: PutQueueResponse): Buffer => Buffer.from(PutQueueResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): PutQueueResponse => PutQueueResponse.decode(value),
+  },
+  /** Describes a queue. */
+  getQueue: {
+    path: "/log.v1.Log/GetQueue" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetQueueRequest): Buffer => Buffer.from(GetQueueRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetQueueRequest => GetQueueRequest.decode(value),
+    responseSerialize: (value: GetQueueResponse): Buffer => Buffer.from(GetQueueResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetQueueResponse => GetQueueResponse.decode(value),
+  },
+  /** Lists the queues of one log, or of all logs. */
+  listQueues: {
+    path: "/log.v1.Log/ListQueues" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListQueuesRequest): Buffer => Buffer.from(ListQueuesRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ListQueuesRequest => ListQueuesRequest.decode(value),
+    responseSerialize: (value: ListQueuesResponse): Buffer => Buffer.from(ListQueuesResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ListQueuesResponse => ListQueuesResponse.decode(value),
+  },
+  /** Deletes a queue. The records stay. */
+  deleteQueue: {
+    path: "/log.v1.Log/DeleteQueue" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: DeleteQueueRequest): Buffer => Buffer.from(DeleteQueueRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): DeleteQueueRequest => DeleteQueueRequest.decode(value),
+    responseSerialize: (value: DeleteQueueResponse): Buffer => Buffer.from(DeleteQueueResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): DeleteQueueResponse => DeleteQueueResponse.decode(value),
+  },
+  /** Leases jobs to a worker. Ends an earlier call of that worker that still waits. */
+  takeJobs: {
+    path: "/log.v1.Log/TakeJobs" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: TakeJobsRequest): Buffer => Buffer.from(TakeJobsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): TakeJobsRequest => TakeJobsRequest.decode(value),
+    responseSerialize: (value: TakeJobsResponse): Buffer => Buffer.from(TakeJobsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): TakeJobsResponse => TakeJobsResponse.decode(value),
+  },
+  /** Says what became of jobs. Answers once that is durable. A repeat changes nothing. */
+  settleJobs: {
+    path: "/log.v1.Log/SettleJobs" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: SettleJobsRequest): Buffer => Buffer.from(SettleJobsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): SettleJobsRequest => SettleJobsRequest.decode(value),
+    responseSerialize: (value: SettleJobsResponse): Buffer => Buffer.from(SettleJobsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): SettleJobsResponse => SettleJobsResponse.decode(value),
+  },
+  /** Lists dead or delayed jobs. */
+  listJobs: {
+    path: "/log.v1.Log/ListJobs" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListJobsRequest): Buffer => Buffer.from(ListJobsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ListJobsRequest => ListJobsRequest.decode(value),
+    responseSerialize: (value: ListJobsResponse): Buffer => Buffer.from(ListJobsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ListJobsResponse => ListJobsResponse.decode(value),
+  },
+  /** Runs or drops dead or delayed jobs. */
+  changeJobs: {
+    path: "/log.v1.Log/ChangeJobs" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ChangeJobsRequest): Buffer => Buffer.from(ChangeJobsRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ChangeJobsRequest => ChangeJobsRequest.decode(value),
+    responseSerialize: (value: ChangeJobsResponse): Buffer => Buffer.from(ChangeJobsResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ChangeJobsResponse => ChangeJobsResponse.decode(value),
+  },
 } as const;
 
 export interface LogServer extends UntypedServiceImplementation {
@@ -4214,6 +6773,24 @@ export interface LogServer extends UntypedServiceImplementation {
   listCursors: handleUnaryCall<ListCursorsRequest, ListCursorsResponse>;
   /** Creates, moves, claims, releases or deletes a cursor. */
   changeCursor: handleUnaryCall<ChangeCursorRequest, ChangeCursorResponse>;
+  /** Lists the cursors of all logs. */
+  listAllCursors: handleUnaryCall<ListAllCursorsRequest, ListAllCursorsResponse>;
+  /** Creates a work queue, or changes its settings. */
+  putQueue: handleUnaryCall<PutQueueRequest, PutQueueResponse>;
+  /** Describes a queue. */
+  getQueue: handleUnaryCall<GetQueueRequest, GetQueueResponse>;
+  /** Lists the queues of one log, or of all logs. */
+  listQueues: handleUnaryCall<ListQueuesRequest, ListQueuesResponse>;
+  /** Deletes a queue. The records stay. */
+  deleteQueue: handleUnaryCall<DeleteQueueRequest, DeleteQueueResponse>;
+  /** Leases jobs to a worker. Ends an earlier call of that worker that still waits. */
+  takeJobs: handleUnaryCall<TakeJobsRequest, TakeJobsResponse>;
+  /** Says what became of jobs. Answers once that is durable. A repeat changes nothing. */
+  settleJobs: handleUnaryCall<SettleJobsRequest, SettleJobsResponse>;
+  /** Lists dead or delayed jobs. */
+  listJobs: handleUnaryCall<ListJobsRequest, ListJobsResponse>;
+  /** Runs or drops dead or delayed jobs. */
+  changeJobs: handleUnaryCall<ChangeJobsRequest, ChangeJobsResponse>;
 }
 
 export interface LogClient extends Client {
@@ -4430,6 +7007,150 @@ export interface LogClient extends Client {
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ChangeCursorResponse) => void,
   ): ClientUnaryCall;
+  /** Lists the cursors of all logs. */
+  listAllCursors(
+    request: ListAllCursorsRequest,
+    callback: (error: ServiceError | null, response: ListAllCursorsResponse) => void,
+  ): ClientUnaryCall;
+  listAllCursors(
+    request: ListAllCursorsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListAllCursorsResponse) => void,
+  ): ClientUnaryCall;
+  listAllCursors(
+    request: ListAllCursorsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListAllCursorsResponse) => void,
+  ): ClientUnaryCall;
+  /** Creates a work queue, or changes its settings. */
+  putQueue(
+    request: PutQueueRequest,
+    callback: (error: ServiceError | null, response: PutQueueResponse) => void,
+  ): ClientUnaryCall;
+  putQueue(
+    request: PutQueueRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: PutQueueResponse) => void,
+  ): ClientUnaryCall;
+  putQueue(
+    request: PutQueueRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: PutQueueResponse) => void,
+  ): ClientUnaryCall;
+  /** Describes a queue. */
+  getQueue(
+    request: GetQueueRequest,
+    callback: (error: ServiceError | null, response: GetQueueResponse) => void,
+  ): ClientUnaryCall;
+  getQueue(
+    request: GetQueueRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetQueueResponse) => void,
+  ): ClientUnaryCall;
+  getQueue(
+    request: GetQueueRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetQueueResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists the queues of one log, or of all logs. */
+  listQueues(
+    request: ListQueuesRequest,
+    callback: (error: ServiceError | null, response: ListQueuesResponse) => void,
+  ): ClientUnaryCall;
+  listQueues(
+    request: ListQueuesRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListQueuesResponse) => void,
+  ): ClientUnaryCall;
+  listQueues(
+    request: ListQueuesRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListQueuesResponse) => void,
+  ): ClientUnaryCall;
+  /** Deletes a queue. The records stay. */
+  deleteQueue(
+    request: DeleteQueueRequest,
+    callback: (error: ServiceError | null, response: DeleteQueueResponse) => void,
+  ): ClientUnaryCall;
+  deleteQueue(
+    request: DeleteQueueRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: DeleteQueueResponse) => void,
+  ): ClientUnaryCall;
+  deleteQueue(
+    request: DeleteQueueRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: DeleteQueueResponse) => void,
+  ): ClientUnaryCall;
+  /** Leases jobs to a worker. Ends an earlier call of that worker that still waits. */
+  takeJobs(
+    request: TakeJobsRequest,
+    callback: (error: ServiceError | null, response: TakeJobsResponse) => void,
+  ): ClientUnaryCall;
+  takeJobs(
+    request: TakeJobsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: TakeJobsResponse) => void,
+  ): ClientUnaryCall;
+  takeJobs(
+    request: TakeJobsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: TakeJobsResponse) => void,
+  ): ClientUnaryCall;
+  /** Says what became of jobs. Answers once that is durable. A repeat changes nothing. */
+  settleJobs(
+    request: SettleJobsRequest,
+    callback: (error: ServiceError | null, response: SettleJobsResponse) => void,
+  ): ClientUnaryCall;
+  settleJobs(
+    request: SettleJobsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: SettleJobsResponse) => void,
+  ): ClientUnaryCall;
+  settleJobs(
+    request: SettleJobsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: SettleJobsResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists dead or delayed jobs. */
+  listJobs(
+    request: ListJobsRequest,
+    callback: (error: ServiceError | null, response: ListJobsResponse) => void,
+  ): ClientUnaryCall;
+  listJobs(
+    request: ListJobsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListJobsResponse) => void,
+  ): ClientUnaryCall;
+  listJobs(
+    request: ListJobsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListJobsResponse) => void,
+  ): ClientUnaryCall;
+  /** Runs or drops dead or delayed jobs. */
+  changeJobs(
+    request: ChangeJobsRequest,
+    callback: (error: ServiceError | null, response: ChangeJobsResponse) => void,
+  ): ClientUnaryCall;
+  changeJobs(
+    request: ChangeJobsRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ChangeJobsResponse) => void,
+  ): ClientUnaryCall;
+  changeJobs(
+    request: ChangeJobsRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ChangeJobsResponse) => void,
+  ): ClientUnaryCall;
 }
 
 export const LogClient = makeGenericClientConstructor(LogService, "log.v1.Log") as unknown as {
@@ -4437,6 +7158,17 @@ export const LogClient = makeGenericClientConstructor(LogService, "log.v1.Log") 
   service: typeof LogService;
   serviceName: string;
 };
+
+function longToNumber(int64: { toString(): string }): number {
+  const num = globalThis.Number(int64.toString());
+  if (num > globalThis.Number.MAX_SAFE_INTEGER) {
+    throw new globalThis.Error("Value is larger than Number.MAX_SAFE_INTEGER");
+  }
+  if (num < globalThis.Number.MIN_SAFE_INTEGER) {
+    throw new globalThis.Error("Value is smaller than Number.MIN_SAFE_INTEGER");
+  }
+  return num;
+}
 
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;

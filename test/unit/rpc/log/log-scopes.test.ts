@@ -63,6 +63,7 @@ async function start() {
   const cursors: CursorsService = {
     find: async (log) => serve(`find cursor in ${log}`, cursorIn(log)),
     list: async (log) => serve(`list cursors in ${log}`, [cursorIn(log)]),
+    listAll: async () => serve("list all cursors", { cursors: [], next: null }),
     change: async ({ log }) => serve(`change cursor in ${log}`, cursorIn(log)),
   };
   const logNameOf = (log: number): string | undefined => names[log];
@@ -127,6 +128,8 @@ const calls: Readonly<Record<string, Call>> = {
   ProduceBatch: async (client, _, log) => codeOfBatch(client, { log }),
   "ProduceBatch to an own log, with a cursor": async (client, name) =>
     codeOfBatch(client, { log: 1, cursor: { ...move, log: name } }),
+  "ProduceBatch to an own log, with a job": async (client, log) =>
+    codeOfBatch(client, { log: 1, count: 0, job: { log, queue: "q", lease: "l", count: 1 } }),
   ProduceStream: async (client, _, log) => {
     const stream = client.produceStream();
     stream.end({ ...produceRequest("a"), log });

@@ -1,0 +1,145 @@
+/**
+ * Converts the calls about work queues to and from their gRPC messages. The service checks the
+ * ranges of the values.
+ */
+import type { Listing } from "../common/api/operations.js";
+import type * as api from "../common/api/queues.js";
+import { ProglogError } from "../common/errors.js";
+import type { LogRecord } from "../common/record.js";
+import type * as gen from "../gen/log/v1/log.js";
+import { offsetFrom, recordFromWire, recordToWire } from "./records.js";
+
+type Named = gen.GetQueueRequest;
+
+/** @throws ProglogError `invalid-request` */
+function present<Value>(value: Value | undefined, field: string): Value {
+  if (value !== undefined) return value;
+  throw new ProglogError("invalid-request", `${field} is missing.`);
+}
+
+/** @throws ProglogError `invalid-request` */
+export function oneOf<const Word>(value: unknown, field: string, ...words: Word[]): Word {
+  const word = words.find((one) => one === value);
+  if (word !== undefined) return word;
+  throw new ProglogError("invalid-request", `${field} must be ${words.join(" or ")}.`);
+}
+
+export const longToWire = (value?: number | null): bigint | undefined =>
+  typeof value === "number" ? BigInt(value) : undefined;
+
+/** @throws ProglogError `invalid-request` */
+export const longFromWire = (value: bigint | undefined, field: string): number | undefined =>
+  value === undefined ? undefined : offsetFrom(value, field);
+
+/** A list that may be missing. */
+export function listToWire<Item>(items?: readonly Item[]): { items: Item[] } | undefined {
+  return items && { items: [...items] };
+}
+
+/** Moves the fields that name the queue into a message of their own. */
+export function named<Request extends api.InQueue>(request: Request): Request & Named {
+  return { ...request, queue: request };
+}
+
+/** The reverse of `named`. */
+export function unnamed<Wire extends Named>({
+  queue,
+  ...rest
+}: Wire): Omit<Wire, "queue"> & api.InQueue {
+  return { ...rest, ...present(queue, "queue") };
+}
+
+export const listing = [
+  (asked: Listing): gen.ListAllCursorsRequest => ({ ...asked, within: listToWire(asked.within) }),
+  (wire: gen.ListAllCursorsRequest): Listing => ({ ...wire, within: wire.within?.items }),
+] as const;
+
+export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
+  const { from: value = "earliest" } = request;
+  return {
+    ...named(request),
+    settings: { ...request.settings, deadMs: longToWire(request.settings.deadMs) },
+    from:
+      typeof value === "number"
+        ? { $case: "offset", value: BigInt(value) }
+        : { $case: "edge", value },
+  };
+}
+
+export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
+  const { order, deadMs, ...settings } = wire.settings ?? {};
+  const from = wire.from?.value ?? "earliest";
+  return {
+    ...unnamed(wire),
+    settings: {
+      ...settings,
+      deadMs: longFromWire(deadMs, "dead_ms"),
+      order: order === undefined ? order : oneOf(order, "order", "key", "none"),
+    },
+    from:
+      typeof from === "bigint"
+        ? offsetFrom(from, "offset")
+        : oneOf(from, "edge", "earliest", "latest"),
+  };
+}
+
+export function queueToWire(queue: api.QueueStatus): gen.Queue {
+  const oldestMs = Math.round(queue.oldestMs);
+  return {
+    ...queue,
+    settings: { ...queue, deadMs: BigInt(queue.deadMs) },
+    oldestMs,
+    workers: [...queue.workers],
+  };
+}
+
+export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
+  const { log, name, id, settings, ...counts } = present(wire, "queue");
+  const all = { ...settings, deadMs: Number(settings?.deadMs) } as api.QueueSettings;
+  return { log, name, id, ...all, ...counts };
+}
+
+export function settleToWire(request: api.SettleRequest): gen.SettleJobsRequest {
+  const { done = [], failed = [], renew = [], release = [] } = request;
+  const leases = { done: [...done], renew: [...renew], release: [...release] };
+  const failures = failed.map((one) => ({ ...one, retryMs: longToWire(one.retryMs) }));
+  return { ...named(request), ...leases, failed: failures };
+}
+
+export function settleFromWire(wire: gen.SettleJobsRequest): api.SettleRequest {
+  const failed = wire.failed.map((one) => ({
+    ...one,
+    retryMs: longFromWire(one.retryMs, "retry_ms"),
+  }));
+  return { ...unnamed(wire), failed };
+}
+
+export function selectionToWire<Request extends api.JobSelection>(
+  request: Request,
+): Request & Pick<gen.ListJobsRequest, "queue" | "selection"> {
+  return {
+    ...named(request),
+    selection: { ...request, offsets: listToWire(request.offsets?.map(BigInt)) },
+  };
+}
+
+export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
+  const { state, offsets, key } = present(wire.selection, "selection");
+  const selection = {
+    state: oneOf(state, "state", "dead", "delayed"),
+    offsets: offsets?.items.map((offset) => offsetFrom(offset, "offsets")),
+  };
+  return { ...present(wire.queue, "queue"), ...selection, key };
+}
+
+export function jobToWire<Job extends { readonly record: LogRecord }>(
+  job: Job,
+): Omit<Job, "record"> & { record: gen.Record } {
+  return { ...job, record: recordToWire(job.record) };
+}
+
+export function jobFromWire<Job extends { readonly record?: gen.Record | undefined }>(
+  job: Job,
+): Omit<Job, "record"> & { record: LogRecord } {
+  return { ...job, record: recordFromWire(present(job.record, "record")) };
+}
