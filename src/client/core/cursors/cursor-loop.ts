@@ -78,6 +78,8 @@ export class CursorLoop {
    * stands for the start of the log, even if retention moves the start before the first read.
    */
   #createdAtEnd = 0;
+  /** Where the loop has put its new cursor. */
+  #createdAt = 0;
   #skipping: Timer | undefined;
   #isClosed = false;
   /** `sent`: the loop has ended, but the release of its claim isn't confirmed. */
@@ -126,10 +128,9 @@ export class CursorLoop {
           }
           return;
         } catch (error) {
-          const from = this.#given;
           const to = trimmedTo(error);
-          if (to <= from || to > this.#createdAtEnd) throw error;
-          this.#begin(await this.#put({ from, to }, limits()));
+          if (to <= this.#given || to > this.#createdAtEnd) throw error;
+          await this.#followStart(to, limits());
         }
       }
     } finally {
@@ -137,7 +138,17 @@ export class CursorLoop {
     }
   }
 
+  /** Moves a new cursor to the start of the log, unless somebody else has moved it. */
+  async #followStart(to: number, limits: Deadline): Promise<void> {
+    const from = this.#given;
+    const found = this.#epoch > 0 ? undefined : await this.#find(limits);
+    const isMoved = found !== undefined && found.id === this.#id && found.offset !== from;
+    if (!isMoved) this.#createdAt = to;
+    this.#begin(isMoved ? found : await this.#put({ from, to }, limits));
+  }
+
   #begin({ id, offset }: CursorDescription): number {
+    if (offset !== this.#createdAt) this.#createdAtEnd = 0;
     this.#id = id;
     this.#given = offset;
     this.#moves.reach(offset);
@@ -215,10 +226,14 @@ export class CursorLoop {
     while (!this.isHeld) await this.#renew({ signal, deadlineMs });
   }
 
+  async #find(limits: Deadline): Promise<CursorDescription> {
+    return this.#calls.ask("findCursor", { ...this.#place, logId: this.#log.id }, limits);
+  }
+
   async #findOrCreate(limits: Deadline): Promise<CursorDescription> {
     for (;;) {
       try {
-        return await this.#calls.ask("findCursor", { ...this.#place, logId: this.#log.id }, limits);
+        return await this.#find(limits);
       } catch (error) {
         if (!hasCode(error, "unknown-cursor")) throw error;
       }
@@ -227,7 +242,8 @@ export class CursorLoop {
       try {
         // With `from`, the put never moves a cursor that another reader has just created.
         const created = await this.#put({ from: start === undefined ? 0 : to, to }, limits);
-        if (created.offset === to && start === undefined) this.#createdAtEnd = to + created.lag;
+        this.#createdAt = to;
+        this.#createdAtEnd = created.offset === to && start === undefined ? to + created.lag : 0;
         return created;
       } catch (error) {
         // Another reader has created the cursor in the meantime.

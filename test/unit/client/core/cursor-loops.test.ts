@@ -176,6 +176,35 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
   });
 
+  test("doesn't skip trimmed records if somebody moves its new cursor before the claim", async () => {
+    const world = new CursorWorld();
+    world.append("a", "b", "c");
+    world.deleteCursor();
+    world.onChange = ({ type }) => {
+      if (type !== "claim" || world.cursor?.offset !== 0) return;
+      world.moveCursor(1);
+      world.startOffset = 2;
+    };
+    const worker = world.worker(kind);
+    await world.clock.advance(1000);
+    expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
+    expect(world.cursor?.offset).toBe(1);
+  });
+
+  test("without a claim doesn't skip trimmed records if somebody moves its new cursor", async () => {
+    const world = new CursorWorld();
+    world.append("a", "b", "c");
+    world.deleteCursor();
+    world.onChange = () => (world.startOffset = 2);
+    world.troubles.push({ lateMs: 100 });
+    const worker = world.worker(kind, undefined, false);
+    await world.clock.advance(50);
+    world.moveCursor(1);
+    await world.clock.advance(1000);
+    expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
+    expect(world.cursor?.offset).toBe(1);
+  });
+
   test("may commit its records in any order, and the cursor stays after the last one", async () => {
     const world = new CursorWorld();
     world.append("a", "b", "c");

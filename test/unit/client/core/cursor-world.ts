@@ -129,8 +129,8 @@ export class CursorWorld {
   }
 
   /** A worker that claims the cursor and follows the log. */
-  worker(kind: ClientKind, signal?: AbortSignal): Worker {
-    const options = { cursor: name, exclusive: true, follow: true, signal };
+  worker(kind: ClientKind, signal?: AbortSignal, exclusive = true): Worker {
+    const options = { cursor: name, exclusive, follow: true, signal };
     const way = { isCut: false };
     const client = kind === "gRPC" ? this.#grpcClient(way) : this.#httpClient(way);
     return new Worker(way, client.consume(options));
@@ -153,6 +153,11 @@ export class CursorWorld {
     const { cursor, epoch } = this.#apply({ type: "create", log: 0, name, offset: 0 });
     const claimed = this.#apply({ type: "claim", cursor, epoch, holder: "other" });
     this.#heardMs.set(claimed.epoch, this.clock.now());
+  }
+
+  /** Moves the cursor, as another reader or an operator would. */
+  moveCursor(offset: number): void {
+    this.#apply({ type: "set", cursor: this.#known().cursor, offset, epoch: 0 });
   }
 
   deleteCursor(): void {
