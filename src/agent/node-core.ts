@@ -327,6 +327,7 @@ export class NodeCore {
         votersMax: options.voters,
         certificate: this.#parts.certificate,
         damagedCount: () => this.damagedCount,
+        queues: () => this.queues.troubles(),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });

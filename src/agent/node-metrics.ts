@@ -1,9 +1,13 @@
 /**
- * Reads what a node's metrics show. This runs once for each scrape, and never changes the node.
+ * Reads what a node's metrics show. This runs once for each scrape.
  *
  * What a leader knows about the other members is only read on the leader.
  */
+import type { Clock } from "../common/clock.js";
+import type { BoundedReading, Subject } from "../observability/bounded-gauges.js";
+import { queueSubject, seriesPerQueue } from "../observability/bounded-gauges.js";
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
+import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import type { NodeCore } from "./node-core.js";
 
@@ -45,6 +49,24 @@ export function readingOf(
     grpcStreamCount: servers?.grpc.streams ?? 0,
     certificateExpiresMs: tls?.validity.toMs,
   };
+}
+
+/** Queues are read from the disk. If that hangs, the other metrics are needed all the more. */
+const queuesWaitMs = 3000;
+
+/** Reads only as many queues as can be shown. */
+export async function boundedReadingOf(
+  { queues, replica }: NodeCore,
+  clock: Clock,
+  seriesMax: number,
+): Promise<BoundedReading> {
+  let subjects: readonly Subject[] = [];
+  const count = replica.isLeader ? replica.queues.all().length : 0;
+  const reading = queues.readings(Math.floor(seriesMax / seriesPerQueue)).then((readings) => {
+    subjects = readings.map(queueSubject);
+  });
+  await waitFor(clock, reading, { timeoutMs: queuesWaitMs });
+  return { seriesMax, subjects, unreadCount: (count - subjects.length) * seriesPerQueue };
 }
 
 function followersOf({ replica, roundTrips }: NodeCore): readonly FollowerReading[] {

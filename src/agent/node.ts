@@ -37,7 +37,7 @@ import { NodeCore, membershipLookMs, peerMessageBytesMax } from "./node-core.js"
 import { NodeDirectory } from "./node-directory.js";
 import type { NodeOptions } from "./options/options.js";
 import { replaceDamaged } from "./replacement.js";
-import { readingOf } from "./node-metrics.js";
+import { boundedReadingOf, readingOf } from "./node-metrics.js";
 import type { Servers } from "./node-metrics.js";
 import type { RunningNode } from "./running-node.js";
 import { openSecurity, watchCertificate } from "./security.js";
@@ -272,7 +272,10 @@ class Node implements RunningNode {
     this.#undo.push(async () => directory.close());
     this.#self = { id: directory.identity.nodeId, ...(await this.#introduction()) };
     const transport = this.#openTransport();
-    const metrics = new Metrics(() => readingOf(core, this.#security.tls, this.#servers));
+    const metrics = new Metrics(
+      () => readingOf(core, this.#security.tls, this.#servers),
+      async () => boundedReadingOf(core, this.#ports.clock, this.#options.metricsSeriesMax),
+    );
     const core = await this.#openCore(directory, transport, metrics);
     this.#servers = await this.#listen(core, { transport, metrics }, await this.#addresses());
     core.history.onEvent((event) => {

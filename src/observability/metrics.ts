@@ -7,6 +7,8 @@
  */
 import { Counter, Histogram } from "prom-client";
 
+import type { BoundedReading } from "./bounded-gauges.js";
+import { boundedGauges } from "./bounded-gauges.js";
 import type { GaugeTable } from "./gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";
 
@@ -207,6 +209,8 @@ interface EntryTimes {
 
 export class Metrics {
   readonly #page: MetricsPage<NodeReading>;
+  readonly #refresh: () => Promise<void>;
+  #refreshing: Promise<void> | undefined;
   readonly #appends: Histogram<"outcome">;
   readonly #stages: Histogram<"stage">;
   readonly #syncs: Histogram;
@@ -224,9 +228,11 @@ export class Metrics {
   readonly #snapshotReceived: Counter;
   readonly #membership: Counter<"type">;
 
-  /** @param read Returns the current state of the node. Called at each scrape. */
-  constructor(read: () => NodeReading) {
+  /** Both functions return the current state of the node. They are called at each scrape. */
+  constructor(read: () => NodeReading, readBounded?: () => Promise<BoundedReading>) {
     this.#page = new MetricsPage(gaugeTable, read);
+    const show = boundedGauges(this.#page.registry);
+    this.#refresh = async () => readBounded?.().then(show);
     const registers = [this.#page.registry];
     const counter = <Label extends string = never>(
       name: keyof typeof eventMetrics,
@@ -329,6 +335,8 @@ export class Metrics {
 
   /** All metrics in Prometheus's text format. */
   async text(): Promise<{ readonly contentType: string; readonly body: string }> {
+    this.#refreshing ??= this.#refresh().finally(() => (this.#refreshing = undefined));
+    await this.#refreshing;
     return this.#page.text();
   }
 }

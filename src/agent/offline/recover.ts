@@ -80,6 +80,7 @@ export interface Recovered {
   readonly logs: readonly RecoveredLog[];
   /** Number of cursors in all logs. */
   readonly cursorCount: number;
+  readonly queueCount: number;
 }
 
 /**
@@ -134,8 +135,8 @@ function summaryOf(checkpoint: Checkpoint): Omit<Recovered, "nodeId"> {
     startOffset: state.startOffset,
     endOffset: state.endOffset,
   }));
-  const cursorCount = checkpoint.cursors.length;
-  return { formerClusterId, clusterId, startOffset, endOffset, logs, cursorCount };
+  const counts = { cursorCount: checkpoint.cursors.length, queueCount: checkpoint.queues.length };
+  return { formerClusterId, clusterId, startOffset, endOffset, logs, ...counts };
 }
 
 /** Reads the Raft log. @throws DamageError if it's damaged and the damage isn't accepted. */

@@ -297,6 +297,12 @@ const running = {
     words: logLevels,
     isForGateways: true,
   },
+  metricsSeriesMax: {
+    kind: "integer",
+    help: "Maximum series of the metrics that name a log or a queue.",
+    default: 2000,
+    range: [0, 100_000],
+  },
   otlpEndpoint: {
     kind: "url",
     help: "OpenTelemetry collector to send traces to, such as `http://127.0.0.1:4318`.",

@@ -80,13 +80,13 @@ function lossLines({ endOffset, logs }: Survey): string[] {
   return [
     `In the log default, records may be missing from offset ${from} on.`,
     "Every other log may lack its newest records too, and the newest logs may be missing.",
-    "Cursors may stand at earlier offsets.",
+    "Cursors may stand at earlier offsets, and finished jobs may run again.",
   ];
 }
 
 /** Says what the recovery has made, and what to do next. */
 export function doneLines(dataDir: string, recovered: Recovered): string[] {
-  const { clusterId, formerClusterId, endOffset, logs, cursorCount } = recovered;
+  const { clusterId, formerClusterId, endOffset, logs, cursorCount, queueCount } = recovered;
   const all = [recovered, ...logs];
   const count = all.reduce((sum, log) => sum + log.endOffset - log.startOffset, 0);
   const held =
@@ -99,6 +99,7 @@ export function doneLines(dataDir: string, recovered: Recovered): string[] {
     `It replaces ${formerClusterId}.`,
     `It has ${counted(count, "record")}${held}.`,
     ...(cursorCount === 0 ? [] : [cursors]),
+    ...(queueCount === 0 ? [] : [`It has ${counted(queueCount, "queue")}.`]),
     "All its nodes need release 0.3.0 or later.",
     "Start the node as before. Then empty the directories of the other nodes, and start them",
     "with --join. Restart all gateways, because they still look for the old cluster.",

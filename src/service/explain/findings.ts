@@ -8,8 +8,10 @@
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
+import type { QueueTrouble } from "../queues/queues.js";
 import type { MemberAddress } from "./addresses.js";
 import { explainAddresses } from "./addresses.js";
+import { explainQueues } from "./queue-findings.js";
 import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
 
@@ -42,6 +44,8 @@ export interface ExplainFacts {
   readonly waitingIndex: number;
   readonly addresses: readonly MemberAddress[];
   readonly refusals: readonly VoteRefusal[];
+  /** Only the leader knows them. */
+  readonly queues?: readonly QueueTrouble[] | undefined;
   /** Only meaningful on the leader. */
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
 }
@@ -65,6 +69,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...status.members.flatMap((member) => explainMember(facts, member)),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
+    ...explainQueues(facts.queues ?? []),
   ];
   const findings = bySeverity(found);
   return {

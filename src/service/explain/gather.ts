@@ -19,6 +19,7 @@ import { explainLocally, summaryOf } from "./findings.js";
 import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
 import { bySeverity } from "./types.js";
 import type { PeerCalls } from "../peer-calls.js";
+import type { QueueTrouble } from "../queues/queues.js";
 import type { VoteNotes } from "../cluster/vote-notes.js";
 
 /** An entry that isn't committed after this time is worth reporting. */
@@ -33,6 +34,7 @@ export interface ExplainingParts {
   readonly votersMax: number;
   /** Number of sealed segments that are known to be damaged. */
   readonly damagedCount: () => number;
+  readonly queues?: () => readonly QueueTrouble[];
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: (() => ExpiringCertificate | undefined) | undefined;
@@ -95,6 +97,7 @@ export class Explaining {
       isDiskLow: replica.isDiskLow,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
+      queues: this.#parts.queues?.(),
       timestampsAheadMs: replica.timestampsAheadMs,
       refusals: this.#refusals(),
     });

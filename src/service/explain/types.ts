@@ -33,6 +33,8 @@ export const findingTable = {
   "learner-not-promoted": "a learner isn't a voter, and the finding says why",
   "no-spare-voter": "writes stop if one more voter stops",
   "even-voters": "the number of voters is even, so one of them adds no safety",
+  "queue-stalled": "a queue can't read on, because too many jobs are delayed or dead",
+  "jobs-skipped": "retention has deleted jobs of a queue before they were done",
 } as const;
 
 export type FindingCode = keyof typeof findingTable;

@@ -116,14 +116,15 @@ export interface ClusterCounts {
   /** Includes the default log. */
   readonly logCount: number;
   readonly cursorCount: number;
+  readonly queueCount: number;
   /** Records in all logs. */
   readonly count: number;
 }
 
 /** Counts what a checkpoint holds. */
 export function countsOf(checkpoint: Checkpoint): ClusterCounts {
-  const { cursors, named: { logs = [] } = {} } = checkpoint;
+  const { cursors, queues, named: { logs = [] } = {} } = checkpoint;
   const states = [checkpoint, ...logs.map(({ state }) => state)];
   const count = states.reduce((sum, state) => sum + state.endOffset - state.startOffset, 0);
-  return { logCount: states.length, cursorCount: cursors.length, count };
+  return { logCount: states.length, cursorCount: cursors.length, queueCount: queues.length, count };
 }

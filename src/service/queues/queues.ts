@@ -48,10 +48,16 @@ export interface QueuesParts extends Omit<DispatcherParts, "limits" | "confirmLe
   readonly queueLimits?: BacklogLimits | undefined;
 }
 
-/** What metrics and findings need to know about a queue. */
+/** What metrics need to know about a queue. */
 export interface QueueReading extends QueueStatus {
   /** True while the queue can't read on, because the cluster has too many parked jobs. */
   readonly isStalled: boolean;
+}
+
+/** What findings need to know about a queue. */
+export interface QueueTrouble extends Pick<QueueReading, "log" | "name" | "skipped" | "isStalled"> {
+  /** True if the log's oldest record is an open job, so the next trim would skip it. */
+  readonly isAtStart: boolean;
 }
 
 const queueLimits: BacklogLimits = { aheadMax: 100_000, parkedMax: 2_000_000 };
@@ -218,9 +224,28 @@ export class Queues {
     });
   }
 
-  /** All queues as this node sees them now, without a confirmation; none unless it leads. */
-  async readings(): Promise<QueueReading[]> {
-    const all = this.#all();
+  /** The queues that are stalled or have skipped jobs; none unless this node leads. */
+  troubles(): QueueTrouble[] {
+    return this.#all().flatMap(({ dispatcher: { queue, backlog }, log }) => {
+      const { name, skipped, jobs } = queue;
+      if (skipped === 0 && !backlog.isStalled) return [];
+      const { startOffset, endOffset } = this.#parts.replica.logs.stateOf(queue.log);
+      const isAtStart = startOffset < endOffset && jobs.isOpen(startOffset);
+      return [{ log, name, skipped, isAtStart, isStalled: backlog.isStalled }];
+    });
+  }
+
+  /**
+   * The queues with the most due and dead jobs, as this node sees them now, without a confirmation;
+   * none unless it leads.
+   */
+  async readings(countMax = Infinity): Promise<QueueReading[]> {
+    const sized = this.#all().map((found) => {
+      const { jobs, log } = found.dispatcher.queue;
+      const open = this.#parts.replica.logs.stateOf(log).endOffset - jobs.floor - jobs.closedCount;
+      return { ...found, size: open + found.dispatcher.backlog.dueCount + jobs.deadCount };
+    });
+    const all = sized.sort((one, other) => other.size - one.size).slice(0, countMax);
     await this.#scan(all.map(({ dispatcher }) => dispatcher));
     const readings: QueueReading[] = [];
     for (const { dispatcher, log } of all) {

@@ -104,11 +104,11 @@ async function inspectCheckpoint(disk: Disk, report: Report): Promise<Checkpoint
       `${String(segments.length)} segments, ` +
       `segment size ${String(segmentBytes)}, cluster ${clusterId === "" ? "none yet" : clusterId}`,
   );
-  const { cursors, named: { logs = [] } = {} } = loaded;
+  const { cursors, queues, named: { logs = [] } = {} } = loaded;
   report.say(
     `checkpoint: ${String(logs.length)} named logs, ` +
       `${String(allSegments(loaded).length)} segments in all logs, ` +
-      `${String(cursors.length)} cursors`,
+      `${String(cursors.length)} cursors, ${String(queues.length)} queues`,
   );
   if (loaded.configurationIndex > 0) {
     const { configurationIndex, configuration } = loaded;

@@ -1,6 +1,7 @@
 /** Compares the metrics of a node and a gateway with the tables in docs/reference/metrics.md. */
 import { expect, test } from "vitest";
 
+import { boundedGaugeTable } from "../../../src/observability/bounded-gauges.js";
 import { GatewayMetrics, gatewayGaugeTable } from "../../../src/observability/gateway-metrics.js";
 import { Metrics, eventMetrics, gaugeTable } from "../../../src/observability/metrics.js";
 import type { NodeReading } from "../../../src/observability/metrics.js";
@@ -12,7 +13,11 @@ const helpOf = (table: Readonly<Record<string, { readonly help: string }>>) =>
   Object.fromEntries(Object.entries(table).map(([name, { help }]) => [name, help]));
 
 /** The metrics of a node, with their help texts. */
-const own: Readonly<Record<string, string>> = { ...helpOf(gaugeTable), ...eventMetrics };
+const own: Readonly<Record<string, string>> = {
+  ...helpOf(gaugeTable),
+  ...helpOf(boundedGaugeTable),
+  ...eventMetrics,
+};
 
 const rows = rowsUnder("docs/reference/metrics.md", "name", "type", "meaning");
 

@@ -18,7 +18,7 @@ import { logFlag } from "../flags.js";
 const clearLine = "\r\u001b[K";
 
 const backupFlags = {
-  all: { boolean: true, describe: "Copy the whole cluster: logs, cursors, producers" },
+  all: { boolean: true, describe: "Copy the whole cluster: logs, cursors and queues" },
   log: logFlag,
   from: {
     string: true,

@@ -230,7 +230,7 @@ async function warnOfOthers({ source, note }: Copying): Promise<void> {
   if (names.length === 0) return;
   const count = `${hasMore ? "at least " : ""}${counted(names.length, "other log")}`;
   const some = `${names.slice(0, namesMax).join(", ")}${names.length > namesMax ? ", …" : ""}`;
-  const left = `It leaves out ${count} (${some}) and all cursors`;
+  const left = `It leaves out ${count} (${some}) and all cursors and queues`;
   note(`This backup has only the log default. ${left}. Use --all to save the whole cluster.`);
 }
 
@@ -271,9 +271,9 @@ function recordsText({ count, startOffset, endOffset }: BackupSummary): string {
 }
 
 /** Says how much a backup of a cluster holds. */
-export function countsText({ logCount, count, cursorCount }: ClusterCounts): string {
+export function countsText({ logCount, count, cursorCount, queueCount }: ClusterCounts): string {
   const all = [counted(logCount, "log"), counted(count, "record"), counted(cursorCount, "cursor")];
-  return all.join(", ");
+  return [...all, counted(queueCount, "queue")].join(", ");
 }
 
 function counted(count: number, noun: string): string {
