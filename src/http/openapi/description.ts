@@ -48,3 +48,19 @@ export const logId = {
 
 /** Offsets, sequences and other safe integers. */
 export const integer = { type: "integer", minimum: 0, maximum: Number.MAX_SAFE_INTEGER } as const;
+
+/** The query parameters of a list of queues or cursors. */
+export const listing = [
+  query("after", "The `next` of the page before", text),
+  query("limit", "The size of a page", { type: "integer", minimum: 1, maximum: 1000 } as const),
+] as const;
+
+/** The answer with one page of such a list. */
+export function pageOf(field: string, item: string, next = "string") {
+  const properties = {
+    [field]: { type: "array", items: schema(item) },
+    next: { type: [next, "null"] },
+  };
+  const content = json({ type: "object", required: [field, "next"], properties });
+  return { 200: { description: "A page; `next` is null on the last one", content } };
+}

@@ -31,6 +31,21 @@ export const timeoutMs = { type: "integer", minimum: 1, maximum: 600_000 } as co
 
 export const delayMs = { type: "integer", ...queueRanges.delayMs } as const;
 
+export const queueSettings = {
+  attempts: { type: "integer", ...queueRanges.attempts },
+  backoffMs: { type: "integer", ...queueRanges.backoffMs },
+  backoffMsMax: { type: "integer", ...queueRanges.backoffMsMax },
+  leaseMs: { type: "integer", ...queueRanges.leaseMs },
+  deadMs: { type: "integer", ...queueRanges.deadMs },
+  order: { type: "string", enum: ["key", "none"] },
+  paused: { type: "boolean" },
+} as const;
+
+/** The schema of an object that has all of these fields. */
+export function objectOf(properties: object): object {
+  return { type: "object", required: Object.keys(properties), properties };
+}
+
 const tags = {
   type: "object",
   additionalProperties: text,
@@ -39,6 +54,8 @@ const tags = {
 } as const;
 
 const since = { type: ["string", "null"], format: "date-time" } as const;
+
+const failures = { attempt: integer, error: { type: ["string", "null"] } } as const;
 
 const receiptProperties = {
   offset: { ...integer, description: "The offset of the first record" },
@@ -291,6 +308,16 @@ export const schemas = {
       movedAt: timestamp,
     },
   },
+  Queue: objectOf({
+    ...{ log: text, name: text, id: integer, ...queueSettings },
+    ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
+    skipped: { ...integer, description: "Jobs that retention deleted before they were done" },
+    oldestMs: { ...integer, description: "The time since the oldest waiting job became due" },
+    workers: { type: "array", items: objectOf({ name: text, active: integer }) },
+  }),
+  Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },
+  DeadJob: { allOf: [schema("Record"), objectOf({ ...failures, diedAt: timestamp })] },
+  DelayedJob: { allOf: [schema("Record"), objectOf({ ...failures, dueAt: timestamp })] },
   Logs: {
     type: "object",
     required: ["logs", "next"],

@@ -25,6 +25,7 @@ const changeProblems: readonly ErrorCode[] = [
   "record-too-large",
   "unsupported-media-type",
   "member-unreachable",
+  "not-leader",
   "no-leader",
   "no-quorum",
   "unavailable",

@@ -8,7 +8,9 @@ import {
   cursorId,
   integer,
   json,
+  listing,
   logId as logIdSchema,
+  pageOf,
   query,
   schema,
   text,
@@ -53,6 +55,18 @@ const list = jsonRoute({
   async answer(exchange, { logId }, log = "") {
     return [200, { cursors: await exchange.call("listCursors", { log, logId }) }];
   },
+});
+
+const listAll = jsonRoute({
+  method: "GET",
+  path: "/cursors",
+  operation: "listAllCursors",
+  operationId: "listAllCursors",
+  summary: "List the cursors of all logs",
+  parameters: listing,
+  responses: pageOf("cursors", "Cursor"),
+  problems: ["cannot-confirm", "unavailable"],
+  answer: async (exchange, page) => [200, await exchange.call("listAllCursors", page)],
 });
 
 const show = jsonRoute({
@@ -158,4 +172,4 @@ const release = jsonRoute({
   },
 });
 
-export const cursorRoutes: readonly Route[] = [list, show, put, remove, claim, release];
+export const cursorRoutes: readonly Route[] = [list, listAll, show, put, remove, claim, release];

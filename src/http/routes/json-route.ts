@@ -15,20 +15,39 @@ import {
   integerField,
   invalid,
   isText,
-  parseJsonObject,
   refuseUnknownFields,
+  scanJsonObject,
 } from "../request/json-body.js";
 import { Query } from "../request/query.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
 import type { Route } from "./route-table.js";
 
-const bodyBytesMax = 64 * 1024;
-
 /** The schema of a field or a query parameter. */
 type Schema =
-  ({ readonly type: "integer" } & IntegerRange) | { readonly type: "boolean" | "string" };
-type Schemas = Readonly<Record<string, Schema>>;
-type ValueOf<S extends Schema> = { integer: number; boolean: boolean; string: string }[S["type"]];
+  | ({ readonly type: "integer" } & IntegerRange)
+  | { readonly type: "boolean" }
+  | { readonly type: "string"; readonly enum?: readonly string[] }
+  | { readonly type: "array"; readonly items: Schema; readonly maxItems: number }
+  | { readonly type: "object"; readonly required: readonly string[]; readonly properties: Schemas }
+  | { readonly type?: undefined; readonly oneOf: readonly [text: Schema, other: Schema] };
+interface Schemas {
+  readonly [name: string]: Schema;
+}
+
+type ValueOf<S> = S extends { enum: readonly (infer Word)[] }
+  ? Word
+  : S extends { type: "integer" | "boolean" | "string" }
+    ? { integer: number; boolean: boolean; string: string }[S["type"]]
+    : S extends { items: infer Item }
+      ? readonly ValueOf<Item>[]
+      : S extends { properties: infer Fields; required: readonly (infer Required)[] }
+        ? ValuesOf<Fields, Required>
+        : S extends { oneOf: readonly (infer One)[] }
+          ? ValueOf<One>
+          : never;
+type ValuesOf<Fields, Required> = {
+  readonly [F in keyof Fields]: ValueOf<Fields[F]> | (F extends Required ? never : undefined);
+};
 
 interface Parameter {
   readonly name: string;
@@ -37,9 +56,7 @@ interface Parameter {
 }
 
 /** The checked fields of the body, together with the checked query parameters. */
-type Given<Fields extends Schemas, Required, P extends Parameter> = {
-  readonly [F in keyof Fields]: ValueOf<Fields[F]> | (F extends Required ? never : undefined);
-} & {
+type Given<Fields extends Schemas, Required, P extends Parameter> = ValuesOf<Fields, Required> & {
   readonly [One in P as One["name"]]:
     ValueOf<One["schema"]> | (One extends { required: true } ? never : undefined);
 };
@@ -53,7 +70,9 @@ interface JsonRoute<Fields extends Schemas, Required, P extends Parameter> exten
   readonly parameters?: readonly P[];
   /** The fields of the body. If none of them is required, the body may be empty. */
   readonly body?: { readonly required?: readonly Required[]; readonly properties: Fields };
-  /** Gets the parameters of the path last. Returns the status, and the JSON if there is any. */
+  /** Default: 64 KiB. */
+  readonly bodyBytesMax?: number;
+  /** Gets the parameters of the path last. Returns the status, and a value or a Buffer of JSON. */
   readonly answer: (
     exchange: Exchange,
     given: NoInfer<Given<Fields, Required, P>>,
@@ -66,7 +85,14 @@ export function jsonRoute<
   const Fields extends Schemas = Readonly<Record<never, never>>,
   const Required extends string = never,
   const P extends Parameter = never,
->({ operation, body, answer, responses, ...described }: JsonRoute<Fields, Required, P>): Route {
+>({
+  operation,
+  body,
+  bodyBytesMax = 64 * 1024,
+  answer,
+  responses,
+  ...described
+}: JsonRoute<Fields, Required, P>): Route {
   const { right, kind } = operations[operation];
   const { path, parameters = [] } = described;
   const required = [
@@ -78,15 +104,21 @@ export function jsonRoute<
     ...described,
     needs: right,
     ...(path.startsWith("/logs/{name}") && { log: "named" }),
-    ...(body && { requestBody: { required: body.required !== undefined, content: json(schema) } }),
+    // Few tools accept a document that describes the body of a GET.
+    ...(body &&
+      described.method !== "GET" && {
+        requestBody: { required: body.required !== undefined, content: json(schema) },
+      }),
     responses,
     async serve(exchange, ...segments) {
       if (kind === "write")
         refuseOtherOrigin(exchange, "A page from another origin may not make changes.");
-      const given = {
-        ...readQuery(exchange, parameters),
-        ...(body && (await readFields(exchange, body.properties))),
-      };
+      const inQuery = readQuery(exchange, parameters);
+      const inBody =
+        body === undefined ? {} : await readFields(exchange, body.properties, bodyBytesMax);
+      const twice = Object.keys(inBody).find((name) => inQuery[name] !== undefined);
+      if (twice !== undefined) throw invalid(`${twice} is in the query and in the body.`, twice);
+      const given = { ...inQuery, ...inBody };
       const missing = required.find((name) => given[name] === undefined);
       if (missing !== undefined) throw invalid(`The request lacks ${missing}.`, missing);
       const [status, value] = await answer(
@@ -95,7 +127,7 @@ export function jsonRoute<
         ...segments,
       );
       if (value === undefined) exchange.send(status, { "Cache-Control": "no-store" }, "");
-      else exchange.sendJson(status, JSON.stringify(value));
+      else exchange.sendJson(status, Buffer.isBuffer(value) ? value : JSON.stringify(value));
     },
   };
 }
@@ -106,27 +138,59 @@ function readQuery(exchange: Exchange, parameters: readonly Parameter[]): Values
   const query = new Query(exchange.query, (given) => parameters.some(({ name }) => name === given));
   const read = ({ name, schema }: Parameter): unknown => {
     if (schema.type === "integer") return query.integer(name, schema);
-    return schema.type === "boolean" ? query.boolean(name) : query.text(name);
+    if (schema.type === "boolean") return query.boolean(name);
+    const text = query.text(name);
+    if (schema.type !== "array" || text === undefined) return text;
+    const items = text === "" ? [] : text.split(",");
+    const list = items.map((item) => (/^\d+$/.test(item) ? Number(item) : item));
+    checkField(name, list, schema);
+    return list;
   };
   return Object.fromEntries(parameters.map((one) => [one.name, read(one)]));
 }
 
-async function readFields(exchange: Exchange, schemas: Schemas): Promise<Values> {
-  const body = await readBody(exchange, bodyBytesMax);
+async function readFields(exchange: Exchange, schemas: Schemas, bytesMax: number): Promise<Values> {
+  const body = await readBody(exchange, bytesMax);
   try {
     if (body.bytes.length === 0) return {};
-    const { fields } = parseJsonObject(body.bytes);
-    refuseUnknownFields(fields, new Set(Object.keys(schemas)));
-    for (const [name, schema] of Object.entries(schemas)) checkField(name, fields[name], schema);
+    const text = await exchange.host.turns.run(scanJsonObject(body.bytes), exchange.signal);
+    const fields = JSON.parse(text.toString()) as Values;
+    checkFields(fields, schemas);
     return fields;
   } finally {
     body.release();
   }
 }
 
+function checkFields(fields: Values, schemas: Schemas): void {
+  refuseUnknownFields(fields, new Set(Object.keys(schemas)));
+  for (const [name, schema] of Object.entries(schemas)) checkField(name, fields[name], schema);
+}
+
 function checkField(name: string, value: unknown, schema: Schema): void {
-  if (schema.type === "integer") integerField(name, value, schema);
-  else if (schema.type === "boolean") booleanField(name, value);
-  else if (value !== undefined && !isText(value))
-    throw invalid(`The field ${name} must be a string.`, name);
+  if (value === undefined) return;
+  const wrong = (what: string): Error => invalid(`The field ${name} must be ${what}.`, name);
+  switch (schema.type) {
+    case "integer":
+      integerField(name, value, schema);
+      return;
+    case "boolean":
+      booleanField(name, value);
+      return;
+    case "string":
+      if (isText(value) && schema.enum?.includes(value) !== false) return;
+      throw wrong(schema.enum?.join(" or ") ?? "a string");
+    case "array":
+      if (!Array.isArray(value) || value.length > schema.maxItems)
+        throw wrong(`a list of at most ${schema.maxItems} items`);
+      for (const item of value) checkField(name, item, schema.items);
+      return;
+    case "object":
+      if (!schema.required.every((field) => Object.hasOwn(Object(value) as object, field)))
+        throw wrong(`given as objects with ${schema.required.join(" and ")}`);
+      checkFields(value as Values, schema.properties);
+      return;
+    case undefined:
+      checkField(name, value, schema.oneOf[typeof value === "string" ? 0 : 1]);
+  }
 }

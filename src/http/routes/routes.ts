@@ -12,6 +12,7 @@ import { healthRoutes } from "./health-routes.js";
 import { logRoutes } from "./log-routes.js";
 import { openApiOf } from "../openapi/openapi.js";
 import { outcomeRoutes } from "./outcome-routes.js";
+import { queueRoutes } from "./queue-routes.js";
 import { readRoutes } from "./read-routes.js";
 import type { Route } from "./route-table.js";
 
@@ -34,6 +35,7 @@ export const routes: readonly Route[] = [
   ...outcomeRoutes,
   ...logRoutes,
   ...cursorRoutes,
+  ...queueRoutes,
   ...clusterRoutes,
   ...healthRoutes,
   self,

@@ -1,0 +1,273 @@
+/** /logs/{name}/queues: work queues, their workers, and their dead and delayed jobs. */
+import { queueRanges } from "../../common/api/queues.js";
+import type { ErrorCode } from "../../common/errors.js";
+import type { Steps } from "../../common/read-budget.js";
+import type { LogRecord } from "../../common/record.js";
+import { recordWork } from "../../common/record.js";
+import type { Exchange } from "../exchange.js";
+import {
+  cursorId,
+  integer,
+  json,
+  listing,
+  logId,
+  pageOf,
+  query,
+  schema,
+  text,
+} from "../openapi/description.js";
+import { delayMs, objectOf, queueSettings } from "../openapi/schemas.js";
+import {
+  isLarge,
+  joinInSteps,
+  recordJson,
+  recordJsonInSteps,
+  timestampText,
+} from "../response/representation.js";
+import { jsonRoute } from "./json-route.js";
+import type { Route } from "./route-table.js";
+
+const path = "/logs/{name}/queues/{queue}";
+const flag = { type: "boolean" } as const;
+const listOf = <const Item>(items: Item) =>
+  ({ type: "array", items, maxItems: queueRanges.items.maximum }) as const;
+const leases = listOf(text);
+
+const ids = { id: { ...cursorId, description: "Only if the queue still has this id" }, logId };
+const logIdParameter = query("logId", logId.description, logId);
+const idParameters = [query("id", ids.id.description, ids.id), logIdParameter] as const;
+const selection = { ...ids, offsets: listOf(integer), key: text } as const;
+const selectionParameters = [
+  ...idParameters,
+  { ...query("offsets", "Only jobs with these offsets", selection.offsets), explode: false },
+  query("key", "Only jobs with this key", text),
+] as const;
+
+const problems: readonly ErrorCode[] = [
+  ...(["unknown-log", "unknown-queue", "not-leader", "no-leader", "no-quorum"] as const),
+  ...(["cannot-confirm", "unavailable", "outcome-unknown", "disk-full"] as const),
+  ...(["record-too-large", "unsupported-media-type"] as const),
+];
+/** Leaves room for the longest lists of leases or offsets. */
+const withLists = { problems, bodyBytesMax: 1024 * 1024 };
+const answerOf = (description: string, body: object) => ({ description, content: json(body) });
+const queueAnswer = answerOf("The queue", schema("Queue"));
+
+const list = jsonRoute({
+  method: "GET",
+  path: "/logs/{name}/queues",
+  operation: "listQueues",
+  operationId: "listQueues",
+  summary: "List the queues of a log",
+  parameters: [...listing, logIdParameter],
+  responses: pageOf("queues", "Queue"),
+  problems,
+  answer: async (exchange, page, log) => [200, await exchange.call("listQueues", { ...page, log })],
+});
+
+const listAll: Route = jsonRoute({
+  method: "GET",
+  path: "/queues",
+  operation: "listQueues",
+  operationId: "listAllQueues",
+  summary: "List the queues of all logs",
+  parameters: listing,
+  responses: pageOf("queues", "Queue"),
+  problems,
+  answer: async (exchange, page) => [200, await exchange.call("listQueues", page)],
+});
+
+const put = jsonRoute({
+  method: "PUT",
+  path,
+  operation: "putQueue",
+  operationId: "putQueue",
+  summary: "Create a queue, or change the settings that are given",
+  body: {
+    properties: {
+      ...ids,
+      ...queueSettings,
+      from: { oneOf: [{ type: "string", enum: ["earliest", "latest"] }, integer] },
+      ifNew: { ...flag, description: "Leave the settings of an existing queue as they are" },
+    },
+  },
+  responses: { 200: queueAnswer, 201: { ...queueAnswer, description: "The new queue" } },
+  problems: [...problems, "unsafe-change"],
+  async answer(exchange, { id, logId: ofLog, from, ifNew, ...settings }, log = "", name = "") {
+    const request = { log, name, id, logId: ofLog, from, ifNew, settings };
+    const { queue, isNew } = await exchange.call("putQueue", request);
+    return [isNew ? 201 : 200, queue];
+  },
+});
+
+const show = jsonRoute({
+  method: "GET",
+  path,
+  operation: "findQueue",
+  operationId: "showQueue",
+  summary: "Show a queue's settings, counts and workers",
+  parameters: idParameters,
+  responses: { 200: queueAnswer },
+  problems,
+  async answer(exchange, given, log = "", name = "") {
+    return [200, await exchange.call("findQueue", { ...given, log, name })];
+  },
+});
+
+const remove = jsonRoute({
+  method: "DELETE",
+  path,
+  operation: "deleteQueue",
+  operationId: "deleteQueue",
+  summary: "Delete a queue, but not its log",
+  parameters: idParameters,
+  responses: { 204: { description: "Deleted" } },
+  problems,
+  async answer(exchange, given, log = "", name = "") {
+    return [204, await exchange.call("deleteQueue", { ...given, log, name })];
+  },
+});
+
+const take = jsonRoute({
+  method: "POST",
+  path: `${path}/take`,
+  operation: "takeJobs",
+  operationId: "takeJobs",
+  summary: "Lease jobs to a worker",
+  body: {
+    required: ["worker", "max"],
+    properties: {
+      ...ids,
+      worker: text,
+      workerName: text,
+      max: { type: "integer", ...queueRanges.max },
+      waitMs: { type: "integer", ...queueRanges.waitMs },
+      holding: { ...leases, description: "All leases that the worker has. Others are released" },
+      turn: { ...text, description: "The turn of the last answer" },
+    },
+  },
+  responses: {
+    200: answerOf(
+      "The jobs; none if the wait is over",
+      objectOf({
+        jobs: { type: "array", items: schema("Job") },
+        leaseMs: integer,
+        waitedMs: integer,
+        turn: text,
+      }),
+    ),
+  },
+  ...withLists,
+  async answer(exchange, given, log = "", name = "") {
+    const { jobs, ...rest } = await exchange.call("takeJobs", { ...given, log, name });
+    return [200, await withJobs(exchange, jobs, { ...rest, waitedMs: Math.floor(rest.waitedMs) })];
+  },
+});
+
+const settle = jsonRoute({
+  method: "POST",
+  path: `${path}/settle`,
+  operation: "settleJobs",
+  operationId: "settleJobs",
+  summary: "Say what became of jobs, or renew their leases",
+  body: {
+    required: ["worker"],
+    properties: {
+      ...ids,
+      worker: text,
+      done: leases,
+      failed: listOf({
+        type: "object",
+        required: ["lease"],
+        additionalProperties: false,
+        properties: { lease: text, error: text, retryMs: delayMs, giveUp: flag },
+      }),
+      renew: leases,
+      release: leases,
+      leave: { ...flag, description: "The worker closes, and releases all other jobs" },
+    },
+  },
+  bodyBytesMax: 4 * 1024 * 1024,
+  responses: {
+    200: answerOf(
+      "Durable, except for the lost leases",
+      objectOf({ lost: leases, leaseMs: integer }),
+    ),
+  },
+  problems,
+  async answer(exchange, given, log = "", name = "") {
+    return [200, await exchange.call("settleJobs", { ...given, log, name })];
+  },
+});
+
+const states = {
+  dead: { title: "Dead", time: "diedAt", run: "retry" },
+  delayed: { title: "Delayed", time: "dueAt", run: "run" },
+} as const;
+
+function routesOf(state: keyof typeof states): Route[] {
+  const { title, time, run } = states[state];
+  const listJobs = jsonRoute({
+    method: "GET",
+    path: `${path}/${state}`,
+    operation: "listJobs",
+    operationId: `list${title}Jobs`,
+    summary: `List ${state} jobs by offset`,
+    parameters: [
+      ...selectionParameters,
+      query("from", "The `next` of the page before", integer),
+      listing[1],
+    ],
+    body: { properties: selection },
+    responses: pageOf("jobs", `${title}Job`, "integer"),
+    ...withLists,
+    async answer(exchange, given, log = "", name = "") {
+      const { jobs, next } = await exchange.call("listJobs", { ...given, log, name, state });
+      const shown = jobs.map(({ atMs, ...job }) => ({ ...job, [time]: timestampText(atMs) }));
+      return [200, await withJobs(exchange, shown, { next })];
+    },
+  });
+  const change = (action: "run" | "drop", method: "POST" | "DELETE", verb: string): Route =>
+    jsonRoute({
+      method,
+      path: `${path}/${state}${action === "run" ? `/${verb}` : ""}`,
+      operation: "changeJobs",
+      operationId: `${verb}${title}Jobs`,
+      summary: `${action === "run" ? "Run" : "Drop"} all ${state} jobs, or the selected ones`,
+      parameters: selectionParameters,
+      body: { properties: selection },
+      responses: { 200: answerOf("The number of changed jobs", objectOf({ count: integer })) },
+      ...withLists,
+      async answer(exchange, given, log = "", name = "") {
+        return [200, await exchange.call("changeJobs", { ...given, log, name, state, action })];
+      },
+    });
+  return [listJobs, change("run", "POST", run), change("drop", "DELETE", "drop")];
+}
+
+export const queueRoutes: readonly Route[] = [
+  ...[list, listAll, put, show, remove, take, settle],
+  ...routesOf("dead"),
+  ...routesOf("delayed"),
+];
+
+type Jobs = readonly { readonly record: LogRecord }[];
+
+/** The JSON of an answer with jobs. Other requests get their turns while it is written. */
+async function withJobs({ host, signal }: Exchange, jobs: Jobs, rest: object): Promise<Buffer> {
+  return host.turns.run(jobsJson(jobs, rest), signal);
+}
+
+function* jobsJson(jobs: Jobs, rest: object): Steps<Buffer> {
+  const parts: Buffer[] = [Buffer.from('{"jobs":[')];
+  for (const { record, ...fields } of jobs) {
+    yield recordWork(record);
+    const shown = isLarge(record)
+      ? yield* joinInSteps(yield* recordJsonInSteps(record))
+      : Buffer.from(recordJson(record));
+    // The job's fields replace the record's opening brace.
+    const start = `${parts.length > 1 ? "," : ""}${JSON.stringify(fields).slice(0, -1)},`;
+    parts.push(Buffer.from(start), shown.subarray(1));
+  }
+  return yield* joinInSteps([...parts, Buffer.from(`],${JSON.stringify(rest).slice(1)}`)]);
+}
