@@ -29,6 +29,11 @@ export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
+export type { QueueSettings, QueueStatus } from "./common/api/queues.js";
+export { GiveUp, RetryAfter } from "./client/core/queues/job.js";
+export type { AnyJob, Job } from "./client/core/queues/job.js";
+export type { JobFilter, ParkedJob, Queue, QueueOptions } from "./client/core/queues/queue.js";
+export type { QueueWorker, WorkOptions } from "./client/core/queues/worker.js";
 export type { StandardSchema } from "./client/core/typed/values.js";
 export type {
   CreateLogOptions,

@@ -210,6 +210,7 @@ export class Client extends ClientLog implements AsyncDisposable {
     hold.take();
     this.#calls.close();
     await Promise.all([...producers].map(async (producer) => producer.close()));
+    await Promise.all(this.#calls.leaving);
     await new Promise<void>((resolve) => {
       const timer = options.clock.setTimer(closeMsMax, resolve);
       void this.#channels.close().then(() => {

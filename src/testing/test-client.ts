@@ -48,7 +48,7 @@ export class TestClient extends PartedClient {
       {
         channels: new SimulatedChannels({ network, host, process }),
         hold,
-        attend: async (work) => time.wait(work),
+        attend: async (work, kind) => time.wait(work, kind),
         attendLoop: (records, { follow = false }) =>
           attended(records, async (next) => time.wait(next, follow ? "follow" : "operation")),
       },

@@ -2,8 +2,12 @@
  * The options of an append that both clients have, and their checks. A number that no node can take
  * is refused here, because it would fail on each try, and delay other appends.
  */
+import type { CursorMove } from "../../common/api/log-description.js";
+import type { JobFinish } from "../../common/api/queues.js";
 import { invalid } from "./errors.js";
 import type { IfUnchanged } from "./key-options.js";
+import type { Delay } from "./queues/delay.js";
+import type { AnyJob } from "./queues/job.js";
 import { checkTimeout } from "./read-options.js";
 
 /**
@@ -13,7 +17,7 @@ import { checkTimeout } from "./read-options.js";
 export type WriteConcern = "majority" | "all" | number;
 
 /** Options of every append. `CursorItem` is a record from a loop with a cursor. */
-export interface AppendTerms<CursorItem> {
+export interface AppendTerms<CursorItem> extends Delay {
   /**
    * Append only if the first record gets exactly this offset. If not, the call throws
    * `expected-offset-mismatch`.
@@ -36,8 +40,11 @@ export interface AppendTerms<CursorItem> {
    * A record from a loop with a cursor. The append also moves the cursor past this record: both
    * happen, or neither. If the cursor doesn't stand where the loop left it, the call throws
    * `cursor-moved`.
+   *
+   * Or a job of a queue, which the append then finishes in the same way. If that is too late, the
+   * call throws `job-finished` or `lease-lost`.
    */
-  readonly after?: CursorItem | undefined;
+  readonly after?: CursorItem | AnyJob | undefined;
   /**
    * A name of 1 to 126 bytes for this append, such as the id of the request that it handles. If any
    * program has already appended to this log with the same name, the call adds nothing, and returns
@@ -56,12 +63,32 @@ export interface AppendTerms<CursorItem> {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** What an append with `after` does besides appending. */
+export type AfterStep = CursorMove | JobFinish;
+
+/** Runs the appends that have a record in `after`: its cursor's loop, or the hold on its job. */
+export interface AfterLoop {
+  append<T>(
+    offset: number,
+    calls: object,
+    produce: (step: Promise<AfterStep>) => Promise<T>,
+  ): Promise<T>;
+}
+
+/** The field of a request that carries a step. */
+export function fieldOf(step: AfterStep | undefined): { cursor?: CursorMove; job?: JobFinish } {
+  if (step === undefined) return {};
+  return "lease" in step ? { job: step } : { cursor: step };
+}
+
 export const termNames = [
   "expectedOffset",
   "ifUnchanged",
   "w",
   "after",
   "idempotencyKey",
+  "delayMs",
+  "runAt",
   "timeoutMs",
   "signal",
 ];
@@ -91,6 +118,6 @@ function checkKeyed({ idempotencyKey: key, after }: AppendTerms<unknown>): void 
     const form = "1 to 126 bytes, without control characters or spaces at its ends";
     throw invalid(`Option idempotencyKey must be a string of ${form}.`);
   }
-  // A repeat wouldn't move the cursor.
+  // A repeat wouldn't move the cursor, or finish the job.
   if (after !== undefined) throw invalid("An append with after needs no idempotencyKey.");
 }

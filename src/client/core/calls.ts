@@ -41,8 +41,11 @@ export interface Transport {
   idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number>;
 }
 
-/** Wraps the promise of each call. A simulation uses it to advance time while a caller waits. */
-export type Attend = <T>(work: Promise<T>) => Promise<T>;
+/**
+ * Wraps the promise of each call. A simulation uses it to advance time while a caller waits. With
+ * `follow`, the program may not be waiting for it.
+ */
+export type Attend = <T>(work: Promise<T>, kind?: "follow") => Promise<T>;
 
 export interface CallsParts {
   readonly transport: Transport;
@@ -64,6 +67,8 @@ export interface OpenCall {
 export class Calls {
   readonly parts: CallsParts;
   readonly attend: Attend;
+  /** After `close()`: the workers that still give back their jobs. */
+  readonly leaving: Promise<void>[] = [];
   readonly #controllers = new Set<AbortController>();
   #isClosed = false;
 

@@ -7,6 +7,7 @@
  */
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
+import type { QueueStatus } from "../../common/api/queues.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { leavable } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
@@ -17,6 +18,9 @@ import { matchOf } from "./key-options.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import type { LogLookup } from "./log-lookup.js";
+import { Queue, queuesOf } from "./queues/queue.js";
+import type { QueueOptions } from "./queues/queue.js";
+import type { JobRecords } from "./queues/worker.js";
 import { checkConsume, checkCursorName, checkOffset, checkRead, startOf } from "./read-options.js";
 import type { Consistency, ConsumeOptions, From, ReadOptions } from "./read-options.js";
 import type { Deadline } from "./retries.js";
@@ -43,12 +47,8 @@ export interface Range extends Deadline {
 }
 
 /** Gets the records of one log, which has been looked up. */
-export interface RecordTransport<Item, Value, Terms extends KeyTerms> extends KeyAppends<
-  Value,
-  Terms
-> {
-  /** The first part of a reader's name in a claim. */
-  readonly reader: string;
+export interface RecordTransport<Item, Value, Terms extends KeyTerms>
+  extends KeyAppends<Value, Terms>, JobRecords {
   read(offset: number, consistency: Consistency, limits: Deadline): Promise<Item>;
   /** Finds the offset at which a loop from there would start. */
   offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
@@ -274,6 +274,23 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
         rowOf: (record) => transport.rowOf(record),
       },
       options,
+    );
+  }
+
+  /**
+   * Returns a work queue, whose workers share the records of this log as jobs. The queue is created
+   * on first use, with these options. If it exists, it keeps its settings.
+   *
+   * @throws ProglogError `invalid-request` for a wrong or unknown option.
+   */
+  queue(name: string, options: QueueOptions = {}): Queue<Item> {
+    return new Queue(name, options, this.#log, this.#transport);
+  }
+
+  /** Lists the queues of the log, by name. @throws the errors of `cursors()`. */
+  async queues(options: CallOptions = {}): Promise<QueueStatus[]> {
+    return this.#log.watch(
+      this.#calls.run(options, [], async (one) => queuesOf(this.#calls, one, this.#log)),
     );
   }
 

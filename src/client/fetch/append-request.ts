@@ -3,9 +3,9 @@
  *
  * Invariant: a request has newer fields only if it needs them, so that older servers accept it.
  */
-import type { CursorMove } from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
-import type { AppendTerms } from "../core/append-options.js";
+import { fieldOf } from "../core/append-options.js";
+import type { AfterStep, AppendTerms } from "../core/append-options.js";
 import { refuseUnknownOptions } from "../core/known-options.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { checkRecord, JsonValue } from "../core/record-input.js";
@@ -78,7 +78,7 @@ export function requestOf(
     readonly sequence: number;
     readonly since: number;
     readonly timeoutMs: number;
-    readonly cursor: CursorMove | undefined;
+    readonly step: AfterStep | undefined;
     /** True for a server that refuses `newerNames`. */
     readonly isOld: boolean;
   },
@@ -86,13 +86,13 @@ export function requestOf(
 ): AppendRequest {
   const { idempotencyKey, ...given } = appends[0]?.terms ?? {};
   const records = appends.flatMap((append) => append.records);
-  const { producerId, sequence, cursor, isOld } = sent;
+  const { producerId, sequence, step, isOld } = sent;
   const terms = {
     ...given,
     ...(idempotencyKey === undefined && { producerId, sequence }),
     since: isOld ? undefined : sent.since,
     timeoutMs: given.w === undefined ? undefined : sent.timeoutMs,
-    cursor,
+    ...fieldOf(step),
   };
   const own: Record<string, string> = {};
   // A header carries bytes, which a node reads as UTF-8.

@@ -11,7 +11,6 @@
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { KeyCondition } from "../../common/api/keys.js";
-import type { CursorMove } from "../../common/api/log-description.js";
 import type { Random } from "../../common/random.js";
 import { backoffMs } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
@@ -23,12 +22,13 @@ import { conditionsOf } from "../core/key-options.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
+import { withDelay } from "../core/queues/delay.js";
 import { JsonValue } from "../core/record-input.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
 import type { Try } from "../core/retries.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { checkTerms } from "../core/append-options.js";
-import type { AppendTerms } from "../core/append-options.js";
+import type { AfterStep, AppendTerms } from "../core/append-options.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
 import type { RecordInput } from "../core/record-input.js";
@@ -94,8 +94,8 @@ class Append {
   /** One record, or several that are appended as a batch. */
   readonly records: readonly RecordInput[];
   readonly terms: Terms;
-  /** How the append moves a cursor. */
-  readonly move: Promise<CursorMove> | undefined;
+  /** How the append moves a cursor, or finishes a job. */
+  readonly move: Promise<AfterStep> | undefined;
   readonly deadlineMs: number;
   readonly promise: Promise<HttpReceipt>;
   isAlone: boolean;
@@ -115,7 +115,7 @@ class Append {
     records: readonly RecordInput[],
     options: HttpBatchOptions,
     deadlineMs: number,
-    move: Promise<CursorMove> | undefined,
+    move: Promise<AfterStep> | undefined,
   ) {
     const { expectedOffset, idempotencyKey } = options;
     const conditions = conditionsOf(options.ifUnchanged);
@@ -226,10 +226,10 @@ export class HttpAppends {
   async add(
     given: readonly RecordInput[],
     options: HttpBatchOptions,
-    move?: Promise<CursorMove>,
+    move?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
     checkTerms(options);
-    const records = given.map(copyOf);
+    const records = withDelay(given.map(copyOf), options, this.#parts.clock);
     if (records.length === 0) throw invalid("A batch must have at least one record.");
     const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
     const { timeoutMs = deliveryTimeoutMs } = options;
@@ -320,9 +320,9 @@ export class HttpAppends {
       if (clock.now() >= deadlineMs) break;
       let server: string | undefined;
       try {
-        const cursor = await this.#prepare(sending, limits);
+        const step = await this.#prepare(sending, limits);
         server = servers.current;
-        await this.#try(server, sending, cursor, limits);
+        await this.#try(server, sending, step, limits);
         break;
       } catch (thrown) {
         const last = asError(thrown, "unknown");
@@ -356,7 +356,7 @@ export class HttpAppends {
   }
 
   /** Finds the log, and waits for the move of the cursor. */
-  async #prepare(sending: Sending, limits: Try): Promise<CursorMove | undefined> {
+  async #prepare(sending: Sending, limits: Try): Promise<AfterStep | undefined> {
     const move = sending.appends[0]?.move;
     const onFailure = (error: ProglogError): void => void (sending.last = notApplied(error));
     try {
@@ -371,7 +371,7 @@ export class HttpAppends {
   async #try(
     server: string,
     sending: Sending,
-    cursor: CursorMove | undefined,
+    step: AfterStep | undefined,
     limits: Try,
   ): Promise<void> {
     const { log, servers, clock } = this.#parts;
@@ -382,7 +382,7 @@ export class HttpAppends {
       producerId: this.#producerId,
       sequence,
       timeoutMs: copiesMs(timeoutMs),
-      cursor,
+      step,
     };
     sending.isUnderWay = true;
     try {

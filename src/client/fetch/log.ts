@@ -5,14 +5,15 @@
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
  */
-import type { CursorMove } from "../../common/api/log-description.js";
 import { termNames } from "../core/append-options.js";
+import type { AfterStep } from "../core/append-options.js";
 import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { refuseUnknownOptions } from "../core/known-options.js";
 import { LogBase } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
+import { heldOf } from "../core/queues/job.js";
 import { inputOf } from "../core/record-input.js";
 import type { RecordInput } from "../core/record-input.js";
 import type { TypedView } from "../core/typed/typed-log.js";
@@ -94,6 +95,8 @@ export class HttpLog extends LogBase<
       records: (range, loop) => new HttpConsumer(own, range).groups(loop),
       rowOf: (record) =>
         record.message === (record.isJson ? null : "") ? undefined : () => record,
+      // The bindings have already read it.
+      itemOf: (record) => record,
       loopOf: (after) => HttpCursorRecord.loopOf(after),
       inputOf,
       append: async (records, { headers, ...terms }, move) => {
@@ -115,8 +118,8 @@ export class HttpLog extends LogBase<
   /**
    * Appends a record exactly once. Resolves when it is durable on a majority of the voters.
    *
-   * Records are appended in the order of the calls. Calls with `ifUnchanged`, or with a `w` other
-   * than `majority`, are an exception, so that they don't delay other calls.
+   * Records are appended in the order of the calls. Calls with `ifUnchanged`, a job in `after`, or
+   * a `w` other than `majority` are an exception, so that they don't delay other calls.
    *
    * @throws ProglogError whose `outcome` says what happened to the record.
    */
@@ -162,12 +165,12 @@ export class HttpLog extends LogBase<
   async #append(
     records: () => readonly RecordInput[],
     options: HttpBatchOptions,
-    taken?: Promise<CursorMove>,
+    taken?: Promise<AfterStep>,
   ): Promise<HttpReceipt> {
     const { after, ifUnchanged } = Object(options) as HttpBatchOptions;
-    const isApart = waitsForCopies(options) || ifUnchanged !== undefined;
+    const isApart = waitsForCopies(options) || (ifUnchanged ?? heldOf(after)) !== undefined;
     const pool = taken !== undefined ? this.#updates : isApart ? this.#apart : undefined;
-    const add = async (move?: Promise<CursorMove>): Promise<HttpReceipt> =>
+    const add = async (move?: Promise<AfterStep>): Promise<HttpReceipt> =>
       pool === undefined
         ? this.#appends.add(records(), options, move)
         : pool.run(async (appends) => appends.add(records(), options, move));

@@ -4,8 +4,10 @@
  * Values that aren't UTF-8 text come as base64, and are decoded to bytes.
  */
 import { notOfNode } from "./errors.js";
+import type { AfterLoop } from "../core/append-options.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
+import { heldOf } from "../core/queues/job.js";
 
 /** A record that was read from the log. */
 export interface HttpRecord {
@@ -136,11 +138,11 @@ export class HttpCursorRecord extends HttpConsumedRecord {
     return this.#loop.epoch;
   }
 
-  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
-  static loopOf(record: HttpCursorRecord): CursorLoop {
-    const isRecord: boolean = record instanceof HttpCursorRecord;
-    if (isRecord) return record.#loop;
-    throw invalid("Option after must be a record from a loop with a cursor.");
+  /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
+  static loopOf(record: object): AfterLoop {
+    const loop = record instanceof HttpCursorRecord ? record.#loop : heldOf(record);
+    if (loop !== undefined) return loop;
+    throw invalid("Option after must be a job, or a record from a loop with a cursor.");
   }
 
   /**

@@ -5,8 +5,8 @@
  * and closes these shared parts. Each log has its own producers, so a slow append to one log
  * doesn't delay the others.
  */
-import type { CursorMove } from "../../common/api/log-description.js";
 import type { LogRecord } from "../../common/record.js";
+import type { AfterStep } from "../core/append-options.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
@@ -18,6 +18,7 @@ import type { AttendLoop, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Hold } from "../core/open-calls.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
+import { heldOf } from "../core/queues/job.js";
 import type { ConsumeOptions } from "../core/read-options.js";
 import { ownRecords } from "./consume/consumed-batch.js";
 import type { LogReads } from "./consume/log-reads.js";
@@ -93,7 +94,7 @@ const conditionalMax = 64;
 interface Apart {
   /** For appends with a `w`. */
   readonly copies: IdleProducers<Producer>;
-  /** For appends with `ifUnchanged`. */
+  /** For appends with `ifUnchanged` or a job. */
   readonly conditional: IdleProducers<Producer>;
   /**
    * For updates with `after`. In the other pools, they could queue behind later calls that wait for
@@ -123,6 +124,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       records: (range, loop) => this.#groups(range, loop),
       loopOf: (after) => CursorRecord.loopOf(after),
       offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,
+      itemOf: (record) => new ConsumedRecord(record),
       rowOf,
       inputOf,
       append: async (...asked) => this.#appendToStream(...asked),
@@ -148,16 +150,16 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   #apartFor(options: AppendOptions): IdleProducers<Producer> | undefined {
     if (options === noOptions) return undefined;
     if (waitsForCopies(options)) return this.#apart.copies;
-    const { ifUnchanged } = Object(options) as AppendOptions;
-    return ifUnchanged === undefined ? undefined : this.#apart.conditional;
+    const { ifUnchanged, after } = Object(options) as AppendOptions;
+    return (ifUnchanged ?? heldOf(after)) === undefined ? undefined : this.#apart.conditional;
   }
 
   /**
    * Appends a record exactly once. Resolves when it is durable on a majority of the voters.
    *
-   * Records are appended in the order of the calls. Calls with `ifUnchanged`, or with a `w` other
-   * than `majority`, are an exception, so that they don't delay other calls. To keep all calls in
-   * order, use `producer()`.
+   * Records are appended in the order of the calls. Calls with `ifUnchanged`, a job in `after`, or
+   * a `w` other than `majority` are an exception, so that they don't delay other calls. To keep all
+   * calls in order, use `producer()`.
    *
    * @throws ProglogError whose `outcome` says what happened to the record.
    */
@@ -269,7 +271,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   async #appendToStream(
     records: readonly RecordInput[],
     options: Omit<AppendOptions, "sequence">,
-    move?: Promise<CursorMove>,
+    move?: Promise<AfterStep>,
   ): Promise<BatchReceipt> {
     if (move === undefined || options.after === undefined) {
       return this.produceBatch(records, options);

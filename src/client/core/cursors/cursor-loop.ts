@@ -11,6 +11,7 @@ import type {
   CursorMove,
   CursorRequest,
 } from "../../../common/api/log-description.js";
+import type { AfterLoop } from "../append-options.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
@@ -51,7 +52,7 @@ const skipMs = 1000;
 const losses: ReadonlySet<string> = new Set(["cursor-taken", "cursor-moved", "unknown-cursor"]);
 
 /** What a record needs of its loop. */
-export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit" | "append">;
+export type RecordsLoop = Pick<CursorLoop, "epoch" | "commit"> & AfterLoop;
 
 export class CursorLoop {
   readonly #log: LogLookup;

@@ -3,8 +3,9 @@
  * together with an append.
  */
 import { ProglogError } from "../../../common/errors.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
 import type { LogRecord } from "../../../common/record.js";
+import type { AfterLoop, AfterStep } from "../append-options.js";
+import { heldOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 import { ConsumedRecord } from "../../grpc/record.js";
 
@@ -27,23 +28,22 @@ export class CursorRecord extends ConsumedRecord {
     return this.#loop.epoch;
   }
 
-  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
-  static loopOf(record: CursorRecord): RecordsLoop {
-    const isRecord: boolean = record instanceof CursorRecord;
-    if (isRecord) return record.#loop;
-    const detail = "Option after must be a record from a loop with a cursor.";
+  /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
+  static loopOf(record: object): AfterLoop {
+    const loop = record instanceof CursorRecord ? record.#loop : heldOf(record);
+    if (loop !== undefined) return loop;
+    const detail = "Option after must be a job, or a record from a loop with a cursor.";
     throw new ProglogError("invalid-request", detail);
   }
 
   /** Returns the option `after` for the appends of a call that already has its move. */
-  static withMove(record: CursorRecord, move: Promise<CursorMove>): CursorRecord {
-    const { offset, timestampMs, value, epoch } = record;
+  static withMove({ offset }: { readonly offset: number }, move: Promise<AfterStep>): CursorRecord {
     const loop: RecordsLoop = {
-      epoch,
-      commit: async () => record.commit(),
+      epoch: 0,
+      commit: async () => Promise.resolve(),
       append: async (_offset, _calls, produce) => produce(move),
     };
-    return new CursorRecord({ offset, timestampMs, value }, loop);
+    return new CursorRecord({ offset, timestampMs: 0, value: Buffer.alloc(0) }, loop);
   }
 
   /**

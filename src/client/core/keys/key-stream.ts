@@ -7,10 +7,9 @@
  */
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
 import { backoffMs } from "../../../common/random.js";
+import type { AfterLoop, AfterStep } from "../append-options.js";
 import type { Calls } from "../calls.js";
-import type { RecordsLoop } from "../cursors/cursor-loop.js";
 import { hasCode, invalid, trimmedTo } from "../errors.js";
 import { checkKey } from "../key-options.js";
 import type { IfUnchanged, KeyOptions } from "../key-options.js";
@@ -76,10 +75,10 @@ export interface KeyAppends<Value, Terms extends KeyTerms> {
     records: readonly RecordInput[],
     options: Terms,
     /** Replaces the option `after`, if the call has already taken its turn in the loop. */
-    move?: Promise<CursorMove>,
+    move?: Promise<AfterStep>,
   ): Promise<{ readonly offset: number; readonly timestampMs: number }>;
-  /** @throws ProglogError `invalid-request` for anything but a record from a loop with a cursor. */
-  loopOf(after: NonNullable<Terms["after"]>): RecordsLoop;
+  /** @throws ProglogError `invalid-request` for anything but a job or a cursor's record. */
+  loopOf(after: NonNullable<Terms["after"]>): AfterLoop;
 }
 
 /** The parts of the log that a key's stream uses. */
@@ -189,7 +188,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   async #append(
     values: Value | readonly Value[],
     options: (LastOffset & Terms) | undefined,
-    move?: Promise<CursorMove>,
+    move?: Promise<AfterStep>,
   ): Promise<KeyReceipt> {
     const { lastOffset, ...rest } = { ...options } as LastOffset & Terms;
     const terms = rest as LastOffset & Terms;
@@ -246,7 +245,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
   async #update(
     decide: Decide<Item, Value>,
     options: (KeyUpdateOptions & Terms) | undefined,
-    move: Promise<CursorMove> | undefined,
+    move: Promise<AfterStep> | undefined,
   ): Promise<KeyReceipt | undefined> {
     checkTimeout({ ...options });
     const { turns, calls } = this.#parts;

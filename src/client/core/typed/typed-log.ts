@@ -114,6 +114,7 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
   return {
     ...plain,
     untyped: plain.untyped ?? plain,
+    addData: withData,
     inputOf: (data) => ({ value: values.encode(data) }),
     read: async (...asked) => withData(await plain.read(...asked)),
     async *records(...asked) {

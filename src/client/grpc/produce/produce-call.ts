@@ -8,11 +8,11 @@
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import type { KeyCondition } from "../../../common/api/keys.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
 import type { NewContent } from "../../../common/record.js";
 import type { BatchRequest } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
-import type { WriteConcern } from "../../core/append-options.js";
+import { fieldOf } from "../../core/append-options.js";
+import type { AfterStep, WriteConcern } from "../../core/append-options.js";
 import { withOutcome } from "../../core/errors.js";
 import { joinRecords } from "./encoded-records.js";
 import type { Encoded } from "./encoded-records.js";
@@ -64,12 +64,12 @@ export class ProduceCall implements Encoded {
   readonly expectedOffset: number | undefined;
   readonly ifUnchanged: readonly KeyCondition[] | undefined;
   readonly w: WriteConcern | undefined;
-  /** A cursor to move together with the append. */
-  cursor: CursorMove | undefined = undefined;
+  /** A cursor to move, or a job to finish, together with the append. */
+  step: AfterStep | undefined = undefined;
   /** The trace that the call belongs to. */
   traceparent: string | undefined = undefined;
   /**
-   * True while the call waits to learn its `cursor`, or to learn whether the log keeps an index by
+   * True while the call waits to learn its `step`, or to learn whether the log keeps an index by
    * key, which `ifUnchanged` needs. Meanwhile, neither this call nor later ones are sent.
    */
   isHeld = false;
@@ -181,7 +181,7 @@ export function requestOf(
   log: WhichLog,
 ): BatchRequest {
   const { records, count, sequence, since, entries } = frame;
-  const { expectedOffset, w, cursor, ifUnchanged, idempotencyKey } = entries[0] ?? {};
+  const { expectedOffset, w, step, ifUnchanged, idempotencyKey } = entries[0] ?? {};
   return {
     id,
     records,
@@ -196,7 +196,7 @@ export function requestOf(
     ...(expectedOffset === undefined ? {} : { expectedOffset }),
     ...(typeof w === "number" ? { copies: w } : {}),
     ...(w === "all" ? { allCopies: true } : {}),
-    ...(cursor === undefined ? {} : { cursor }),
+    ...fieldOf(step),
     ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
     traceparents: tracesOfCalls(entries),
   };

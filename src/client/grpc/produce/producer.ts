@@ -14,7 +14,6 @@
 import { textBytesOf, travelsAlone } from "../../../common/api/append-terms.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { CursorMove } from "../../../common/api/log-description.js";
 import type { NewContent } from "../../../common/record.js";
 import { recordBytes } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
@@ -28,6 +27,7 @@ import type { KeysCheck } from "../../core/keys-check.js";
 import { noOptions, refuseUnknownOptions } from "../../core/known-options.js";
 import { onAbort, signalOf } from "../../core/on-abort.js";
 import type { Hold } from "../../core/open-calls.js";
+import { withDelay } from "../../core/queues/delay.js";
 import type { OwnLimits, ResolvedOptions } from "../options.js";
 import { ProducerLink } from "./producer-link.js";
 import type { LinkParts } from "./producer-link.js";
@@ -35,7 +35,7 @@ import type { RecordInput, RecordValue } from "../record.js";
 import { ConsumedRecord, contentOf } from "../record.js";
 import { invalid } from "../../core/errors.js";
 import { checkInteger, checkTerms, termNames } from "../../core/append-options.js";
-import type { AppendTerms } from "../../core/append-options.js";
+import type { AfterStep, AppendTerms } from "../../core/append-options.js";
 import type { Calls } from "../../core/calls.js";
 import { inputOf } from "../../core/record-input.js";
 
@@ -265,7 +265,7 @@ export class Producer implements AsyncDisposable {
   ): Promise<Result> {
     const { after } = Object(options) as AppendOptions;
     if (after === undefined) return this.#send(contents(), options, toResult);
-    const send = async (move: Promise<CursorMove>): Promise<BatchReceipt> =>
+    const send = async (move: Promise<AfterStep>): Promise<BatchReceipt> =>
       this.#send(contents(), options, (receipt) => receipt, move);
     return CursorRecord.loopOf(after)
       .append(after.offset + 1, this.#calls, send)
@@ -273,14 +273,15 @@ export class Producer implements AsyncDisposable {
   }
 
   #send<Result>(
-    contents: readonly NewContent[],
+    given: readonly NewContent[],
     options: AppendOptions,
     toResult: (receipt: BatchReceipt) => Result,
-    move?: Promise<CursorMove>,
+    move?: Promise<AfterStep>,
   ): Promise<Result> {
     if (this.#isClosed) {
       throw new ProglogError("unavailable", "The producer is closed.", { retryable: false });
     }
+    const contents = withDelay(given, options, this.#clock);
     if (contents.length === 0) throw invalid("A batch must have at least one record.");
     let bytes = 0;
     for (const content of contents) bytes += recordBytes(content);
@@ -308,18 +309,18 @@ export class Producer implements AsyncDisposable {
   }
 
   /**
-   * Lets a held entry be sent once its `cursor` is known, and the log is known to keep an index by
+   * Lets a held entry be sent once its `step` is known, and the log is known to keep an index by
    * key.
    */
   async #sendAfter(
     entry: ProduceCall,
-    move: Promise<CursorMove> | undefined,
+    move: Promise<AfterStep> | undefined,
     check: KeysCheck | undefined,
   ): Promise<void> {
     const limits = { signal: this.#closing.signal, deadlineMs: entry.deadlineMs };
     try {
       if (check !== undefined) await passBeforeAppend(check, limits);
-      entry.cursor = await move;
+      entry.step = await move;
       entry.isHeld = false;
       this.#link.wake();
     } catch (error) {

@@ -1,0 +1,155 @@
+/**
+ * A job as its handler sees it, the errors with which a handler decides about it, and the worker's
+ * hold on it.
+ *
+ * Invariant: no append is sent for a job whose lease the worker has given up.
+ */
+import type { Failure, JobFinish } from "../../../common/api/queues.js";
+import { queueRanges } from "../../../common/api/queues.js";
+import type { Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import { shareClass } from "../../../common/shared-class.js";
+import { shownValue } from "../../../common/shown-value.js";
+import { invalid } from "../errors.js";
+
+/** What every job has, whichever client has taken it. */
+export interface AnyJob {
+  readonly offset: number;
+  /** The number of this attempt, from 1. */
+  readonly attempt: number;
+  /** Aborts if the lease is lost, `timeoutMs` has passed, or a closing worker can't wait longer. */
+  readonly signal: AbortSignal;
+}
+
+/** A job of a queue: a record with `attempt` and `signal`. */
+export type Job<Item> = Item & AnyJob;
+
+/** Throw this in a handler to run the job again after a pause. That costs no attempt. */
+export class RetryAfter extends Error {
+  override readonly name = "RetryAfter";
+  readonly delayMs: number;
+
+  static {
+    shareClass(this, "RetryAfter");
+  }
+
+  /** @param delayMs At most a year; a negative number means now. @throws ProglogError */
+  constructor(delayMs: number, options?: { readonly cause?: unknown }) {
+    super("The handler has asked for a later attempt.", options);
+    if (!Number.isFinite(delayMs) || delayMs > queueRanges.delayMs.maximum) {
+      throw invalid(`RetryAfter needs milliseconds, up to a year, not ${shownValue(delayMs)}.`);
+    }
+    this.delayMs = Math.max(0, Math.ceil(delayMs));
+  }
+}
+
+/** Throw this in a handler to make the job dead at once. The message becomes its `error`. */
+export class GiveUp extends Error {
+  override readonly name = "GiveUp";
+
+  static {
+    shareClass(this, "GiveUp");
+  }
+}
+
+/** What the queue is told about an error of a handler. It keeps 1 KiB of the text. */
+export function failureOf(lease: string, thrown: unknown): Failure {
+  const { message = thrown } = Object(thrown) as { readonly message?: unknown };
+  const text = typeof message === "string" ? message : shownValue(thrown);
+  const error = text.slice(0, 1024).replace(/\p{Surrogate}/gu, "\ufffd") || undefined;
+  if (thrown instanceof RetryAfter) return { lease, error, retryMs: thrown.delayMs };
+  return thrown instanceof GiveUp ? { lease, error, giveUp: true } : { lease, error };
+}
+
+export function leaseLost(): ProglogError {
+  return new ProglogError("lease-lost", "The job's lease has ended, so it may run elsewhere.");
+}
+
+/** The leases of a worker, as each of them needs them. */
+export interface Holder {
+  readonly calls: object;
+  readonly place: { readonly log: string; readonly name: string };
+  /** The leases that are in force, as far as the worker knows. */
+  readonly all: Set<unknown>;
+}
+
+const allHeld = new WeakMap<object, Held<AnyJob>>();
+/** Most handlers never read the signal, and making one takes longer than the rest of a job. */
+const lazySignal = {
+  get(this: object): AbortSignal | undefined {
+    return heldOf(this)?.signal;
+  },
+};
+
+/** The hold on a job; undefined for anything but a job. */
+export function heldOf(job: unknown): Held<AnyJob> | undefined {
+  return allHeld.get(job as object);
+}
+
+/** One attempt of a job, from its delivery until it is settled. */
+export class Held<Item extends AnyJob> {
+  readonly job: Item;
+  readonly lease: string;
+  /** The lease certainly lasts until this time, by the monotonic clock. */
+  untilMs = 0;
+  /** Undefined while the attempt runs. */
+  outcome: "done" | Failure | undefined;
+  /** True if a call without an answer may have ended the lease. Its loss is then no error. */
+  mayBeOver = false;
+  /** Why the handler was told to stop. */
+  reason: Error | undefined;
+  /** Ends the handler's time. */
+  timer: Timer | undefined;
+  /** The appends with `after` that haven't ended. */
+  appends: Set<Promise<unknown>> | undefined;
+  readonly #holder: Holder;
+  #controller: AbortController | undefined;
+  #isFinished = false;
+
+  constructor(holder: Holder, record: object, attempt: number, lease: string) {
+    this.#holder = holder;
+    this.lease = lease;
+    const job = Object.defineProperty(Object.assign(record, { attempt }), "signal", lazySignal);
+    this.job = job as unknown as Item;
+    allHeld.set(job, this);
+  }
+
+  get signal(): AbortSignal {
+    this.#controller ??= new AbortController();
+    if (this.reason !== undefined) this.#controller.abort(this.reason);
+    return this.#controller.signal;
+  }
+
+  abort(reason: Error): void {
+    this.reason ??= reason;
+    this.#controller?.abort(reason);
+  }
+
+  /** Runs an append that finishes the job. A cursor's loop has the same method. */
+  async append<T>(
+    _offset: number,
+    calls: object,
+    produce: (finish: Promise<JobFinish>) => Promise<T>,
+  ): Promise<T> {
+    const { place, all, calls: own } = this.#holder;
+    if (calls !== own) throw invalid("Option after must be a job that the same client has taken.");
+    if (this.#isFinished || this.outcome === "done") {
+      throw new ProglogError("job-finished", "The job is finished, so nothing was appended.");
+    }
+    if (!all.has(this) || this.outcome !== undefined) throw leaseLost();
+    const call = produce(Promise.resolve({ log: place.log, queue: place.name, lease: this.lease }));
+    this.mayBeOver = true;
+    (this.appends ??= new Set()).add(call);
+    try {
+      const receipt = await call;
+      // Nothing was appended, or the receipt may be that of an append without this job.
+      if (receipt === undefined || Reflect.get(Object(receipt), "duplicate") === true)
+        return receipt;
+      this.#isFinished = true;
+      all.delete(this);
+      return receipt;
+    } finally {
+      this.appends.delete(call);
+    }
+  }
+}

@@ -1,0 +1,174 @@
+/**
+ * The leases of one worker: renews them, settles them, and notices when they end.
+ *
+ * Invariants: one call is under way at a time, so the worker leaves only after its jobs are
+ * settled. A lease stays until its settling is answered, or its time has passed.
+ */
+import type { Failure, InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
+import { queueDefaults } from "../../../common/api/queues.js";
+import type { Timer } from "../../../common/clock.js";
+import type { Calls } from "../calls.js";
+import type { AnyJob, Held } from "./job.js";
+import { leaseLost } from "./job.js";
+import type { WorkerLine } from "./worker-calls.js";
+import { persist } from "./worker-calls.js";
+
+export interface LeasesParts<Job> extends WorkerLine {
+  readonly onError: (error: unknown, job?: Job) => void;
+  /** Called after each answer, because leases have ended. */
+  readonly onSettled: () => void;
+  /** Called with an error that a retry can't fix. */
+  readonly onFatal: (error: unknown) => void;
+}
+
+const settleMax = { count: 1000, errorChars: 100_000 };
+/** Leases are renewed after this share of their time. */
+const renewShare = 1 / 4;
+
+export class Leases<Job extends AnyJob> {
+  readonly all = new Set<Held<Job>>();
+  readonly calls: Calls;
+  readonly place: InQueue & { readonly worker: string };
+  /** The queue's setting, from the last answer. */
+  leaseMs = queueDefaults.leaseMs;
+  readonly #parts: LeasesParts<Job>;
+  #isRenewalDue = false;
+  #isLeaving = false;
+  #sending: Promise<void> | undefined;
+  #look: { readonly atMs: number; readonly timer: Timer } | undefined;
+
+  constructor(parts: LeasesParts<Job>, place: InQueue & { readonly worker: string }) {
+    this.#parts = parts;
+    this.calls = parts.calls;
+    this.place = place;
+  }
+
+  add(held: Held<Job>, untilMs: number): void {
+    held.untilMs = untilMs;
+    this.all.add(held);
+    this.#lookAt(untilMs - this.leaseMs * (1 - renewShare));
+  }
+
+  /** Tells the queue how an attempt has ended, unless its lease is over. */
+  settle(held: Held<Job>, outcome: "done" | Failure): void {
+    if (!this.all.has(held)) return;
+    held.outcome = outcome;
+    this.#sending ??= this.#send();
+  }
+
+  /** Settles the jobs that have ended, and gives back all others. Never rejects. */
+  async leave(): Promise<void> {
+    this.#isLeaving = true;
+    await (this.#sending ??= this.#send());
+  }
+
+  /** Gives up all leases, without telling the queue. */
+  end(): void {
+    this.#look?.timer.cancel();
+    for (const held of this.all) if (held.outcome !== undefined) this.#lose(held);
+    this.all.clear();
+  }
+
+  #lose(held: Held<Job>): void {
+    if (!this.all.delete(held)) return;
+    const error = leaseLost();
+    if (held.outcome === undefined) held.abort(error);
+    this.#parts.onError(error, held.job);
+  }
+
+  #lookAt(atMs: number): void {
+    if (atMs >= (this.#look?.atMs ?? Infinity)) return;
+    const { clock } = this.calls.parts;
+    this.#look?.timer.cancel();
+    const timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
+      this.#look = undefined;
+      const nowMs = clock.now();
+      let nextMs = nowMs + this.leaseMs * renewShare;
+      for (const held of this.all) {
+        if (held.untilMs <= nowMs) this.#lose(held);
+        else nextMs = Math.min(nextMs, held.untilMs);
+      }
+      this.#parts.onSettled();
+      if (this.all.size === 0) return;
+      this.#lookAt(nextMs);
+      this.#isRenewalDue = true;
+      this.#sending ??= this.#send();
+    });
+    this.#look = { atMs, timer };
+  }
+
+  async #send(): Promise<void> {
+    // Jobs that end in the same turn share a call.
+    await new Promise<void>((resolve) => this.calls.parts.clock.defer(resolve));
+    try {
+      while (this.#isLeaving || this.#isRenewalDue || [...this.all].some((held) => held.outcome)) {
+        await this.#call();
+        this.#parts.onSettled();
+      }
+    } catch (error) {
+      this.#parts.onFatal(error);
+    }
+    this.#sending = undefined;
+  }
+
+  async #call(): Promise<void> {
+    let sent: Sent<Job> = { ended: [], running: [], leave: false };
+    const terms = { name: "settleJobs", leaseMs: this.leaseMs } as const;
+    const { answer, sentMs } = await persist(this.#parts, terms, () => {
+      for (const held of sent.ended) held.mayBeOver = true;
+      sent = this.#choose(sent.running.length > 0);
+      return { ...this.place, ...fieldsOf(sent) };
+    });
+    if (sent.leave) this.#isLeaving = false;
+    this.#note(sent, answer, sentMs);
+  }
+
+  #choose(wasRenewal: boolean): Sent<Job> {
+    const all = [...this.all];
+    const waiting = all.filter(({ outcome }) => outcome !== undefined);
+    let chars = 0;
+    const ended = waiting.slice(0, settleMax.count).filter(({ outcome }) => {
+      chars += typeof outcome === "object" ? (outcome.error?.length ?? 0) : 0;
+      return chars <= settleMax.errorChars;
+    });
+    const isRenewal = wasRenewal || this.#isRenewalDue;
+    this.#isRenewalDue = false;
+    const named = new Set(isRenewal ? ended : []);
+    const running = isRenewal ? all.filter((held) => !named.has(held)) : [];
+    return { ended, running, leave: this.#isLeaving && ended.length === waiting.length };
+  }
+
+  #note({ ended, running }: Sent<Job>, answer: Settled, sentMs: number): void {
+    const lost = new Set(answer.lost);
+    this.leaseMs = answer.leaseMs;
+    for (const held of ended) {
+      if (lost.has(held.lease) && !held.mayBeOver) this.#lose(held);
+      this.all.delete(held);
+    }
+    for (const held of running) {
+      if (!lost.has(held.lease)) held.untilMs = Math.max(held.untilMs, sentMs + answer.leaseMs);
+      // An append that is under way may have finished the job.
+      else if ((held.appends?.size ?? 0) === 0) this.#lose(held);
+    }
+  }
+}
+
+/** What one try settles and renews. */
+interface Sent<Job extends AnyJob> {
+  readonly ended: readonly Held<Job>[];
+  readonly running: readonly Held<Job>[];
+  readonly leave: boolean;
+}
+
+function fieldsOf({
+  ended,
+  running,
+  leave,
+}: Sent<AnyJob>): Omit<SettleRequest, keyof InQueue | "worker"> {
+  return {
+    done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),
+    failed: ended.map(({ outcome }) => outcome).filter((outcome) => typeof outcome === "object"),
+    renew: running.map(({ lease }) => lease),
+    leave,
+  };
+}

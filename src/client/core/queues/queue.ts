@@ -1,0 +1,264 @@
+/**
+ * A work queue of a log, as both clients offer it.
+ *
+ * Invariant: the queue's id is found on first use and never changes. So nothing that was meant for
+ * a deleted queue reaches a later one with the same name.
+ */
+import type {
+  InQueue,
+  JobSelection,
+  PutQueueRequest,
+  QueuesPage,
+  QueueStatus,
+} from "../../../common/api/queues.js";
+import { queueDefaults, queueRanges } from "../../../common/api/queues.js";
+import { checkInteger } from "../append-options.js";
+import type { CallOptions, Calls } from "../calls.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
+import { checkKey } from "../key-options.js";
+import { refuseUnknownOptions } from "../known-options.js";
+import type { LogLookup } from "../log-lookup.js";
+import type { Deadline } from "../retries.js";
+import type { Job } from "./job.js";
+import { Worker } from "./worker.js";
+import type { JobRecords, QueueWorker, WorkOptions } from "./worker.js";
+
+type Settings = PutQueueRequest["settings"];
+
+/** The settings of a new queue, and its first job. They don't change a queue that exists. */
+export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
+  /** False: if the queue doesn't exist, calls throw `unknown-queue`. Default true. */
+  readonly create?: boolean | undefined;
+}
+
+/** Selects the jobs with these offsets and this key. By default, all jobs are selected. */
+export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
+
+/** A dead or delayed job. In a typed log, it has no `data` if its value doesn't fit. */
+export type ParkedJob<Item> = Omit<Item, "data"> &
+  Partial<Pick<Item, keyof Item & "data">> & {
+    /** The number of attempts that have failed. */
+    readonly attempt: number;
+    /** When it died, or when it is due, in milliseconds since 1970. */
+    readonly atMs: number;
+    /** The last error; null if it hasn't failed. */
+    readonly error: string | null;
+  };
+
+const settingNames = Object.keys(queueDefaults);
+
+/**
+ * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
+ *
+ * Each call throws `unknown-queue` once the queue is deleted, even if a new one gets its name.
+ */
+export class Queue<Item> {
+  readonly name: string;
+  readonly #log: LogLookup;
+  readonly #records: JobRecords;
+  readonly #options: QueueOptions;
+  #id: number | undefined;
+
+  /** @throws ProglogError `invalid-request` */
+  constructor(name: string, options: QueueOptions, log: LogLookup, records: JobRecords) {
+    if (typeof name !== "string") throw invalid("The name of a queue must be a string.");
+    checkSettings(options, ["from", "create"]);
+    this.name = name;
+    this.#log = log;
+    this.#records = records;
+    this.#options = { ...options };
+  }
+
+  /**
+   * Starts a worker, which runs until it or the client is closed, and keeps the process alive.
+   *
+   * @param handler Finishes the job if it returns, and fails the attempt if it throws. It may get a
+   *   job more than once.
+   * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
+   */
+  work(handler: (job: Job<Item>) => unknown, options: WorkOptions<Job<Item>> = {}): QueueWorker {
+    const place = async (limits: Deadline): Promise<InQueue> => this.#place(limits);
+    return new Worker({ calls: this.#log.calls, records: this.#records, place }, handler, options);
+  }
+
+  /** Returns the settings, the number of jobs in each state, and the workers. */
+  async status(options: CallOptions = {}): Promise<QueueStatus> {
+    const { calls } = this.#log;
+    return this.#log.watch(
+      calls.run(options, [], async (one) => calls.ask("findQueue", await this.#place(one), one)),
+    );
+  }
+
+  /** Changes the settings that are given. */
+  async set(settings: Settings, options: CallOptions = {}): Promise<QueueStatus> {
+    checkSettings(settings, []);
+    return this.#change(options, [], async (place, limits) => {
+      return (await this.#log.calls.ask("putQueue", { ...place, settings }, limits)).queue;
+    });
+  }
+
+  /** Lets no more jobs start, in any worker. Running jobs go on. */
+  async pause(options?: CallOptions): Promise<void> {
+    await this.set({ paused: true }, options);
+  }
+
+  /** Lets jobs start again. */
+  async resume(options?: CallOptions): Promise<void> {
+    await this.set({ paused: false }, options);
+  }
+
+  /** Deletes the queue, and ends its workers. The records stay in the log. */
+  async delete(options: CallOptions = {}): Promise<void> {
+    const { calls } = this.#log;
+    const remove = async (limits: Deadline): Promise<unknown> => {
+      // This also finds a node that answers, because an unanswered deletion can't be repeated.
+      const place = await beforeChange(this.#find(limits));
+      return calls.ask("deleteQueue", place, limits);
+    };
+    await this.#log.watch(calls.change(options, [], remove));
+  }
+
+  /** Lists the dead jobs, by offset. */
+  dead(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+    return this.#list("dead", filter);
+  }
+
+  /** Gives dead jobs all their attempts again. @returns How many. */
+  async retryDead(filter: JobFilter = {}): Promise<number> {
+    return this.#changeJobs("dead", "run", filter);
+  }
+
+  /** Forgets dead jobs. @returns How many. */
+  async dropDead(filter: JobFilter = {}): Promise<number> {
+    return this.#changeJobs("dead", "drop", filter);
+  }
+
+  /** Lists the jobs that are delayed or wait for a retry, by offset. */
+  delayed(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+    return this.#list("delayed", filter);
+  }
+
+  /** Makes delayed jobs due now. @returns How many. */
+  async runNow(filter: JobFilter = {}): Promise<number> {
+    return this.#changeJobs("delayed", "run", filter);
+  }
+
+  /** Finishes delayed jobs without running them. @returns How many. */
+  async cancel(filter: JobFilter = {}): Promise<number> {
+    return this.#changeJobs("delayed", "drop", filter);
+  }
+
+  async *#list(
+    state: JobSelection["state"],
+    filter: JobFilter,
+  ): AsyncGenerator<ParkedJob<Item>, void> {
+    const { calls } = this.#log;
+    const selection = { state, ...selectionOf(filter) };
+    let next = selection.offsets?.length === 0 ? null : 0;
+    while (next !== null) {
+      const from: number = next;
+      const ask = async (limits: Deadline) =>
+        calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
+      const page = await this.#log.watch(calls.run(filter, ["offsets", "key"], ask));
+      for (const { record, attempt, atMs, error } of page.jobs) {
+        const job = Object.assign(this.#records.itemOf(record), { attempt, atMs, error });
+        try {
+          this.#records.addData?.(job as never);
+        } catch {
+          // A job whose value doesn't fit is dead for that reason, and must still be listed.
+        }
+        yield job as ParkedJob<Item>;
+      }
+      ({ next } = page);
+    }
+  }
+
+  async #changeJobs(
+    state: JobSelection["state"],
+    action: "run" | "drop",
+    filter: JobFilter,
+  ): Promise<number> {
+    const selection = { state, action, ...selectionOf(filter) };
+    return this.#change(filter, ["offsets", "key"], async (place, limits) => {
+      if (selection.offsets?.length === 0) return 0;
+      return (await this.#log.calls.ask("changeJobs", { ...place, ...selection }, limits)).count;
+    });
+  }
+
+  async #change<T>(
+    options: CallOptions,
+    names: readonly string[],
+    step: (place: InQueue, limits: Deadline) => Promise<T>,
+  ): Promise<T> {
+    const steps = async (one: Deadline): Promise<T> =>
+      step(await beforeChange(this.#place(one)), one);
+    return this.#log.watch(this.#log.calls.change(options, names, steps));
+  }
+
+  /** Asks the leader for the queue, and returns the fields that name it in a request. */
+  async #find(limits: Deadline): Promise<InQueue> {
+    const named = { ...(await this.#log.place(limits)), name: this.name };
+    const { id } = await this.#log.calls.ask("findQueue", { ...named, id: this.#id }, limits);
+    return { ...named, id: (this.#id ??= id) };
+  }
+
+  /** Like `#find`, but it asks only once, and creates the queue if it doesn't exist. */
+  async #place(limits: Deadline): Promise<InQueue> {
+    const logId = await this.#log.find(limits, "linearizable", "loop");
+    const named = { log: this.#log.name, logId, name: this.name };
+    if (this.#id !== undefined) return { ...named, id: this.#id };
+    // Looking at a queue that exists doesn't need the right to create it.
+    return this.#find(limits).catch(async (error: unknown) => {
+      const { from, create = true, ...settings } = this.#options;
+      if (!create || !hasCode(error, "unknown-queue")) throw error;
+      const put = { ...named, settings, from, ifNew: true };
+      const { queue } = await this.#log.calls.ask("putQueue", put, limits);
+      return { ...named, id: (this.#id ??= queue.id) };
+    });
+  }
+}
+
+/** Lists the queues of a log, or of all logs, by name. */
+export async function queuesOf(
+  calls: Calls,
+  limits: Deadline,
+  log?: LogLookup,
+): Promise<QueueStatus[]> {
+  const place = await log?.place(limits);
+  const queues: QueueStatus[] = [];
+  for (let after: string | null | undefined; after !== null;) {
+    const page: QueuesPage = await calls.ask("listQueues", { ...place, after }, limits);
+    queues.push(...page.queues);
+    after = page.next;
+  }
+  return queues;
+}
+
+function selectionOf(filter: JobFilter): Pick<JobSelection, "offsets" | "key"> {
+  refuseUnknownOptions(filter, ["offsets", "key", "signal", "timeoutMs"]);
+  const { offsets, key } = filter;
+  const list: unknown = offsets === undefined ? [] : offsets;
+  // Over HTTP, they must fit into a URL.
+  if (!Array.isArray(list) || list.length > 1000)
+    throw invalid("Option offsets must be a list of at most 1000 offsets.");
+  for (const offset of list) checkInteger("offsets", (offset ?? -1) as number);
+  return { offsets, key: key === undefined ? undefined : checkKey(key) };
+}
+
+/** The options of `queue()` reach no node if the queue exists, so the client checks them. */
+function checkSettings(options: QueueOptions, more: readonly string[]): void {
+  refuseUnknownOptions(options, [...settingNames, ...more]);
+  const { from = "earliest", order = "key", paused = false, create = true, ...numbers } = options;
+  if (from !== "earliest" && from !== "latest" && !(Number.isSafeInteger(from) && from >= 0)) {
+    throw invalid('Option from must be "earliest", "latest" or an offset.');
+  }
+  if (!["key", "none"].includes(order)) throw invalid('Option order must be "key" or "none".');
+  if (typeof paused !== "boolean") throw invalid("Option paused must be true or false.");
+  if (typeof create !== "boolean") throw invalid("Option create must be true or false.");
+  for (const [name, value] of Object.entries(numbers)) {
+    const { minimum, maximum } = queueRanges[name as keyof typeof numbers];
+    if (value === undefined || (Number.isInteger(value) && value >= minimum && value <= maximum))
+      continue;
+    throw invalid(`Option ${name} must be an integer from ${minimum} to ${maximum}.`);
+  }
+}

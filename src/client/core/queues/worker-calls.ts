@@ -1,0 +1,64 @@
+/**
+ * Repeats the calls of a worker until they are answered.
+ *
+ * Each try has a fresh request, because leases begin and end between tries, and count from the try
+ * that is answered. Pauses stay short, because a new leader waits for every worker.
+ */
+import type { In, Out } from "../../../common/api/operations.js";
+import { waitMsOf } from "../../../common/api/operations.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Calls } from "../calls.js";
+import { readRules, withRetries } from "../retries.js";
+
+export interface WorkerLine {
+  readonly calls: Calls;
+  /** Aborts when the worker has ended. */
+  readonly signal: AbortSignal;
+  /** Hears once of a call that has failed for the client's `readTimeoutMs`. */
+  readonly onError: (error: unknown) => void;
+}
+
+const pauseMsMax = 200;
+/** How long a node may be silent: a share of the lease. It doubles each time it passes. */
+const silence = { share: 1 / 5, leastMs: 1000, mostMs: 10_000 };
+
+/** True if a later try may succeed. */
+export function isPassing(error: unknown): boolean {
+  return error instanceof ProglogError && (error.retryable || error.outcome === "unknown");
+}
+
+/** @throws ProglogError that a retry can't fix; what `requestNow` throws; the signal's reason. */
+export async function persist<N extends "takeJobs" | "settleJobs">(
+  { calls, signal, onError }: WorkerLine,
+  { name, leaseMs }: { readonly name: N; readonly leaseMs: number },
+  requestNow: () => In<N>,
+): Promise<{ readonly answer: Out<N>; readonly sentMs: number }> {
+  const { transport, clock, readTimeoutMs } = calls.parts;
+  const usual = transport.route();
+  let silenceMs = Math.max(silence.leastMs, leaseMs * silence.share);
+  let lateMs = Infinity;
+  let reportMs: number | undefined;
+  const route = {
+    ...usual,
+    pauseMs: (attempt: number) => Math.min(pauseMsMax, usual.pauseMs(attempt)),
+    check: async (error: ProglogError): Promise<void> => {
+      if (!isPassing(error)) return Promise.reject(error);
+      if (clock.now() >= lateMs) silenceMs *= 2;
+      lateMs = Infinity;
+      if (clock.now() < (reportMs ??= clock.now() + readTimeoutMs)) return;
+      reportMs = Infinity;
+      onError(error);
+    },
+  };
+  const limits = { signal, deadlineMs: Infinity };
+  return withRetries({ clock, route, rules: readRules }, limits, async (server) => {
+    const request = requestNow();
+    const sentMs = clock.now();
+    const timeoutMs = waitMsOf(name, request) + Math.ceil(Math.min(silenceMs, silence.mostMs));
+    lateMs = sentMs + timeoutMs - silence.leastMs / 2;
+    return {
+      answer: await transport.call(server, name, request, { ...limits, timeoutMs }),
+      sentMs,
+    };
+  });
+}
