@@ -94,6 +94,7 @@ function expectDescribed(target: string, method: string, response: Response): vo
     .replace(/\?.*$/, "")
     .replace(/^\/logs\/[^/]+/, "/logs/{name}")
     .replace(/\/cursors\/[^/]+/, "/cursors/{cursor}")
+    .replace(/\/queues\/[^/]+/, "/queues/{queue}")
     .replace(/^(\/cluster\/members)\/.+$/, "$1/{id}")
     .replace(/^(\/dashboard)\/(?!append$).+$/, "$1/{file}");
   const paths = openApi.paths as Record<string, Record<string, { responses: object }>>;

@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 import type { In, Name } from "../../../src/common/api/operations.js";
 import type { Binding } from "../../../src/wire/bindings.js";
 import { bindings } from "../../../src/wire/bindings.js";
+import { ProduceBatchRequest } from "../../../src/gen/log/v1/log.js";
+import { decodeBatchRequest, encodeBatchRequest } from "../../../src/wire/log-codec.js";
 
 const id = "n4";
 
@@ -32,4 +34,18 @@ test("a claim keeps its wait and its lease", () => {
   } as const;
   const { encodeRequest, decodeRequest } = bindings.changeCursor;
   expect(decodeRequest(encodeRequest(claim))(false)).toEqual(claim);
+});
+
+test("a batch with a job has no count for servers that don't know jobs", () => {
+  const job = { log: "a", queue: "b", lease: "c" };
+  const batch = { id: 1, records: Buffer.from("r"), count: 3, timeoutMs: 0, job };
+  const wire = encodeBatchRequest(batch);
+  expect(ProduceBatchRequest.decode(wire)).toMatchObject({ count: 0, job: { ...job, count: 3 } });
+  expect(decodeBatchRequest(wire)).toEqual(batch);
+});
+
+test.each([[undefined], [[]], [["a"]]])("a worker's leases %j arrive as they are", (holding) => {
+  const take = { log: "a", name: "b", worker: "c", max: 0, holding, turn: "" };
+  const { encodeRequest, decodeRequest } = bindings.takeJobs;
+  expect(decodeRequest(encodeRequest(take))(false)).toEqual(take);
 });
