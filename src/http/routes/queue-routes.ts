@@ -1,4 +1,7 @@
-/** /logs/{name}/queues: work queues, their workers, and their dead and delayed jobs. */
+/**
+ * /logs/{name}/queues: work queues, their workers, and their dead and delayed jobs. In an answer, a
+ * job is a record with further fields.
+ */
 import { queueRanges } from "../../common/api/queues.js";
 import type { ErrorCode } from "../../common/errors.js";
 import type { Steps } from "../../common/read-budget.js";
