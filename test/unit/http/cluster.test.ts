@@ -317,7 +317,8 @@ describe("the OpenAPI document", () => {
 
   test("names every error code that a route can return", () => {
     const text = JSON.stringify(openApi.paths);
-    const unrouted = new Set(["not-found", "method-not-allowed"]);
+    // Only clients raise invalid-value.
+    const unrouted = new Set(["not-found", "method-not-allowed", "invalid-value"]);
     for (const code of Object.keys(errorTable)) {
       if (!unrouted.has(code)) expect(text, code).toMatch(new RegExp(`["; ]${code}: `));
     }
