@@ -186,7 +186,7 @@ export class Client extends ClientLog implements AsyncDisposable {
    */
   async status(options: CallOptions = {}): Promise<ClientStatus> {
     const { servers } = this.#shared.reads.parts;
-    await this.#calls.run(options, [], async (limits) => this.#untilAnswered(limits));
+    await this.#calls.run(options, ["consistency"], async (limits) => this.#untilAnswered(limits));
     if (servers.refusal !== undefined) throw servers.refusal;
     const { members } = servers;
     return { leader: members.find((server) => server.isLeader) ?? null, servers: members };

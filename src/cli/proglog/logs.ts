@@ -11,7 +11,7 @@ import { formatBytes, readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
-import type { AdminOptions } from "../../client/grpc/leader-calls.js";
+import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";

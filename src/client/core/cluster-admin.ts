@@ -43,7 +43,9 @@ export class ClusterAdmin {
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
   async status(options: CallOptions = {}): Promise<ClusterStatus> {
-    return this.#calls.run(options, [], async (one) => this.#calls.ask("status", {}, one));
+    return this.#calls.run(options, anyOf(options), async (one) =>
+      this.#calls.ask("status", {}, one),
+    );
   }
 
   /**
@@ -53,7 +55,9 @@ export class ClusterAdmin {
    * @throws ProglogError `unavailable` if no node answers in time; the signal's reason.
    */
   async explain(options: CallOptions = {}): Promise<Explanation> {
-    return this.#calls.run(options, [], async (one) => this.#calls.ask("explain", {}, one));
+    return this.#calls.run(options, anyOf(options), async (one) =>
+      this.#calls.ask("explain", {}, one),
+    );
   }
 
   /**
@@ -117,6 +121,13 @@ export class ClusterAdmin {
     asked: In<N>,
     options: CallOptions,
   ): Promise<Out<N>> {
-    return this.#calls.change(options, [], async (limits) => this.#calls.ask(name, asked, limits));
+    return this.#calls.change(options, anyOf(options), async (limits) =>
+      this.#calls.ask(name, asked, limits),
+    );
   }
+}
+
+/** Releases have accepted any option in these calls, so programs may pass others than ours. */
+function anyOf(options: CallOptions): string[] {
+  return Object.keys({ ...options });
 }

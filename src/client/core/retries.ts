@@ -109,5 +109,6 @@ function tryMsOf({ repeat, isSlow, waitMs = 0, tryMsMax }: Rules, attempt: numbe
 
 function isPassing({ code, outcome, retryable }: ProglogError, { kind, repeat }: Rules): boolean {
   if (kind === "read") return retryable;
-  return outcome === "unknown" ? repeat === "safe" : passing.has(code);
+  if (repeat === "safe") return outcome === "unknown" || retryable;
+  return outcome !== "unknown" && passing.has(code);
 }

@@ -86,6 +86,20 @@ test("a change that the leader finds unsafe fails at once", async () => {
   expect(tries).toHaveLength(1);
 });
 
+test("the creation of a log is repeated while a member is only silent", async () => {
+  const { nodes, tries, client } = failingWith(refusal("unsafe-change"), refusal("too-many-logs"));
+  const call = watch(client.createLog("a"));
+  await nodes.clock.advance(2000);
+  expect([call.end, tries.length]).toMatchObject([{ code: "too-many-logs" }, 2]);
+});
+
+test("a call of the cluster ignores options that it doesn't know, as releases did", async () => {
+  const { client } = failingWith(refusal("unknown-member"));
+  const call = watch(client.cluster.removeMember("m", { consistency: "local" } as object));
+  await turns();
+  expect(call.end).toMatchObject({ code: "unknown-member" });
+});
+
 test("a change goes at once to the leader that a refusal names, although no list names it yet", async () => {
   const { nodes, tries, client } = failingWith(leaderIs("b:1"), refusal("unknown-log"));
   await client.status();
