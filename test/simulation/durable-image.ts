@@ -256,7 +256,9 @@ const nothing: Covered = {
 function coveredBy(disk: SimulatedDisk, bytes = disk.durableBytes(checkpointFile)): Covered {
   if (bytes === undefined || bytes.length <= 4) return nothing;
   try {
-    return JSON.parse(bytes.subarray(4).toString()) as Covered;
+    // Further lines hold the rows of the tables.
+    const end = bytes.indexOf("\n", 4);
+    return JSON.parse(bytes.toString("utf8", 4, end < 0 ? bytes.length : end)) as Covered;
   } catch {
     return nothing;
   }
