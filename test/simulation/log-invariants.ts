@@ -1,6 +1,6 @@
 /**
  * The invariants of named logs and cursors. Nodes that have applied the same entries have the same
- * logs, with the same settings and bounds, and the same cursors.
+ * logs, with the same settings and bounds, and the same cursors and queues.
  */
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
@@ -19,7 +19,7 @@ export class LogInvariants {
   check({ name, life }: SimulatedNode): void {
     const { namedLogs, hasNamedLogs } = this.#world;
     if (life === undefined || !hasNamedLogs) return;
-    const { appliedIndex, logs, logTable, cursors } = life.core.replica;
+    const { appliedIndex, logs, logTable, cursors, queues } = life.core.replica;
     for (const log of namedLogs.values()) {
       if (!logs.has(log.id)) continue;
       const { startOffset, endOffset } = logs.stateOf(log.id);
@@ -32,11 +32,25 @@ export class LogInvariants {
       const { startOffset, endOffset } = logs.stateOf(row.log);
       return { ...row, startOffset, endOffset };
     });
-    const state = JSON.stringify([rows, cursors.rows()]);
+    const jobs = queues.all().map(({ queue, settings, done, skipped, jobs: pages, workers }) => {
+      const parked = [...pages.parkedFrom(0)]
+        .flat()
+        .map((job) => [job.offset, job.state, job.atMs]);
+      return [
+        queue,
+        Object.values(settings),
+        done,
+        skipped,
+        pages,
+        parked,
+        [...workers.keys()].sort(),
+      ];
+    });
+    const state = JSON.stringify([rows, cursors.rows(), jobs]);
     const known = this.#states.get(appliedIndex) ?? state;
     this.#states.set(appliedIndex, known);
     if (known === state) return;
-    const what = `with entry ${appliedIndex} applied, its logs and cursors are ${state}`;
+    const what = `with entry ${appliedIndex} applied, its logs, cursors and queues are ${state}`;
     this.#world.violate("R-L1", `${name}: ${what}, but elsewhere ${known}`);
   }
 }

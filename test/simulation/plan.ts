@@ -12,6 +12,7 @@ import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
+import { withQueues } from "./model/queues/plan.js";
 
 /** From this seed on, runs damage disks (see damages.ts). */
 export const firstDamageSeed = 1_000_000;
@@ -21,6 +22,9 @@ export const firstLogSeed = 2_000_000;
 
 /** From this seed on, programs mix all features, and one model checks them (see model/). */
 export const firstModelSeed = 3_000_000;
+
+/** From this seed on, the model includes work queues. */
+export const firstQueueSeed = 4_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
 export const modelSteps = 7000;
@@ -150,7 +154,8 @@ export function planOf(seed: number, nodeCount?: number): Plan {
   if (seed < firstDamageSeed) return whole;
   if (seed < firstLogSeed) return damagePlan(whole);
   if (seed < firstModelSeed) return logPlan(whole);
-  const mixed = modelPlan(whole, nodeCount);
+  const model = modelPlan(whole, nodeCount);
+  const mixed = seed < firstQueueSeed ? model : withQueues(model);
   return random.chance(0.1) ? damagePlan(mixed) : mixed;
 }
 

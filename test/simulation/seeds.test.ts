@@ -8,7 +8,14 @@ import { expect, test } from "vitest";
 
 import type { SeedRun } from "./processes/failure.js";
 import { keptSeeds } from "./kept-seeds.js";
-import { firstDamageSeed, firstLogSeed, firstModelSeed, modelSteps, planOf } from "./plan.js";
+import {
+  firstDamageSeed,
+  firstLogSeed,
+  firstModelSeed,
+  firstQueueSeed,
+  modelSteps,
+  planOf,
+} from "./plan.js";
 import { runMany } from "./processes/many.js";
 import { runSeed } from "./run.js";
 
@@ -60,7 +67,8 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
     ...diverse(range(1, 200), 60),
     ...diverse(range(firstDamageSeed, 40), 16),
     ...diverse(range(firstLogSeed, 30), 10),
-    ...range(firstModelSeed, 40).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstModelSeed, 28).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstQueueSeed, 12).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];
@@ -73,7 +81,7 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
 });
 
 test("a seed gives the same trace in another process and time zone", async () => {
-  const runs = [4, firstModelSeed].map((seed) => ({ seed, steps: 4000 }));
+  const runs = [4, firstQueueSeed].map((seed) => ({ seed, steps: 4000 }));
   const here: string[] = [];
   const there: string[] = [];
   for (const run of runs) here.push((await runSeed({ ...run, keepEvents: 0 })).hash);

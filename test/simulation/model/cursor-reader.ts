@@ -6,14 +6,14 @@ import type { CursorRecord } from "../../../src/client/core/cursors/cursor-recor
 import type { Call } from "./call.js";
 import type { Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
-import type { CursorState } from "./ledger.js";
+import type { Claim } from "./ledger.js";
 import { cursorFilters } from "./moves.js";
 import type { Step } from "./moves.js";
 import type { Program } from "./program.js";
 import { Reading } from "./reading.js";
 
 /** The loop that has each claim. */
-const holders = new WeakMap<CursorState, CursorReader>();
+const holders = new WeakMap<Claim, CursorReader>();
 
 export class CursorReader {
   readonly handle: Handle;
@@ -82,9 +82,9 @@ export class CursorReader {
   #checkClaim({ epoch }: CursorRecord): void {
     const { ledger, world } = this.#scene;
     const { log } = this.handle;
-    const states = log === undefined ? [] : ledger.statesSince(log, this.name, this.beganAt);
-    const claims = states.filter((state) => state.epoch === epoch && state.holder !== "");
-    const claim = claims.find((state) => (holders.get(state) ?? this) === this);
+    const claim = ledger.claims
+      .filter((each) => each.log === log?.id && each.name === this.name && each.at >= this.beganAt)
+      .find((each) => each.epoch === epoch && (holders.get(each) ?? this) === this);
     const what = `a loop with the cursor ${this.name} through ${String(this.handle)}`;
     if (claim === undefined) return world.violate("epoch", `${what} doesn't own epoch ${epoch}`);
     holders.set(claim, this);

@@ -7,11 +7,14 @@
  */
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord } from "../../../src/common/record.js";
+import { CursorTable } from "../../../src/machine/cursor-table.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
+import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Simulation } from "../../../src/testing/simulation.js";
+import { QueueLedger } from "./queues/queue-ledger.js";
 
 /** Which records a reader wants. Without either field, it wants all. */
 export interface Filter {
@@ -30,6 +33,7 @@ export interface TrueRecord extends Moment {
   readonly offset: number;
   readonly key: string | undefined;
   readonly value: string;
+  readonly timestampMs: number;
   /** Where the log started when the record was appended. */
   readonly startOffset: number;
 }
@@ -41,6 +45,7 @@ export class TrueLog {
   deletedAt = Infinity;
   startOffset = 0;
   hasHadRetention = false;
+  hasHadSizeLimit = false;
   /** By offset. */
   readonly records: TrueRecord[] = [];
 
@@ -82,11 +87,22 @@ export interface TrueCursor {
   deletedAt: number;
 }
 
+export interface Claim extends Pick<CursorRow, "log" | "name" | "epoch"> {
+  readonly at: number;
+}
+
 export class Ledger {
   /** By id. */
   readonly logs = new Map([[0, new TrueLog(0, "default", 0)]]);
   /** By id. */
   readonly cursors = new Map<number, TrueCursor>();
+  /** Includes claims that no state shows, because the same entry has deleted the cursor. */
+  readonly claims: Claim[] = [];
+  readonly queues = new QueueLedger({
+    moment: () =>
+      this.#isFirst ? { index: this.#index + 1, at: this.now, wallMs: this.wallMs } : undefined,
+    logOf: (id) => this.#logOf(id),
+  });
   /** The records with each value. */
   readonly byValue = new Map<string, TrueRecord[]>();
   /** The highest numbers of named logs and of cursors that existed at the same time. */
@@ -96,10 +112,19 @@ export class Ledger {
   /** How often any log was trimmed. */
   trimCount = 0;
   readonly #simulation: Simulation;
+  readonly #clock: SimulatedProcess;
   #index = 0;
+  /** True while a node is the first to apply an entry. */
+  #isFirst = false;
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
+    this.#clock = new SimulatedProcess(simulation);
+  }
+
+  /** The time of a wall clock that is right. */
+  get wallMs(): number {
+    return this.#clock.wallNow();
   }
 
   get now(): number {
@@ -145,12 +170,17 @@ export class Ledger {
       added?.push(...Array.from(decodeBatch(batch), (record) => [log ?? 0, record] as const));
       recorded.call(this, log, batch);
     };
-    const isNew = (index: number): boolean => index > this.#index;
+    const begin = (index: number): void => {
+      this.#isFirst = index > this.#index;
+      added = this.#isFirst ? [] : undefined;
+    };
     const note = (machine: StateMachine): void => {
       if (added !== undefined) this.#note(machine.capture(), added);
+      this.#isFirst = false;
     };
+    const ends = [this.#watchClaims(), this.queues.watch()];
     machines.apply = function (input) {
-      added = isNew(input.index) ? [] : undefined;
+      begin(input.index);
       const applied = apply.call(this, input);
       note(this);
       return applied;
@@ -158,7 +188,22 @@ export class Ledger {
     return () => {
       machines.apply = apply;
       logs.recorded = recorded;
+      for (const end of ends) end();
     };
+  }
+
+  #watchClaims(): () => void {
+    const tables = CursorTable.prototype;
+    const apply = Reflect.get(tables, "apply");
+    const note = (row: CursorRow): void => {
+      if (this.#isFirst) this.claims.push({ ...row, at: this.now });
+    };
+    tables.apply = function (change, movedMs) {
+      const answer = apply.call(this, change, movedMs);
+      if (change.type === "claim" && answer.fault === undefined && answer.row) note(answer.row);
+      return answer;
+    };
+    return () => void (tables.apply = apply);
   }
 
   #note(state: Checkpoint, added: readonly (readonly [number, LogRecord])[]): void {
@@ -166,10 +211,18 @@ export class Ledger {
     const moment = { index: this.#index, at: this.now };
     if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
-    for (const [id, { offset, key, value }] of added) {
+    for (const [id, { offset, key, value, timestampMs }] of added) {
       const log = this.#logOf(id);
       const { startOffset } = log;
-      const record = { ...moment, log, offset, key, value: value.toString(), startOffset };
+      const record = {
+        ...moment,
+        log,
+        offset,
+        key,
+        value: value.toString(),
+        timestampMs,
+        startOffset,
+      };
       log.records[offset] = record;
       this.byValue.set(record.value, [...(this.byValue.get(record.value) ?? []), record]);
     }
@@ -191,6 +244,7 @@ export class Ledger {
       if (state.startOffset > log.startOffset) this.trimCount += 1;
       log.startOffset = state.startOffset;
       log.hasHadRetention ||= (row.retentionBytes ?? 0) + (row.retentionMs ?? 0) > 0;
+      log.hasHadSizeLimit ||= (row.retentionBytes ?? 0) > 0;
     }
     for (const log of this.liveLogs()) {
       if (log.id !== 0 && !rows.some(({ row }) => row.log === log.id)) log.deletedAt = this.now;

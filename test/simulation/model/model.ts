@@ -16,6 +16,7 @@ import { logs } from "./logs.js";
 import { Moves } from "./moves.js";
 import type { ModelPlan } from "./plan.js";
 import { Program } from "./program.js";
+import { queues } from "./queues/queues.js";
 import { reads } from "./reads.js";
 import { results } from "./results.js";
 import { Writes } from "./writes.js";
@@ -28,6 +29,7 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   keys,
   cursors,
   results,
+  queues,
 };
 
 /** A program skips a wave while this many actions are under way. Mere retries show little. */

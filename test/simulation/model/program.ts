@@ -29,8 +29,12 @@ export class Program {
   readonly #process: SimulatedProcess;
   readonly #handles = new Map<ClientLog, Handle>();
   readonly #stopping = new AbortController();
+  #childCount = 0;
 
-  /** @param onlyHost The only node that the program knows. By default, it knows all. */
+  /**
+   * @param name Its host, and after a slash the number of a further process there.
+   * @param onlyHost The only node that the program knows. By default, it knows all.
+   */
   constructor(scene: Scene, plan: ModelPlan, name: string, onlyHost?: string) {
     const { network, nodes, simulation } = scene.world;
     const { seed, clients } = scene.world.plan;
@@ -57,7 +61,11 @@ export class Program {
         batchRecordsMax: this.random.pick([1, 3, 4096]),
       },
       {
-        channels: new SimulatedChannels({ network, host: name, process: this.#process }),
+        channels: new SimulatedChannels({
+          network,
+          host: name.replace(/\/.*/, ""),
+          process: this.#process,
+        }),
         hold,
         attend: async (work) => work,
       },
@@ -71,6 +79,17 @@ export class Program {
   /** Ends all loops and pauses. Other calls go on. */
   stop(): void {
     this.#stopping.abort(ended);
+  }
+
+  /** Starts another process on the same host. */
+  spawn(): Program {
+    this.#childCount += 1;
+    return new Program(this.#scene, this.plan, `${this.name}/${this.#childCount}`);
+  }
+
+  /** Ends the process. Its calls never end. */
+  die(): void {
+    this.#process.end();
   }
 
   /** Returns a signal that aborts after some time, or when the program is stopped. */

@@ -9,6 +9,7 @@ import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
+import { queueMutants } from "./queue-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 
@@ -18,4 +19,5 @@ export const mutants: readonly Mutant[] = [
   ...storageMutants,
   ...retentionMutants,
   ...modelMutants,
+  ...queueMutants,
 ];

@@ -10,9 +10,10 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { firstModelSeed, modelSteps, planOf } from "../plan.js";
+import { firstModelSeed, firstQueueSeed, modelSteps, planOf } from "../plan.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
+import { queueMutants } from "./queue-mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
 import { Workshop } from "./workshop.js";
@@ -106,10 +107,10 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
 }
 
 /** Returns the runs to try for a bug that only the model can find. */
-function* modelTrials(hint: Trial | undefined): Generator<Trial, void, undefined> {
+function* modelTrials(hint: Trial | undefined, first: number): Generator<Trial, void, undefined> {
   if (hint !== undefined && !options.cold) yield hint;
   for (let seed = seedFrom; seed <= seedTo; seed += 1) {
-    yield { arena: "nodes", seed: firstModelSeed + seed, steps: modelSteps };
+    yield { arena: "nodes", seed: first + seed, steps: modelSteps };
   }
 }
 
@@ -124,7 +125,11 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
   const startMs = performance.now();
   const secondsSoFar = (): number => (performance.now() - startMs) / 1000;
   let runs = 0;
-  const trials = modelMutants.includes(mutant) ? modelTrials(hint) : trialsFor(hint, mutant.file);
+  const trials = queueMutants.includes(mutant)
+    ? modelTrials(hint, firstQueueSeed)
+    : modelMutants.includes(mutant)
+      ? modelTrials(hint, firstModelSeed)
+      : trialsFor(hint, mutant.file);
   for (const trial of trials) {
     if (secondsSoFar() > Number(options.seconds)) break;
     const result = await workshop.run(trial);

@@ -1,0 +1,168 @@
+/**
+ * Checks at the end of a run that something explains each change of a job: a handler, a lease that
+ * has ended, a call of an operator, or retention by size. So no job is lost or done twice.
+ */
+import { mayActAt } from "../call.js";
+import type { Call } from "../call.js";
+import type { Scene } from "../feature.js";
+import type { Handle } from "../handle.js";
+import type { TrueRecord } from "../ledger.js";
+import { isEnd } from "./queue-ledger.js";
+import type { JobEvent, TrueQueue } from "./queue-ledger.js";
+import { nameOf } from "./runs.js";
+import type { Run, Runs } from "./runs.js";
+
+/** A call that may delete a queue, or change its parked jobs. */
+export interface Order {
+  readonly type: "delete" | "retryDead" | "dropDead" | "runNow" | "cancel";
+  readonly handle: Handle;
+  readonly name: string;
+  readonly call: Call;
+  readonly offsets?: readonly number[] | undefined;
+  readonly key?: string | undefined;
+}
+
+interface Change {
+  readonly queue: TrueQueue;
+  readonly record: TrueRecord;
+  readonly before: JobEvent | undefined;
+  readonly event: JobEvent;
+  /** The runs of the job that began before the change. */
+  readonly runs: readonly Run[];
+}
+
+export class JobHistory {
+  readonly orders: Order[] = [];
+  readonly #scene: Scene;
+  readonly #runs: Runs;
+
+  constructor(scene: Scene, runs: Runs) {
+    this.#scene = scene;
+    this.#runs = runs;
+  }
+
+  judge(): void {
+    const { ledger, world, writes } = this.#scene;
+    for (const queue of ledger.queues.all.values()) {
+      for (const record of queue.log.records.slice(queue.from)) this.#judgeJob(queue, record);
+      this.#judgeQueue(queue);
+    }
+    for (const run of this.#runs.all) {
+      const [copy] = run.result === undefined ? [] : writes.copiesOf(run.result);
+      const last = run.queue.eventsOf(run.record.offset).at(-1);
+      if (copy === undefined || (last?.cause === "result" && last.index === copy.index)) continue;
+      world.violate("exactly-once", `${nameOf(run)}, and its result didn't finish the job`);
+    }
+  }
+
+  #judgeQueue(queue: TrueQueue): void {
+    const { world } = this.#scene;
+    const { done, skipped, jobs } = queue.row;
+    const counted = [done, skipped, jobs.parkedCount, jobs.deadCount].join();
+    const parked = queue.parked();
+    const dead = parked.filter(({ state }) => state === "dead");
+    const truth = [
+      queue.count(["done", "result"]),
+      queue.count(["skip"]),
+      parked.length,
+      dead.length,
+    ].join();
+    if (queue.isLive && counted !== truth) {
+      const what = `counts ${counted} done, skipped, parked and dead jobs`;
+      world.violate("job-count", `${String(queue)} ${what}, but has ${truth}`);
+    }
+    if (
+      queue.deletedAt === Infinity ||
+      this.#ordersFor(queue, "delete", queue.deletedAt).length > 0
+    )
+      return;
+    world.violate(
+      "unasked",
+      `no call explains that ${String(queue)} went at step ${queue.deletedAt}`,
+    );
+  }
+
+  #judgeJob(queue: TrueQueue, record: TrueRecord): void {
+    const events = queue.eventsOf(record.offset);
+    const all = this.#runs.all.filter((run) => run.queue === queue && run.record === record);
+    const violate = (promise: string, what: string): never =>
+      this.#scene.world.violate(promise, `job ${record.offset} of ${String(queue)} ${what}`);
+    for (const [nth, event] of events.entries()) {
+      const before = events[nth - 1];
+      const runs = all.filter(({ beganAt }) => beganAt <= event.at);
+      const isGone = before !== undefined && before.parked === undefined;
+      if (isGone || !this.#isExplained({ queue, record, before, event, runs })) {
+        violate(
+          "unasked",
+          `has a change that nothing explains: ${JSON.stringify([before, event])}`,
+        );
+      }
+      const isWorked = ["done", "result", "fail"].includes(event.cause);
+      const overtaken = isWorked ? this.#runs.overtaken(queue, record, event.at) : undefined;
+      if (overtaken !== undefined) violate("job-order", `was settled before job ${overtaken}`);
+    }
+    if (all.filter((run) => this.#runs.hasResult(run)).length > 1)
+      violate("exactly-once", "has two results");
+  }
+
+  #isExplained(change: Change): boolean {
+    const { queue, record, before, event, runs } = change;
+    const wasDead = isEnd(before);
+    const isOrdered = (type: Order["type"]): boolean =>
+      this.#ordersFor(queue, type, event.at).some(
+        ({ offsets, key }) =>
+          offsets?.includes(record.offset) !== false && (key ?? record.key) === record.key,
+      );
+    switch (event.cause) {
+      case "done":
+        return !wasDead && runs.some(({ ending }) => ending?.type === "return");
+      case "result":
+        return !wasDead && runs.some((run) => this.#runs.hasResult(run));
+      case "park":
+        return before === undefined && isEnd(event) === (this.#runs.dueMs(record) === Infinity);
+      case "fail":
+        return !wasDead && this.#isFailure(change);
+      case "run":
+        return isOrdered(wasDead ? "retryDead" : "runNow");
+      case "drop": {
+        if (!wasDead) return isOrdered("cancel");
+        const dropMs = (before?.parked?.atMs ?? 0) + queue.settingsAt(event.at).deadMs;
+        return isOrdered("dropDead") || event.wallMs >= dropMs || !this.#runs.areClocksRight;
+      }
+      case "skip":
+        return queue.log.hasHadSizeLimit;
+    }
+  }
+
+  /** A lease may expire at any time, but not while its handler believes that it holds. */
+  #isFailure({ queue, before, event, runs }: Change): boolean {
+    const { parked, at } = event;
+    const { areClocksRight } = this.#runs;
+    if (parked === undefined) return false;
+    if (areClocksRight && runs.some(({ heldUntil }) => heldUntil > at)) return false;
+    const attempt = (before?.parked?.attempts ?? 0) + 1;
+    const tries = runs.filter((run) => run.attempt === attempt);
+    if (parked.attempts === attempt - 1) {
+      return tries.some(
+        ({ ending }) =>
+          ending?.type === "retry" && (parked.atMs >= ending.dueMs || !areClocksRight),
+      );
+    }
+    if (parked.attempts !== attempt) return false;
+    const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
+    if (attempt >= attempts) return parked.state === "dead";
+    if (parked.state === "dead") return tries.some(({ ending }) => ending?.type === "give-up");
+    const pauseMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax);
+    return parked.atMs >= (before?.wallMs ?? 0) + pauseMs || !areClocksRight;
+  }
+
+  #ordersFor(queue: TrueQueue, type: Order["type"], at: number): Order[] {
+    return this.orders.filter(
+      (order) =>
+        order.type === type &&
+        order.name === queue.name &&
+        order.handle.mayUse(queue.log) &&
+        mayActAt(order.call, at),
+    );
+  }
+}

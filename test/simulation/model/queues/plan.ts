@@ -1,0 +1,54 @@
+/** What a seed decides for queues. */
+import type { QueueSettings } from "../../../../src/common/api/queues.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import type { Plan } from "../../plan.js";
+
+export interface QueuePlan {
+  readonly names: readonly string[];
+  /** Those of a new queue. */
+  readonly settings: Omit<QueueSettings, "paused">;
+  /** Whether operators change the order of a queue. */
+  readonly reorders: boolean;
+  /** Share of the appends of jobs that have a delay. */
+  readonly delayRate: number;
+  /** Shares of the handlers that may outlast a lease, that fail, and that append a result. */
+  readonly slowRate: number;
+  readonly failureRate: number;
+  readonly resultRate: number;
+}
+
+/** Adds queues to a plan of the model. */
+export function withQueues(plan: Plan): Plan {
+  if (plan.model === undefined) return plan;
+  const random = new SeededRandom(plan.seed, "queues");
+  const queues: QueuePlan = {
+    names: random.pick([["q"], ["q"], ["q", "r"]]),
+    settings: {
+      attempts: random.pick([1, 2, 3, 8]),
+      backoffMs: random.pick([0, 30, 300]),
+      backoffMsMax: random.pick([100, 1000]),
+      leaseMs: random.pick([150, 400, 1000, 3000]),
+      deadMs: random.pick([300, 86_400_000, 86_400_000]),
+      order: random.chance(0.8) ? "key" : "none",
+    },
+    reorders: random.chance(0.15),
+    delayRate: random.pick([0, 0.15, 0.5]),
+    slowRate: random.pick([0.02, 0.1, 0.3]),
+    failureRate: random.pick([0.05, 0.2, 0.5]),
+    resultRate: random.pick([0, 0.2, 0.6]),
+  };
+  const limits = {
+    aheadMax: random.pick([1, 3, 8, 1000]),
+    parkedMax: random.pick([2, 8, 1000, 1000]),
+  };
+  // Leases and delays take time, so programs do less at once.
+  const waves = random.pick([
+    { waveMs: 100, waveActionsMax: 2 },
+    { waveMs: 300, waveActionsMax: 4 },
+  ]);
+  return {
+    ...plan,
+    model: { ...plan.model, ...waves, queues },
+    limits: { ...plan.limits, queues: limits },
+  };
+}

@@ -1,0 +1,165 @@
+/**
+ * The ledger's part for queues: every queue that ever existed, and each change of its jobs. One
+ * entry can change a job several times, so this watches the single changes.
+ */
+import type { QueueSettings } from "../../../../src/common/api/queues.js";
+import { QueueTable } from "../../../../src/machine/queues/queue-table.js";
+import type { Queue, QueueChange } from "../../../../src/machine/queues/queue-table.js";
+import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
+import type { Moment, TrueLog } from "../ledger.js";
+
+/** `result` is an append with `after`, and `skip` is a trim. */
+export type Cause = "done" | "result" | "park" | "fail" | "run" | "drop" | "skip";
+
+export interface JobEvent extends Moment {
+  readonly cause: Cause;
+  /** What the job is afterwards; undefined if it is gone. */
+  readonly parked: ParkedJob | undefined;
+  /** By a wall clock that is right. */
+  readonly wallMs: number;
+}
+
+export class TrueQueue {
+  readonly id: number;
+  readonly log: TrueLog;
+  readonly name: string;
+  /** The offset of its first job. */
+  readonly from: number;
+  /** All settings that it has had, oldest first. */
+  readonly settings: (QueueSettings & { readonly at: number })[] = [];
+  /** The changes of each job, by offset. */
+  readonly events = new Map<number, JobEvent[]>();
+  deletedAt = Infinity;
+  /** The state machine's own view, after the newest change. */
+  row: Queue;
+
+  constructor(row: Queue, log: TrueLog) {
+    this.id = row.queue;
+    this.log = log;
+    this.name = row.name;
+    this.from = row.jobs.floor;
+    this.row = row;
+  }
+
+  get isLive(): boolean {
+    return Math.min(this.deletedAt, this.log.deletedAt) === Infinity;
+  }
+
+  eventsOf(offset: number): readonly JobEvent[] {
+    return this.events.get(offset) ?? [];
+  }
+
+  settingsAt(at: number): QueueSettings {
+    return this.settings.findLast((settings) => settings.at <= at) ?? this.row.settings;
+  }
+
+  /** The jobs that are neither gone nor dead. */
+  unfinished(): number[] {
+    const offsets = this.log.records.slice(this.from).map(({ offset }) => offset);
+    return offsets.filter((offset) => !isEnd(this.eventsOf(offset).at(-1)));
+  }
+
+  /** The jobs that are parked now. */
+  parked(): ParkedJob[] {
+    return [...this.events.values()].flatMap((events) => events.at(-1)?.parked ?? []);
+  }
+
+  /** The number of changes with one of these causes before a step. */
+  count(causes: readonly Cause[], before = Infinity): number {
+    const all = [...this.events.values()].flat();
+    return all.filter(({ cause, at }) => at < before && causes.includes(cause)).length;
+  }
+
+  toString(): string {
+    return `queue ${this.name} (id ${this.id}) of ${String(this.log)}`;
+  }
+}
+
+/** Returns true if the change has finished its job. */
+export function isEnd(event: JobEvent | undefined): boolean {
+  return event !== undefined && (event.parked?.state ?? "dead") === "dead";
+}
+
+export interface QueueLedgerParts {
+  /** The moment of the entry that is being applied; undefined unless that is the first time. */
+  readonly moment: () => Omit<JobEvent, "cause" | "parked"> | undefined;
+  readonly logOf: (id: number) => TrueLog;
+}
+
+export class QueueLedger {
+  /** By id. */
+  readonly all = new Map<number, TrueQueue>();
+  readonly #parts: QueueLedgerParts;
+
+  constructor(parts: QueueLedgerParts) {
+    this.#parts = parts;
+  }
+
+  live(): TrueQueue[] {
+    return [...this.all.values()].filter(({ isLive }) => isLive);
+  }
+
+  /** Watches all tables of queues in this process. @returns A function that ends the watch. */
+  watch(): () => void {
+    const tables = QueueTable.prototype;
+    const apply = Reflect.get(tables, "apply");
+    const step = Reflect.get(tables, "step");
+    const trimmed = Reflect.get(tables, "trimmed");
+    const noteChange = this.#noteChange.bind(this);
+    const noteJobs = this.#noteJobs.bind(this);
+    const noteTrim = this.#noteTrim.bind(this);
+    tables.apply = function (change, timestampMs) {
+      const answer = apply.call(this, change, timestampMs);
+      if (answer.queue !== undefined) noteChange(answer.queue, this.get(answer.queue), change);
+      return answer;
+    };
+    tables.step = function (job) {
+      step.call(this, job);
+      noteJobs(this.get(job.queue), "result", [job.offset]);
+    };
+    tables.trimmed = function (log, startOffset) {
+      trimmed.call(this, log, startOffset);
+      for (const row of this.all()) if (row.log === log) noteTrim(row, startOffset);
+    };
+    return () => void Object.assign(tables, { apply, step, trimmed });
+  }
+
+  #noteChange(id: number, row: Queue | undefined, change: QueueChange): void {
+    const moment = this.#parts.moment();
+    if (moment === undefined) return;
+    const queue = this.all.get(id) ?? (row && new TrueQueue(row, this.#parts.logOf(row.log)));
+    if (queue === undefined) return;
+    this.all.set(id, queue);
+    if (row === undefined) queue.deletedAt = moment.at;
+    else if (change.type === "set" || queue.settings.length === 0) {
+      queue.settings.push({ ...row.settings, at: moment.at });
+    }
+    if ("offsets" in change) this.#noteJobs(row, change.type, change.offsets);
+    else if ("jobs" in change) {
+      const offsets = change.jobs.map((job) => ("offset" in job ? job : job[1]).offset);
+      this.#noteJobs(row, change.type, offsets);
+    }
+  }
+
+  #noteTrim(row: Queue, startOffset: number): void {
+    const from = this.all.get(row.queue)?.from ?? startOffset;
+    const offsets = Array.from({ length: startOffset - from }, (_, nth) => from + nth);
+    this.#noteJobs(row, "skip", offsets);
+  }
+
+  #noteJobs(row: Queue | undefined, cause: Cause, offsets: readonly number[]): void {
+    const moment = this.#parts.moment();
+    const queue = this.all.get(row?.queue ?? 0);
+    if (moment === undefined || row === undefined || queue === undefined) return;
+    queue.row = row;
+    for (const offset of offsets) {
+      const events = queue.eventsOf(offset);
+      const parked = row.jobs.parked(offset);
+      const isSame =
+        events.length === 0
+          ? row.jobs.isOpen(offset)
+          : JSON.stringify(parked) === JSON.stringify(events.at(-1)?.parked);
+      if (!isSame) queue.events.set(offset, [...events, { ...moment, cause, parked }]);
+    }
+  }
+}

@@ -1,0 +1,240 @@
+/**
+ * Work queues: producers of jobs, workers that start, close and die, and operators. runs.ts checks
+ * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
+ * get done.
+ */
+import type { QueueStatus } from "../../../../src/common/api/queues.js";
+import { delayHeaders } from "../../../../src/common/api/queues.js";
+import type { Feature, Scene } from "../feature.js";
+import type { Handle } from "../handle.js";
+import type { Program } from "../program.js";
+import { JobHistory } from "./job-history.js";
+import type { Order } from "./job-history.js";
+import type { QueuePlan } from "./plan.js";
+import type { TrueQueue } from "./queue-ledger.js";
+import { Runs } from "./runs.js";
+import type { Delay } from "./runs.js";
+import { Worker } from "./workers.js";
+import type { WorkerParts } from "./workers.js";
+
+const keys = ["a1", "a1", "a2", "b", "c"];
+/** A delay that no run outlasts. */
+const farMs = 3_600_000;
+
+export function queues(scene: Scene): Feature {
+  const plan = scene.world.plan.model?.queues;
+  if (plan === undefined) return { actions: {} };
+  const office = new Office(scene, plan);
+  const work = async (program: Program): Promise<void> => office.work(program);
+  return {
+    actions: {
+      add: { weight: 45, run: async (program) => office.add(program) },
+      addToo: { weight: 15, run: async (program) => office.add(program) },
+      work: { weight: 30, isLong: true, run: work },
+      workToo: { weight: 10, isLong: true, run: work },
+      die: { weight: 10, isLong: true, run: async (program) => office.workAndDie(program) },
+      set: { weight: 5, run: async (program) => office.set(program) },
+      status: { weight: 4, run: async (program) => office.status(program, office.any(program)) },
+      select: { weight: 12, run: async (program) => office.select(program) },
+      delete: {
+        weight: 0.8,
+        run: async (program) => office.order(program, office.any(program), "delete"),
+      },
+    },
+    probe: async (program) => office.probe(program),
+    judge: () => office.history.judge(),
+  };
+}
+
+/** A program's object for a queue. */
+type Place = Pick<WorkerParts, "handle" | "queue">;
+
+class Office {
+  readonly history: JobHistory;
+  readonly #scene: Scene;
+  readonly #plan: QueuePlan;
+  readonly #runs: Runs;
+  /** The workers of the probe. */
+  readonly #finishers = new Map<TrueQueue, Worker>();
+
+  constructor(scene: Scene, plan: QueuePlan) {
+    this.#scene = scene;
+    this.#plan = plan;
+    this.#runs = new Runs(scene);
+    this.history = new JobHistory(scene, this.#runs);
+  }
+
+  any(program: Program): Place {
+    const { random } = program;
+    return this.#place(program.anyHandle(), random.pick(this.#plan.names), random.chance(0.2));
+  }
+
+  #place(handle: Handle, name: string, isLatest = false): Place {
+    const from = isLatest ? "latest" : "earliest";
+    return { handle, queue: handle.api.queue(name, { ...this.#plan.settings, from }) };
+  }
+
+  async add(program: Program): Promise<void> {
+    const { ledger, writes } = this.#scene;
+    const { random } = program;
+    const handle = program.anyHandle();
+    const length = random.pick([1, 1, 2, 4]);
+    const write = writes.make(
+      handle,
+      Array.from({ length }, () => (random.chance(0.85) ? random.pick(keys) : undefined)),
+    );
+    if (!random.chance(this.#plan.delayRate)) return void (await writes.send(program, write));
+    const delayMs = random.pick([30, 200, 200, 1000, farMs]);
+    const timed = random.chance(0.7) ? { delayMs } : { runAtMs: ledger.wallMs + delayMs };
+    const delay: Delay = random.chance(0.1) ? "unreadable" : timed;
+    for (const { value } of write.records) this.#runs.delays.set(value, delay);
+    if (delay === "unreadable") {
+      const headers = { [delayHeaders.delayMs]: "soon" };
+      const records = write.records.map((record) => ({ ...record, headers }));
+      await writes.follow(program, write, handle.api.produceBatch(records));
+    } else {
+      await writes.send(
+        program,
+        write,
+        "delayMs" in delay ? delay : { runAt: new Date(delay.runAtMs) },
+      );
+    }
+  }
+
+  #start(program: Program, place: Place, isDiligent = false): Worker {
+    const parts = { scene: this.#scene, runs: this.#runs, plan: this.#plan };
+    return new Worker({ ...parts, ...place, program, isDiligent });
+  }
+
+  async work(program: Program): Promise<void> {
+    const { random } = program;
+    const worker = this.#start(program, this.any(program));
+    await program.pause(random.between(100, 4000));
+    await worker.close(random.pick([0, 50, 2000]));
+  }
+
+  async workAndDie(parent: Program): Promise<void> {
+    const program = parent.spawn();
+    const worker = this.#start(program, this.any(program));
+    await parent.pause(parent.random.between(100, 2000));
+    worker.die();
+  }
+
+  async set(program: Program): Promise<void> {
+    const { random } = program;
+    const { handle, queue } = this.any(program);
+    const call = async (what: string, work: Promise<unknown>): Promise<unknown> =>
+      program.call(`${what} of ${queue.name} through ${String(handle)}`, work);
+    if (random.chance(0.5)) {
+      await call("pause", queue.pause());
+      await program.pause(random.between(0, 600));
+      await call("resumption", queue.resume());
+      return;
+    }
+    const leaseMs = random.pick([150, this.#plan.settings.leaseMs, 1500]);
+    const settings = this.#plan.reorders
+      ? { order: random.pick(["key", "none"] as const) }
+      : { leaseMs };
+    await call(`change to ${JSON.stringify(settings)}`, queue.set(settings));
+  }
+
+  /** Changes dead or delayed jobs. */
+  async select(program: Program): Promise<void> {
+    const { random } = program;
+    const place = this.any(program);
+    const parked = this.#scene.ledger.queues.live().flatMap((queue) => queue.parked());
+    const offsets = parked.filter(() => random.chance(0.5)).map(({ offset }) => offset);
+    const selection = random.pick([{}, { offsets: [0, ...offsets] }, { key: random.pick(keys) }]);
+    const type = random.pick(["retryDead", "retryDead", "dropDead", "runNow", "cancel"] as const);
+    await this.order(program, place, type, selection);
+  }
+
+  async order(
+    program: Program,
+    { handle, queue }: Place,
+    type: Order["type"],
+    selection: Pick<Order, "offsets" | "key"> = {},
+  ): Promise<void> {
+    const what = `${type} ${JSON.stringify(selection)} of ${queue.name} through ${String(handle)}`;
+    const work: Promise<unknown> = type === "delete" ? queue.delete() : queue[type](selection);
+    const call = program.begin(what, work);
+    this.history.orders.push({ type, handle, name: queue.name, call, ...selection });
+    await call.ended;
+  }
+
+  /** @returns false if the call fails. */
+  async status(program: Program, { handle, queue }: Place): Promise<boolean> {
+    const what = `status of ${queue.name} through ${String(handle)}`;
+    const { answer, beganAt } = await program.call(what, queue.status());
+    if (answer !== undefined) this.#checkCounts(handle, answer.value, beganAt);
+    return answer !== undefined;
+  }
+
+  /** Each count lies between those at the start and at the end of the call. */
+  #checkCounts(handle: Handle, status: QueueStatus, beganAt: number): void {
+    const { ledger, world } = this.#scene;
+    const queue = ledger.queues.all.get(status.id);
+    if (queue === undefined) return world.violate("stranger", `there is no queue ${status.id}`);
+    handle.used(queue.log, "a status");
+    if (!queue.isLive) return;
+    const { waiting, active, delayed, dead, done, skipped } = status;
+    const records = queue.log.records.slice(queue.from);
+    const oldCount = records.filter(({ at }) => at < beganAt).length;
+    const ranges = [
+      [done, queue.count(["done", "result"], beganAt), queue.count(["done", "result"])],
+      [skipped, queue.count(["skip"], beganAt), queue.count(["skip"])],
+      [
+        waiting + active + delayed + dead + done + skipped,
+        oldCount - queue.count(["drop"]),
+        records.length - queue.count(["drop"], beganAt),
+      ],
+      [Math.min(waiting, active, delayed, dead), 0, Infinity],
+    ] as const;
+    const wrong = ranges.find(([count, least, most]) => count < least || count > most);
+    if (wrong === undefined) return;
+    const truth = `${wrong[0]} should be from ${wrong[1]} to ${wrong[2]}`;
+    world.violate("job-count", `${String(queue)} shows ${JSON.stringify(status)}, but ${truth}`);
+  }
+
+  /** Puts a worker on each queue. @returns true once no job is left. */
+  async probe(program: Program): Promise<boolean> {
+    const live = this.#scene.ledger.queues.live();
+    const placeOf = ({ log, name }: TrueQueue): Place =>
+      this.#place(program.handle(log.name), name);
+    const busy = live.filter((queue) => queue.unfinished().length > 0);
+    for (const queue of busy) {
+      if (this.#finishers.has(queue)) continue;
+      this.#finishers.set(queue, this.#start(program, placeOf(queue), true));
+    }
+    if (busy.length > 0) {
+      await Promise.all(live.map(async (queue) => this.#clear(program, queue, placeOf(queue))));
+      return false;
+    }
+    await Promise.all([...this.#finishers.values()].map(async (worker) => worker.close(0)));
+    this.#finishers.clear();
+    const shown = await Promise.all(
+      live.map(async (queue) => this.status(program, placeOf(queue))),
+    );
+    return shown.every(Boolean);
+  }
+
+  /** Removes only what may rightly hold up a queue: a pause, a far due time, too many dead jobs. */
+  async #clear(program: Program, queue: TrueQueue, place: Place): Promise<void> {
+    const { ledger, world } = this.#scene;
+    if (queue.settings.at(-1)?.paused === true)
+      await program.call("resumption", place.queue.resume());
+    const parkedCount = ledger.queues.live().flatMap((each) => each.parked()).length;
+    const isFull = parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity);
+    if (isFull && queue.parked().some(({ state }) => state === "dead")) {
+      await this.order(program, place, "dropDead");
+    }
+    const isFar = ({ state, atMs }: { state: string; atMs: number }): boolean =>
+      (state === "delayed" || state === "retry") &&
+      (atMs > ledger.wallMs + 5000 || !this.#runs.areClocksRight);
+    const offsets = queue
+      .parked()
+      .filter(isFar)
+      .map(({ offset }) => offset);
+    if (offsets.length > 0) await this.order(program, place, "runNow", { offsets });
+  }
+}

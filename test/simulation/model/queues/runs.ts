@@ -1,0 +1,128 @@
+/**
+ * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
+ * next of its key, and no other handler holds it or its key.
+ */
+import type { Scene } from "../feature.js";
+import type { TrueRecord } from "../ledger.js";
+import type { Write } from "../writes.js";
+import { isEnd } from "./queue-ledger.js";
+import type { TrueQueue } from "./queue-ledger.js";
+
+export type Ending =
+  | { readonly type: "return" | "throw" | "give-up" }
+  | { readonly type: "retry"; readonly dueMs: number };
+
+export interface Run {
+  readonly worker: { readonly name: string; readonly beganAt: number; isDead: boolean };
+  readonly queue: TrueQueue;
+  readonly record: TrueRecord;
+  readonly attempt: number;
+  readonly beganAt: number;
+  /** The step at which the handler ended, its signal aborted, or its process died. */
+  heldUntil: number;
+  ending?: Ending;
+  /** Its append with `after`. */
+  result?: Write;
+}
+
+/** What a producer has asked for. With `unreadable`, the job must die without a run. */
+export type Delay = { readonly delayMs: number } | { readonly runAtMs: number } | "unreadable";
+
+export class Runs {
+  readonly all: Run[] = [];
+  /** By the value of the record. */
+  readonly delays = new Map<string, Delay>();
+  readonly #scene: Scene;
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  /** Leases and due times rest on the leader's clocks, so they promise nothing if those are off. */
+  get areClocksRight(): boolean {
+    return !this.#scene.world.injected.has("clock");
+  }
+
+  /** When a record's job is due, as its producer meant it; 0 without a delay. */
+  dueMs({ value, timestampMs }: TrueRecord): number {
+    const delay = this.delays.get(value);
+    if (delay === undefined) return 0;
+    if (delay === "unreadable") return Infinity;
+    return "delayMs" in delay ? timestampMs + delay.delayMs : delay.runAtMs;
+  }
+
+  begin(run: Run): void {
+    const { queue, record, worker } = run;
+    const overtaken = this.overtaken(queue, record, Infinity);
+    if (overtaken !== undefined) this.#violate("job-order", run, `before job ${overtaken}`);
+    if (record.offset < queue.from) this.#violate("job-state", run, "before its first job");
+    const paused = [
+      queue.settingsAt(worker.beganAt - 1),
+      ...queue.settings.filter(({ at }) => at >= worker.beganAt),
+    ];
+    if (paused.every((settings) => settings.paused)) this.#violate("job-state", run, "in a pause");
+    if (this.areClocksRight) {
+      this.#checkState(run);
+      this.#checkAlone(run);
+    }
+    this.all.push(run);
+  }
+
+  /** Returns an earlier job of the record's key that wasn't finished at a step, but had to be. */
+  overtaken(queue: TrueQueue, record: TrueRecord, at: number): number | undefined {
+    const hasEnded = ({ offset }: TrueRecord): boolean =>
+      queue.eventsOf(offset).some((event) => event.at <= at && isEnd(event));
+    if (!isOrdered(queue) || record.key === undefined || this.delays.has(record.value)) return;
+    return queue.log.records
+      .slice(queue.from, record.offset)
+      .find(
+        (other) => other.key === record.key && !this.delays.has(other.value) && !hasEnded(other),
+      )?.offset;
+  }
+
+  #checkState(run: Run): void {
+    const { queue, record, attempt } = run;
+    const events = queue.eventsOf(record.offset).filter(({ cause }) => cause !== "skip");
+    const last = events.at(-1);
+    if (isEnd(last)) this.#violate("job-state", run, `although it ended at step ${last?.at ?? 0}`);
+    const failures = last?.parked?.attempts ?? 0;
+    if (attempt !== failures + 1) this.#violate("job-state", run, `after ${failures} failures`);
+    const isHurried = events.some(({ cause }) => cause === "run");
+    const retryMs = last?.cause === "fail" ? (last.parked?.atMs ?? 0) : 0;
+    const earlyMs =
+      Math.max(isHurried ? 0 : this.dueMs(record), retryMs) - this.#scene.ledger.wallMs;
+    if (earlyMs > 0) this.#violate("job-early", run, `${earlyMs} ms before it is due`);
+  }
+
+  #checkAlone(run: Run): void {
+    const { queue, record } = run;
+    const isKeyed = isOrdered(queue) && record.key !== undefined;
+    const other = this.all.find(
+      (each) =>
+        each.heldUntil === Infinity &&
+        each.queue === queue &&
+        (each.record === record || (isKeyed && each.record.key === record.key)) &&
+        // A handler may go on after its own result has finished the job.
+        !this.hasResult(each),
+    );
+    if (other !== undefined) this.#violate("job-overlap", run, `while ${nameOf(other)}`);
+  }
+
+  hasResult({ result }: Run): boolean {
+    return result !== undefined && this.#scene.writes.copiesOf(result).length > 0;
+  }
+
+  #violate(promise: string, run: Run, what: string): never {
+    return this.#scene.world.violate(promise, `${nameOf(run)} ${what}`);
+  }
+}
+
+/** Jobs that were given out without an order may end at any later time. */
+function isOrdered({ settings }: TrueQueue): boolean {
+  return settings.every(({ order }) => order === "key");
+}
+
+export function nameOf({ worker, queue, record, attempt, beganAt }: Run): string {
+  const job = `job ${record.offset} (key ${record.key ?? "none"}) of ${String(queue)}`;
+  return `${worker.name} runs attempt ${attempt} of ${job} from step ${beganAt}`;
+}

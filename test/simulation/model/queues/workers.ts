@@ -1,0 +1,143 @@
+/** Workers whose handlers end in every possible way. Each call of a handler is noted in `Runs`. */
+import { GiveUp, heldOf, RetryAfter } from "../../../../src/client/core/queues/job.js";
+import type { AnyJob } from "../../../../src/client/core/queues/job.js";
+import type { ConsumedRecord } from "../../../../src/client/grpc/record.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { parseLease } from "../../../../src/service/queues/leases.js";
+import type { Scene } from "../feature.js";
+import type { Handle } from "../handle.js";
+import { anyKeys } from "../keys.js";
+import type { Program } from "../program.js";
+import type { QueuePlan } from "./plan.js";
+import type { Ending, Run, Runs } from "./runs.js";
+
+type Job = ConsumedRecord & AnyJob;
+
+export interface WorkerParts {
+  readonly scene: Scene;
+  readonly runs: Runs;
+  readonly plan: QueuePlan;
+  readonly program: Program;
+  readonly handle: Handle;
+  readonly queue: ReturnType<Handle["api"]["queue"]>;
+  /** True: every job is done at once. */
+  readonly isDiligent: boolean;
+}
+
+export class Worker {
+  readonly name: string;
+  readonly beganAt: number;
+  isDead = false;
+  readonly #parts: WorkerParts;
+  readonly #concurrency: number;
+  readonly #running = new Set<Run>();
+  readonly #api: ReturnType<WorkerParts["queue"]["work"]>;
+
+  constructor(parts: WorkerParts) {
+    const { scene, program, queue, isDiligent } = parts;
+    const { random } = program;
+    this.#parts = parts;
+    this.beganAt = scene.ledger.now;
+    this.name = `${program.name}'s worker of step ${this.beganAt}`;
+    this.#concurrency = isDiligent ? 100 : random.pick([1, 2, 4, 20]);
+    const timeoutMs = isDiligent || random.chance(0.5) ? undefined : random.pick([50, 500]);
+    const options = { name: this.name, concurrency: this.#concurrency, timeoutMs };
+    this.#note(`starts on ${queue.name} of ${String(parts.handle)}: ${JSON.stringify(options)}`);
+    const onError = (error: unknown): void => {
+      this.#note(`is told: ${String(error)}`);
+      if (error instanceof ProglogError ? error.code !== "internal" : isPlanned(error)) return;
+      // A throw would only reach the worker, but an unhandled rejection ends the run.
+      void Promise.reject(error);
+    };
+    this.#api = queue.work(async (job) => this.#handle(job), { ...options, onError });
+  }
+
+  async close(graceMs: number): Promise<void> {
+    await this.#parts.program.call(`close of ${this.name}`, this.#api.close({ graceMs }));
+  }
+
+  /** Ends the worker's process. */
+  die(): void {
+    this.#note("dies");
+    this.isDead = true;
+    this.#parts.program.die();
+    for (const run of this.#running) this.#letGo(run);
+  }
+
+  #note(text: string): void {
+    this.#parts.scene.world.note(this.#parts.program.name, "call", `${this.name} ${text}`);
+  }
+
+  #letGo(run: Run): void {
+    run.heldUntil = Math.min(run.heldUntil, this.#parts.scene.ledger.now);
+    this.#running.delete(run);
+  }
+
+  async #handle(job: Job): Promise<void> {
+    const run = this.#begin(job);
+    const abort = (): void => {
+      if (this.#running.has(run)) this.#note(`must give up job ${job.offset}`);
+      this.#letGo(run);
+    };
+    job.signal.addEventListener("abort", abort);
+    if (job.signal.aborted) abort();
+    const ending = this.#parts.isDiligent
+      ? { type: "return" as const }
+      : await this.#work(job, run);
+    run.ending = ending;
+    this.#letGo(run);
+    this.#note(`ends job ${job.offset}: ${ending.type}`);
+    if (ending.type === "throw") throw new Failure();
+    if (ending.type === "give-up") throw new GiveUp("The job can't be done.");
+    if (ending.type === "retry")
+      throw new RetryAfter(ending.dueMs - this.#parts.scene.ledger.wallMs);
+  }
+
+  #begin(job: Job): Run {
+    const { scene, runs, handle } = this.#parts;
+    const { ledger, world } = scene;
+    const { offset, key, attempt } = job;
+    const lease = heldOf(job)?.lease ?? "";
+    this.#note(`starts attempt ${attempt} of job ${offset}, key ${key ?? "none"}, lease ${lease}`);
+    const queue = ledger.queues.all.get(parseLease(lease)?.queue ?? 0);
+    const record = queue?.log.records[offset];
+    if (
+      queue?.name !== this.#parts.queue.name ||
+      record?.value !== job.text() ||
+      record.key !== key
+    ) {
+      return world.violate("wrong-read", `${this.name} gets ${job.text()} as job ${offset}`);
+    }
+    handle.used(queue.log, this.name);
+    const run = { worker: this, queue, record, attempt, beganAt: ledger.now, heldUntil: Infinity };
+    runs.begin(run);
+    this.#running.add(run);
+    scene.tally.reads += 1;
+    if (this.#running.size <= this.#concurrency) return run;
+    return world.violate("limit", `${this.name} runs more than ${this.#concurrency} jobs`);
+  }
+
+  /** A handler ignores its signal, so its result may come after its lease has ended. */
+  async #work(job: Job, run: Run): Promise<Ending> {
+    const { scene, program, plan } = this.#parts;
+    const { random } = program;
+    const isLong = random.chance(plan.slowRate);
+    if (isLong) await program.pause(random.between(0, 3 * plan.settings.leaseMs));
+    else if (random.chance(0.5)) await program.pause(random.exponential(20));
+    if (random.chance(plan.failureRate)) {
+      const type = random.pick(["throw", "throw", "throw", "retry", "retry", "give-up"] as const);
+      const dueMs = scene.ledger.wallMs + random.pick([0, 50, 400]);
+      return type === "retry" ? { type, dueMs } : { type };
+    }
+    if (!random.chance(plan.resultRate)) return { type: "return" };
+    run.result = scene.writes.make(program.anyHandle(), anyKeys(program).slice(0, 1));
+    const { answer } = await scene.writes.send(program, run.result, { after: job });
+    return { type: answer === undefined ? "throw" : "return" };
+  }
+}
+
+class Failure extends Error {}
+
+function isPlanned(error: unknown): boolean {
+  return [Failure, GiveUp, DOMException].some((kind) => error instanceof kind);
+}
