@@ -17,6 +17,7 @@ import type { EmbeddedNode, NodeOptions } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import type { Right } from "../../../src/security/access.js";
 import { until } from "../../support/cluster/poll.js";
+import { refusedWith } from "../../support/refused.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
 
 let directory: string;
@@ -150,9 +151,7 @@ test("a node with another access file can't be added, and the error says why", a
   const stranger = await start("other", { accessFile: own, bootstrap: false });
   try {
     const added = using("admin", async (client) => client.cluster.addMember(stranger.rpcAddr));
-    await expect(added).rejects.toThrow(
-      /refuses the leader\. The token isn't in this node's access file\./,
-    );
+    await expect(added).rejects.toThrow(refusedWith("member-unreachable", "token"));
   } finally {
     await stranger.close();
   }

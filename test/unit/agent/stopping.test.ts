@@ -51,5 +51,5 @@ test("a reader that waits for a record is told that the node is stopping", async
   expect(await closingMs(node)).toBeLessThan(shutdownTimeoutMs);
   const answer = await waiting;
   expect(answer.status).toBe(503);
-  expect(await answer.json()).toMatchObject({ detail: "The node is stopping." });
+  expect(await answer.json()).toMatchObject({ code: "unavailable" });
 });

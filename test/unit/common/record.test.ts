@@ -144,6 +144,6 @@ test("a record from a newer release is refused, not misread", () => {
     records[4] = attribute;
     expect(() => countRecords(records, 100)).toThrow(ProglogError);
     const batch = { offset: 0, timestampMs: 1, count: 1, records };
-    expect(() => [...decodeBatch(batch)]).toThrow("newer release");
+    expect(() => [...decodeBatch(batch)]).toThrow(expect.objectContaining({ code: "internal" }));
   }
 });

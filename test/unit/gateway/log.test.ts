@@ -237,8 +237,9 @@ test("a reader that leaves during the read ends at once, and the others get the 
   world.member(0).readErrors.push(silence, silence);
   world.grow(1);
   await expect.poll(() => world.member(0).readErrors.length).toBeLessThan(2);
-  leaving.abort(new ProglogError("unavailable", "The reader has left."));
-  expect((await failureOf(gone)).message).toBe("The reader has left.");
+  const reason = new ProglogError("unavailable", "The reader has left.");
+  leaving.abort(reason);
+  expect(await failureOf(gone)).toBe(reason);
   expect((await staying).offset).toBe(10);
 });
 

@@ -4,6 +4,7 @@ import { request } from "node:http";
 import { describe, expect, test } from "vitest";
 
 import { AppendSlots } from "../../../src/http/request/append-slots.js";
+import { refusedWith } from "../../support/refused.js";
 import { HandClock } from "../client/hand-clock.js";
 import {
   call,
@@ -225,39 +226,51 @@ describe("an append", () => {
 });
 
 describe("POST /Data refuses", () => {
-  test.each([
-    ["a body without a message", "{}", /message/],
-    ["both message and messages", '{"message":1,"messages":[1]}', /not both/],
-    ["an empty batch", '{"messages":[]}', /empty/],
-    ["a batch that isn't an array", '{"messages":{}}', /array/],
-    ["an unknown field", '{"message":1,"colour":2}', /"colour"/],
-    ["__proto__ as a field", '{"message":1,"__proto__":{}}', /"__proto__"/],
-    ["a key that isn't a string", '{"message":1,"key":1}', /key/],
-    ["a key with half a surrogate pair", '{"message":1,"key":"\\ud800"}', /key/],
-    ["headers that are not flat", '{"message":1,"headers":{"a":{}}}', /headers/],
-    ["headers that are a list", '{"message":1,"headers":["a"]}', /headers/],
-    ["a key over 65 535 bytes", `{"message":1,"key":"${"k".repeat(65_536)}"}`, /key/],
-    ["a fractional offset", '{"message":1,"expectedOffset":1.5}', /expectedOffset/],
-    ["an offset over 2^53-1", '{"message":1,"expectedOffset":9007199254740993}', /expectedOffset/],
-    ["an offset that is text", '{"message":1,"expectedOffset":"1"}', /expectedOffset/],
-    ["two write concerns", '{"message":1,"w":2,"writeConcern":2}', /either w or writeConcern/],
-    ["a write concern that isn't a number", '{"message":1,"w":"most"}', /The field w/],
-    ["a write concern that is null", '{"message":1,"w":null}', /The field w/],
-    ["a write concern in quotes", '{"message":1,"w":"3"}', /The field w/],
-    ["a fractional write concern", '{"message":1,"w":1.5}', /The field w/],
-    ["a zero timeout", '{"message":1,"timeoutMs":0}', /timeoutMs/],
-    ["a timeout over 10 minutes", '{"message":1,"timeoutMs":600001}', /timeoutMs/],
-    ["an array as the body", "[1]", /object/],
-    ["null as the body", "null", /object/],
-    ["an empty body", "", /line 1, column 1/],
-    ["text that isn't JSON", '{"message":\n  oops}', /line 2, column 3/],
-    ["text that ends early", '{"message":"x', /ends too early/],
-    ["deep nesting", `{"message":${"[".repeat(64)}${"]".repeat(64)}}`, /64 levels/],
-  ])("%s", async (_, body, detail) => {
+  test.each<[string, string, { detail?: RegExp; [field: string]: unknown }]>([
+    ["a body without a message", "{}", { field: "message" }],
+    [
+      "both message and messages",
+      '{"message":1,"messages":[1]}',
+      { field: "messages", detail: /both/ },
+    ],
+    ["an empty batch", '{"messages":[]}', { field: "messages", detail: /empty/ }],
+    ["a batch that isn't an array", '{"messages":{}}', { field: "messages", detail: /array/ }],
+    ["an unknown field", '{"message":1,"colour":2}', { field: "colour" }],
+    ["__proto__ as a field", '{"message":1,"__proto__":{}}', { field: "__proto__" }],
+    ["a key that isn't a string", '{"message":1,"key":1}', { field: "key" }],
+    ["a key with half a surrogate pair", '{"message":1,"key":"\\ud800"}', { field: "key" }],
+    ["headers that are not flat", '{"message":1,"headers":{"a":{}}}', { field: "headers" }],
+    ["headers that are a list", '{"message":1,"headers":["a"]}', { field: "headers" }],
+    ["a key over 65 535 bytes", `{"message":1,"key":"${"k".repeat(65_536)}"}`, { detail: /key/ }],
+    ["a fractional offset", '{"message":1,"expectedOffset":1.5}', { field: "expectedOffset" }],
+    [
+      "an offset over 2^53-1",
+      '{"message":1,"expectedOffset":9007199254740993}',
+      { field: "expectedOffset" },
+    ],
+    ["an offset that is text", '{"message":1,"expectedOffset":"1"}', { field: "expectedOffset" }],
+    [
+      "two write concerns",
+      '{"message":1,"w":2,"writeConcern":2}',
+      { field: "w", detail: /writeConcern/ },
+    ],
+    ["a write concern that isn't a number", '{"message":1,"w":"most"}', { field: "w" }],
+    ["a write concern that is null", '{"message":1,"w":null}', { field: "w" }],
+    ["a write concern in quotes", '{"message":1,"w":"3"}', { field: "w" }],
+    ["a fractional write concern", '{"message":1,"w":1.5}', { field: "w" }],
+    ["a zero timeout", '{"message":1,"timeoutMs":0}', { field: "timeoutMs" }],
+    ["a timeout over 10 minutes", '{"message":1,"timeoutMs":600001}', { field: "timeoutMs" }],
+    ["an array as the body", "[1]", { detail: /object/ }],
+    ["null as the body", "null", { detail: /object/ }],
+    ["an empty body", "", { line: 1, column: 1 }],
+    ["text that isn't JSON", '{"message":\n  oops}', { line: 2, column: 3 }],
+    ["text that ends early", '{"message":"x', { line: 1, detail: /early/ }],
+    ["deep nesting", `{"message":${"[".repeat(64)}${"]".repeat(64)}}`, { detail: /64/ }],
+  ])("%s", async (_, body, { detail, ...fields }) => {
     const gateway = await startGateway();
     const problem = await expectProblem(await post(gateway, body), 400, "invalid-request");
-    expect(problem["detail"]).toMatch(detail);
-    expect(problem).toMatchObject({ retryable: false, outcome: "not_applied" });
+    expect(problem).toMatchObject({ ...fields, retryable: false, outcome: "not_applied" });
+    if (detail !== undefined) expect(problem["detail"]).toMatch(detail);
     expect(gateway.node.endOffset).toBe(0);
   });
 
@@ -459,9 +472,9 @@ describe("the limits of an append", () => {
   test("free the place of an append that is refused because of its size", () => {
     const slots = new AppendSlots({ appendsMax: 1, bytesMax: 10 });
     const patient = (bytes: number) => ({ records: Buffer.alloc(bytes), writeConcern: 2 });
-    expect(() => slots.take(patient(11))).toThrow("Too many appends");
+    expect(() => slots.take(patient(11))).toThrow(refusedWith("overloaded"));
     const release = slots.take(patient(10));
-    expect(() => slots.take(patient(0))).toThrow("Too many appends");
+    expect(() => slots.take(patient(0))).toThrow(refusedWith("overloaded"));
     slots.take({ records: Buffer.alloc(11) })();
     release();
     slots.take(patient(10))();

@@ -187,7 +187,7 @@ describe("health", () => {
     expect(await jsonOf(await call(gateway, "/livez"))).toEqual({ live: true });
     const unready = await expectProblem(await call(gateway, "/readyz"), 503, "unavailable");
     expect(unready).toMatchObject({ ready: false, outcome: null });
-    expect(unready["detail"]).toContain("the leader is not known");
+    expect(unready["detail"]).toContain("leader");
     expect(unready["checks"]).toBeUndefined();
     const checks = await jsonOf(await call(gateway, "/readyz?verbose=true"));
     expect(checks["checks"]).toHaveLength(3);

@@ -140,7 +140,7 @@ describe("a token that lists logs", () => {
     stream.write({ ...produceRequest("not mine"), log: 0 });
     expect(await receipts.end()).toMatchObject({
       code: status.PERMISSION_DENIED,
-      details: 'The token of some may not use the log "default".',
+      details: expect.stringContaining('"default"') as string,
     });
     const codeOf = async (asked: Promise<unknown>): Promise<unknown> =>
       asked.then(

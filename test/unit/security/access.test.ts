@@ -8,6 +8,7 @@ import { Access, rights } from "../../../src/security/access.js";
 import type { Right } from "../../../src/security/access.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import type { Caller } from "../../../src/common/caller.js";
+import { refusedWith } from "../../support/refused.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
@@ -77,11 +78,8 @@ describe("a token that lists logs", () => {
     const scope = scopeOf(["orders", "audit-*"]);
     expect(["orders", "audit-", "audit-1"].filter((log) => !scope.has(log))).toEqual([]);
     expect(["default", "orders2", "audit", "Orders"].filter((log) => scope.has(log))).toEqual([]);
-    expect(refusal(() => scope.check("default"))).toMatchObject({
-      code: "permission-denied",
-      message: 'The token of orders may not use the log "default".',
-    });
-    expect(refusal(() => scope.checkWhole()).message).toMatch(/^The token of orders may only use/);
+    expect(() => scope.check("default")).toThrow(refusedWith("permission-denied", '"default"'));
+    expect(() => scope.checkWhole()).toThrow(refusedWith("permission-denied", "orders"));
     const dotted = scopeOf(["a.b", "c.*"]);
     expect(["a.b", "axb", "a.b.c", "c.1", "c-1"].filter((log) => dotted.has(log))).toEqual([
       "a.b",
@@ -93,7 +91,7 @@ describe("a token that lists logs", () => {
   });
 
   test.each([["orders"], [{}], [["a b"]], [["a*b"]], [[""]], [[7]]])("refuses %j", (logs) => {
-    expect(refusal(() => scopeOf(logs)).message).toContain("needs a list of names for logs");
+    expect(() => scopeOf(logs)).toThrow(refusedWith("invalid-request", "logs"));
   });
 });
 

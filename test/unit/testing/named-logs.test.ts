@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { ClientLog, ConsumeOptions } from "../../../src/client/grpc/client-log.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestClient } from "../../../src/testing/index.js";
+import { refusedWith } from "../../support/refused.js";
 
 async function start(): Promise<{ cluster: TestCluster; client: TestClient }> {
   const cluster = await TestCluster.start({ nodes: 3, seed: 1 });
@@ -78,8 +79,10 @@ describe("a log that doesn't exist", () => {
     await expect(client.log("a/b").produce("x")).rejects.toMatchObject(refused);
     await expect(client.createLog("a", { retentionMs: 1.5 })).rejects.toMatchObject(refused);
     await expect(client.createLog("a", { retention: 1 } as object)).rejects.toMatchObject(refused);
-    expect(() => client.log("a", { creates: true } as object)).toThrow("no option creates");
-    expect(() => client.log(7 as never)).toThrow("must be a string");
+    expect(() => client.log("a", { creates: true } as object)).toThrow(
+      refusedWith("invalid-request", "creates"),
+    );
+    expect(() => client.log(7 as never)).toThrow(refusedWith("invalid-request", "string"));
   });
 });
 

@@ -8,6 +8,7 @@ import {
   parseAddress,
   requireAddress,
 } from "../../../src/wire/addresses.js";
+import { refusedWith } from "../../support/refused.js";
 
 test("parses names, IPv4 addresses and IPv6 addresses in brackets", () => {
   expect(parseAddress("localhost:8400")).toEqual({ host: "localhost", port: 8400 });
@@ -45,7 +46,7 @@ test("an invalid address is refused with the name of its field", () => {
   expect(requireAddress("a:1", "join")).toEqual({ host: "a", port: 1 });
   for (const text of ["a:0", "nonsense"]) {
     expect(() => requireAddress(text, "join")).toThrow(ProglogError);
-    expect(() => requireAddress(text, "join")).toThrow(/^join is not an address: "/);
+    expect(() => requireAddress(text, "join")).toThrow(refusedWith("invalid-request", "join"));
   }
 });
 

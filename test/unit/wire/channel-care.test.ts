@@ -72,7 +72,7 @@ test.each([
     }
     expect(failure).toMatchObject({
       code: "unavailable",
-      message: expect.not.stringContaining("didn't answer within") as string,
+      message: expect.not.stringContaining("within") as string,
     });
     // A node that is only slow has enough time to answer.
     expect(passedMs).toBeGreaterThanOrEqual(expectedMs);

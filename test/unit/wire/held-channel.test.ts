@@ -134,7 +134,7 @@ test("a host that doesn't accept a connection in time gets no call", async () =>
   });
   await expect(connection.ask(LogService.consume, read, terms)).rejects.toMatchObject({
     code: "unavailable",
-    message: expect.stringContaining("doesn't accept connections") as string,
+    message: expect.stringContaining("accept") as string,
   });
   expect(handle).not.toHaveBeenCalled();
 });

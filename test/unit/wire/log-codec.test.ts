@@ -16,6 +16,7 @@ import {
   encodeBatchResponse,
   encodeConsumedBatch,
 } from "../../../src/wire/log-codec.js";
+import { refusedWith } from "../../support/refused.js";
 import { failureOf } from "../rpc/loopback.js";
 
 const safe = fc.oneof(
@@ -216,7 +217,9 @@ test("a producer's id in a ProduceRequest is decoded unchanged, or refused if it
   };
   for (const id of ["orders", "", "\ufeffx", "\ufffd", "a\ufffdb"]) expect(idsOf(id)).toBe(id);
   for (const hex of ["220261ff", "2203eda080", "2203efbfbd2202c328"]) {
-    expect(() => decodeProduceRequest(Buffer.from(hex, "hex"))).toThrow("producer_id is not UTF-8");
+    expect(() => decodeProduceRequest(Buffer.from(hex, "hex"))).toThrow(
+      refusedWith("invalid-request", "producer_id"),
+    );
   }
 });
 

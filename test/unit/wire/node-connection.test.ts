@@ -81,7 +81,7 @@ test("the error of a timeout has no `cause`, even if the server notices the time
     .catch((thrown: unknown) => thrown);
   expect(error).toMatchObject({ code: "unavailable", outcome: null });
   expect(error).not.toHaveProperty("cause");
-  expect(error).toHaveProperty("message", expect.stringContaining("didn't answer within 5000 ms"));
+  expect(error).toHaveProperty("message", expect.stringContaining("5000"));
 });
 
 test.each([

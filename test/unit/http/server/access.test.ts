@@ -90,6 +90,7 @@ test("the error of a refused append says what to do, and nothing is appended", a
   const headers = { ...append.headers, ...bearer("read") };
   const reader = await call(gateway, "/Data", { ...append, headers });
   const denied = await expectProblem(reader, 403, "permission-denied");
-  expect(denied["detail"]).toBe("The token of reads may read, but not append.");
+  expect(denied).toMatchObject({ outcome: "not_applied", retryable: false });
+  expect(denied["detail"]).toContain("append");
   expect(gateway.node.records).toHaveLength(0);
 });

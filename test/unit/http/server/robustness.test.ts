@@ -7,6 +7,7 @@ import { Exchange } from "../../../../src/http/exchange.js";
 import { HttpGateway } from "../../../../src/http/server.js";
 import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
+import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import {
   call,
@@ -388,7 +389,7 @@ describe("an exchange", () => {
       signal.throwIfAborted();
       return new Promise(() => undefined);
     };
-    await expect(exchange(true).patiently(wait)).rejects.toThrow("The node is stopping.");
+    await expect(exchange(true).patiently(wait)).rejects.toThrow(refusedWith("unavailable"));
   });
 });
 
@@ -409,7 +410,7 @@ describe("start", () => {
     });
     const failed = second.listen("127.0.0.1", gateway.port);
     await expect(failed).rejects.toThrow(ProglogError);
-    await expect(failed).rejects.toThrow(/is in use; .*choose another/);
+    await expect(failed).rejects.toThrow(refusedWith("unavailable", "in use"));
   });
 
   test.each([

@@ -1,6 +1,7 @@
 /** ProduceStream, ProduceBatch and the `CallGate` that admits their calls, without a network. */
 import { EventEmitter } from "node:events";
 
+import { status } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
 
 import { togetherMax } from "../../../../src/common/api/append-terms.js";
@@ -19,6 +20,7 @@ import { everyLog } from "../../../../src/security/log-scope.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
+import { refusedWith } from "../../../support/refused.js";
 import { turns } from "../../client/hand-clock.js";
 import {
   marked,
@@ -117,9 +119,9 @@ function expectEmpty(gate: CallGate): void {
   const half = options.appendBytesInFlightMax / 2;
   gate.enter(1, true);
   gate.enter(half - 1, true);
-  expect(() => gate.enter(1, true)).toThrow("too many bytes");
+  expect(() => gate.enter(1, true)).toThrow(refusedWith("overloaded"));
   gate.enter(half, false);
-  expect(() => gate.enter(1, false)).toThrow("too many bytes");
+  expect(() => gate.enter(1, false)).toThrow(refusedWith("overloaded"));
   gate.leave(half, true);
   gate.leave(half, false);
 }
@@ -246,7 +248,9 @@ describe.each(["stream", "batch"] as const)("a %s of appends", (kind) => {
     stop.abort(new Error("The client has gone."));
     await turns();
     expect(ends).toEqual([stop.signal.reason]);
-    expect(() => gate.enter(options.appendBytesInFlightMax, false)).toThrow("too many bytes");
+    expect(() => gate.enter(options.appendBytesInFlightMax, false)).toThrow(
+      refusedWith("overloaded"),
+    );
     log.release();
     await turns();
     expect(call.answers).toEqual([]);
@@ -359,7 +363,7 @@ test("a message with more than 4096 batches ends the stream", async () => {
   const { call, log, ended } = serve("batch");
   const together = Array.from({ length: 4097 }, (_, id) => batch(id, ""));
   call.emit("data", encodeBatchRequest({ together }));
-  await expect(ended).rejects.toThrow("at most 4096 batches");
+  await expect(ended).rejects.toThrow(refusedWith("invalid-request", "4096"));
   expect(log.requests).toEqual([]);
 });
 
@@ -490,7 +494,7 @@ describe("the gate", () => {
     const gate = newGate();
     gate.enter(100, false);
     gate.enter(800, true);
-    expect(() => gate.enter(1, true)).toThrow("too many bytes");
+    expect(() => gate.enter(1, true)).toThrow(refusedWith("overloaded"));
     gate.leave(100, false);
     gate.leave(800, true);
     expectEmpty(gate);
@@ -537,7 +541,7 @@ describe("the gate", () => {
     if (isRelay) Reflect.set(call, "metadata", marked(forwardedKey));
     const end = new AbortController();
     const refusal: unknown[] = [];
-    call.on("error", (status) => refusal.push(status));
+    call.on("error", (error) => refusal.push(error));
     const handler = async (): Promise<void> =>
       new Promise((resolve) => {
         end.signal.addEventListener("abort", () => resolve());
@@ -591,6 +595,6 @@ describe("the gate", () => {
     gate.close();
     const late = open(gate, false);
     await turns();
-    expect(late.refusal).toMatchObject([{ details: "The node is stopping." }]);
+    expect(late.refusal).toMatchObject([{ code: status.UNAVAILABLE }]);
   });
 });

@@ -82,7 +82,9 @@ test("an invalid Produce is refused with the reason", async () => {
   const node = await startLoopback({ options: { recordBytesMax: 100 } });
   const missing = { record: undefined, expectedOffset: undefined, timeoutMs: 0 };
   const noRecord = await failureOf(produce(node, missing));
-  expect(noRecord).toMatchObject({ code: invalidArgument, details: "The request has no record." });
+  const invalid = { reason: "invalid-request", metadata: { outcome: "not_applied" } };
+  expect(noRecord.code).toBe(invalidArgument);
+  expect(detailsOf(noRecord).info).toMatchObject(invalid);
   const large = await failureOf(produce(node, produceRequest(Buffer.alloc(101))));
   expect(detailsOf(large).info).toMatchObject({
     reason: "record-too-large",
@@ -90,7 +92,8 @@ test("an invalid Produce is refused with the reason", async () => {
   });
   const request = { ...produceRequest("x"), expectedOffset: 2n ** 53n };
   const inexact = await failureOf(produce(node, request));
-  expect(inexact.details).toMatch(/expected_offset must be from 0 to 2\^53-1/);
+  expect(detailsOf(inexact).info).toMatchObject(invalid);
+  expect(inexact.details).toContain("expected_offset");
   expect(node.log.requests).toEqual([]);
 });
 

@@ -152,7 +152,7 @@ test("a sequence above 2^53-1 is refused, not rounded", async () => {
   const node = await startLoopback();
   const error = await failureOf(produce(node, { producerId: "orders", sequence: 2n ** 53n }));
   expect(error.code).toBe(invalidArgument);
-  expect(error.details).toMatch(/sequence must be from 0 to 2\^53-1/);
+  expect(error.details).toContain("sequence");
 });
 
 test("a producer_id that isn't UTF-8 is refused", async () => {

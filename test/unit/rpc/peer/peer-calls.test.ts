@@ -18,6 +18,7 @@ import type {
   LogService,
   LogsService,
 } from "../../../../src/service/api.js";
+import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
 import { MemoryLog } from "../memory-node.js";
@@ -109,16 +110,24 @@ test("members, views and proposals are accepted up to their limits, and refused 
   const [longest, tooLong] = ["x".repeat(512), "x".repeat(513)];
   for (const field of ["id", "name", "httpAddr"]) {
     expect(memberFromWire({ ...wire, [field]: longest })).toHaveProperty(field, longest);
-    expect(() => memberFromWire({ ...wire, [field]: tooLong })).toThrow(`member.${field}`);
+    expect(() => memberFromWire({ ...wire, [field]: tooLong })).toThrow(
+      refusedWith("invalid-request", `member.${field}`),
+    );
   }
-  expect(() => memberFromWire({ ...wire, rpcAddr: "nonsense" })).toThrow("rpc_addr");
+  expect(() => memberFromWire({ ...wire, rpcAddr: "nonsense" })).toThrow(
+    refusedWith("invalid-request", "rpc_addr"),
+  );
   expect(viewFromWire(Array.from({ length: 64 }, () => wire))).toHaveLength(64);
-  expect(() => viewFromWire(Array.from({ length: 65 }, () => wire))).toThrow("over 64");
+  expect(() => viewFromWire(Array.from({ length: 65 }, () => wire))).toThrow(
+    refusedWith("invalid-request", "view"),
+  );
   const proposal = { founderId: longest, clusterId: longest, nth: 1 };
   expect(proposalFromWire(proposal)).toEqual(proposal);
   for (const field of ["founderId", "clusterId"]) {
     for (const text of ["", tooLong]) {
-      expect(() => proposalFromWire({ ...proposal, [field]: text })).toThrow("missing or too long");
+      expect(() => proposalFromWire({ ...proposal, [field]: text })).toThrow(
+        refusedWith("invalid-request", "proposal"),
+      );
     }
   }
 });

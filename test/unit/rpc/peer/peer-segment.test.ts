@@ -9,6 +9,7 @@ import type {
   SegmentRequest,
 } from "../../../../src/replica/repair/segment-exchange.js";
 import { segmentHandler, segmentSource } from "../../../../src/rpc/peer/segment-wire.js";
+import { refusedWith } from "../../../support/refused.js";
 import type { PeerNodeOptions } from "./peer-net.js";
 import { startNode } from "./peer-net.js";
 
@@ -100,11 +101,11 @@ describe("reading a segment from a peer", () => {
     const damaged = await node({
       segments: async (received) => ({ ...(await handler(received)), checksum: 1 }),
     });
-    expect((await failure(ask(a, damaged))).message).toMatch(/was damaged on the way/);
+    expect(await failure(ask(a, damaged))).toEqual(refusedWith("unavailable", "damaged"));
     const long = await node({
       segments: segmentHandler(async () => ({ ref, data: Buffer.alloc(101) })),
     });
-    expect((await failure(ask(a, long))).message).toMatch(/was damaged on the way/);
+    expect(await failure(ask(a, long))).toEqual(refusedWith("unavailable", "damaged"));
   });
 
   test("fails with the peer's error, or if the peer has another cluster or has stopped", async () => {
@@ -155,7 +156,7 @@ describe("reading a segment from a peer", () => {
     while (served < 4) await new Promise((resolve) => setTimeout(resolve, 5));
     // Refused requests don't count toward the limit.
     for (let count = 0; count < 5; count++) {
-      expect((await failure(ask(a, b))).message).toMatch(/too many segments/);
+      expect(await failure(ask(a, b))).toEqual(refusedWith("unavailable", "many"));
     }
     go();
     expect(await Promise.all(first)).toHaveLength(4);

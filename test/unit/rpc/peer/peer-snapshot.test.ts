@@ -13,6 +13,7 @@ import { readSnapshot } from "../../../../src/rpc/peer/snapshot-stream.js";
 import type { SnapshotHandler } from "../../../../src/rpc/peer/snapshot-stream.js";
 import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { until } from "../../replica/transport-contract.js";
 import type { PeerNodeOptions } from "./peer-net.js";
@@ -125,7 +126,7 @@ describe("fetching a snapshot", () => {
       );
       for await (const _part of parts) throw new Error("It was accepted.");
     };
-    expect((await failure(fetch())).message).toMatch(/damaged on the way/);
+    expect(await failure(fetch())).toEqual(refusedWith("unavailable", "damaged"));
     expect(asked).toEqual([request]);
   });
 
@@ -232,7 +233,7 @@ describe("fetching a snapshot", () => {
   test("fails if the peer sends nothing for too long, or has stopped", async () => {
     const a = await node({ options: { snapshotIdleMsMax: 100 } });
     const b = await node({ snapshots: () => new Promise(() => undefined) });
-    expect((await failure(all(a, b))).message).toMatch(/stopped sending/);
+    expect(await failure(all(a, b))).toEqual(refusedWith("unavailable", "stopped"));
     await b.stop();
     expect((await failure(all(a, b))).code).toBe("unavailable");
   });
@@ -245,10 +246,10 @@ describe("fetching a snapshot", () => {
     expect(await all(a, b)).toEqual([]);
     const swapped = { ...b.member, id: a.id };
     const parts = a.transport.fetchSnapshot(swapped, request, never);
-    expect((await failure(parts.next())).message).toMatch(/answers at this address/);
-    expect((await failure(all(stranger, b))).message).toMatch(/belongs to cluster/);
-    expect((await failure(all(fresh, b))).message).toMatch(/not a member of a cluster yet/);
-    expect((await failure(all(b, a))).message).toMatch(/doesn't send snapshots/);
+    expect(await failure(parts.next())).toEqual(refusedWith("permission-denied", "address"));
+    expect(await failure(all(stranger, b))).toEqual(refusedWith("permission-denied", "belongs"));
+    expect(await failure(all(fresh, b))).toEqual(refusedWith("unavailable", "member"));
+    expect(await failure(all(b, a))).toEqual(refusedWith("unavailable", "snapshots"));
   });
 
   test("is refused while the peer sends too many other snapshots, and works afterwards", async () => {
@@ -269,7 +270,7 @@ describe("fetching a snapshot", () => {
     for (const parts of open) expect((await parts.next()).done).toBe(false);
     // Refused requests don't count toward the limit.
     for (let count = 0; count < 5; count++) {
-      expect((await failure(all(a, b))).message).toMatch(/too many snapshots/);
+      expect(await failure(all(a, b))).toEqual(refusedWith("unavailable", "many"));
     }
     await Promise.all(open.map((parts) => parts.return()));
     const isFree = async (): Promise<boolean> => {

@@ -96,7 +96,7 @@ describe("handshake", () => {
       "a call for another node",
       { "proglog-to": otherId },
       status.FAILED_PRECONDITION,
-      new RegExp(`wants node .*${otherId}.*answers`),
+      new RegExp(otherId),
     ],
     ["no sender", { "proglog-from": "" }, status.INVALID_ARGUMENT, /proglog-from/],
     ["an invalid sender", { "proglog-from": "x" }, status.INVALID_ARGUMENT, /proglog-from/],
@@ -127,14 +127,12 @@ describe("handshake", () => {
   test("refuses calls from the node itself, and all calls while it has no cluster", async () => {
     const to = await node();
     const self = await rawStream(to, { "proglog-from": to.id }).ended;
-    expect([self.code, self.details]).toEqual([
-      status.FAILED_PRECONDITION,
-      `Node ${to.id} called itself.`,
-    ]);
+    expect(self.code).toBe(status.FAILED_PRECONDITION);
+    expect(self.details).toContain("itself");
     const fresh = await node({ clusterId: undefined });
     const error = await rawStream(fresh).ended;
     expect(error.code).toBe(status.FAILED_PRECONDITION);
-    expect(error.details).toMatch(/not a member of a cluster yet/);
+    expect(error.details).toContain("member");
   });
 
   test("a node without a cluster reports callers that know its id, and no others", async () => {

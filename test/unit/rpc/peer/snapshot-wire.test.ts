@@ -16,6 +16,7 @@ import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-
 import type { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { refusedWith } from "../../../support/refused.js";
 
 const never = new AbortController().signal;
 const peer = { id: "b", name: "b", rpcAddr: "", httpAddr: "" };
@@ -85,6 +86,6 @@ test.each<[string, readonly FetchSnapshotResponse[]]>([
   ["a part of an unknown kind", [piece(whole), { part: undefined }]],
 ])("a snapshot with %s counts as damaged", async (_, messages) => {
   await expect(fetched(async () => Promise.resolve(messages))).rejects.toThrow(
-    "damaged on the way",
+    refusedWith("unavailable", "damaged"),
   );
 });

@@ -18,6 +18,7 @@ import {
 } from "../loopback.js";
 import { checkConcern } from "../../../../src/service/records/write-concern.js";
 import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
+import { refusedWith } from "../../../support/refused.js";
 
 const codes = Object.keys(errorTable) as ErrorCode[];
 const leader = { id: "a", name: "two", rpcAddr: "127.0.0.1:1", httpAddr: "127.0.0.1:2" };
@@ -119,7 +120,9 @@ test("an append that waits for zero copies is refused, like w=0 over REST", asyn
   await ask((answer) => node.logClient.produce(produceRequest("a"), answer));
   const [none, notGiven] = node.log.requests;
   expect(none?.writeConcern).toBe(0);
-  expect(() => checkConcern(none ?? { records: Buffer.alloc(0) })).toThrow("at least");
+  expect(() => checkConcern(none ?? { records: Buffer.alloc(0) })).toThrow(
+    refusedWith("write-concern-unsatisfiable"),
+  );
   expect(notGiven?.writeConcern).toBeUndefined();
 });
 

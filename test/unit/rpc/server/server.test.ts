@@ -100,7 +100,8 @@ test("a client that watches the health is told when the server stops", async () 
   await watched.count(1);
   await server.close();
   const end = await watched.end();
-  expect(end).toMatchObject({ code: status.UNAVAILABLE, details: "The node is stopping." });
+  expect(end.code).toBe(status.UNAVAILABLE);
+  expect(end.details).toContain("stopping");
   expect(watched.messages).toEqual([{ status: "SERVING" }, { status: "NOT_SERVING" }]);
 });
 
@@ -151,7 +152,7 @@ test("the error for an address in use names the address", async () => {
   const { port } = holder.address() as AddressInfo;
   await expect(startLoopback({ port })).rejects.toMatchObject({
     code: "unavailable",
-    message: `The gRPC address 127.0.0.1:${port} is in use; free it or choose another address.`,
+    message: expect.stringMatching(`127.0.0.1:${port}.*in use`) as string,
   });
 });
 

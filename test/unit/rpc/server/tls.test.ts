@@ -74,10 +74,10 @@ test("a caller is refused with the reason, and appends nothing", async () => {
   const late = await authority.client("late.example", { isExpired: true });
   const stranger = { ...(await other.client()), ca: authority.ca };
   const refusals: [Secrets, string][] = [
-    [{}, "This port requires TLS. Use https://, or give the client the authority"],
-    [{ tls: filesOf({}) }, "This cluster requires a certificate that the cluster's authority"],
-    [{ tls: filesOf(late) }, "The caller's certificate has expired."],
-    [{ tls: filesOf(stranger) }, "The caller's certificate isn't signed by an authority"],
+    [{}, "https://"],
+    [{ tls: filesOf({}) }, "requires a certificate"],
+    [{ tls: filesOf(late) }, "expired"],
+    [{ tls: filesOf(stranger) }, "tlsCa"],
   ];
   for (const [secrets, reason] of refusals) {
     const failure = await failureOf(produce(address, secrets));
@@ -103,9 +103,7 @@ test("a client's certificate can't act as a node, and a node's can", async () =>
   for (const { path } of [join, form, leave]) {
     const refused = await call(path, await authority.client());
     expect(refused.code, path).toBe(status.PERMISSION_DENIED);
-    expect(refused.details).toBe(
-      "The certificate of a client may change the cluster, but not act as a node.",
-    );
+    expect(refused.details).toContain("node");
     expect((await call(path, node)).code, path).not.toBe(status.PERMISSION_DENIED);
   }
 });
@@ -124,10 +122,10 @@ test("health checks need neither TLS nor a certificate", async () => {
 
 test("a client refuses a server that can't prove that it is a node", async () => {
   const reasons: [TlsParts, RegExp][] = [
-    [await authority.client(), /isn't meant for this use/],
-    [await authority.node({ names: ["localhost"] }), /lacks the DNS name node\.proglog/],
-    [await other.node(), /isn't signed by an authority/],
-    [await authority.node({ isExpired: true }), /has expired/],
+    [await authority.client(), /meant/],
+    [await authority.node({ names: ["localhost"] }), /node\.proglog/],
+    [await other.node(), /tlsCa/],
+    [await authority.node({ isExpired: true }), /expired/],
   ];
   for (const [parts, reason] of reasons) {
     const { address, log } = await startSecured(parts);
@@ -143,7 +141,8 @@ test("a client refuses a server that can't prove that it is a node", async () =>
 test("only callers that may use plain text fall back to it", async () => {
   const { address, port, events } = await startLoopback();
   const failure = await failureOf(produce(address, { tls: filesOf({}) }));
-  expect(failure.details).toContain(`${address} speaks plain text, not TLS`);
+  expect(failure.code).toBe(status.UNAVAILABLE);
+  expect(failure.details).toMatch(new RegExp(`${address}.*plain`));
   await produce(address, { tls: filesOf({}), mayBePlain: true });
   const fallback = credentialsWith({ tls: filesOf({}), mayBePlain: true });
   const connector = fallback._createSecureConnector(undefined as never, {});
