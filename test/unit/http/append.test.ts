@@ -178,7 +178,14 @@ describe("an append", () => {
     const raw = { method: "POST", body: "x", headers: { "content-type": "text/plain" } };
     await call(gateway, "/Data?w=2", raw);
     await call(gateway, "/Data?writeConcern=all", raw);
-    expect(gateway.node.writeConcerns).toEqual([3, "all", "majority", 0, 2, "all"]);
+    expect(gateway.node.requests.map(({ writeConcern }) => writeConcern)).toEqual([
+      3,
+      "all",
+      "majority",
+      0,
+      2,
+      "all",
+    ]);
   });
 
   test("returns 202 without an offset if only the leader's disk has the record", async () => {
@@ -191,7 +198,7 @@ describe("an append", () => {
 
   test("stops waiting for copies when its client disconnects", async () => {
     const gateway = await startGateway();
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const stop = new AbortController();
     const append = post(gateway, { message: 1, w: "all" }, { signal: stop.signal });
     await eventually(() => gateway.node.terms.length === 1, "the append waits");
@@ -204,13 +211,13 @@ describe("an append", () => {
     const limits = { recordBytesMax: 100, bodyBytesMax: 150, bodyBytesInFlightMax: 150 };
     const gateway = await startGateway(limits);
     const message = "x".repeat(80);
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const first = post(gateway, { message, w: 2 });
-    await eventually(() => gateway.node.writeConcerns.length === 1, "the first");
+    await eventually(() => gateway.node.requests.length === 1, "the first");
     await expectProblem(await post(gateway, { message, w: 2 }), 429, "overloaded");
     const other = post(gateway, { message });
-    await eventually(() => gateway.node.writeConcerns.length === 2, "the other");
-    gateway.node.resumeCommits();
+    await eventually(() => gateway.node.requests.length === 2, "the other");
+    gateway.node.release();
     expect((await first).status).toBe(201);
     expect((await other).status).toBe(201);
     expect((await post(gateway, { message, w: 2 })).status).toBe(201);
@@ -218,7 +225,7 @@ describe("an append", () => {
 
   test("returns 504 and an unknown outcome if the commit takes longer than timeoutMs", async () => {
     const gateway = await startGateway();
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const response = await post(gateway, { message: 1, timeoutMs: 20 });
     const problem = await expectProblem(response, 504, "outcome-unknown");
     expect(problem).toMatchObject({ outcome: "unknown", retryable: false });
@@ -421,13 +428,13 @@ describe("the limits of an append", () => {
 
   test("refuse appends beyond appendsInFlightMax until others are done", async () => {
     const gateway = await startGateway({ appendsInFlightMax: 2 });
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const held = [post(gateway, { message: 1 }), post(gateway, { message: 2 })];
     let refused = await post(gateway, { message: 3, timeoutMs: 1 });
     while (refused.status !== 429) refused = await post(gateway, { message: 3, timeoutMs: 1 });
     expect(refused.headers.get("retry-after")).toBe("1");
     await expectProblem(refused, 429, "overloaded");
-    gateway.node.resumeCommits();
+    gateway.node.release();
     expect((await Promise.all(held)).map((response) => response.status)).toEqual([201, 201]);
     for (const status of [412, 412, 412, 201]) {
       const expectedOffset = status === 412 ? 9 : 2;

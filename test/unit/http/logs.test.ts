@@ -19,7 +19,7 @@ import { credentialsWith } from "../../../src/wire/credentials.js";
 import { ask, Collected, failureOf, produceRequest } from "../rpc/loopback.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
 import { call, expectProblem, jsonOf, nodeLimits, startGateway } from "./harness.js";
-import { MemoryLog, MemoryNode } from "./memory-services.js";
+import { MemoryNode } from "./memory-services.js";
 import { servicesOf } from "../service/calls.js";
 
 const limited = "token-for-some-logs";
@@ -218,7 +218,6 @@ test("no request about a missing log is answered by the default log", async () =
 
 test("a node that is behind asks the leader before it says that an id is wrong", async () => {
   const memory = new MemoryNode();
-  const log = new MemoryLog(memory);
   const found: number[] = [];
   // The node learns of the new log when it reads the end of the default one.
   const find = async (name: string): Promise<LogDescription> => {
@@ -228,7 +227,7 @@ test("a node that is behind asks the leader before it says that an id is wrong",
     return Promise.resolve({ name, id, ...bounds, retentionBytes: 0, retentionMs: 0 });
   };
   const gateway = new HttpGateway({
-    ...servicesOf(memory.world, { logs: { find, records: () => log } }),
+    ...servicesOf(memory.world, { logs: { find, records: () => memory } }),
     clock: systemClock,
     logger: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() },
     options: nodeLimits,

@@ -106,7 +106,7 @@ describe("a retry", () => {
 describe("an unknown outcome", () => {
   test("is retryable only with a producer or an Idempotency-Key", async () => {
     const gateway = await startGateway();
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const body = { message: 1, timeoutMs: 20 };
     for (const response of [
       await post(gateway, { ...body, producerId: "p", sequence: 0 }),
@@ -128,7 +128,7 @@ describe("an error for an append that is, or may be, in the log", () => {
   ])("says whether to send it again: %s", async (code, outcome) => {
     const gateway = await startGateway();
     gateway.node.hasTooFewCopies = outcome === "applied";
-    if (outcome === "unknown") gateway.node.pauseCommits();
+    if (outcome === "unknown") gateway.node.hold();
     const body = { message: 1, w: "all", timeoutMs: 20 };
     const without = await expectProblem(await post(gateway, body), 504, code);
     expect(without["outcome"]).toBe(outcome);

@@ -17,7 +17,7 @@ import {
   startGateway,
 } from "./harness.js";
 import type { Gateway } from "./harness.js";
-import { MemoryLog, MemoryNode } from "./memory-services.js";
+import { MemoryNode } from "./memory-services.js";
 
 const ndjson = { headers: { accept: "application/x-ndjson" } };
 const events = { headers: { accept: "text/event-stream" } };
@@ -317,7 +317,7 @@ describe("an event source", () => {
     const node = new MemoryNode();
     const request = { isResumed: false, follow: true, signal: never };
     for (const from of [{ kind: "latest" }, { kind: "before-end", count: 0 }] as const) {
-      const find = async () => Promise.resolve({ log: new MemoryLog(node), from });
+      const find = async () => Promise.resolve({ log: node, from });
       const batches = eventBatches(find, systemClock, request);
       const offset = node.endOffset;
       expect((await batches.next()).value).toMatchObject({ offset, count: 0 });

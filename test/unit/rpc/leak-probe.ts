@@ -7,9 +7,9 @@ import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
+import { MemoryLog } from "../../support/memory-log.js";
 import { servicesOf } from "../service/calls.js";
 import { ClusterWorld } from "../service/cluster-world.js";
-import { MemoryLog } from "./memory-node.js";
 
 const log = new MemoryLog();
 const services = servicesOf(new ClusterWorld({ clock: systemClock }), {

@@ -1,6 +1,6 @@
 /**
  * What src/service/api.ts promises about the log, checked on a node with simulated parts and on the
- * stand-ins that the tests of HTTP and gRPC use.
+ * stand-in that the tests of HTTP and gRPC use.
  */
 import { afterEach, describe, expect, test } from "vitest";
 
@@ -10,9 +10,8 @@ import { systemClock } from "../../../src/common/system.js";
 import type { CommittedAppend, LogService, RangeStart } from "../../../src/service/api.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { ReplicatedLog } from "../../../src/service/records/replicated-log.js";
-import { MemoryLog as HttpLog, MemoryNode } from "../http/memory-services.js";
+import { MemoryLog } from "../../support/memory-log.js";
 import { ReplicaNet } from "../replica/replica-net.js";
-import { MemoryLog as RpcLog } from "../rpc/memory-node.js";
 
 let net: ReplicaNet | undefined;
 
@@ -42,8 +41,7 @@ async function openNode(): Promise<LogService> {
 
 const logs: readonly (readonly [string, () => Promise<LogService>])[] = [
   ["a node", openNode],
-  ["the stand-in for HTTP", async () => Promise.resolve(new HttpLog(new MemoryNode()))],
-  ["the stand-in for gRPC", async () => Promise.resolve(new RpcLog())],
+  ["the stand-in", async () => Promise.resolve(new MemoryLog())],
 ];
 
 function request(...texts: string[]): CommittedAppend {

@@ -175,10 +175,10 @@ describe("broken clients", () => {
     ["an incomplete second request", "GET /livez HT"],
   ])("%s closes the connection without a false answer to the append before it", async (_, text) => {
     const gateway = await startGateway({ headersTimeoutMs: 100, requestTimeoutMs: 200 });
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const client = new RawClient(gateway.port).send(`${head}Content-Length: 1\r\n\r\nx${text}`);
     expect(await client.closed()).toBe("");
-    gateway.node.resumeCommits();
+    gateway.node.release();
     await eventually(() => gateway.node.endOffset === 1, "the append is applied");
   });
 
@@ -266,7 +266,7 @@ describe("close", () => {
     await eventually(() => idle.received !== "", "the idle one was served");
     const silent = new RawClient(gateway.port);
     await eventually(() => !silent.socket.connecting, "the silent one is connected");
-    gateway.node.pauseCommits();
+    gateway.node.hold();
     const append = new RawClient(gateway.port).send(`${head}Content-Length: 1\r\n\r\nx`);
     await eventually(() => gateway.node.waiting > 1, "the append waits for its commit");
     const closed = gateway.gateway.close();
@@ -274,7 +274,7 @@ describe("close", () => {
     expect((await follower.read()).done).toBe(true);
     await idle.closed();
     await silent.closed();
-    gateway.node.resumeCommits();
+    gateway.node.release();
     const answer = await append.closed();
     expect(answer).toMatch(/^HTTP\/1\.1 201 /);
     expect(answer).toMatch(/^connection: close\r$/im);

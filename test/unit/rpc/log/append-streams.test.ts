@@ -20,6 +20,7 @@ import { everyLog } from "../../../../src/security/log-scope.js";
 import type { BatchRequest, BatchResponse } from "../../../../src/wire/log-codec.js";
 import { encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { forwardedKey } from "../../../../src/wire/node-connection.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import { refusedWith } from "../../../support/refused.js";
 import { turns } from "../../client/hand-clock.js";
 import {
@@ -30,7 +31,6 @@ import {
   testClusterId,
   wireRecord,
 } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 const member = { id: "a", name: "one", rpcAddr: "127.0.0.1:1", httpAddr: "" };
 const options = resolveRpcOptions({
@@ -181,12 +181,12 @@ describe.each(["stream", "batch"] as const)("a %s of appends", (kind) => {
     send({ copies: 2 });
     send({});
     await turns();
-    expect(log.signals.map((signal) => signal?.aborted)).toEqual([false, undefined]);
+    expect(log.terms.map((terms) => terms?.signal?.aborted)).toEqual([false, undefined]);
     log.hold();
     send({ copies: 2 });
     await turns();
     stop.abort(new Error("The node is stopping."));
-    expect(log.signals.at(-1)?.aborted).toBe(true);
+    expect(log.terms.at(-1)?.signal?.aborted).toBe(true);
     log.release();
     await expect(ended).rejects.toThrow("stopping");
   });
@@ -373,7 +373,7 @@ test("a client can end the wait for copies of one batch", async () => {
   for (const id of [1, 2]) call.emit("data", encodeBatchRequest({ ...batch(id, "a"), copies: 2 }));
   const withdrawal = { id: 2, records: Buffer.alloc(0), count: 0, timeoutMs: 0, isWithdrawn: true };
   call.emit("data", encodeBatchRequest(withdrawal));
-  expect(log.signals.map((signal) => signal?.aborted)).toEqual([false, true]);
+  expect(log.terms.map((terms) => terms?.signal?.aborted)).toEqual([false, true]);
   log.release();
   call.emit("end");
   await ended;
@@ -483,7 +483,7 @@ test("a batch can be withdrawn after an earlier batch with the same id is answer
   call.emit("data", request);
   await turns();
   call.emit("data", encodeBatchRequest({ ...batch(1), isWithdrawn: true }));
-  expect(log.signals.map((signal) => signal?.aborted)).toEqual([false, true]);
+  expect(log.terms.map((terms) => terms?.signal?.aborted)).toEqual([false, true]);
   log.release();
   call.emit("end");
   await ended;

@@ -8,9 +8,9 @@ import { Turns } from "../../../../src/common/read-budget.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
 import { recordsOf } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 /** A call of a reader. Its connection takes messages only when the test says so. */
 class Call extends EventEmitter {

@@ -7,8 +7,8 @@ import { systemClock } from "../../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import type { LogsService } from "../../../../src/service/api.js";
 import { fromServiceError } from "../../../../src/wire/call-errors.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import { ask, produceRequest, recordsOf, startLoopback } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 /** A node with two named logs. Changing `names` is like founding the cluster again. */
 async function start() {

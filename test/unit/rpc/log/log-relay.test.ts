@@ -1,5 +1,5 @@
 import { Server, ServerCredentials } from "@grpc/grpc-js";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { LeaderHint } from "../../../../src/common/errors.js";
@@ -297,8 +297,9 @@ test("after close, sent appends have an unknown outcome and unsent ones aren't a
 test("appends that wait for all copies don't delay other appends", async () => {
   const leader = await startLoopback({ options: { streamRecordsInFlightMax: 2 } });
   const produce = leader.log.produce.bind(leader.log);
-  leader.log.produce = async (request, options) =>
-    request.writeConcern === undefined ? produce(request, options) : new Promise(() => undefined);
+  vi.spyOn(leader.log, "produce").mockImplementation(async (request, options) =>
+    request.writeConcern === undefined ? produce(request, options) : new Promise(() => undefined),
+  );
   const calls = peerCalls();
   const patient = [1, 2, 3].map(async () =>
     calls.produce(hint(leader.address), { records: recordsOf("a"), writeConcern: "all" }),
@@ -315,8 +316,9 @@ test("appends that wait for all copies can't use up the limit of bytes", async (
   const options = { recordBytesMax: 1000, messageBytesMax: 1000, appendBytesInFlightMax: 1000 };
   const leader = await startLoopback({ options });
   const produce = leader.log.produce.bind(leader.log);
-  leader.log.produce = async (request, terms) =>
-    request.writeConcern === undefined ? produce(request, terms) : new Promise(() => undefined);
+  vi.spyOn(leader.log, "produce").mockImplementation(async (request, terms) =>
+    request.writeConcern === undefined ? produce(request, terms) : new Promise(() => undefined),
+  );
   const calls = peerCalls();
   const records = recordsOf("x".repeat(300));
   const request = { records, writeConcern: "all" } as const;
@@ -363,10 +365,10 @@ describe("the connection to the leader", () => {
     };
     const leader = await startLoopback({ cursors: { change } });
     const produce = leader.log.produce.bind(leader.log);
-    leader.log.produce = async (request, options) => {
+    vi.spyOn(leader.log, "produce").mockImplementation(async (request, options) => {
       calls.push(request);
       return isFree.then(async () => produce(request, options));
-    };
+    });
     return { at: hint(leader.address), server: leader.server, calls, free };
   }
 

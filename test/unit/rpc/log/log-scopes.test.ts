@@ -18,6 +18,7 @@ import { Access } from "../../../../src/security/access.js";
 import type { CursorsService, LogChanges, LogsService } from "../../../../src/service/api.js";
 import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import { accessContent } from "../../../support/security/tokens.js";
 import {
   ask,
@@ -28,7 +29,6 @@ import {
   startLoopback,
   until,
 } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 const token = "token-of-the-orders-service";
 const orders = { name: "orders", right: "admin", token, logs: ["orders*"] };

@@ -21,6 +21,7 @@ import type {
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import type { Loopback } from "../loopback.js";
 import {
   ask,
@@ -33,7 +34,6 @@ import {
   startLoopback,
   until,
 } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 const outOfRange = 11;
 const invalidArgument = 3;

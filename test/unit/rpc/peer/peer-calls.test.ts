@@ -18,10 +18,10 @@ import type {
   LogService,
   LogsService,
 } from "../../../../src/service/api.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { ask, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 const relayed = { isForwarded: true };
 
@@ -155,7 +155,10 @@ test("a relayed append keeps its log, its conditions and its write concern", asy
     ifUnchanged: [{ key: "k", lastOffset: 0 }],
     ...{ expectedOffset: 0, timeoutMs: 5000, writeConcern: 3 },
   };
-  await peerCalls().calls.produce(at, { ...request, log: 7 });
+  await expect(peerCalls().calls.produce(at, { ...request, log: 7 })).rejects.toMatchObject({
+    code: "key-changed",
+    fields: { key: "k" },
+  });
   expect(logs.records.mock.calls).toEqual([[7, undefined]]);
   expect(named.requests).toEqual([{ ...request, forwarded: true, relay: false }]);
 });

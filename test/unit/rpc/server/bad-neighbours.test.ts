@@ -8,9 +8,9 @@ import type { LogDescription } from "../../../../src/common/api/log-description.
 import { systemClock } from "../../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import type { LogsService } from "../../../../src/service/api.js";
+import { MemoryLog } from "../../../support/memory-log.js";
 import type { LoopbackSettings } from "../loopback.js";
 import { recordsOf, startLoopback, until } from "../loopback.js";
-import { MemoryLog } from "../memory-node.js";
 
 /** A node on which every name stands for the log `named`, a client, and a relay. */
 async function start(options: LoopbackSettings["options"] = {}) {

@@ -6,11 +6,11 @@ import { systemClock } from "../../../../src/common/system.js";
 import type { ConsumeResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
 import { openTracer } from "../../../../src/agent/tracer.js";
 import { isPatient } from "../../../../src/service/api.js";
+import type { MemoryLog } from "../../../support/memory-log.js";
 import type { CollectedSpan } from "../../observability/trace-collector.js";
 import { TraceCollector } from "../../observability/trace-collector.js";
 import type { Loopback } from "../loopback.js";
 import { Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
-import type { MemoryLog } from "../memory-node.js";
 
 const traceId = "a".repeat(32);
 const callerSpan = "b7ad6b7169203331";
@@ -85,10 +85,10 @@ function holdPatient(log: MemoryLog): () => void {
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  log.produce = async (request, options) => {
+  vi.spyOn(log, "produce").mockImplementation(async (request, options) => {
     if (isPatient(request.writeConcern)) await released;
     return produce(request, options);
-  };
+  });
   return release;
 }
 
