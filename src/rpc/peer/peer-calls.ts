@@ -177,6 +177,7 @@ export class GrpcPeerCalls implements PeerCalls {
     const { kind, at } = operations[name];
     const mayCommit = kind === "write" || terms.isForwarded === true;
     const timeoutMs = (mayCommit ? changeMsMax : callMsMax) + waitMsOf(name, request);
+    if (name === "putLog") await this.#requireCaller(rpcAddr, terms);
     try {
       return await this.#use(rpcAddr, async (node) =>
         node.call(name, request, { ...terms, timeoutMs }),
@@ -187,6 +188,17 @@ export class GrpcPeerCalls implements PeerCalls {
         "The leader runs an older release, which lacks this feature. Upgrade it first.";
       throw new ProglogError("unsafe-change", detail, { retryable: false, cause });
     }
+  }
+
+  /**
+   * A request may have waited here while this process stood still. Its client has then repeated it
+   * elsewhere, and the old request would undo later changes. The end of the caller's connection is
+   * read only after its request, so wait for one round trip. @throws the signal's reason.
+   */
+  async #requireCaller(rpcAddr: string, { signal }: PeerTerms): Promise<void> {
+    if (signal === undefined) return;
+    await this.call(rpcAddr, "status", { isLocal: true }, { signal }).catch(() => undefined);
+    signal.throwIfAborted();
   }
 
   async produce(

@@ -1,0 +1,37 @@
+/** A client repeats a change of a log's settings. The request that it gave up on must not act. */
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { HttpClient } from "../../../../src/client/http.js";
+import { startNode } from "../../../../src/index.js";
+
+test("a follower doesn't relay settings whose caller left before it read them", async () => {
+  const directory = await mkdtemp(join(tmpdir(), "proglog-late-put-"));
+  onTestFinished(() => rm(directory, { recursive: true, force: true }));
+  const ports = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  const leader = await startNode({ ...ports, dataDir: join(directory, "a") });
+  onTestFinished(() => leader.close());
+  const dataDir = join(directory, "b");
+  const follower = await startNode({ ...ports, dataDir, join: [leader.rpcAddr] });
+  onTestFinished(() => follower.close());
+  const client = new HttpClient({ servers: [`http://${follower.httpAddr}`] });
+  onTestFinished(() => client.close());
+  await client.createLog("kept", { retentionMs: 0 });
+
+  // The node runs in this process, so it finds the request and its end together, as after a pause.
+  const socket = connect(Number(follower.httpAddr.split(":")[1]), "127.0.0.1");
+  await once(socket, "connect");
+  const body = JSON.stringify({ retentionMs: 1000 });
+  const head = `PUT /logs/kept HTTP/1.1\r\nHost: ${follower.httpAddr}\r\n`;
+  const type = `Content-Type: application/json\r\nContent-Length: ${body.length}\r\n`;
+  socket.write(`${head}${type}\r\n${body}`);
+  socket.destroy();
+
+  for (const name of ["later", "last"]) await client.createLog(name);
+  expect(await client.createLog("kept")).toMatchObject({ retentionMs: 0 });
+});
