@@ -258,7 +258,9 @@ function coveredBy(disk: SimulatedDisk, bytes = disk.durableBytes(checkpointFile
   try {
     // Further lines hold the rows of the tables.
     const end = bytes.indexOf("\n", 4);
-    return JSON.parse(bytes.toString("utf8", 4, end < 0 ? bytes.length : end)) as Covered;
+    const head = JSON.parse(bytes.toString("utf8", 4, end < 0 ? bytes.length : end)) as Covered;
+    // The segments of the default log are stored without its number.
+    return { ...head, segments: head.segments.map((ref) => ({ ...ref, log: 0 })) };
   } catch {
     return nothing;
   }
