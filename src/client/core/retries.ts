@@ -33,6 +33,8 @@ export interface Route {
   note(server: string, error: ProglogError | undefined): void;
   /** How long to pause after a failed try: 0 for no pause, and Infinity to give up. */
   pauseMs(attempt: number): number;
+  /** True: a change is sent again after every retryable refusal, not only after the usual ones. */
+  readonly isPatient?: boolean;
   /** Replaces the usual rule for errors: throws the error, unless a later try may succeed. */
   check?(error: ProglogError, limits: Deadline): Promise<void>;
 }
@@ -84,7 +86,8 @@ export async function withRetries<T>(
         server = undefined;
         if (isWrite && error.outcome === "unknown") unsure = error;
         if (route.check !== undefined) await route.check(error, limits);
-        else if (!isPassing(error, rules)) throw unsure ? withOutcome(error, "unknown") : error;
+        else if (!isPassing(error, rules, route))
+          throw unsure ? withOutcome(error, "unknown") : error;
         // A node's answer explains more than a silence, and so does a try that wasn't cut short.
         const isKept = last?.code !== "unavailable" || clock.now() >= deadlineMs;
         last = isKept && error.code === "unavailable" ? (last ?? error) : error;
@@ -107,8 +110,9 @@ function tryMsOf({ repeat, isSlow, waitMs = 0, tryMsMax }: Rules, attempt: numbe
   return waitMs + Math.min(tryMs.maxMs, baseMs * 2 ** Math.min(attempt, 10));
 }
 
-function isPassing({ code, outcome, retryable }: ProglogError, { kind, repeat }: Rules): boolean {
+function isPassing(error: ProglogError, { kind, repeat }: Rules, route: Route): boolean {
+  const { code, outcome, retryable } = error;
   if (kind === "read") return retryable;
   if (repeat === "safe") return outcome === "unknown" || retryable;
-  return outcome !== "unknown" && passing.has(code);
+  return outcome !== "unknown" && retryable && (route.isPatient === true || passing.has(code));
 }

@@ -35,6 +35,7 @@ export class FetchTransport implements Transport {
   route(): Route {
     const { servers, random } = this.#parts;
     return {
+      isPatient: true,
       next: () => servers.current,
       note: (server, error) => {
         if (error?.retryable === true || error?.outcome === "unknown") servers.failed(server);
