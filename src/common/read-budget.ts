@@ -1,5 +1,5 @@
 /**
- * Limits how much work readers do in one turn of the event loop. The rest waits for the next turn.
+ * Limits how much work callers do in one turn of the event loop. The rest waits for the next turn.
  *
  * A stream with a fast reader never waits for I/O, so it never yields to the event loop. Without
  * the limit, hundreds of streams that send the same new record, or many old records, could delay
@@ -12,6 +12,9 @@ import type { Clock } from "./clock.js";
 
 /** Maximum work in one turn, in units of about 10 µs. */
 const workPerTurnMax = 1000;
+
+/** The work of starting a call or a request, and also that of answering it. */
+export const callWork = 8;
 
 /** Long work in short steps. Before a step, it yields how much work the step is. */
 export type Steps<Result> = Generator<number, Result, void>;

@@ -227,6 +227,11 @@ function malformed(ordinal: number): ProglogError {
   );
 }
 
+/** Like `readUInt16BE`, whose checks take most of the time in a batch with a million keys. */
+function textBytesAt(records: Buffer, at: number): number {
+  return ((records[at] ?? 0) << 8) | (records[at + 1] ?? 0);
+}
+
 /** The position of the value, or -1 if the key or headers run past the record's end. */
 function valuePosition(records: Buffer, position: number, end: number): number {
   const attributes = records[position + 4] ?? 0;
@@ -235,7 +240,7 @@ function valuePosition(records: Buffer, position: number, end: number): number {
   for (let pass = 0; pass < 2; pass += 1) {
     for (; texts > 0; texts -= 1) {
       if (at + 2 > end) return -1;
-      at += 2 + records.readUInt16BE(at);
+      at += 2 + textBytesAt(records, at);
     }
     if (pass === 0 && (attributes & hasHeaders) !== 0) {
       if (at + 2 > end) return -1;
@@ -385,8 +390,8 @@ function decodeTexts(record: Mutable<RecordContent>, records: Buffer, position: 
   }
   let at = position + recordHeaderBytes;
   const readText = (): string => {
-    const bytes = records.readUInt16BE(at);
-    const text = records.toString("utf8", at + 2, at + 2 + bytes);
+    const bytes = textBytesAt(records, at);
+    const text = bytes === 0 ? "" : records.toString("utf8", at + 2, at + 2 + bytes);
     at += 2 + bytes;
     return text;
   };

@@ -67,6 +67,8 @@ export function createHost(
     turns: new Turns(services.clock),
     /** The same for appends with large bodies, so that readers don't delay them. */
     appendTurns: new Turns(services.clock),
+    /** The same for starting and answering requests, of which thousands may come at once. */
+    callTurns: new Turns(services.clock),
     /** Bytes of large answers that wait for their readers. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */

@@ -13,6 +13,7 @@ import { operations, waitMsOf } from "../common/api/operations.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import { callWork } from "../common/read-budget.js";
 import { defaultLogName } from "../machine/log-table.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
@@ -27,6 +28,9 @@ import { allowReading } from "./request/cors.js";
 export class ClientGoneError extends Error {
   override readonly name = "ClientGoneError";
 }
+
+/** Thousands of clients may go at once, and a new error for each would be slow. */
+const clientGone = new ClientGoneError();
 
 /** The error for streams and for waiting requests when the node stops. */
 export function stopping(): ProglogError {
@@ -209,7 +213,7 @@ export class Exchange {
       const gone = new AbortController();
       this.#gone = gone;
       this.whenClosed(() => {
-        if (!this.response.writableFinished) gone.abort(new ClientGoneError());
+        if (!this.response.writableFinished) gone.abort(clientGone);
       });
     }
     return this.#gone.signal;
@@ -321,7 +325,9 @@ export class Exchange {
     } else if (this.isHead) {
       this.response.end();
     } else {
-      this.response.end(payload);
+      const turn = this.host.callTurns.take(callWork);
+      if (turn === undefined) this.response.end(payload);
+      else void turn.then(() => this.response.end(payload));
     }
   }
 

@@ -13,6 +13,7 @@ import type { Duplex } from "node:stream";
 
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
+import { callWork } from "../common/read-budget.js";
 import { Port, tlsByte } from "../wire/tls-listener.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import { preflightHeaders } from "./request/cors.js";
@@ -242,10 +243,18 @@ export class HttpGateway {
       exchange.send(204, preflight, "");
       return;
     }
-    const served = isCrowded ? Promise.reject(crowded()) : this.#routes.dispatch(exchange);
+    const served = isCrowded ? Promise.reject(crowded()) : this.#dispatch(exchange);
     served.catch((error: unknown) => {
       this.#fail(exchange, error);
     });
+  }
+
+  /** Passes a request to its route, in a later turn if this one is full. The order is kept. */
+  #dispatch(exchange: Exchange): Promise<void> {
+    const later = async (): Promise<void> => {
+      if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
+    };
+    return this.#host.callTurns.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
   }
 
   #track(connection: Connection, exchange: Exchange): void {

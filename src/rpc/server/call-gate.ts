@@ -23,6 +23,8 @@ import type {
 import { status } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
+import type { Turns } from "../../common/read-budget.js";
+import { callWork } from "../../common/read-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
@@ -98,12 +100,23 @@ interface StreamCall extends AnyCall {
   emit(event: "error", status: StatusObject): unknown;
 }
 
+interface GateExtras {
+  readonly scopes?: CallScopes;
+  readonly tracer?: Tracer | undefined;
+  /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
+  readonly turns?: Turns;
+}
+
+/** grpc-js reports the end of every call as a cancellation. A new error for each would be slow. */
+const clientGone = new ProglogError("unavailable", "The client has disconnected.");
+
 export class CallGate {
   readonly #options: RpcOptions;
   readonly #logger: Pick<Logger, "error">;
   readonly #identify: () => NodeIdentity;
   readonly #scopes: CallScopes;
   readonly #tracer: Tracer | undefined;
+  readonly #turns: Turns | undefined;
   readonly #streams = new Set<AbortController>();
   /** Number of open streams of each kind. No kind can crowd out another. */
   readonly #streamCounts = { reads: 0, appends: 0, relays: 0 };
@@ -123,14 +136,14 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    scopes = new CallScopes(undefined),
-    tracer?: Tracer,
+    { scopes = new CallScopes(undefined), tracer, turns }: GateExtras = {},
   ) {
     this.#options = options;
     this.#logger = logger;
     this.#identify = identify;
     this.#scopes = scopes;
     this.#tracer = tracer;
+    this.#turns = turns;
   }
 
   /** The number of open streams. */
@@ -188,7 +201,10 @@ export class CallGate {
           throw new ProglogError("overloaded", "The node has too many calls under way.");
         }
         const context = this.#contextOf(call, controller.signal, span);
-        return await handle(requireDecoded(call.request), context);
+        const request = requireDecoded(call.request);
+        const response = await this.#inTurn(() => handle(request, context), context.signal);
+        await this.#turns?.take(callWork);
+        return response;
       };
       this.#callsInFlight += 1;
       void run()
@@ -252,7 +268,8 @@ export class CallGate {
         }
         this.#streams.add(controller);
         this.#streamCounts[kind] += 1;
-        await handle(call, this.#contextOf(call, controller.signal, span));
+        const context = this.#contextOf(call, controller.signal, span);
+        await this.#inTurn(() => handle(call, context), context.signal);
       };
       void run()
         .then(
@@ -318,6 +335,15 @@ export class CallGate {
     return guarded as UntypedHandleCall;
   }
 
+  /** Starts a handler now, or in a later turn, unless the signal has aborted by then. */
+  #inTurn<T>(start: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    const later = (): Promise<T> => {
+      signal.throwIfAborted();
+      return start();
+    };
+    return this.#turns?.take(callWork)?.then(later) ?? start();
+  }
+
   #contextOf({ metadata }: AnyCall, signal: AbortSignal, span?: Span): CallContext {
     return {
       signal,
@@ -330,8 +356,8 @@ export class CallGate {
 
   #controller(call: AnyCall): AbortController {
     const controller = new AbortController();
-    call.once("cancelled", () => controller.abort(clientGone()));
-    if (call.cancelled) controller.abort(clientGone());
+    call.once("cancelled", () => controller.abort(clientGone));
+    if (call.cancelled) controller.abort(clientGone);
     return controller;
   }
 
@@ -364,10 +390,6 @@ function pauseWithoutReader(call: ServerDuplexStream<unknown, unknown>): void {
     call.pause();
     call.once("drain", () => call.resume());
   });
-}
-
-function clientGone(): ProglogError {
-  return new ProglogError("unavailable", "The client has disconnected.");
 }
 
 function stopping(): ProglogError {

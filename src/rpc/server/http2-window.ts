@@ -21,6 +21,8 @@ export function serverChannelOptions(limits: ChannelLimits = {}): ChannelOptions
     ...messageLimits(limits),
     "grpc.keepalive_time_ms": 10_000,
     "grpc.keepalive_timeout_ms": 5000,
+    // Nothing reads these statistics, and they cost time for each call and message.
+    "grpc.enable_channelz": 0,
   };
 }
 

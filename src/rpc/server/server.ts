@@ -12,6 +12,7 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { Call } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { Turns } from "../../common/read-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Tracer } from "../../observability/tracing.js";
 import type { Access } from "../../security/access.js";
@@ -79,7 +80,8 @@ export class RpcServer {
       onRefused: (address, reason) => logger.warn({ address, reason }, "rpc-connection-refused"),
     });
     const scopes = new CallScopes(access);
-    this.#gate = new CallGate(options, logger, () => cluster.identify(), scopes, settings.tracer);
+    const extras = { scopes, tracer: settings.tracer, turns: new Turns(clock) };
+    this.#gate = new CallGate(options, logger, () => cluster.identify(), extras);
     this.#server = new Server({
       ...serverChannelOptions(options),
       // Clients hold back calls beyond this limit. The limit is higher than `streamsMax`, so that a

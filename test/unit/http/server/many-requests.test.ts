@@ -1,0 +1,27 @@
+/** Many requests that arrive at once start a few in each turn of the event loop. */
+import { expect, test } from "vitest";
+
+import { systemClock } from "../../../../src/common/system.js";
+import { eventually, RawClient, startGateway } from "../harness.js";
+
+const count = 600;
+
+function append(at: number): string {
+  const close = at === count - 1 ? "Connection: close\r\n" : "";
+  const headers = `Host: a\r\nContent-Type: text/plain\r\nContent-Length: 3\r\n${close}`;
+  return `POST /Data?expectedOffset=${at} HTTP/1.1\r\n${headers}\r\nabc`;
+}
+
+test("requests beyond a turn's share wait for the next turn, and keep their order", async () => {
+  let held: (() => void)[] | undefined = [];
+  const defer = (run: () => void): void => void (held?.push(run) ?? setImmediate(run));
+  const gateway = await startGateway({}, undefined, undefined, { ...systemClock, defer });
+  const requests = Array.from({ length: count }, (_, at) => append(at));
+  const client = new RawClient(gateway.port).send(requests.join(""));
+  await eventually(() => gateway.node.endOffset > 0, "the first append");
+  expect(gateway.node.endOffset).toBeLessThanOrEqual(200);
+  const due = held;
+  held = undefined;
+  for (const run of due) run();
+  expect((await client.closed()).match(/HTTP\/1\.1 201/g)).toHaveLength(count);
+});
