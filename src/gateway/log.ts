@@ -21,7 +21,7 @@ import { sleep } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
-import { Turns } from "../common/read-budget.js";
+import type { Turns } from "../common/read-budget.js";
 import type { ProducerSequence } from "../machine/producers.js";
 import type {
   AppendAnswer,
@@ -51,6 +51,8 @@ export interface GatewayLogParts {
   readonly channels: ClientChannels;
   readonly clock: Clock;
   readonly random: Random;
+  /** Shared by the pages of all logs. */
+  readonly turns: Turns;
   /** The node name that the gateway puts in its answers. */
   readonly nodeName: string;
   /** How long to wait for an append or a read, unless the request says otherwise. */
@@ -273,13 +275,12 @@ export class GatewayLog implements LogService {
 
   async list(request: ListRequest): Promise<ListPage> {
     const page = new PageFill(request);
-    const turns = new Turns(this.#parts.clock);
     const reader = this.#reader({ ...request, follow: false });
     try {
       await this.#checkKeys(request);
       for await (const batch of reader.batches()) {
         this.#bounds.noteEnd(batch.offset + batch.count);
-        await turns.run(page.add([batch]));
+        await this.#parts.turns.run(page.add([batch]));
         if (page.isFull) break;
       }
       if (reader.next > this.#bounds.endOffset) await this.#learnEnd(reader.next, request);

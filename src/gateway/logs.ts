@@ -9,6 +9,7 @@ import { endOf, LogReads } from "../client/grpc/consume/log-reads.js";
 import type { WhichLog } from "../client/grpc/node-calls.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
+import { Turns } from "../common/read-budget.js";
 import type {
   LogDescription,
   LogService,
@@ -20,7 +21,7 @@ import { GatewayLog } from "./log.js";
 import type { GatewayLogParts } from "./log.js";
 import { KnownBounds } from "./known-bounds.js";
 
-export type GatewayLogsParts = Omit<GatewayLogParts, "named">;
+export type GatewayLogsParts = Omit<GatewayLogParts, "named" | "turns">;
 
 /** How many logs to remember. The members are asked again about a forgotten log. */
 const knownMax = 1000;
@@ -36,7 +37,7 @@ interface KnownLog {
 export class GatewayLogs implements LogsService {
   /** The records of the default log. */
   readonly default: GatewayLog;
-  readonly #parts: GatewayLogsParts;
+  readonly #parts: GatewayLogParts;
   readonly #reads: LogReads;
   /** The known logs by number, least recently used first. */
   readonly #known = new Map<number, KnownLog>();
@@ -45,8 +46,8 @@ export class GatewayLogs implements LogsService {
 
   constructor(parts: GatewayLogsParts) {
     const { members, requestTimeoutMs: patienceMs } = parts;
-    this.#parts = parts;
-    this.default = new GatewayLog(parts);
+    this.#parts = { ...parts, turns: new Turns(parts.clock) };
+    this.default = new GatewayLog(this.#parts);
     this.#reads = new LogReads({ ...parts, servers: members.servers, gateway: { patienceMs } });
   }
 

@@ -8,6 +8,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
+import { Turns } from "../../../src/common/read-budget.js";
 import { GatewayLog } from "../../../src/gateway/log.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { KnownBounds } from "../../../src/gateway/known-bounds.js";
@@ -55,6 +56,7 @@ async function begin(memberCount = 1, named?: KnownBounds): Promise<Scene> {
     members,
     peers: world,
     nodeName: "gw",
+    turns: new Turns(clock),
     requestTimeoutMs,
     named: named && { id: 7, bounds: named, check: async () => Promise.resolve() },
   });
