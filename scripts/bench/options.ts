@@ -17,7 +17,7 @@ const help = `npm run bench -- [options]
   --seconds N      measure each point for N seconds (default 5)
   --window N       divide the records in flight into N batches (default 2)
   --only TEXT      measure only points or limits whose names contain TEXT ("128 B", "http")
-  --within DIR     directory for the nodes' data (default: the temporary directory)
+  --within DIR     directory for the nodes' data (default: the temporary one; --limits: /dev/shm)
   --no-build       use the existing dist directory
 `;
 
@@ -56,7 +56,7 @@ export function readOptions(): BenchOptions | string {
       seconds: { type: "string" },
       window: { type: "string" },
       only: { type: "string" },
-      within: { type: "string", default: tmpdir() },
+      within: { type: "string" },
       help: { type: "boolean", default: false },
     },
   });
@@ -78,7 +78,8 @@ export function readOptions(): BenchOptions | string {
     window: numberOf(values.window),
     measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 2 : 5)),
     only: values.only?.toLowerCase(),
-    within: values.within,
+    // The limits are measured in processor time, so they needn't wait for a disk.
+    within: values.within ?? (values.limits ? "/dev/shm" : tmpdir()),
   };
 }
 

@@ -98,8 +98,7 @@ async function wake(stage: Stage): Promise<void> {
 }
 
 async function endOfBusy(stage: Stage): Promise<number> {
-  const answer = await stage.http("GET", "/logs/busy");
-  return (JSON.parse(answer.toString()) as { endOffset: number }).endOffset;
+  return (await stage.json<{ endOffset: number }>("GET", "/logs/busy")).endOffset;
 }
 
 async function followers(stage: Stage, match: Readonly<Record<string, string>>): Promise<void> {

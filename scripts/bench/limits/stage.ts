@@ -179,12 +179,15 @@ export class Stage {
     return buffer(await this.open(method, path, call));
   }
 
+  async json<T>(method: string, path: string, call?: HttpCall): Promise<T> {
+    return JSON.parse((await this.http(method, path, call)).toString()) as T;
+  }
+
   /** Creates a log, unless it exists. @returns Its number. */
   async log(name: string, settings: object = {}): Promise<number> {
     const known = this.#ids.get(name);
     if (known !== undefined) return known;
-    const answer = await this.http("PUT", `/logs/${name}`, { body: settings });
-    const { id } = JSON.parse(answer.toString()) as { id: number };
+    const { id } = await this.json<{ id: number }>("PUT", `/logs/${name}`, { body: settings });
     this.#ids.set(name, id);
     return id;
   }

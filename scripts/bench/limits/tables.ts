@@ -23,10 +23,6 @@ async function produceAll(stage: Stage, batches: readonly Batch[]): Promise<void
   }
 }
 
-async function jsonAt<T>(stage: Stage, path: string): Promise<T> {
-  return JSON.parse((await stage.http("GET", path)).toString()) as T;
-}
-
 const createLogs: Step = async (stage) =>
   inParallel(everyLog, async (at) => stage.log(logName(at)));
 
@@ -70,19 +66,21 @@ async function checkpointCount(stage: Stage): Promise<number> {
   return [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
-/** Makes the nodes save a checkpoint and drop old Raft entries, so that a new node needs a snapshot. */
+/** Makes the nodes save a checkpoint. A trim calls for one at once. */
+export const checkpoint: Step = async (stage) => {
+  const before = await checkpointCount(stage);
+  const log = await stage.log(logName(logCount - 1));
+  await stage.produce([{ log, records: oneRecord }]);
+  await stage.http("PUT", `/logs/${logName(logCount - 1)}`, { body: { retentionMs: 1000 } });
+  const isSaved = async () => (await checkpointCount(stage)) > before || undefined;
+  await until("a checkpoint", isSaved, { timeoutMs: patienceMs, everyMs: 1000 });
+};
+
+/** Also makes the nodes drop old Raft entries, so that a new node needs a snapshot. */
 const compact: Step = async (stage) => {
   const records = encodeRecords(times(4, () => ({ value: Buffer.alloc(mebibyte - 16) })));
   for (let at = 0; at < 5; at += 1) await stage.produce([{ records }]);
-  const before = await checkpointCount(stage);
-  // A trim calls for a checkpoint at once.
-  const log = await stage.log(logName(logCount - 1));
-  await stage.http("PUT", `/logs/${logName(logCount - 1)}`, { body: { retentionMs: 1000 } });
-  const isSaved = async () => {
-    await stage.produce([{ log, records }]);
-    return (await checkpointCount(stage)) > before || undefined;
-  };
-  await until("a checkpoint", isSaved, { timeoutMs: patienceMs, everyMs: 1000 });
+  await checkpoint(stage);
 };
 
 /** Also prints how long the node takes to be ready. */
@@ -99,17 +97,18 @@ const restart: Step = async (stage) => {
 
 const snapshot: Step = async (stage) => {
   await stage.addNode();
-  const isSent = async () =>
-    /^proglog_snapshot\w*bytes\S* [1-9]/m.test((await stage.http("GET", "/metrics")).toString()) ||
-    undefined;
-  await until("a snapshot", isSent, { everyMs: 1000 });
+  // Any member may send the snapshot, so only the new node knows of it.
+  const url = `${stage.cluster.nodes.at(-1)?.httpUrl}/metrics`;
+  const received = /^proglog_snapshot_seconds_count\{direction="received"\} [1-9]/m;
+  const isReceived = async () => received.test(await (await fetch(url)).text()) || undefined;
+  await until("a snapshot", isReceived, { everyMs: 1000 });
 };
 
 const listLogs: Step = async (stage) => {
   let found = 0;
   for (let after: string | null = ""; after !== null;) {
     const path: string = after === "" ? "/logs" : `/logs?after=${after}`;
-    const page = await jsonAt<{ logs: unknown[]; next: string | null }>(stage, path);
+    const page = await stage.json<{ logs: unknown[]; next: string | null }>("GET", path);
     [found, after] = [found + page.logs.length, page.next];
   }
   expectCount("logs", { found, wanted: logCount + 1 });
@@ -119,8 +118,8 @@ const trimAll: Step = async (stage) => {
   const body = { retentionMs: 1000 };
   await inParallel(everyLog, async (at) => stage.http("PUT", `/logs/${logName(at)}`, { body }));
   const isTrimmed = async () =>
-    (await jsonAt<{ startOffset: number }>(stage, `/logs/${logName(logCount - 2)}`)).startOffset ||
-    undefined;
+    (await stage.json<{ startOffset: number }>("GET", `/logs/${logName(logCount - 2)}`))
+      .startOffset || undefined;
   await until("the trims", isTrimmed, { timeoutMs: patienceMs, everyMs: 1000 });
 };
 

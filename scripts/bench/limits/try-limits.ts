@@ -6,12 +6,20 @@ import { markdownTable } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
 import { appendLimits } from "./appends.js";
 import { largeRecordLimits } from "./large-records.js";
+import { queueLimits } from "./queues.js";
 import { readLimits } from "./reads.js";
 import type { LimitGroup, Measured } from "./stage.js";
 import { Stage } from "./stage.js";
 import { logLimits, producerLimits } from "./tables.js";
 
-const groups = [appendLimits, readLimits, largeRecordLimits, logLimits, producerLimits];
+const groups = [
+  appendLimits,
+  readLimits,
+  largeRecordLimits,
+  logLimits,
+  producerLimits,
+  queueLimits,
+];
 
 /** A longer turn delays heartbeats noticeably. */
 const turnMsMax = 100;
