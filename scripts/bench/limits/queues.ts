@@ -1,4 +1,5 @@
 /** The limits of work queues: their number, their workers, and the jobs that they hold. */
+import { loadavg } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { delayHeaders, queueRanges } from "../../../src/common/api/queues.js";
@@ -106,10 +107,9 @@ const retryDead: Step = async (stage) => {
   expectCount("retried jobs", { found: count, wanted: deadCount });
 };
 
-/** If parking the jobs takes longer than their delay, the row fails. */
-const delayMs = 20_000;
-
 const delayJobs: Step = async (stage) => {
+  // The jobs must all be parked before they are due, which takes longer on a busy machine.
+  const delayMs = 15_000 + 4000 * Math.max(...loadavg());
   const runAt = new Date(Date.now() + delayMs).toISOString();
   await fill(stage, "late", delayedCount, { [delayHeaders.runAt]: runAt });
   await untilCount(stage, "late", "delayed", delayedCount);
