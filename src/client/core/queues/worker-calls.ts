@@ -9,6 +9,7 @@ import { waitMsOf } from "../../../common/api/operations.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Calls } from "../calls.js";
 import { readRules, withRetries } from "../retries.js";
+import type { Deadline } from "../retries.js";
 
 export interface WorkerLine {
   readonly calls: Calls;
@@ -27,12 +28,19 @@ export function isPassing(error: unknown): boolean {
   return error instanceof ProglogError && (error.retryable || error.outcome === "unknown");
 }
 
+interface Terms<N> {
+  readonly name: N;
+  readonly leaseMs: number;
+  /** The server for the first try; by default, the transport chooses. */
+  readonly first?: string | undefined;
+}
+
 /** @throws ProglogError that a retry can't fix; what `requestNow` throws; the signal's reason. */
 export async function persist<N extends "takeJobs" | "settleJobs">(
   { calls, signal, onError }: WorkerLine,
-  { name, leaseMs }: { readonly name: N; readonly leaseMs: number },
+  { name, leaseMs, first }: Terms<N>,
   requestNow: () => In<N>,
-): Promise<{ readonly answer: Out<N>; readonly sentMs: number }> {
+): Promise<{ readonly answer: Out<N>; readonly sentMs: number; readonly server: string }> {
   const { transport, clock, readTimeoutMs } = calls.parts;
   const usual = transport.route();
   let silenceMs = Math.max(silence.leastMs, leaseMs * silence.share);
@@ -40,6 +48,7 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
   let reportMs: number | undefined;
   const route = {
     ...usual,
+    next: (one: Deadline) => (reportMs === undefined ? first : undefined) ?? usual.next(one),
     pauseMs: (attempt: number) => Math.min(pauseMsMax, usual.pauseMs(attempt)),
     check: async (error: ProglogError): Promise<void> => {
       if (!isPassing(error)) return Promise.reject(error);
@@ -59,6 +68,7 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
     return {
       answer: await transport.call(server, name, request, { ...limits, timeoutMs }),
       sentMs,
+      server,
     };
   });
 }

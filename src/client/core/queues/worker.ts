@@ -224,6 +224,8 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
     const workerName = this.#options.name ?? records.reader;
     this.#leases = leases;
     let [turn, hadJobs, newest] = ["", false, 0];
+    /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
+    let first: string | undefined;
     while (this.#state !== "leaving") {
       if (this.#unfollow === undefined) this.#follow();
       const { leaseMs, all } = leases;
@@ -232,7 +234,7 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       const shortMs = Math.min(times.idleMs, Math.ceil(leaseMs / 5));
       const waitMs = hadJobs || all.size > 0 ? shortMs : times.idleMs;
       const number = newest;
-      const call = persist(line, { name: "takeJobs", leaseMs }, () => {
+      const call = persist(line, { name: "takeJobs", leaseMs, first }, () => {
         if (number !== newest) throw closingReason();
         const holding = Array.from(all, ({ lease }) => lease);
         return { ...place, workerName, max, waitMs, holding, turn };
@@ -240,6 +242,7 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       // The leader ends a call that is left behind, when the next one arrives.
       const taken = await this.#unless(call, () => (max === 0) !== (this.#room === 0));
       newest += 1;
+      first = taken?.answer.jobs.length === 0 ? taken.server : undefined;
       if (taken === undefined) continue;
       ({ turn } = taken.answer);
       hadJobs = taken.answer.jobs.length > 0;
