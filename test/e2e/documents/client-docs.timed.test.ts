@@ -35,8 +35,8 @@ showLogsOnFailure(() => cluster);
 const rpcAddresses = (): string[] => cluster.nodes.map((node) => node.rpcAddr);
 const httpUrls = (): string[] => cluster.nodes.map((node) => node.httpUrl);
 
-const pages = filesUnder("docs/guide").filter((path) =>
-  /\/(client(-\w+)?|logs|cursors)\.md$/.test(path),
+const pages = filesUnder("docs").filter((path) =>
+  /\/(client(-\w+)?|logs|cursors|queues|queue-patterns)\.md$/.test(path),
 );
 
 /** The names in the first column of all tables of a page, such as `cluster.status`. */
@@ -76,8 +76,16 @@ describe("the snippets of the client's pages", () => {
     const makesClient = body.includes("const client =");
     await using client = new proglog.Client({ servers: rpcAddresses() });
     await client.produce("there is a record");
-    const given = { ...proglog, HttpClient, console: quiet, ...(makesClient ? {} : { client }) };
+    const given = {
+      ...proglog,
+      HttpClient,
+      console: quiet,
+      process: { once: () => undefined },
+      ...(makesClient ? {} : { client }),
+    };
     await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+    // A worker's handler runs after the snippet's last line.
+    if (body.includes(".work(")) await until("a job", async () => Promise.resolve(lines[0]));
     if (body.includes("console.log(")) expect(lines.length).toBeGreaterThan(0);
     if (body.includes("again.duplicate")) expect(lines).toEqual([[true]]);
   });
