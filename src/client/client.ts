@@ -10,6 +10,7 @@ import { hostname } from "node:os";
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
 import type { LogDescription } from "../common/api/log-description.js";
+import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
@@ -27,6 +28,7 @@ import type {
   SchemaOptions,
 } from "./core/logs.js";
 import { Hold } from "./core/open-calls.js";
+import { queuesOf } from "./core/queues/queue.js";
 import type { Deadline } from "./core/retries.js";
 import { pauseBeforeTry } from "./core/try-pause.js";
 import { Channels } from "./grpc/channel.js";
@@ -148,6 +150,11 @@ export class Client extends ClientLog implements AsyncDisposable {
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
+  }
+
+  /** Lists the queues of all logs, by log and name. @throws the errors of `logs()`. */
+  async allQueues(options: CallOptions = {}): Promise<QueueStatus[]> {
+    return this.#calls.run(options, [], async (limits) => queuesOf(this.#calls, limits));
   }
 
   /**

@@ -10,6 +10,7 @@ import { cursorsCommand } from "./cursors.js";
 import { logsCommand } from "./logs.js";
 import { membersCommand } from "./members/members.js";
 import { produceCommand } from "./produce.js";
+import { queuesCommand } from "./queues.js";
 import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
 import { statusCommand } from "./status.js";
 import { transferLeaderCommand } from "./members/transfer-leader.js";
@@ -19,6 +20,7 @@ export const proglogCommands: readonly ProglogCommand[] = [
   consumeCommand,
   logsCommand,
   cursorsCommand,
+  queuesCommand,
   statusCommand,
   membersCommand,
   transferLeaderCommand,

@@ -248,14 +248,15 @@ function bytesOf(record: ConsumedRecord, form: ConsumePlan["form"]): Buffer {
   return form === "raw" ? record.value : Buffer.concat([record.value, lineBreak]);
 }
 
-function logRecordOf({
+/** The record in the form that `recordJson` takes. */
+export function logRecordOf({
   offset,
   timestampMs,
   value,
   key,
   headers,
   isJson,
-}: ConsumedRecord): LogRecord {
+}: Omit<ConsumedRecord, "text" | "json">): LogRecord {
   return {
     offset,
     timestampMs,

@@ -6,7 +6,7 @@
  */
 import type { Argv } from "yargs";
 
-import { parseDuration } from "../../agent/options/duration.js";
+import { formatDuration, parseDuration } from "../../agent/options/duration.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
@@ -38,8 +38,8 @@ export interface Connection {
 export const globalGroup = "Global options:";
 
 const serverDefault = "127.0.0.1:8400";
-const timeoutDefault = "10s";
-const timeoutMsMax = 24 * 3600 * 1000;
+const timeoutMsDefault = 10_000;
+const timeoutRange = { minimum: 1, maximum: 24 * 3600 * 1000 };
 
 /** Adds the flags that every command has. */
 export function addConnectionFlags<T>(yargs: Argv<T>): Argv<T> {
@@ -83,7 +83,7 @@ export function addConnectionFlags<T>(yargs: Argv<T>): Argv<T> {
     .option("timeout", {
       ...textFlag,
       describe: "How long to wait for the cluster: 500ms, 10s, 2m",
-      defaultDescription: timeoutDefault,
+      defaultDescription: formatDuration(timeoutMsDefault),
       group: globalGroup,
     });
   return yargs;
@@ -122,7 +122,7 @@ export function connectionOf(
     servers,
     secrets,
     discovery: split["discovery"] === undefined || isOn(split, "discovery"),
-    timeoutMs: durationOf(split, "timeout", timeoutDefault),
+    timeoutMs: durationOf(split, "timeout", timeoutRange) ?? timeoutMsDefault,
     logName: textOf(split, "log") ?? (logFromEnv === "" ? "default" : logFromEnv),
   };
 }
@@ -160,11 +160,18 @@ export function integerOf(
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
 }
 
-function durationOf(split: SplitArguments, flag: string, defaultText: string): number {
-  const given = textOf(split, flag) ?? defaultText;
-  const value = Math.round(parseDuration(given) ?? NaN);
-  if (value >= 1 && value <= timeoutMsMax) return value;
-  const range = "a time from 1ms to 24h, with its unit: 500ms, 10s, 2m";
+/** @returns Milliseconds. @throws UsageError if the value isn't a time in the range. */
+export function durationOf(
+  split: SplitArguments,
+  flag: string,
+  { minimum, maximum }: { readonly minimum: number; readonly maximum: number },
+): number | undefined {
+  const given = textOf(split, flag);
+  if (given === undefined) return undefined;
+  const value = given === "0" ? 0 : Math.round(parseDuration(given) ?? NaN);
+  if (value >= minimum && value <= maximum) return value;
+  const ends = `from ${formatDuration(minimum)} to ${formatDuration(maximum).replace(/^1d$/, "24h")}`;
+  const range = `a time ${ends}, with its unit: 500ms, 10s, 2m`;
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
 }
 

@@ -12,13 +12,14 @@ import type { ClientLog } from "../../client/grpc/client-log.js";
 import type { ProduceOptions, Receipt } from "../../client/grpc/produce/producer.js";
 import { JsonValue } from "../../client/grpc/record.js";
 import type { RecordValue } from "../../client/grpc/record.js";
+import { queueRanges } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { timestampText } from "../../http/response/representation.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { complaintOf } from "./error-line.js";
 import { exitCodeOf, exitCodes } from "./exit-codes.js";
-import { integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
+import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
 import { isJson, jsonOfLine, looksLikeJson } from "./json-lines.js";
 import { linesOf } from "./lines.js";
 import { Progress } from "./progress.js";
@@ -34,6 +35,7 @@ interface ProducePlan {
   readonly values: readonly string[];
   readonly key: string | undefined;
   readonly headers: Readonly<Record<string, string>>;
+  readonly delayMs: number | undefined;
   readonly expectedOffset: number | undefined;
   readonly areJson: boolean;
   readonly isJsonPrinted: boolean;
@@ -64,6 +66,7 @@ export const produceCommand: ProglogCommand = {
         ...textFlag,
         describe: "Header as name=value; repeat it for more",
       })
+      .option("delay", { ...textFlag, describe: "Queues run the records only after this time: 5m" })
       .option("value-json", {
         boolean: true,
         describe: "Store the values as JSON; skip blank lines",
@@ -89,6 +92,7 @@ function planOf(split: SplitArguments): ProducePlan {
     values: [...early, ...late].map(String),
     key: textOf(split, "key"),
     headers: pairsOf(split, "header"),
+    delayMs: durationOf(split, "delay", queueRanges.delayMs),
     expectedOffset: integerOf(split, "expected-offset", { min: 0, max: Number.MAX_SAFE_INTEGER }),
     areJson: isOn(split, "value-json"),
     isJsonPrinted: isOn(split, "json"),
@@ -219,10 +223,11 @@ class Production {
   }
 
   async #append(value: RecordValue, nth: number): Promise<Receipt> {
-    const { key, headers, expectedOffset } = this.#plan;
+    const { key, headers, delayMs, expectedOffset } = this.#plan;
     const options: ProduceOptions = {
       key,
       headers,
+      ...(delayMs === undefined ? {} : { delayMs }),
       ...(expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + nth - 1 }),
     };
     return this.#log.produce(value, options);

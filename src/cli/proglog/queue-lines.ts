@@ -1,0 +1,72 @@
+/** Formats work queues and their jobs for people. */
+import { formatDuration } from "../../agent/options/duration.js";
+import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
+import { recordJson, timestampText } from "../../http/response/representation.js";
+import { counted } from "../../service/explain/types.js";
+import { logRecordOf } from "./consume.js";
+import { tableLines } from "./table.js";
+
+const states = ["waiting", "active", "delayed", "dead", "done", "skipped"] as const;
+
+/**
+ * Escapes the characters that would control a terminal or break a line, because keys and errors
+ * come from other people. JSON keeps its meaning.
+ */
+export function harmless(line: string): string {
+  return line.replace(
+    /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
+    (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+function ageOf({ waiting, oldestMs }: QueueStatus): string {
+  const unitMs = [3_600_000, 60_000].find((ms) => oldestMs >= 2 * ms) ?? 1000;
+  return waiting === 0 ? "-" : formatDuration(oldestMs - (oldestMs % unitMs));
+}
+
+export function queueLines(queues: readonly QueueStatus[]): string[] {
+  const titles = ["log", "name", ...states, "oldest", "workers"].map((one) => one.toUpperCase());
+  const rows = queues.map((queue) => [
+    ...[queue.log, queue.name, ...states.map((state) => String(queue[state]))],
+    ...[ageOf(queue), String(queue.workers.length), queue.paused ? "paused" : ""],
+  ]);
+  return tableLines([titles, ...rows]);
+}
+
+/** The settings have the names of their flags. */
+export function statusLines(queue: QueueStatus): string[] {
+  return tableLines([
+    ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
+    ["jobs", states.map((state) => `${queue[state]} ${state}`).join(", ")],
+    ["oldest", ageOf(queue)],
+    ["attempts", String(queue.attempts)],
+    ["backoff", formatDuration(queue.backoffMs)],
+    ["backoff-max", formatDuration(queue.backoffMsMax)],
+    ["lease", formatDuration(queue.leaseMs)],
+    ["keep-dead", formatDuration(queue.deadMs)],
+    ["order", queue.order],
+    ...queue.workers.map(({ name, active }) => ["worker", `${name}, ${active} active`]),
+  ]);
+}
+
+type Job = Parameters<typeof logRecordOf>[0] & Omit<ListedJob, "record">;
+
+/** A line for each job, because there can be too many jobs for a table. */
+export function jobLine({ offset, key, attempt, atMs, error }: Job, isDelayed: boolean): string {
+  return [
+    offset,
+    `${isDelayed ? "due" : "died"} ${timestampText(atMs)}`,
+    ...(key === undefined ? [] : [`key ${JSON.stringify(key)}`]),
+    ...(attempt === 0 ? [] : [`after ${counted(attempt, "attempt")}`]),
+    ...(error === null ? [] : [error]),
+  ].join("  ");
+}
+
+/** The record as `consume --json` prints it, with the fields of the job. */
+export function jobJson(job: Job): string {
+  const { attempt, atMs, error } = job;
+  const fields = JSON.stringify({ attempt, atMs, error });
+  // A line break in a JSON value is only white space, and mustn't become an escape.
+  const record = recordJson(logRecordOf(job)).replace(/[\t\n\r]/g, " ");
+  return `${record.slice(0, -1)},${fields.slice(1)}`;
+}

@@ -1,0 +1,208 @@
+/**
+ * `proglog queues`: shows and changes work queues, and their dead and delayed jobs.
+ *
+ * Only `set` creates a queue, so a mistyped name never does.
+ */
+import type { Argv } from "yargs";
+
+import { UsageError } from "../../agent/options/usage-error.js";
+import type { ClientLog } from "../../client/grpc/client-log.js";
+import type { QueueSettings } from "../../common/api/queues.js";
+import { queueRanges } from "../../common/api/queues.js";
+import { ProglogError } from "../../common/errors.js";
+import { counted } from "../../service/explain/types.js";
+import type { SplitArguments } from "../proglog-node/node-flags.js";
+import type { ProglogCommand, Session } from "./command.js";
+import { exitCodes } from "./exit-codes.js";
+import { durationOf, integerOf, isOn, logFlag, textFlag, textOf, textsOf } from "./flags.js";
+import { harmless, jobJson, jobLine, queueLines, statusLines } from "./queue-lines.js";
+
+const settingFlags = {
+  attempts: { ...textFlag, describe: "set: how often a job is tried" },
+  backoff: { ...textFlag, describe: "set: the first pause before a retry: 1s" },
+  "backoff-max": { ...textFlag, describe: "set: the longest pause: 10m" },
+  lease: { ...textFlag, describe: "set: how long a silent worker keeps a job" },
+  "keep-dead": { ...textFlag, describe: "set: how long dead jobs are kept: 14d" },
+  order: { ...textFlag, describe: "set: key or none" },
+  from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
+} as const;
+
+const jobFlags = {
+  offset: { ...textFlag, describe: "Select jobs by offset, comma-separated" },
+  key: { ...textFlag, describe: "Select the jobs of this key" },
+  all: { boolean: true, describe: "retry, drop: select all jobs" },
+  delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
+} as const;
+
+/** Each action with the flags that it takes. */
+const actions = {
+  list: [],
+  show: [],
+  set: Object.keys(settingFlags),
+  delete: [],
+  pause: [],
+  resume: [],
+  dead: ["offset", "key"],
+  delayed: ["offset", "key"],
+  retry: Object.keys(jobFlags),
+  drop: Object.keys(jobFlags),
+};
+type Action = keyof typeof actions;
+
+export const queuesCommand: ProglogCommand = {
+  usage: "queues [action] [name]",
+  summary: "Show or change work queues",
+  examples: [
+    ["proglog queues", "the queues of all logs"],
+    ["proglog queues set senders --attempts 8", "create or change a queue"],
+    ["proglog queues dead senders --log mails", "dead jobs, with their errors"],
+    ["proglog queues retry senders --key ann", "try her dead jobs again"],
+    ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
+  ],
+  actions: Object.keys(actions),
+  addFlags: (yargs: Argv) =>
+    yargs
+      .positional("action", { type: "string", describe: Object.keys(actions).join(", ") })
+      .positional("name", { type: "string", describe: "Name of the queue" })
+      .options({ log: logFlag, ...settingFlags, ...jobFlags })
+      .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
+  plan: (split) => {
+    const plan = planOf(split);
+    return async (session) => {
+      const print: Print = async (json, lines) => {
+        for (const line of isOn(split, "json") ? [json] : lines) {
+          await session.output.line(harmless(line));
+        }
+      };
+      await run(plan, session, print);
+      return exitCodes.done;
+    };
+  },
+};
+
+/** @throws UsageError */
+function planOf(split: SplitArguments) {
+  const { action: word = "list", name } = split;
+  const action = (Object.keys(actions) as Action[]).find((known) => known === word);
+  if (action === undefined) {
+    const range = Object.keys(actions).join(", ");
+    throw new UsageError(`Unknown action ${JSON.stringify(word)} for queues; use ${range}.`);
+  }
+  const taken: readonly string[] = actions[action];
+  const stray = [...actions.set, ...actions.drop].find(
+    (one) => one in split && !taken.includes(one),
+  );
+  if (stray !== undefined) throw new UsageError(`queues ${action} doesn't take --${stray}.`);
+  if ((action === "list") !== (name === undefined)) {
+    throw new UsageError(`queues ${action} takes ${action === "list" ? "no" : "a queue's"} name.`);
+  }
+  const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
+  const selection = {
+    offsets: offsets.length > 0 ? offsets.map((one) => offsetOf("offset", one.trim())) : undefined,
+    key: textOf(split, "key"),
+  };
+  const isSelected = selection.offsets !== undefined || selection.key !== undefined;
+  if (taken.includes("all") && isSelected === isOn(split, "all")) {
+    throw new UsageError(`queues ${action} needs either --all, or --offset or --key.`);
+  }
+  const from = textOf(split, "from");
+  return {
+    action,
+    selection,
+    name: typeof name === "string" ? name : "",
+    settings: settingsOf(split),
+    from:
+      from === undefined || from === "earliest" || from === "latest"
+        ? from
+        : offsetOf("from", from),
+    isDelayed: action === "delayed" || isOn(split, "delayed"),
+    hasLog: "log" in split,
+  } as const;
+}
+
+function offsetOf(flag: string, text: string): number {
+  return integerOf({ [flag]: text }, flag, { min: 0, max: Number.MAX_SAFE_INTEGER }) ?? 0;
+}
+
+/** Only the settings that are given. @throws UsageError */
+function settingsOf(split: SplitArguments): Partial<QueueSettings> {
+  const { minimum: min, maximum: max } = queueRanges.attempts;
+  const order = textOf(split, "order");
+  if (order !== undefined && order !== "key" && order !== "none") {
+    throw new UsageError(`--order can't be ${JSON.stringify(order)}; it takes key or none.`);
+  }
+  const settings = {
+    order,
+    attempts: integerOf(split, "attempts", { min, max }),
+    backoffMs: durationOf(split, "backoff", queueRanges.backoffMs),
+    backoffMsMax: durationOf(split, "backoff-max", queueRanges.backoffMsMax),
+    leaseMs: durationOf(split, "lease", queueRanges.leaseMs),
+    deadMs: durationOf(split, "keep-dead", queueRanges.deadMs),
+  };
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
+}
+
+type Plan = ReturnType<typeof planOf>;
+type Print = (json: string, lines: readonly string[]) => Promise<void>;
+
+async function run(plan: Plan, session: Session, print: Print): Promise<void> {
+  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
+  const { action, name, settings, from } = plan;
+  const limits = { timeoutMs, signal };
+  const log = client.log(logName);
+  if (action === "list") {
+    const hasLog = plan.hasLog || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
+    const queues = await (hasLog ? log.queues(limits) : client.allQueues(limits));
+    return print(JSON.stringify(queues), queueLines(queues));
+  }
+  const before = (await log.queues(limits)).find((known) => known.name === name);
+  if (before === undefined && action !== "set") {
+    const detail = `The log ${logName} has no queue ${JSON.stringify(name)}.`;
+    throw new ProglogError("unknown-queue", detail);
+  }
+  if (action === "show" && before !== undefined) {
+    return print(JSON.stringify(before), statusLines(before));
+  }
+  const queue = log.queue(name, { ...settings, from });
+  if (action === "delete") {
+    await queue.delete(limits);
+    return print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);
+  }
+  if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
+  const wanted = action === "set" ? settings : { paused: action === "pause" };
+  const after = await queue.set(wanted, limits);
+  await print(JSON.stringify(after), statusLines(after));
+  if (before === undefined) return;
+  if (from !== undefined) surroundings.complain(`--from is ignored, because ${name} exists.`);
+  if (Object.entries(wanted).every(([setting, value]) => Reflect.get(before, setting) === value)) {
+    surroundings.complain(`Nothing changed: ${name} was already so.`);
+  }
+}
+
+async function runOnJobs(
+  { action, selection, isDelayed }: Plan,
+  queue: ReturnType<ClientLog["queue"]>,
+  { timeoutMs, stopping: signal, output, surroundings }: Session,
+  print: Print,
+): Promise<void> {
+  const filter = { ...selection, timeoutMs, signal };
+  const state = isDelayed ? "delayed" : "dead";
+  if (action === "retry" || action === "drop") {
+    const changes = isDelayed
+      ? ({ retry: "runNow", drop: "cancel" } as const)
+      : ({ retry: "retryDead", drop: "dropDead" } as const);
+    const count = await queue[changes[action]](filter);
+    const what = `${action === "drop" ? "dropped" : "requeued"} ${counted(count, `${state} job`)}`;
+    await print(JSON.stringify({ count }), [what]);
+    const other = isDelayed ? "" : " For delayed jobs, add --delayed.";
+    if (count === 0) surroundings.complain(`Nothing changed: no ${state} job matches.${other}`);
+    return;
+  }
+  let count = 0;
+  for await (const job of queue[state](filter)) {
+    if (output.gone.aborted) return;
+    count += 1;
+    await print(jobJson(job), [jobLine(job, isDelayed)]);
+  }
+  if (count === 0) surroundings.complain(`There are no such ${state} jobs.`);
+}
