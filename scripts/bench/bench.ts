@@ -2,7 +2,7 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/internals/performance.md explains the results.
  *
- * Except with `--limits`, it has no pass or fail, because a figure is valid only for its machine.
+ * Except for limits and queues, it has no pass or fail: a figure is valid only for its machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -23,6 +23,8 @@ import { readOptions } from "./options.js";
 import type { BenchOptions } from "./options.js";
 import { pointGroups } from "./points/points.js";
 import { etcdTable, pointTable } from "./points/results.js";
+import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
+import { tryQueues } from "./queues/try-queues.js";
 import { RpcLoad } from "./loads/rpc-load.js";
 import { startAll, startNames, startOne } from "./points/starts.js";
 import type { Start } from "./points/starts.js";
@@ -112,6 +114,10 @@ async function measureAgainst(checkout: string, options: BenchOptions, say: Say)
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isGrowth, within, measureMs } = options;
   if (options.isLimits) return tryLimits(options, say);
+  if (options.isQueues) return tryQueues(options, say);
+  if (options.isBullmq) {
+    return withCluster(within, async (cluster) => compareBullmq(cluster, options, say));
+  }
   if (options.against !== undefined) {
     const place = { wanted: options.against, root, within };
     return withCheckout(place, async (checkout) => measureAgainst(checkout, options, say));
@@ -147,8 +153,9 @@ async function main(): Promise<void> {
     if (!options.isJson) process.stdout.write(`${line}\n`);
   };
   const etcd = options.hasPeer ? etcdVersion() : undefined;
-  if (options.hasPeer && etcd === undefined) {
-    process.stderr.write(`${etcdMissing}\n`);
+  const redis = options.isBullmq ? redisVersion() : undefined;
+  if ((options.hasPeer || options.isBullmq) && (etcd ?? redis) === undefined) {
+    process.stderr.write(`${options.hasPeer ? etcdMissing : redisMissing}\n`);
     process.exitCode = 1;
     return;
   }
@@ -156,10 +163,13 @@ async function main(): Promise<void> {
   const machine = describeMachine(options.within);
   say(machineLine(machine));
   if (etcd !== undefined) say(`etcd ${etcd}`);
+  if (redis !== undefined) say(`Redis ${redis}`);
   say("The nodes and the client share this machine and one disk.\n");
   const measured = await measureWanted(options, say);
   if (options.isJson || options.records !== undefined) {
-    process.stdout.write(`${JSON.stringify({ machine, etcd, ...measured }, undefined, 2)}\n`);
+    process.stdout.write(
+      `${JSON.stringify({ machine, etcd, redis, ...measured }, undefined, 2)}\n`,
+    );
   }
 }
 
