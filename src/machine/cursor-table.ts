@@ -31,7 +31,11 @@ export type CursorChange =
     })
   /** Moves the cursor forward or back. */
   | (OfCursor & { readonly type: "set"; readonly offset: number })
-  | (OfCursor & { readonly type: "claim"; readonly holder: string })
+  | (OfCursor & {
+      readonly type: "claim";
+      readonly holder: string;
+      readonly leaseMs?: number | undefined;
+    })
   | (OfCursor & { readonly type: "release" })
   | { readonly type: "delete"; readonly cursor: number };
 
@@ -118,7 +122,14 @@ export class CursorTable {
       if (row.epoch !== epoch) return { row, fault: "taken" };
       if (change.type === "release") return this.#changed({ ...row, epoch: epoch + 1, holder: "" });
       const next = Math.max(epoch, this.epochFloor ?? 0) + 1;
-      return this.#changed({ ...row, epoch: next, holder: change.holder });
+      const { leaseMs: _, ...rest } = row;
+      const { holder, leaseMs } = change;
+      return this.#changed({
+        ...rest,
+        epoch: next,
+        holder,
+        ...(leaseMs !== undefined && { leaseMs }),
+      });
     }
     const { offset } = change;
     if (!this.#mayMove(row, epoch)) return { row, fault: "taken" };

@@ -27,6 +27,8 @@ export const claimMs = claimLeaseMs.maximum;
 const cursorCountMax = 10_000;
 /** How often a leader looks for holders that have fallen silent. */
 const lookMs = 1000;
+/** What a new leader adds to a short lease, because the holder has to find the leader first. */
+const findLeaderMs = 5000;
 const waitMsMax = 300_000;
 const holderPattern = /^[^\p{Cc}\p{Cs}]{1,200}$/u;
 
@@ -183,7 +185,14 @@ export class Cursors implements CursorsService {
     const row = replica.cursors.row(cursor);
     if (row === undefined) throw cursorError({ row, fault: "unknown" });
     if (!isHeldWith(epoch, row) || this.#isSilent(row)) throw cursorError({ row, fault: "taken" });
-    this.#noteHeard(row, leaseMs);
+    // The next leader knows only the stored lease.
+    if ((leaseMs ?? 0) > (row.leaseMs ?? Infinity)) {
+      throw new ProglogError(
+        "invalid-request",
+        "A renewal can't have a longer lease than its claim.",
+      );
+    }
+    this.#noteHeard(row, leaseMs ?? row.leaseMs);
     return row;
   }
 
@@ -243,7 +252,10 @@ export class Cursors implements CursorsService {
         const row = replica.cursors.row(cursor);
         if (row === undefined) throw cursorError({ row, fault: "unknown" });
         if (row.holder === "" && line[0] === place) {
-          const claimed = await this.#tryApply({ type: "claim", cursor, holder, epoch: row.epoch });
+          const claim = { type: "claim", cursor, holder, epoch: row.epoch } as const;
+          // Older members wouldn't store the lease.
+          const isStored = replica.formats.applied >= 3;
+          const claimed = await this.#tryApply(isStored ? { ...claim, leaseMs } : claim);
           if (claimed.fault === undefined) {
             const held = present(claimed.row, "a claimed cursor exists");
             this.#noteHeard(held, leaseMs);
@@ -349,11 +361,12 @@ export class Cursors implements CursorsService {
     return this.#leftMs(row) < 0;
   }
 
-  #leftMs({ cursor, epoch }: CursorRow): number {
+  #leftMs({ cursor, epoch, leaseMs = Infinity }: CursorRow): number {
     const nowMs = this.#parts.clock.now();
     const heard = this.#heard.get(cursor);
     if (heard?.epoch === epoch) return heard.endMs - nowMs;
-    return (this.#leadsSinceMs ?? nowMs) + (this.#parts.claimMs ?? claimMs) - nowMs;
+    const firstMs = Math.min(leaseMs + findLeaderMs, this.#parts.claimMs ?? claimMs);
+    return (this.#leadsSinceMs ?? nowMs) + firstMs - nowMs;
   }
 }
 

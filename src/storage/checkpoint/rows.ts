@@ -18,6 +18,8 @@ export interface CursorRow {
   readonly epoch: number;
   /** Who has claimed the cursor; empty if nobody has. */
   readonly holder: string;
+  /** The lease of the newest claim, if it has named one (format 3). */
+  readonly leaseMs?: number | undefined;
   /** When the cursor was last moved. */
   readonly movedMs: number;
 }
@@ -142,7 +144,7 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     key: ({ cursor }) => digits(cursor),
     isRow: (row) =>
       [row.name, row.holder].every(isText) &&
-      [row.cursor, row.log, row.offset, row.epoch, row.movedMs].every(isCount),
+      [row.cursor, row.log, row.offset, row.epoch, row.movedMs, row.leaseMs ?? 0].every(isCount),
   },
   queues: {
     prefix: "queue/",

@@ -210,6 +210,42 @@ test("a claim lasts for its lease, and the next in line gets the cursor when tha
   expect(await next).toMatchObject({ holder: "two" });
 });
 
+test("a new leader knows the lease of a claim, and only adds time to find the leader", async () => {
+  const [first, second] = await cluster(3);
+  if (first === undefined || second === undefined) throw new Error("there are three nodes");
+  const [former, leader] = [net.replica("n1"), net.replica("n2")];
+  for (const member of net.members) former.hearAddress({ ...member, format: 3 });
+  await first.cursors.change({ ...billing, type: "put", offset: 0 });
+  const claim = { ...billing, type: "claim", holder: "one", leaseMs: 2000 } as const;
+  await first.cursors.change(claim);
+  await former.transfer(leader.status().id);
+  await until(() => (leader.isLeader ? true : undefined));
+  const next = second.cursors.change({ ...claim, holder: "two", waitMs: claimMs });
+  await settled();
+  second.clock.advance(7000);
+  expect(await second.cursors.find("default", "billing")).toMatchObject({ holder: "one" });
+  second.clock.advance(1);
+  expect(await next).toMatchObject({ holder: "two" });
+});
+
+test("a renewal has the lease of its claim, and a later claim doesn't", async () => {
+  const [node] = await cluster(1);
+  if (node === undefined) throw new Error("there is a node");
+  const { cursors, clock } = node;
+  await cursors.change({ ...billing, type: "put", offset: 0 });
+  const claim = { ...billing, type: "claim", holder: "one" } as const;
+  const { epoch } = await cursors.change({ ...claim, leaseMs: 2000 });
+  await expect(cursors.change({ ...claim, epoch, leaseMs: 2001 })).rejects.toMatchObject({
+    code: "invalid-request",
+  });
+  await cursors.change({ ...claim, epoch });
+  clock.advance(2001);
+  const next = await cursors.change({ ...claim, holder: "two", waitMs: 1 });
+  await cursors.change({ ...claim, holder: "two", epoch: next.epoch });
+  clock.advance(claimMs);
+  expect(await cursors.find("default", "billing")).toMatchObject({ holder: "two" });
+});
+
 test("a holder that was silent for too long can't commit or append any more", async () => {
   const [node] = await cluster(1);
   if (node === undefined) throw new Error("there is a node");
