@@ -145,8 +145,11 @@ export async function tryDelayed(
     const loaded = { jobsPerSecond, memory: await memory() };
     const counted = async () => untilDelayed(client, delayed);
     const restartSeconds = await secondsOf(async () => restartAll(cluster).then(counted));
-    await program.run("add", { count: 50_000, keys });
-    await program.run("process", { count: 50_000 });
+    await program.run("add", { count, keys });
+    await program.run("process", { count });
+    // These bytes cause checkpoints, which shorten the Raft log.
+    const filler = Array.from({ length: 32 }, () => Buffer.alloc(32 * 1024));
+    for (let at = 0; at < 20; at += 1) await client.log("results").produceBatch(filler);
     const joinSeconds = await secondsOf(async () => joinAndLead(cluster, client).then(counted));
     const turnMsMax = [...turns, ...turnsOf(cluster).flat()].reduce((a, b) => Math.max(a, b), 0);
     const isBySnapshot = cluster.node(3).log(Infinity).includes("snapshot-transfer-ended");
