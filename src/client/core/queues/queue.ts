@@ -151,7 +151,7 @@ export class Queue<Item> {
   async *#list(
     state: JobSelection["state"],
     filter: JobFilter,
-  ): AsyncGenerator<ParkedJob<Item>, void> {
+  ): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     const { calls } = this.#log;
     const selection = { state, ...selectionOf(filter) };
     let next = selection.offsets?.length === 0 ? null : 0;
