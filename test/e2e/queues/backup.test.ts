@@ -63,7 +63,10 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
 
   const stop = new AbortController();
   const loading = (async () => {
-    for (; !stop.signal.aborted; await briefly()) await jobs.produceBatch(["a", "b", "c"]);
+    while (!stop.signal.aborted) {
+      await jobs.produceBatch(["a", "b", "c"]);
+      await briefly();
+    }
   })();
   await until("results", async () => (await queue.status()).done > 0 || undefined);
   const file = join(cluster.directory, "all.backup");
@@ -80,7 +83,7 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
   expect(await kept.status()).toMatchObject({ delayed: 1, dead: 1, attempts: 100 });
   await Promise.all([kept.retryDead(), kept.runNow()]);
   const next = kept.work(
-    async (job) => void (await again.log("results").produce(String(job.offset), { after: job })),
+    async (job) => again.log("results").produce(String(job.offset), { after: job }),
     { concurrency: 5 },
   );
   const length = await again.log("jobs").endOffset();
