@@ -53,7 +53,7 @@ export type {
   MemberStatus,
 } from "./client/grpc/cluster-admin.js";
 export type { CursorRecord } from "./client/core/cursors/cursor-record.js";
-export type { IfUnchanged, KeyOptions } from "./client/core/key-options.js";
+export type { IfUnchanged, KeyOptions } from "./client/core/options/key-options.js";
 export type {
   Decision,
   KeyReadOptions,
@@ -63,7 +63,12 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./client/core/keys/key-stream.js";
-export type { Consistency, ConsumeOptions, From, ReadOptions } from "./client/core/read-options.js";
+export type {
+  Consistency,
+  ConsumeOptions,
+  From,
+  ReadOptions,
+} from "./client/core/options/read-options.js";
 export type { BatchReceipt } from "./client/grpc/produce/produce-call.js";
 export type { ClientOptions, ProducerLimits } from "./client/grpc/options.js";
 export { Producer } from "./client/grpc/produce/producer.js";

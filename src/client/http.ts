@@ -21,7 +21,7 @@ import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
 import { closedError, invalid } from "./core/errors.js";
-import { checkPorts, refuseUnknownOptions } from "./core/known-options.js";
+import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import type {
@@ -56,10 +56,10 @@ export type {
   ListLogsOptions as HttpListLogsOptions,
   LogOptions as HttpLogOptions,
 } from "./core/logs.js";
-export type { ConsumeOptions as HttpConsumeOptions } from "./core/read-options.js";
+export type { ConsumeOptions as HttpConsumeOptions } from "./core/options/read-options.js";
 export type { HttpLog, HttpRecordStream, HttpTypedLog } from "./fetch/log.js";
 export type { HttpConsumedRecord, HttpCursorRecord, HttpRecord } from "./fetch/record.js";
-export type { IfUnchanged, KeyOptions } from "./core/key-options.js";
+export type { IfUnchanged, KeyOptions } from "./core/options/key-options.js";
 export type {
   Decision,
   KeyReadOptions,
@@ -70,7 +70,7 @@ export type {
   LastOffset,
 } from "./core/keys/key-stream.js";
 export type { Table, TableOptions } from "./core/keys/table.js";
-export type { RecordInput } from "./core/record-input.js";
+export type { RecordInput } from "./core/options/record-input.js";
 export type { TypedInput, WithData } from "./core/typed/typed-log.js";
 export type { QueueSettings, QueueStatus } from "../common/api/queues.js";
 export { GiveUp, RetryAfter } from "./core/queues/job.js";
@@ -80,7 +80,7 @@ export type { QueueWorker, WorkOptions } from "./core/queues/worker.js";
 export type { StandardSchema } from "./core/typed/values.js";
 export type { JsonOptions, SchemaOptions } from "./core/logs.js";
 export type { ClusterAdmin, ServerInfo } from "./core/cluster-admin.js";
-export { json } from "./core/record-input.js";
+export { json } from "./core/options/record-input.js";
 
 /** Options of an `HttpClient`. Only `servers` is required. */
 export interface HttpClientOptions {

@@ -13,7 +13,7 @@ import { LogReads } from "../client/grpc/consume/log-reads.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import { RangeReader } from "../client/grpc/consume/range-reader.js";
-import type { From } from "../client/core/read-options.js";
+import type { From } from "../client/core/options/read-options.js";
 import type { Deadline } from "../client/grpc/servers.js";
 import { WaitLimit } from "../client/core/wait-limit.js";
 import type { Clock } from "../common/clock.js";

@@ -12,7 +12,7 @@ import { crc32 } from "node:zlib";
 
 import { nodeOptions } from "../agent/options/options.js";
 import type { NodeOptions } from "../agent/options/options.js";
-import { refuseUnknownOptions } from "../client/core/known-options.js";
+import { refuseUnknownOptions } from "../client/core/options/known-options.js";
 import { shownValue } from "../common/shown-value.js";
 import { shareClass } from "../common/shared-class.js";
 import { systemEventLoop } from "../common/system.js";

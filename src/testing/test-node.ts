@@ -6,7 +6,7 @@
  * at once. Otherwise the test could pass although its fault never happened.
  */
 import type { NodeOptions } from "../agent/options/options.js";
-import { refuseUnknownOptions } from "../client/core/known-options.js";
+import { refuseUnknownOptions } from "../client/core/options/known-options.js";
 import { silentLogger } from "../observability/logger.js";
 import type { Logger } from "../observability/logger.js";
 import type { MemberRole } from "../service/api.js";

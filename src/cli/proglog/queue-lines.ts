@@ -3,7 +3,7 @@ import { formatDuration } from "../../agent/options/duration.js";
 import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
 import { counted } from "../../service/explain/types.js";
-import { logRecordOf } from "./consume.js";
+import { logRecordOf } from "./records/consume.js";
 import { tableLines } from "./table.js";
 
 const states = ["waiting", "active", "delayed", "dead", "done", "skipped"] as const;

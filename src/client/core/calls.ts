@@ -12,11 +12,11 @@ import { operations, waitMsOf } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { closedError } from "./errors.js";
-import { refuseUnknownOptions } from "./known-options.js";
+import { refuseUnknownOptions } from "./options/known-options.js";
 import { onAbort, signalOf } from "./on-abort.js";
 import type { Hold } from "./open-calls.js";
-import { checkTimeout } from "./read-options.js";
-import type { Consistency } from "./read-options.js";
+import { checkTimeout } from "./options/read-options.js";
+import type { Consistency } from "./options/read-options.js";
 import { withRetries } from "./retries.js";
 import type { Deadline, Route, Rules, Try } from "./retries.js";
 

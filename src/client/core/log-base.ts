@@ -14,15 +14,21 @@ import type { Ready } from "./cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange } from "./errors.js";
 import { KeyTurns } from "./keys/key-lock.js";
-import { matchOf } from "./key-options.js";
+import { matchOf } from "./options/key-options.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import type { LogLookup } from "./log-lookup.js";
 import { Queue, queuesOf } from "./queues/queue.js";
 import type { QueueOptions } from "./queues/queue.js";
 import type { JobRecords } from "./queues/worker.js";
-import { checkConsume, checkCursorName, checkOffset, checkRead, startOf } from "./read-options.js";
-import type { Consistency, ConsumeOptions, From, ReadOptions } from "./read-options.js";
+import {
+  checkConsume,
+  checkCursorName,
+  checkOffset,
+  checkRead,
+  startOf,
+} from "./options/read-options.js";
+import type { Consistency, ConsumeOptions, From, ReadOptions } from "./options/read-options.js";
 import type { Deadline } from "./retries.js";
 import { WaitLimit } from "./wait-limit.js";
 import { present } from "../../common/assert.js";

@@ -9,7 +9,7 @@ import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Calls } from "./calls.js";
 import { hasCode } from "./errors.js";
-import type { Consistency } from "./read-options.js";
+import type { Consistency } from "./options/read-options.js";
 import type { Deadline } from "./retries.js";
 
 /** The name of the log that every cluster has. */

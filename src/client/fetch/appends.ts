@@ -18,20 +18,20 @@ import { copiesMs } from "../core/producer-pool.js";
 import { asError, unknownOutcome } from "./errors.js";
 import type { HttpServers } from "./servers.js";
 import { toJson } from "./servers.js";
-import { conditionsOf } from "../core/key-options.js";
+import { conditionsOf } from "../core/options/key-options.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
 import { withDelay } from "../core/queues/delay.js";
-import { JsonValue } from "../core/record-input.js";
+import { JsonValue } from "../core/options/record-input.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
 import type { Try } from "../core/retries.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { checkTerms } from "../core/append-options.js";
-import type { AfterStep, AppendTerms } from "../core/append-options.js";
+import { checkTerms } from "../core/options/append-options.js";
+import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
-import type { RecordInput } from "../core/record-input.js";
+import type { RecordInput } from "../core/options/record-input.js";
 import type { HttpCursorRecord } from "./record.js";
 
 /** Options of `produceBatch`. */

@@ -23,8 +23,8 @@ import { HolderSearch, isThereAfter, reachesStill } from "../core/find-record.js
 import { linkedAbort } from "../core/linked-abort.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { startMaxOf } from "../core/read-options.js";
-import type { Consistency, From } from "../core/read-options.js";
+import { startMaxOf } from "../core/options/read-options.js";
+import type { Consistency, From } from "../core/options/read-options.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
 import { HttpCursorRecord, pageStartOf, progressOf, recordOf } from "./record.js";

@@ -10,7 +10,7 @@ import type { Random } from "../../common/random.js";
 import { backoffMs } from "../../common/random.js";
 import type { ClientName, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
-import type { Consistency } from "../core/read-options.js";
+import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";

@@ -6,20 +6,20 @@
  * doesn't delay the others.
  */
 import type { LogRecord } from "../../common/record.js";
-import type { AfterStep } from "../core/append-options.js";
+import type { AfterStep } from "../core/options/append-options.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import type { KeysCheck } from "../core/keys-check.js";
-import { noOptions } from "../core/known-options.js";
+import { noOptions } from "../core/options/known-options.js";
 import { LogBase } from "../core/log-base.js";
 import type { AttendLoop, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Hold } from "../core/open-calls.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
 import { heldOf } from "../core/queues/job.js";
-import type { ConsumeOptions } from "../core/read-options.js";
+import type { ConsumeOptions } from "../core/options/read-options.js";
 import { ownRecords } from "./consume/consumed-batch.js";
 import type { LogReads } from "./consume/log-reads.js";
 import { RangeReader } from "./consume/range-reader.js";
@@ -35,10 +35,10 @@ import type {
 } from "./produce/producer.js";
 import { ConsumedRecord, rowOf } from "./record.js";
 import type { RecordInput, RecordValue } from "./record.js";
-import { inputOf } from "../core/record-input.js";
+import { inputOf } from "../core/options/record-input.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 
-export type { ConsumeOptions } from "../core/read-options.js";
+export type { ConsumeOptions } from "../core/options/read-options.js";
 
 /** A value to append to a key's stream, or a record with headers. */
 export type StreamValue = RecordValue | RecordInput;

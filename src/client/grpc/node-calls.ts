@@ -9,7 +9,7 @@ import type { Call } from "../../common/api/operations.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
-import type { Consistency } from "../core/read-options.js";
+import type { Consistency } from "../core/options/read-options.js";
 
 /** How long a call may take, and a signal that ends it earlier. */
 export interface CallLimits {

@@ -11,7 +11,7 @@ import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
 import type { TraceOption, TraceSource } from "../core/active-trace.js";
 import { traceSourceOf } from "../core/active-trace.js";
-import { checkPorts, refuseUnknownOptions } from "../core/known-options.js";
+import { checkPorts, refuseUnknownOptions } from "../core/options/known-options.js";
 import type { SecretOptions } from "./secrets.js";
 import { secretNames } from "./secrets.js";
 

@@ -6,11 +6,11 @@
  * JSON, so `json()` returns it.
  */
 import type { LogRecord, NewContent } from "../../common/record.js";
-import { checkRecord, JsonValue } from "../core/record-input.js";
-import type { RecordInput, RecordValue } from "../core/record-input.js";
+import { checkRecord, JsonValue } from "../core/options/record-input.js";
+import type { RecordInput, RecordValue } from "../core/options/record-input.js";
 
-export { json, JsonValue } from "../core/record-input.js";
-export type { RecordInput, RecordValue } from "../core/record-input.js";
+export { json, JsonValue } from "../core/options/record-input.js";
+export type { RecordInput, RecordValue } from "../core/options/record-input.js";
 
 /**
  * True if the value is stored as JSON. That includes strings that UTF-8 can't represent, as in the

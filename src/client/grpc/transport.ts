@@ -8,7 +8,7 @@ import type { In, Limits, Out } from "../../common/api/operations.js";
 import { backoffMs } from "../../common/random.js";
 import type { ClientName, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
-import type { Consistency } from "../core/read-options.js";
+import type { Consistency } from "../core/options/read-options.js";
 import type { Deadline, Route } from "../core/retries.js";
 import { endOf } from "./consume/log-reads.js";
 import type { LogReads } from "./consume/log-reads.js";

@@ -9,7 +9,7 @@ import { PartedClient } from "../../../src/client/client.js";
 import type { Client } from "../../../src/client/client.js";
 import { Hold } from "../../../src/client/core/open-calls.js";
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
-import type { From } from "../../../src/client/core/read-options.js";
+import type { From } from "../../../src/client/core/options/read-options.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";

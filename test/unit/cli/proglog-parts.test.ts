@@ -9,7 +9,7 @@ import { describe, expect, test } from "vitest";
 import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock } from "../../../src/common/system.js";
-import { linesOf } from "../../../src/cli/proglog/lines.js";
+import { linesOf } from "../../../src/cli/proglog/records/lines.js";
 import {
   leavingNamed,
   memberLines,
@@ -18,7 +18,7 @@ import {
 import { Output } from "../../../src/cli/proglog/output.js";
 import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
-import { Tally } from "../../../src/cli/proglog/tally.js";
+import { Tally } from "../../../src/cli/proglog/records/tally.js";
 import { HandClock } from "../client/hand-clock.js";
 
 async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {

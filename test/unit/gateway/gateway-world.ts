@@ -8,7 +8,7 @@ import type {
   ClientChannels,
   NodeCalls,
 } from "../../../src/client/grpc/node-calls.js";
-import type { Consistency } from "../../../src/client/core/read-options.js";
+import type { Consistency } from "../../../src/client/core/options/read-options.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { KeyCondition } from "../../../src/common/api/keys.js";
 import type { LeaderHint } from "../../../src/common/errors.js";

@@ -20,7 +20,7 @@ import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
 import type { RecordBatch } from "../../../common/record.js";
 import type { SavedLog } from "../../../storage/backup-file.js";
-import { unconfirmed } from "../consume.js";
+import { unconfirmed } from "../records/consume.js";
 
 export interface LogSourceParts {
   /** gRPC addresses of some nodes. */

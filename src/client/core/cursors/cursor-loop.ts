@@ -11,7 +11,7 @@ import type {
   CursorMove,
   CursorRequest,
 } from "../../../common/api/log-description.js";
-import type { AfterLoop } from "../append-options.js";
+import type { AfterLoop } from "../options/append-options.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";

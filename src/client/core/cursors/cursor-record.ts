@@ -4,7 +4,7 @@
  */
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
-import type { AfterLoop, AfterStep } from "../append-options.js";
+import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { heldOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
 import { ConsumedRecord } from "../../grpc/record.js";

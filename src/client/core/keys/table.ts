@@ -6,8 +6,8 @@
  */
 import type { CallOptions } from "../calls.js";
 import { invalid, isClosing } from "../errors.js";
-import { refuseUnknownOptions } from "../known-options.js";
-import type { ConsumeOptions } from "../read-options.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
+import type { ConsumeOptions } from "../options/read-options.js";
 
 /** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
 export interface TableOptions extends CallOptions {

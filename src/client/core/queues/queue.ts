@@ -12,11 +12,11 @@ import type {
   QueueStatus,
 } from "../../../common/api/queues.js";
 import { queueDefaults, queueRanges } from "../../../common/api/queues.js";
-import { checkInteger } from "../append-options.js";
+import { checkInteger } from "../options/append-options.js";
 import type { CallOptions, Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
-import { checkKey } from "../key-options.js";
-import { refuseUnknownOptions } from "../known-options.js";
+import { checkKey } from "../options/key-options.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { Deadline } from "../retries.js";
 import type { Job } from "./job.js";

@@ -8,10 +8,10 @@ import type { Keyed } from "../keys/table.js";
 import { failAppend } from "../keys/key-stream.js";
 import type { KeyTerms } from "../keys/key-stream.js";
 import { invalid } from "../errors.js";
-import { refuseUnknownOptions } from "../known-options.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { RecordTransport } from "../log-base.js";
-import type { JsonValue, RecordInput } from "../record-input.js";
+import type { JsonValue, RecordInput } from "../options/record-input.js";
 import type { Values } from "./values.js";
 
 /** A record of a typed log. */

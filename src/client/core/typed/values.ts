@@ -7,8 +7,8 @@
  */
 import { ProglogError } from "../../../common/errors.js";
 import { invalid } from "../errors.js";
-import { json } from "../record-input.js";
-import type { JsonValue } from "../record-input.js";
+import { json } from "../options/record-input.js";
+import type { JsonValue } from "../options/record-input.js";
 
 interface Issue {
   readonly message: string;

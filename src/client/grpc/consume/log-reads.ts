@@ -15,7 +15,7 @@ import { isThereAfter } from "../../core/find-record.js";
 import type { RecordChannels } from "../log-channels.js";
 import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
 import type { ResolvedOptions } from "../options.js";
-import type { Consistency, From } from "../../core/read-options.js";
+import type { Consistency, From } from "../../core/options/read-options.js";
 import { hasCode } from "../../core/errors.js";
 import type { LogLookup } from "../../core/log-lookup.js";
 import { readRules, withRetries } from "../../core/retries.js";

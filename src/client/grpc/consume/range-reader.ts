@@ -25,7 +25,7 @@ import type { LogReads } from "./log-reads.js";
 import { unlessAborted } from "../../core/open-calls.js";
 import { trimmedTo } from "../../core/errors.js";
 import type { Range } from "../../core/log-base.js";
-import { startMaxOf } from "../../core/read-options.js";
+import { startMaxOf } from "../../core/options/read-options.js";
 import { resumed } from "../../../common/api/keys.js";
 
 export interface RangeRequest extends Range {

@@ -21,10 +21,10 @@ import { Backlog } from "./backlog.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
 import type { BatchReceipt, EntryTerms } from "./produce-call.js";
 import { ProduceCall, givenUp } from "./produce-call.js";
-import { conditionsOf } from "../../core/key-options.js";
+import { conditionsOf } from "../../core/options/key-options.js";
 import { passBeforeAppend } from "../../core/keys-check.js";
 import type { KeysCheck } from "../../core/keys-check.js";
-import { noOptions, refuseUnknownOptions } from "../../core/known-options.js";
+import { noOptions, refuseUnknownOptions } from "../../core/options/known-options.js";
 import { onAbort, signalOf } from "../../core/on-abort.js";
 import type { Hold } from "../../core/open-calls.js";
 import { withDelay } from "../../core/queues/delay.js";
@@ -34,10 +34,10 @@ import type { LinkParts } from "./producer-link.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { ConsumedRecord, contentOf } from "../record.js";
 import { invalid } from "../../core/errors.js";
-import { checkInteger, checkTerms, termNames } from "../../core/append-options.js";
-import type { AfterStep, AppendTerms } from "../../core/append-options.js";
+import { checkInteger, checkTerms, termNames } from "../../core/options/append-options.js";
+import type { AfterStep, AppendTerms } from "../../core/options/append-options.js";
 import type { Calls } from "../../core/calls.js";
-import { inputOf } from "../../core/record-input.js";
+import { inputOf } from "../../core/options/record-input.js";
 
 /** Where a record was appended: its `offset` and `timestampMs`, and whether it is a `duplicate`. */
 export type Receipt = Omit<BatchReceipt, "count">;

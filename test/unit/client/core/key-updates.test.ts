@@ -3,8 +3,8 @@ import { getEventListeners } from "node:events";
 
 import { expect, test } from "vitest";
 
-import { conditionsOf, matchOf } from "../../../../src/client/core/key-options.js";
-import type { IfUnchanged } from "../../../../src/client/core/key-options.js";
+import { conditionsOf, matchOf } from "../../../../src/client/core/options/key-options.js";
+import type { IfUnchanged } from "../../../../src/client/core/options/key-options.js";
 import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
 import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.js";
 import { KeyTurns } from "../../../../src/client/core/keys/key-lock.js";

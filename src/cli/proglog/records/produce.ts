@@ -7,22 +7,22 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
-import type { ClientLog } from "../../client/grpc/client-log.js";
-import type { ProduceOptions, Receipt } from "../../client/grpc/produce/producer.js";
-import { JsonValue } from "../../client/grpc/record.js";
-import type { RecordValue } from "../../client/grpc/record.js";
-import { queueRanges } from "../../common/api/queues.js";
-import { ProglogError } from "../../common/errors.js";
-import { timestampText } from "../../http/response/representation.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { Session, ProglogCommand } from "./command.js";
-import { complaintOf } from "./error-line.js";
-import { exitCodeOf, exitCodes } from "./exit-codes.js";
-import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
-import { isJson, jsonOfLine, looksLikeJson } from "./json-lines.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { ClientLog } from "../../../client/grpc/client-log.js";
+import type { ProduceOptions, Receipt } from "../../../client/grpc/produce/producer.js";
+import { JsonValue } from "../../../client/grpc/record.js";
+import type { RecordValue } from "../../../client/grpc/record.js";
+import { queueRanges } from "../../../common/api/queues.js";
+import { ProglogError } from "../../../common/errors.js";
+import { timestampText } from "../../../http/response/representation.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { Session, ProglogCommand } from "../command.js";
+import { complaintOf } from "../error-line.js";
+import { exitCodeOf, exitCodes } from "../exit-codes.js";
+import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "../flags.js";
+import { isJson, jsonOfLine, looksLikeJson } from "../json-lines.js";
 import { linesOf } from "./lines.js";
-import { Progress } from "./progress.js";
+import { Progress } from "../progress.js";
 import { Tally } from "./tally.js";
 
 /** Maximum number of records that wait for an answer. */

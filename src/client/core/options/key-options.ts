@@ -3,9 +3,9 @@
  *
  * Keys with unpaired surrogates are refused, because different keys would become equal in UTF-8.
  */
-import { keyConditionsMax } from "../../common/api/keys.js";
-import type { KeyCondition, KeyMatch } from "../../common/api/keys.js";
-import { invalid } from "./errors.js";
+import { keyConditionsMax } from "../../../common/api/keys.js";
+import type { KeyCondition, KeyMatch } from "../../../common/api/keys.js";
+import { invalid } from "../errors.js";
 
 /**
  * Keys with the offsets of their newest records, or `null` for a key that must have no records. The

@@ -7,7 +7,7 @@
 import { matchNames } from "./key-options.js";
 import type { KeyOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
-import { invalid } from "./errors.js";
+import { invalid } from "../errors.js";
 
 /**
  * Who says where the log ends. `linearizable`: the leader, so no acknowledged record is missed.

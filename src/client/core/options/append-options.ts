@@ -2,12 +2,12 @@
  * The options of an append that both clients have, and their checks. A number that no node can take
  * is refused here, because it would fail on each try, and delay other appends.
  */
-import type { CursorMove } from "../../common/api/log-description.js";
-import type { JobFinish } from "../../common/api/queues.js";
-import { invalid } from "./errors.js";
+import type { CursorMove } from "../../../common/api/log-description.js";
+import type { JobFinish } from "../../../common/api/queues.js";
+import { invalid } from "../errors.js";
 import type { IfUnchanged } from "./key-options.js";
-import type { Delay } from "./queues/delay.js";
-import type { AnyJob } from "./queues/job.js";
+import type { Delay } from "../queues/delay.js";
+import type { AnyJob } from "../queues/job.js";
 import { checkTimeout } from "./read-options.js";
 
 /**

@@ -3,8 +3,8 @@
  *
  * Callers may have no types, so each record is checked before anything is sent.
  */
-import { shareClass } from "../../common/shared-class.js";
-import { invalid } from "./errors.js";
+import { shareClass } from "../../../common/shared-class.js";
+import { invalid } from "../errors.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {

@@ -5,7 +5,7 @@
  * Records that fail are usually next to each other, so their numbers are kept as ranges. Invariant:
  * each record is counted once, as acknowledged, unknown or not applied.
  */
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError } from "../../../common/errors.js";
 
 /** Maximum number of ranges in a message. */
 const shownMax = 5;

@@ -5,11 +5,11 @@
  */
 import type { Argv } from "yargs";
 
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { Session, ProglogCommand } from "./command.js";
-import { exitCodes } from "./exit-codes.js";
-import { integerOf, isOn, textFlag } from "./flags.js";
-import { Progress } from "./progress.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { Session, ProglogCommand } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import { integerOf, isOn, textFlag } from "../flags.js";
+import { Progress } from "../progress.js";
 
 interface BenchPlan {
   readonly records: number;

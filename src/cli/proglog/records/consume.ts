@@ -15,20 +15,20 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
-import { CursorRecord } from "../../client/core/cursors/cursor-record.js";
-import type { KeyOptions } from "../../client/core/key-options.js";
-import type { Consistency, From } from "../../client/core/read-options.js";
-import type { ConsumedRecord } from "../../client/grpc/record.js";
-import type { Clock, Timer } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
-import { parseTimestamp } from "../../common/api/time-text.js";
-import { recordJson } from "../../http/response/representation.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { Session, ProglogCommand } from "./command.js";
-import { exitCodes } from "./exit-codes.js";
-import { integerOf, isOn, logFlag, textFlag, textOf } from "./flags.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
+import { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
+import type { KeyOptions } from "../../../client/core/options/key-options.js";
+import type { Consistency, From } from "../../../client/core/options/read-options.js";
+import type { ConsumedRecord } from "../../../client/grpc/record.js";
+import type { Clock, Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { LogRecord } from "../../../common/record.js";
+import { parseTimestamp } from "../../../common/api/time-text.js";
+import { recordJson } from "../../../http/response/representation.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { Session, ProglogCommand } from "../command.js";
+import { exitCodes } from "../exit-codes.js";
+import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 
 const lineBreak = Buffer.from("\n");
 

@@ -2,7 +2,7 @@
  * The checks that all calls with options have in common. Unknown options are refused. Otherwise, a
  * call with a misspelt `expectedOffset` would append unconditionally.
  */
-import { ProglogError } from "../../common/errors.js";
+import { ProglogError } from "../../../common/errors.js";
 
 /** Used when the caller gives no options, so that the check can be skipped. */
 export const noOptions: object = Object.freeze({});
