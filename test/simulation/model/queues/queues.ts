@@ -83,7 +83,10 @@ class Office {
       handle,
       Array.from({ length }, () => (random.chance(0.85) ? random.pick(keys) : undefined)),
     );
-    if (!random.chance(this.#plan.delayRate)) return void (await writes.send(program, write));
+    if (!random.chance(this.#plan.delayRate)) {
+      await writes.send(program, write);
+      return;
+    }
     const delayMs = random.pick([30, 200, 200, 1000, farMs]);
     const timed = random.chance(0.7) ? { delayMs } : { runAtMs: ledger.wallMs + delayMs };
     const delay: Delay = random.chance(0.1) ? "unreadable" : timed;
