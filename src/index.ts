@@ -10,7 +10,7 @@
 import { hostname } from "node:os";
 
 import { readAccess } from "./agent/options/access-file.js";
-import type { NodeOptions } from "./agent/options/options.js";
+import type { NodeOptions as AllOptions } from "./agent/options/options.js";
 import { nodeOptions } from "./agent/options/options.js";
 import type { RunningNode } from "./agent/running-node.js";
 import { UsageError } from "./agent/options/usage-error.js";
@@ -22,7 +22,10 @@ import type { Logger } from "./observability/logger.js";
 import { silentLogger } from "./observability/logger.js";
 import type { MembershipEvent } from "./service/api.js";
 
-export type { NodeOptions } from "./agent/options/options.js";
+/** Options that came after the release of the type `NodeOptions`, which can't require them. */
+type Later = "metricsSeriesMax";
+/** The options of a node. `proglog-node --help` describes each of them. */
+export type NodeOptions = Omit<AllOptions, Later> & Partial<Pick<AllOptions, Later>>;
 export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type { ClientStatus } from "./client/client.js";

@@ -45,39 +45,49 @@ export function progressOf(shown: unknown): number | undefined {
 }
 
 /** A record that was read from the log, with the methods that `Client`'s records have. */
-export class HttpConsumedRecord implements HttpRecord {
-  readonly offset: number;
-  readonly timestampMs: number;
-  readonly message: unknown;
-  readonly key: string | undefined;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly #isJson: boolean;
-
-  constructor(record: HttpRecord, isJson: boolean) {
-    this.offset = record.offset;
-    this.timestampMs = record.timestampMs;
-    this.message = record.message;
-    this.key = record.key;
-    this.headers = record.headers;
-    this.#isJson = isJson;
-  }
-
+export interface HttpConsumedRecord extends HttpRecord {
   /** True if it was appended as JSON. */
-  get isJson(): boolean {
-    return this.#isJson;
-  }
-
+  readonly isJson: boolean;
   /** Returns the value as UTF-8 text. */
-  text(): string {
-    const { message } = this;
-    if (this.#isJson) return JSON.stringify(message);
-    return message instanceof Uint8Array ? new TextDecoder().decode(message) : String(message);
-  }
-
+  text(): string;
   /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
-  json(): unknown {
-    return this.#isJson ? this.message : JSON.parse(this.text());
-  }
+  json(): unknown;
+}
+
+function textOf({ message, isJson }: HttpConsumedRecord): string {
+  if (isJson) return JSON.stringify(message);
+  return message instanceof Uint8Array ? new TextDecoder().decode(message) : String(message);
+}
+
+function jsonOf(record: HttpConsumedRecord): unknown {
+  return record.isJson ? record.message : JSON.parse(textOf(record));
+}
+
+const hidden = { writable: true, configurable: true };
+const methods: Readonly<
+  Record<"text" | "json", PropertyDescriptor & ThisType<HttpConsumedRecord>>
+> = {
+  text: {
+    ...hidden,
+    value() {
+      return textOf(this);
+    },
+  },
+  json: {
+    ...hidden,
+    value() {
+      return jsonOf(this);
+    },
+  },
+};
+
+/**
+ * Adds the methods, which aren't enumerable. The record stays a plain object, because programs
+ * compare it with one, and some web frameworks serialize nothing else.
+ */
+function withMethods(record: HttpRecord, isJson: boolean): HttpConsumedRecord {
+  Object.defineProperty(record, "isJson", { ...hidden, value: isJson });
+  return Object.defineProperties(record, methods) as HttpConsumedRecord;
 }
 
 /** Reads a record from its JSON. @throws ProglogError `unavailable` if it isn't a record. */
@@ -105,7 +115,7 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
   const value = typeof message === "string" && decode !== undefined ? decode(message) : message;
   const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
-  return new HttpConsumedRecord(record, isJson);
+  return withMethods(record, isJson);
 }
 
 /** Parses JSON that nests too deep for a server. Returns the text if it isn't JSON after all. */
@@ -125,12 +135,35 @@ function bytesOf(base64: string): Uint8Array {
 }
 
 /** A record from a loop with a cursor. */
-export class HttpCursorRecord extends HttpConsumedRecord {
+export class HttpCursorRecord implements HttpConsumedRecord {
+  readonly offset: number;
+  readonly timestampMs: number;
+  readonly message: unknown;
+  readonly key: string | undefined;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly #isJson: boolean;
   readonly #loop: CursorLoop;
 
   constructor(record: HttpConsumedRecord, loop: CursorLoop) {
-    super(record, record.isJson);
+    this.offset = record.offset;
+    this.timestampMs = record.timestampMs;
+    this.message = record.message;
+    this.key = record.key;
+    this.headers = record.headers;
+    this.#isJson = record.isJson;
     this.#loop = loop;
+  }
+
+  get isJson(): boolean {
+    return this.#isJson;
+  }
+
+  text(): string {
+    return textOf(this);
+  }
+
+  json(): unknown {
+    return jsonOf(this);
   }
 
   /** The number of the loop's claim, which rises with each claim; 0 without `exclusive`. */

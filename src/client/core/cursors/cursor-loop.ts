@@ -289,10 +289,11 @@ export class CursorLoop {
     this.#renewal = clock.setTimer(renewMs, () => {
       // Claims don't expire while there is no leader. So if this renewal fails, it's enough to wait
       // for the next one.
-      void this.#renew({ signal, deadlineMs: clock.now() + renewMsMax })
+      void this.#calls
+        .within({ signal, timeoutMs: renewMsMax }, async (limits) => this.#renew(limits))
         .catch(() => undefined)
         .then(() => {
-          if (!signal.aborted && this.#hasClaim) this.#renewLater();
+          if (!signal.aborted && !this.#calls.isClosed && this.#hasClaim) this.#renewLater();
         });
     });
   }

@@ -9,7 +9,7 @@ import { z } from "zod";
 
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, json, startNode } from "../../../../src/index.js";
-import type { EmbeddedNode } from "../../../../src/index.js";
+import type { EmbeddedNode, NodeOptions } from "../../../../src/index.js";
 import { clientKinds } from "./cursor-world.js";
 
 const Order = z.object({ value: z.number(), at: z.coerce.date().optional() });
@@ -40,6 +40,19 @@ function httpClient(): HttpClient {
   onTestFinished(() => client.close());
   return client;
 }
+
+test("a record of an HttpClient is a plain object, which frameworks can serialize", async () => {
+  const log = httpClient().log("plain", { create: true });
+  const { offset, timestampMs } = await log.produce(json({ n: 1 }), { key: "k" });
+  const record = await log.read(offset);
+  const fields = { offset, timestampMs, message: { n: 1 }, key: "k", headers: {} };
+  expect([record, ...(await all(log.consume()))]).toStrictEqual([fields, fields]);
+  expect([record.isJson, record.text(), record.json()]).toEqual([true, '{"n":1}', { n: 1 }]);
+});
+
+test("the type NodeOptions doesn't require the options that came after its release", () => {
+  expectTypeOf<Omit<NodeOptions, "metricsSeriesMax">>().toExtend<NodeOptions>();
+});
 
 test("a schema of zod or valibot gives appends and records their types", () => {
   const zod = node.client.log("a", { schema: z.object({ n: z.string().transform(Number) }) });
@@ -162,4 +175,15 @@ describe.each(clientKinds)("over %s", (kind) => {
     const { leader, servers } = await client.status();
     expect(servers).toEqual([leader]);
   });
+});
+
+test.each(clientKinds)("a closed client (%s) stops renewing its claim", patiently, async (kind) => {
+  const client = kind === "gRPC" ? new Client({ servers: [node.rpcAddr] }) : httpClient();
+  const log = node.client.log(`closed-${kind}`, { create: true });
+  await log.produce("a");
+  const claim = { cursor: "c", exclusive: true, follow: true, leaseMs: 1000 };
+  // The program is still in the body of its loop.
+  await client.log(`closed-${kind}`).consume(claim).next();
+  await client.close();
+  expect(await all(log.consume({ ...claim, limit: 1 }))).toMatchObject([{ offset: 0 }]);
 });
