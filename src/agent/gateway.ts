@@ -1,5 +1,5 @@
 /**
- * Builds and runs a standalone gateway. It has the same REST gateway as a node, but gets all data
+ * Builds and runs a standalone gateway. It has the same HTTP server as a node, but gets all data
  * from the members.
  *
  * A gateway has no data directory, no identity and no vote. It starts even if no member answers.
@@ -8,7 +8,7 @@
 import { Channels } from "../client/grpc/channel.js";
 import { systemClock, systemRandom } from "../common/system.js";
 import { formatTraceparent } from "../common/traceparent.js";
-import { HttpGateway } from "../http/server.js";
+import { HttpServer } from "../http/server.js";
 import { GatewayMetrics } from "../observability/gateway-metrics.js";
 import type { Logger } from "../observability/logger.js";
 import { formatAddress } from "../wire/addresses.js";
@@ -78,7 +78,7 @@ export async function startGateway(
   const watch = new MembershipWatch({ look, history, clock, lookMs: membershipLookMs });
   history.onEvent(logEvents(logger));
   const logs = new GatewayLogs({ ...ports, members, peers, nodeName, requestTimeoutMs });
-  const http = new HttpGateway({
+  const http = new HttpServer({
     logs,
     call: gatewayCall({ logs, cluster, members, peers }),
     cluster,

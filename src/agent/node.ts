@@ -10,7 +10,7 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import { systemClock, systemRandom } from "../common/system.js";
-import { HttpGateway } from "../http/server.js";
+import { HttpServer } from "../http/server.js";
 import type { Logger } from "../observability/logger.js";
 import { Metrics } from "../observability/metrics.js";
 import type { Tracer } from "../observability/tracing.js";
@@ -425,20 +425,20 @@ class Node implements RunningNode {
     // so the transport closes first.
     this.#undo.push(async () => transport.close());
     await listenAt("--rpc-addr", at.rpc, async (host, port) => rpcServer.listen(host, port));
-    const gateway = new HttpGateway({
+    const httpServer = new HttpServer({
       ...services,
       clock,
       logger: this.#logger,
       options: httpOptions(options),
     });
-    this.#undo.push(async () => gateway.close(this.#drainMsMax()));
-    await listenAt("--http-addr", at.http, async (host, port) => gateway.listen(host, port));
+    this.#undo.push(async () => httpServer.close(this.#drainMsMax()));
+    await listenAt("--http-addr", at.http, async (host, port) => httpServer.listen(host, port));
     this.#undo.push(watchCertificate(this.#security, clock, this.#logger));
     rpcServer.setServing(true);
     this.#undo.push(() => {
       rpcServer.setServing(false);
     });
-    return { http: gateway, grpc: rpcServer };
+    return { http: httpServer, grpc: rpcServer };
   }
 
   async close(): Promise<void> {

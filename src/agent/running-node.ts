@@ -12,7 +12,7 @@ export interface RunningNode {
   /** null until the node belongs to a cluster. */
   readonly clusterId: string | null;
   /**
-   * The address at which others reach the node's REST gateway. It has the actual port, even if the
+   * The address at which others reach the node's HTTP server. It has the actual port, even if the
    * option says 0.
    */
   readonly httpAddr: string;

@@ -13,7 +13,7 @@ import { systemClock, systemRandom } from "../common/system.js";
 import { closeLostTerminals } from "./lost-terminal.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import { runProglog } from "./proglog/command-line.js";
-import { complaintOf } from "./proglog/error-line.js";
+import { errorLineOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
 import type { ProglogSurroundings } from "./proglog/surroundings.js";
 
@@ -68,7 +68,7 @@ process.stdout.on("error", () => undefined);
 process.stderr.on("error", () => undefined);
 process.on("exit", closeLostTerminals);
 process.on("uncaughtException", (error) => {
-  complain(`This is a bug in proglog: ${complaintOf(error)}`);
+  complain(`This is a bug in proglog: ${errorLineOf(error)}`);
   process.exit(exitCodes.couldNot);
 });
 

@@ -9,7 +9,7 @@ const silenceMs = 60_000;
 /** The maximum number of names that are reported within `silenceMs`. */
 const namesMax = 16;
 
-export class Seldom {
+export class LogThrottle {
   readonly #clock: Clock;
   /** When each name was reported. Entries are kept for a minute. */
   readonly #reportedMs = new Map<string, number>();

@@ -8,7 +8,7 @@
  */
 import { ProglogError } from "../common/errors.js";
 
-export class WorkQueue {
+export class ConcurrencyLimit {
   readonly #placesMax: number;
   readonly #waitingMax: number;
   #taken = 0;

@@ -1,5 +1,5 @@
 /**
- * What all exchanges (exchange.ts) of one REST gateway share: the services that they use, and the
+ * What all exchanges (exchange.ts) of one HTTP server share: the services that they use, and the
  * limits for all clients together.
  */
 import type { Call } from "../common/api/operations.js";
@@ -13,7 +13,7 @@ import type { Context } from "../service/handlers.js";
 import { AppendSlots } from "./request/append-slots.js";
 import { Budget } from "./request/budget.js";
 import type { HttpOptions } from "./options.js";
-import { WorkQueue } from "./concurrency-limit.js";
+import { ConcurrencyLimit } from "./concurrency-limit.js";
 
 /** The node's metrics, as text. */
 export type MetricsSource = () => Promise<{
@@ -22,10 +22,10 @@ export type MetricsSource = () => Promise<{
 }>;
 
 /**
- * The services that the REST gateway gets from the process that it's part of: a node, or a gateway
+ * The services that the HTTP server gets from the process that it's part of: a node, or a gateway
  * without data.
  */
-export interface GatewayServices {
+export interface HttpServices {
   readonly logs: LogsService;
   /** Runs the operations. */
   readonly call: Call<Context>;
@@ -46,11 +46,7 @@ const dashboardAppendsMax = 64;
 
 export type ExchangeHost = ReturnType<typeof createHost>;
 
-export function createHost(
-  services: GatewayServices,
-  options: HttpOptions,
-  isClosing: () => boolean,
-) {
+export function createHost(services: HttpServices, options: HttpOptions, isClosing: () => boolean) {
   const { appendsInFlightMax, bodyBytesInFlightMax: bytesMax } = options;
   const reads = {
     placesMax: options.largeReadsInFlightMax,
@@ -61,7 +57,7 @@ export function createHost(
     /** The default log. */
     log: services.logs.records(0),
     options,
-    /** True once the gateway is stopping. Answers then close their connection. */
+    /** True once the HTTP server is stopping. Answers then close their connection. */
     isClosing,
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
     turns: new Turns(services.clock),
@@ -79,12 +75,12 @@ export function createHost(
      * Limits reads of large records and pages. Such a read uses memory before `answerBytes` counts
      * the answer.
      */
-    largeReads: new WorkQueue(reads),
+    largeReads: new ConcurrencyLimit(reads),
     /**
      * Limits reads of pages that may wait for the leader. These reads have a queue of their own, so
      * that they don't delay the other reads.
      */
-    confirmedPages: new WorkQueue(reads),
+    confirmedPages: new ConcurrencyLimit(reads),
     /** Operations that wait on purpose. They leave half of the connections to other requests. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     /** Open streams; aborting one ends it. */

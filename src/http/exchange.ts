@@ -38,8 +38,8 @@ export function stopping(): ProglogError {
 }
 
 /**
- * Larger answers may not fit the socket's buffer. So they count towards the gateway's limits until
- * they are sent.
+ * Larger answers may not fit the socket's buffer. So they count towards the HTTP server's limits
+ * until they are sent.
  */
 export const largeAnswerBytes = 16 * 1024;
 /** Maximum bytes of a refused body to read and discard before the connection is closed. */
@@ -253,7 +253,7 @@ export class Exchange {
   }
 
   /**
-   * Marks the exchange as over. The gateway calls this, because a pipelined answer whose turn
+   * Marks the exchange as over. The HTTP server calls this, because a pipelined answer whose turn
    * hasn't come emits no event when its connection closes.
    */
   markClosed(): void {

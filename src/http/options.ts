@@ -1,5 +1,5 @@
 /**
- * The gateway's limits, their defaults, and the check of their ranges.
+ * The HTTP server's limits, their defaults, and the check of their ranges.
  *
  * Invariant: every resource that a client can use up has a limit here, and no limit can be turned
  * off.
@@ -56,7 +56,7 @@ export interface HttpOptions {
   readonly heartbeatMs: number;
   /** How long `close()` waits for the answers that are under way. */
   readonly closeTimeoutMs: number;
-  /** Origins whose pages may use the gateway; `*` lets all pages read. */
+  /** Origins whose pages may use the HTTP server; `*` lets all pages read. */
   readonly allowedOrigins: readonly string[];
 }
 

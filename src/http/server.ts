@@ -1,9 +1,9 @@
 /**
- * The REST gateway: an HTTP server that passes each request to its route.
+ * The HTTP server of a node or a gateway. It passes each request to its route.
  *
  * A client must never be able to stop the node. An error ends only the exchange in which it
- * happens, and a broken connection ends only its own exchanges. The gateway uses the node only
- * through the services in `GatewayServices` (exchange-host.ts).
+ * happens, and a broken connection ends only its own exchanges. The server uses the node only
+ * through the services in `HttpServices` (exchange-host.ts).
  */
 import { createServer } from "node:http";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
@@ -14,12 +14,12 @@ import type { Duplex } from "node:stream";
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/read-budget.js";
-import { Port, tlsByte } from "../wire/tls-listener.js";
+import { tlsByte, TlsListener } from "../wire/tls-listener.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import { preflightHeaders } from "./request/cors.js";
 import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
 import { createHost } from "./exchange-host.js";
-import type { ExchangeHost, GatewayServices } from "./exchange-host.js";
+import type { ExchangeHost, HttpServices } from "./exchange-host.js";
 import { resolveHttpOptions } from "./options.js";
 import type { GivenHttpOptions } from "./options.js";
 import { problemAnswer } from "./response/problem.js";
@@ -27,8 +27,8 @@ import { traceIdOf } from "./request/request-span.js";
 import { MethodNotAllowedError, RouteTable } from "./routes/route-table.js";
 import { routes } from "./routes/routes.js";
 
-export interface HttpGatewaySettings extends GatewayServices {
-  /** Without it, the gateway serves only unencrypted HTTP. */
+export interface HttpServerSettings extends HttpServices {
+  /** Without it, the server serves only unencrypted HTTP. */
   readonly tls?: TlsFiles | undefined;
   readonly options: GivenHttpOptions;
 }
@@ -55,21 +55,21 @@ const headerBytesMax = 16 * 1024;
  */
 const pipelinedMax = 1024;
 /**
- * Every connection may wait this long for its next request. After that, it's closed if the gateway
+ * Every connection may wait this long for its next request. After that, it's closed if the server
  * needs room for other connections.
  */
 const quietMsMin = 10_000;
 
-export class HttpGateway {
+export class HttpServer {
   readonly #host: ExchangeHost;
   readonly #routes: RouteTable;
   readonly #server: Server;
-  readonly #port: Port;
+  readonly #port: TlsListener;
   readonly #connections = new Map<Duplex, Connection>();
   #closed: Promise<void> | undefined;
 
   /** @throws ProglogError `invalid-request` if an option is out of its range. */
-  constructor(settings: HttpGatewaySettings) {
+  constructor(settings: HttpServerSettings) {
     const { tls, options, ...services } = settings;
     this.#host = createHost(
       services,
@@ -81,7 +81,7 @@ export class HttpGateway {
     const { clock } = services;
     const onRefused = (address: string, reason: string): void =>
       this.#host.logger.warn({ address, reason }, "http-connection-refused");
-    this.#port = new Port({ tls, protocol: "http/1.1", clock, onRefused });
+    this.#port = new TlsListener({ tls, protocol: "http/1.1", clock, onRefused });
     if (tls !== undefined) this.#port.attach(this.#server);
   }
 
@@ -103,7 +103,7 @@ export class HttpGateway {
       keepAlive: true,
       keepAliveInitialDelay: 30_000,
       noDelay: true,
-      // The gateway itself refuses requests without a Host header, so that they get a problem
+      // The server itself refuses requests without a Host header, so that they get a problem
       // document.
       requireHostHeader: false,
     });
@@ -201,7 +201,7 @@ export class HttpGateway {
   }
 
   async #close(timeoutMs: number): Promise<void> {
-    // The code below needs `#closed` to be set, which marks the gateway as closing. `close()` can
+    // The code below needs `#closed` to be set, which marks the server as closing. `close()` can
     // set it only after this function has returned its promise.
     await Promise.resolve();
     // This class closes idle connections itself. If Node.js did that, it would also cut connections
@@ -264,8 +264,8 @@ export class HttpGateway {
       exchanges.delete(exchange);
       connection.quietSinceMs = this.#host.clock.now();
       exchange.markClosed();
-      // An answer that started before the gateway began to close has no `Connection: close` header.
-      // So the gateway has to close the connection here.
+      // An answer that started before the server began to close has no `Connection: close` header.
+      // So the server has to close the connection here.
       if (this.#closed !== undefined && exchanges.size === 0) exchange.request.socket.destroySoon();
     });
   }

@@ -2,13 +2,13 @@
  * Limits how many bytes per second go into background work: reading segments, repairing them,
  * sending snapshots.
  *
- * Callers of one pace share its rate, in the order in which they ask. A pace never allows more than
- * its rate, except for the credit that it was created with.
+ * Callers of one limit share its rate, in the order in which they ask. A limit never allows more
+ * than its rate, except for the credit that it was created with.
  */
 import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
 
-export interface PaceParts {
+export interface RateLimitParts {
   readonly clock: Clock;
   /**
    * Infinity sets no limit. Callers then still wait for a timer of 0 ms, unless `creditMsMax` is
@@ -22,14 +22,14 @@ export interface PaceParts {
   readonly creditMsMax?: number;
 }
 
-export class Pace {
+export class RateLimit {
   readonly #clock: Clock;
   readonly #bytesPerSecond: number;
   readonly #creditMsMax: number;
   /** The time at which the bytes allowed so far are used up, at the given rate. */
   #usedUntilMs = -Infinity;
 
-  constructor({ clock, bytesPerSecond, creditMsMax = 0 }: PaceParts) {
+  constructor({ clock, bytesPerSecond, creditMsMax = 0 }: RateLimitParts) {
     this.#clock = clock;
     this.#bytesPerSecond = bytesPerSecond;
     this.#creditMsMax = creditMsMax;

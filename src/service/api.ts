@@ -1,5 +1,5 @@
 /**
- * The services of a node, independent of any protocol. The REST gateway and the gRPC server use
+ * The services of a node, independent of any protocol. The HTTP server and the gRPC server use
  * these interfaces, and nothing below them.
  *
  * Every failure is a ProglogError. Every wait ends, by its own deadline or by its signal.

@@ -37,7 +37,7 @@ export interface Connection {
 }
 
 /** A call of grpc-js. `status` is its last event. */
-export interface SpreadCall {
+export interface PooledCall {
   on(event: "status", listener: (status: { readonly code: number }) => void): unknown;
 }
 
@@ -49,7 +49,7 @@ interface Use<Held> {
   isRefused: boolean;
 }
 
-export class SpreadCalls<Held extends Connection> {
+export class ConnectionPool<Held extends Connection> {
   readonly #connect: () => Held;
   readonly #clock: Pick<Clock, "now">;
   readonly #uses = new Set<Use<Held>>();
@@ -68,7 +68,7 @@ export class SpreadCalls<Held extends Connection> {
   }
 
   /** Starts a call on a connection that has room for it. */
-  start<Started extends SpreadCall>(begin: (connection: Held) => Started): Started {
+  start<Started extends PooledCall>(begin: (connection: Held) => Started): Started {
     const use = this.#withRoom();
     const call = begin(use.connection);
     use.callsInFlight += 1;

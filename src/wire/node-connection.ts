@@ -19,8 +19,8 @@ import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
 import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 import { holdChannel } from "./held-channel.js";
-import type { SpreadCall } from "./connection-pool.js";
-import { SpreadCalls } from "./connection-pool.js";
+import type { PooledCall } from "./connection-pool.js";
+import { ConnectionPool } from "./connection-pool.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
 export const clusterIdKey = "proglog-cluster-id";
@@ -77,7 +77,7 @@ export interface UnaryMethod<Request, Response> {
 export class NodeConnection {
   readonly address: string;
   readonly #parts: ConnectionParts;
-  readonly #calls: SpreadCalls<HeldChannel>;
+  readonly #calls: ConnectionPool<HeldChannel>;
 
   /** @throws ProglogError `invalid-request` if the text isn't an address. */
   constructor(address: string, parts: ConnectionParts) {
@@ -85,7 +85,7 @@ export class NodeConnection {
     this.#parts = parts;
     const target = requireAddress(address, "rpcAddr");
     const connect = (): HeldChannel => holdChannel(target, parts.credentials(), parts.limits);
-    this.#calls = new SpreadCalls(connect, parts.clock);
+    this.#calls = new ConnectionPool(connect, parts.clock);
   }
 
   #metadata(marks: CallMarks = {}): Metadata {
@@ -98,7 +98,7 @@ export class NodeConnection {
   }
 
   /** Starts a stream on a connection that has room for it. */
-  start<Call extends SpreadCall>(
+  start<Call extends PooledCall>(
     begin: (client: Client, metadata: Metadata) => Call,
     marks?: CallMarks,
   ): Call {

@@ -1,6 +1,7 @@
 /**
- * TLS and plain text on one port. A `Port` stands in front of a server: it looks at the first byte
- * of each connection, does the TLS handshake if there is one, and passes the connection on.
+ * TLS and plain text on one port. A `TlsListener` stands in front of a server: it looks at the
+ * first byte of each connection, does the TLS handshake if there is one, and passes the connection
+ * on.
  *
  * Callers without a valid certificate are passed on too, so that each of their requests gets an
  * answer that says what is wrong. The server must ask `callerOf` who sent a request, and refuse the
@@ -13,12 +14,12 @@ import type { Server as TlsServer, TLSSocket } from "node:tls";
 import { plainCaller } from "../common/caller.js";
 import type { Caller } from "../common/caller.js";
 import type { Clock, Timer } from "../common/clock.js";
-import { Seldom } from "../common/log-throttle.js";
+import { LogThrottle } from "../common/log-throttle.js";
 import { callerFrom, handshakeFault, handshakeServer } from "./handshake.js";
 import type { TlsSide } from "./handshake.js";
 import type { TlsFiles } from "./tls-files.js";
 
-export interface PortSettings {
+export interface TlsListenerSettings {
   /** If undefined, the port speaks only plain text. */
   readonly tls: TlsFiles | undefined;
   /** The protocol inside TLS. */
@@ -52,16 +53,16 @@ const greetingMsMax = 10_000;
 /** The first byte of a TLS handshake. No plain-text request starts with this byte. */
 export const tlsByte = 22;
 
-export class Port {
-  readonly #settings: PortSettings;
-  readonly #seldom: Seldom;
+export class TlsListener {
+  readonly #settings: TlsListenerSettings;
+  readonly #throttle: LogThrottle;
   /** The callers that use TLS, by connection key (`keyOf`). */
   readonly #callers = new Map<string, Caller>();
   readonly #greetings = new Map<string, Greeting>();
 
-  constructor(settings: PortSettings) {
+  constructor(settings: TlsListenerSettings) {
     this.#settings = settings;
-    this.#seldom = new Seldom(settings.clock);
+    this.#throttle = new LogThrottle(settings.clock);
   }
 
   /**
@@ -179,7 +180,7 @@ export class Port {
   }
 
   #refuse({ remoteAddress = "unknown" }: Socket, reason: string): void {
-    if (this.#seldom.isDue(reason)) this.#settings.onRefused(remoteAddress, reason);
+    if (this.#throttle.isDue(reason)) this.#settings.onRefused(remoteAddress, reason);
   }
 }
 

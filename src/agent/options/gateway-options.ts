@@ -30,7 +30,7 @@ export function gatewayOptions({ values }: ResolvedOptions): GatewayOptions {
   return values;
 }
 
-/** The options of the REST gateway, which a node has too. */
+/** The options of the HTTP server, which a node has too. */
 export function httpOptions(options: GatewayOptions): GivenHttpOptions {
   return {
     recordBytesMax: options.maxRecordBytes,

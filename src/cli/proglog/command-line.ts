@@ -15,7 +15,7 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import { refuseHelpValues, usageMessage, withPemJoined } from "../usage.js";
 import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
-import { complaintOf } from "./error-line.js";
+import { errorLineOf } from "./error-line.js";
 import { exitCodeMeanings, exitCodeOf, exitCodes } from "./exit-codes.js";
 import { addConnectionFlags, connectionOf, globalGroup } from "./flags.js";
 import type { Connection } from "./flags.js";
@@ -59,7 +59,7 @@ export async function runProglog(
   try {
     chosen = await decide(args, surroundings);
   } catch (error) {
-    surroundings.complain(`${complaintOf(error)} See proglog --help.`);
+    surroundings.complain(`${errorLineOf(error)} See proglog --help.`);
     return exitCodes.usage;
   }
   // yargs has printed help, the version or completions.
@@ -205,12 +205,12 @@ async function runChosen(
     const code = await run(session);
     await output.flush();
     if (output.failure === undefined) return code;
-    complain(`Can't write to standard output: ${complaintOf(output.failure)}`);
+    complain(`Can't write to standard output: ${errorLineOf(output.failure)}`);
     return code === exitCodes.done ? exitCodes.couldNot : code;
   } catch (error) {
     await output.flush();
     if (stopping.signal.aborted && error === stopping.signal.reason) return exitCodes.interrupted;
-    complain(complaintOf(error));
+    complain(errorLineOf(error));
     return exitCodeOf(error);
   } finally {
     await client?.close();

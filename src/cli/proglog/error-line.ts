@@ -27,7 +27,7 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
 };
 
 /** Returns the line for an error. */
-export function complaintOf(error: unknown): string {
+export function errorLineOf(error: unknown): string {
   const message = messageOf(error).replace(/\.*$/, "");
   if (!(error instanceof ProglogError)) return `${message}.`;
   const remedy = remedies[error.code];

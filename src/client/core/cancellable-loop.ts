@@ -21,7 +21,9 @@ export interface Ready<T> {
  * @param begin Makes the loop. When the signal aborts, the loop must throw the signal's reason, and
  *   the items in `ready` must end. A loop that is slow anyway can leave `ready` empty.
  */
-export function leavable<T>(begin: (left: AbortSignal, ready: Ready<T>) => Loop<T>): Loop<T> {
+export function cancellableLoop<T>(
+  begin: (left: AbortSignal, ready: Ready<T>) => Loop<T>,
+): Loop<T> {
   const leaving = new AbortController();
   const { signal } = leaving;
   const ready: Ready<T> = {};

@@ -18,7 +18,7 @@ export type AskForRecord = (
   signal: AbortSignal,
 ) => Promise<boolean | undefined>;
 
-export class HolderSearch {
+export class RecordFinder {
   readonly #ask: AskForRecord;
   #lastAsked: string | undefined;
 

@@ -9,11 +9,11 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import type { CallOptions, Calls } from "./calls.js";
-import { leavable } from "./cancellable-loop.js";
+import { cancellableLoop } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange } from "./errors.js";
-import { KeyTurns } from "./keys/key-lock.js";
+import { KeyLock } from "./keys/key-lock.js";
 import { matchOf } from "./options/key-options.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
@@ -80,7 +80,7 @@ export interface LogParts<Item, Terms extends KeyTerms> {
   readonly log: LogLookup;
   readonly calls: Calls;
   readonly transport: RecordTransport<Item, never, Terms>;
-  readonly turns: KeyTurns;
+  readonly turns: KeyLock;
 }
 
 const allParts = new WeakMap<object, unknown>();
@@ -106,12 +106,12 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
   readonly #log: LogLookup;
   readonly #calls: Calls;
   readonly #transport: RecordTransport<Item, Value, Terms>;
-  readonly #turns: KeyTurns;
+  readonly #turns: KeyLock;
 
   constructor(
     log: LogLookup,
     transport: RecordTransport<Item, Value, Terms>,
-    turns = new KeyTurns(log.calls.parts.clock),
+    turns = new KeyLock(log.calls.parts.clock),
   ) {
     this.#log = log;
     this.#calls = log.calls;
@@ -178,7 +178,7 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
 
   #loop(options: ConsumeOptions, last?: number): Loop<Item> {
     const { cursor, limit } = Object(options) as ConsumeOptions;
-    const loop = leavable<Item>((left, ready) => {
+    const loop = cancellableLoop<Item>((left, ready) => {
       const records =
         cursor === undefined
           ? this.#records(options, { left, last, ready: limit === undefined ? ready : {} })

@@ -19,7 +19,7 @@ import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
-import { HolderSearch, isThereAfter, reachesStill } from "../core/find-record.js";
+import { isThereAfter, reachesStill, RecordFinder } from "../core/find-record.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
@@ -79,7 +79,7 @@ export class HttpConsumer {
   readonly #range: Range;
   /** How long a server may take to start its answer. */
   readonly #openMs: number;
-  readonly #holders = new HolderSearch(async (server, _, signal) => this.#asks(server, signal));
+  readonly #holders = new RecordFinder(async (server, _, signal) => this.#asks(server, signal));
   #next = 0;
   /** Where the reader starts. */
   #start = 0;

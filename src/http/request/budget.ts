@@ -1,6 +1,6 @@
 /**
  * Limits how many bytes of memory, or how many slots for appends, all clients together can use in
- * the gateway.
+ * the HTTP server.
  *
  * Invariant: the total in use never exceeds the limit. Each amount that is taken must be given back
  * exactly once.

@@ -229,7 +229,7 @@ async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource
 }
 
 /**
- * Ends a stream because of an error, or because the REST gateway stops. If the gateway stops, a
+ * Ends a stream because of an error, or because the HTTP server stops. If the HTTP server stops, a
  * stream that follows the log ends normally, because it has no end to reach. In all other cases,
  * the reader must notice that records are missing.
  */

@@ -1,5 +1,5 @@
 /**
- * Every route of the gateway, and /openapi.json, which describes them.
+ * Every route of the HTTP server, and /openapi.json, which describes them.
  *
  * To add a route, define it next to its handler, and add it to that file's list of routes.
  */

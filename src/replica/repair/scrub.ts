@@ -18,7 +18,7 @@ import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
-import { Pace } from "../rate-limit.js";
+import { RateLimit } from "../rate-limit.js";
 import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
 import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.js";
 
@@ -46,13 +46,13 @@ const openBytes = 4096;
 
 export class Scrub {
   readonly #parts: ScrubParts;
-  readonly #pace: Pace;
+  readonly #rateLimit: RateLimit;
   /** The member to ask next. All are asked in turn. */
   #turn = 0;
 
   constructor(parts: ScrubParts) {
     this.#parts = parts;
-    this.#pace = new Pace(parts);
+    this.#rateLimit = new RateLimit(parts);
   }
 
   start(): void {
@@ -112,10 +112,10 @@ export class Scrub {
     await logs.checkNewest(log, async (bytes) => {
       owedBytes += bytes;
       if (owedBytes < readBytes) return;
-      await this.#pace.spend(owedBytes, signal);
+      await this.#rateLimit.spend(owedBytes, signal);
       owedBytes = 0;
     });
-    if (owedBytes > 0) await this.#pace.spend(owedBytes, signal);
+    if (owedBytes > 0) await this.#rateLimit.spend(owedBytes, signal);
   }
 
   /** True if the segment is intact. If it's damaged, the commit log requests the repair. */
@@ -130,7 +130,7 @@ export class Scrub {
         const data = await logs.readRaw(ref, position, bytes);
         checksum = crc32(data, checksum);
         position += data.length;
-        await this.#pace.spend(data.length, signal);
+        await this.#rateLimit.spend(data.length, signal);
       }
     } catch (error) {
       if (error instanceof DamageError || isGone()) return false;

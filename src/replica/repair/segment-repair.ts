@@ -20,7 +20,7 @@ import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js"
 import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
 import { SegmentDiffersError, rebuildSegment } from "../../storage/commit-log/segment-rebuild.js";
-import { Pace } from "../rate-limit.js";
+import { RateLimit } from "../rate-limit.js";
 import type { SegmentRequest, SegmentSource } from "./segment-exchange.js";
 import { askMembers, majorityAgainst, segmentReadBytesMax } from "./segment-exchange.js";
 
@@ -56,7 +56,7 @@ interface Work {
 
 export class SegmentRepair {
   readonly #parts: SegmentRepairParts;
-  readonly #pace: Pace;
+  readonly #rateLimit: RateLimit;
   /** By the paths of the segments. */
   readonly #works = new Map<string, Work>();
   #timer: Timer | undefined;
@@ -64,7 +64,7 @@ export class SegmentRepair {
 
   constructor(parts: SegmentRepairParts) {
     this.#parts = parts;
-    this.#pace = new Pace(parts);
+    this.#rateLimit = new RateLimit(parts);
     parts.signal.addEventListener("abort", () => this.#timer?.cancel(), { once: true });
   }
 
@@ -198,7 +198,7 @@ export class SegmentRepair {
     let rebuilt: Rebuilt | undefined;
     await this.#parts.logs.at(ref.log).replaceSegment(ref, async (draft, stopped) => {
       const signal = AbortSignal.any([stopped, this.#parts.signal]);
-      const pace = async (bytes: number): Promise<void> => this.#pace.spend(bytes, signal);
+      const pace = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
       rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
       return rebuilt.index;
     });
@@ -220,7 +220,7 @@ export class SegmentRepair {
       const lagging = new Set<string>();
       const others = this.#copiesOf(ref, members, true).map((copy) => notingLag(copy, lagging));
       const copies = [this.#ownCopy(ref), ...others];
-      const pace = async (bytes: number): Promise<void> => this.#pace.spend(bytes, signal);
+      const pace = async (bytes: number): Promise<void> => this.#rateLimit.spend(bytes, signal);
       try {
         rebuilt = await rebuildSegment({ ref, draft, copies, pace, signal });
       } catch (cause) {

@@ -16,7 +16,7 @@ import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentPath } from "../../storage/commit-log/segment.js";
-import { Pace } from "../rate-limit.js";
+import { RateLimit } from "../rate-limit.js";
 import type { HeldSegment, SnapshotPart, SnapshotRequest } from "./snapshot-parts.js";
 
 const chunkBytes = 256 * 1024;
@@ -39,11 +39,11 @@ export interface SnapshotSendingParts {
 /** Sends a node's snapshots, with one rate limit for all receivers. */
 export class SnapshotSending {
   readonly #parts: SnapshotSendingParts;
-  readonly #pace: Pace;
+  readonly #rateLimit: RateLimit;
 
   constructor(parts: SnapshotSendingParts) {
     this.#parts = parts;
-    this.#pace = new Pace({ ...parts, creditMsMax });
+    this.#rateLimit = new RateLimit({ ...parts, creditMsMax });
   }
 
   /** The parts of a snapshot for a peer, at the node's rate. @throws ProglogError */
@@ -56,7 +56,7 @@ export class SnapshotSending {
       for await (const part of read(request)) {
         if (part.kind === "chunk") {
           const { length } = part.chunk.data;
-          await this.#pace.spend(length);
+          await this.#rateLimit.spend(length);
           bytes += length;
           onSent(length);
         }

@@ -24,7 +24,7 @@ import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { Seldom } from "../../common/log-throttle.js";
+import { LogThrottle } from "../../common/log-throttle.js";
 import type {
   ExchangeResponse,
   FetchSnapshotRequest,
@@ -100,7 +100,7 @@ export class PeerTransport implements Transport {
   readonly #inbound = new Map<string, { readonly from: NodeId; readonly call: InboundCall }>();
   readonly #contactMs = new Map<NodeId, number>();
   readonly #closing = new AbortController();
-  readonly #refusals: Seldom;
+  readonly #refusals: LogThrottle;
   #receive: ((message: Message) => void) | undefined;
   #reportUnreachable: ((peer: NodeId) => void) | undefined;
   #reportAddress: ((member: Introduction) => void) | undefined;
@@ -108,7 +108,7 @@ export class PeerTransport implements Transport {
 
   constructor(parts: PeerTransportParts) {
     this.#parts = parts;
-    this.#refusals = new Seldom(parts.clock);
+    this.#refusals = new LogThrottle(parts.clock);
     this.#options = { ...peerTransportDefaults, ...parts.options };
     const { queueBytesMax, messageBytesMax } = this.#options;
     assert(queueBytesMax >= messageBytesMax, "the queue to a peer fits the largest message");

@@ -14,7 +14,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { Access, Right } from "../../security/access.js";
 import { everyLog, LogScope } from "../../security/log-scope.js";
 import { bindings } from "../../wire/bindings.js";
-import type { Port } from "../../wire/tls-listener.js";
+import type { TlsListener } from "../../wire/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
 import { boundMessages } from "./grpc-internals.js";
 
@@ -72,7 +72,7 @@ export class CallScopes {
 /** Ends a call with `UNAUTHENTICATED` or `PERMISSION_DENIED` if it lacks the necessary right. */
 export function accessInterceptor(
   access: Access,
-  port: Pick<Port, "callerOf">,
+  port: Pick<TlsListener, "callerOf">,
   scopes: CallScopes,
 ): ServerInterceptor {
   return (method, call) => {

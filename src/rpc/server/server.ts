@@ -19,7 +19,7 @@ import type { Access } from "../../security/access.js";
 import type { ClusterService } from "../../service/api.js";
 import type { Context } from "../../service/handlers.js";
 import type { ClusterBackups } from "../../service/logs/cluster-backups.js";
-import { Port } from "../../wire/tls-listener.js";
+import { TlsListener } from "../../wire/tls-listener.js";
 import type { TlsFiles } from "../../wire/tls-files.js";
 import { accessInterceptor, CallScopes } from "./access-check.js";
 import type { Address } from "../../wire/addresses.js";
@@ -63,7 +63,7 @@ export class RpcServer {
   readonly #clock: Clock;
   readonly #logger: RpcServerSettings["logger"];
   readonly #options: RpcOptions;
-  readonly #port: Port;
+  readonly #port: TlsListener;
   #closed: Promise<void> | undefined;
 
   /** @throws ProglogError `invalid-request` if an option is out of range. */
@@ -73,7 +73,7 @@ export class RpcServer {
     this.#clock = clock;
     this.#logger = logger;
     this.#options = options;
-    this.#port = new Port({
+    this.#port = new TlsListener({
       tls: settings.tls,
       protocol: "h2",
       clock,

@@ -2,7 +2,7 @@
  * Describes the state of the cluster in sentences, from what one node knows. The description is a
  * pure function of `ExplainFacts`.
  *
- * This module must never guess. If only another node can know something, explaining.ts asks that
+ * This module must never guess. If only another node can know something, gather.ts asks that
  * node. Each finding says what is going on, which member it's about, and what to do.
  */
 import { quorumCount } from "../../raft/index.js";

@@ -1,6 +1,6 @@
 /**
  * A node on the simulated network that serves calls, not only Raft messages. The type has a file of
- * its own, because simulated-calls.ts and simulated-stream.ts both import it.
+ * its own, because calls.ts and stream.ts both import it.
  */
 import type { NodeCore } from "../../agent/node-core.js";
 import type { Endpoint } from "./network.js";

@@ -2,7 +2,7 @@
  * The content of a simulated disk: files and directories. Each has a durable state, the state that
  * readers see, and the ordered list of changes between the two.
  *
- * This file knows nothing about time, calls or faults (see simulated-disk.ts). Changes happen at
+ * This file knows nothing about time, calls or faults (see disk.ts). Changes happen at
  * once. A power cut must never touch a byte that was synced and not changed since. A write to a
  * part of a sector never damages the rest of the sector, even if the write is torn.
  *

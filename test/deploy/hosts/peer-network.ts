@@ -79,7 +79,7 @@ export class PeerNetwork {
   }
 
   /**
-   * Listens on the port of `httpAddr` on 127.0.0.1, and forwards connections to the REST gateway of
+   * Listens on the port of `httpAddr` on 127.0.0.1, and forwards connections to the HTTP server of
    * a host's node.
    */
   async relay(at: number, httpAddr: string): Promise<void> {

@@ -13,7 +13,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { runProglog } from "../../../src/cli/proglog/command-line.js";
 import { proglogCommands } from "../../../src/cli/proglog/commands.js";
-import { complaintOf } from "../../../src/cli/proglog/error-line.js";
+import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
 import { exitCodeMeanings, exitCodeOf, exitCodes } from "../../../src/cli/proglog/exit-codes.js";
 import { HandClock } from "../../unit/client/hand-clock.js";
 import { rowsUnder } from "../../repo/docs/tables.js";
@@ -253,8 +253,8 @@ test("--local is only suggested to those who don't use it yet", async () => {
 describe("a complaint", () => {
   test("has the cause, the code and the remedy in one line", () => {
     const error = new ProglogError("no-quorum", "There is\n no quorum.");
-    expect(complaintOf(error)).toMatch(/^There is no quorum \(no-quorum\)\. \S.*\.$/);
-    expect(complaintOf(new Error("plain"))).toBe("plain.");
+    expect(errorLineOf(error)).toMatch(/^There is no quorum \(no-quorum\)\. \S.*\.$/);
+    expect(errorLineOf(new Error("plain"))).toBe("plain.");
   });
 
   test("has an exit code that says whether the command took effect", () => {

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 
 import { sleep } from "../../../src/common/clock.js";
 import { backoffMs } from "../../../src/common/random.js";
-import { Seldom } from "../../../src/common/log-throttle.js";
+import { LogThrottle } from "../../../src/common/log-throttle.js";
 import { manualClock, outcomeOf } from "../storage/simulated.js";
 
 test("a sleep ends after its time, and leaves neither a timer nor a listener", async () => {
@@ -42,14 +42,18 @@ test("retries wait for a random part of a limit that doubles up to a maximum", (
 
 test("each thing is reported at most once a minute, and at most sixteen different things in a minute", () => {
   const clock = manualClock();
-  const seldom = new Seldom(clock);
-  expect([seldom.isDue("a"), seldom.isDue("a"), seldom.isDue("b")]).toEqual([true, false, true]);
+  const throttle = new LogThrottle(clock);
+  expect([throttle.isDue("a"), throttle.isDue("a"), throttle.isDue("b")]).toEqual([
+    true,
+    false,
+    true,
+  ]);
   clock.advance(59_999);
-  expect(seldom.isDue("a")).toBe(false);
+  expect(throttle.isDue("a")).toBe(false);
   clock.advance(1);
-  expect([seldom.isDue("a"), seldom.isDue("a")]).toEqual([true, false]);
-  const due = Array.from({ length: 20 }, (_, nth) => seldom.isDue(`other ${String(nth)}`));
+  expect([throttle.isDue("a"), throttle.isDue("a")]).toEqual([true, false]);
+  const due = Array.from({ length: 20 }, (_, nth) => throttle.isDue(`other ${String(nth)}`));
   expect(due.filter(Boolean)).toHaveLength(15);
   clock.advance(60_000);
-  expect(seldom.isDue("other 19")).toBe(true);
+  expect(throttle.isDue("other 19")).toBe(true);
 });

@@ -8,7 +8,7 @@ import type { Socket } from "node:net";
 import { afterEach, expect } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
-import { HttpGateway } from "../../../src/http/server.js";
+import { HttpServer } from "../../../src/http/server.js";
 import { openApi } from "../../../src/http/routes/routes.js";
 import type { HttpOptions } from "../../../src/http/options.js";
 import type { Access } from "../../../src/security/access.js";
@@ -17,7 +17,7 @@ import { MemoryNode, memoryServices } from "./memory-services.js";
 
 export interface Gateway {
   readonly node: MemoryNode;
-  readonly gateway: HttpGateway;
+  readonly gateway: HttpServer;
   readonly url: string;
   readonly port: number;
   /** Events that the gateway logged at `error`. */
@@ -26,7 +26,7 @@ export interface Gateway {
   readonly warnings: string[];
 }
 
-const running = new Set<HttpGateway>();
+const running = new Set<HttpServer>();
 const sockets = new Set<Socket>();
 
 afterEach(async () => {
@@ -54,7 +54,7 @@ export async function startGateway(
   const errors: string[] = [];
   const warnings: string[] = [];
   const ignore = (): void => undefined;
-  const gateway = new HttpGateway({
+  const gateway = new HttpServer({
     ...memoryServices(node),
     clock,
     access,

@@ -11,7 +11,7 @@ import { systemClock } from "../../../src/common/system.js";
 import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
 import { LogClient } from "../../../src/gen/log/v1/log.js";
 import type { GetLogResponse, ListLogsResponse } from "../../../src/gen/log/v1/log.js";
-import { HttpGateway } from "../../../src/http/server.js";
+import { HttpServer } from "../../../src/http/server.js";
 import { startNode } from "../../../src/index.js";
 import type { RunningNode } from "../../../src/index.js";
 import { fromServiceError } from "../../../src/wire/call-errors.js";
@@ -226,7 +226,7 @@ test("a node that is behind asks the leader before it says that an id is wrong",
     const bounds = { startOffset: 0, endOffset: 0, bytes: 0 };
     return Promise.resolve({ name, id, ...bounds, retentionBytes: 0, retentionMs: 0 });
   };
-  const gateway = new HttpGateway({
+  const gateway = new HttpServer({
     ...servicesOf(memory.world, { logs: { find, records: () => memory } }),
     clock: systemClock,
     logger: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() },

@@ -102,7 +102,7 @@ export class MemoryNode extends MemoryLog {
   }
 }
 
-/** What the node gives its REST gateway. */
+/** What the node gives its HTTP server. */
 export function memoryServices(node: MemoryNode) {
   return servicesOf(node.world, { logs: memoryLogs(node), cursors: memoryCursors(node) });
 }

@@ -3,13 +3,13 @@
  */
 import { expect, test } from "vitest";
 
-import { Pace } from "../../../src/replica/rate-limit.js";
+import { RateLimit } from "../../../src/replica/rate-limit.js";
 import { manualClock, outcomeOf, settled } from "../storage/simulated.js";
 
 test("bytes are allowed once their time has passed", async () => {
   const clock = manualClock();
-  const pace = new Pace({ clock, bytesPerSecond: 1000 });
-  const spent = pace.spend(500);
+  const limit = new RateLimit({ clock, bytesPerSecond: 1000 });
+  const spent = limit.spend(500);
   clock.advance(499);
   expect(await outcomeOf(spent)).toBe("pending");
   clock.advance(1);
@@ -18,9 +18,9 @@ test("bytes are allowed once their time has passed", async () => {
 
 test("all callers share the rate, in the order in which they ask", async () => {
   const clock = manualClock();
-  const pace = new Pace({ clock, bytesPerSecond: 1000 });
+  const limit = new RateLimit({ clock, bytesPerSecond: 1000 });
   const done: string[] = [];
-  for (const name of ["a", "b", "c"]) void pace.spend(100).then(() => done.push(name));
+  for (const name of ["a", "b", "c"]) void limit.spend(100).then(() => done.push(name));
   for (const expected of [["a"], ["a", "b"], ["a", "b", "c"]]) {
     clock.advance(100);
     await settled();
@@ -30,12 +30,12 @@ test("all callers share the rate, in the order in which they ask", async () => {
 
 test("late callers may catch up by the credit, and no more", async () => {
   const clock = manualClock();
-  const pace = new Pace({ clock, bytesPerSecond: 1000, creditMsMax: 50 });
+  const limit = new RateLimit({ clock, bytesPerSecond: 1000, creditMsMax: 50 });
   clock.advance(10_000);
   for (let count = 0; count < 4; count += 1) {
-    expect(await outcomeOf(pace.spend(10))).toBe("resolved");
+    expect(await outcomeOf(limit.spend(10))).toBe("resolved");
   }
-  const spent = pace.spend(20);
+  const spent = limit.spend(20);
   expect(await outcomeOf(spent)).toBe("pending");
   clock.advance(10);
   expect(await outcomeOf(spent)).toBe("resolved");
@@ -43,12 +43,15 @@ test("late callers may catch up by the credit, and no more", async () => {
 
 test("a caller that stops waiting gets the signal's reason", async () => {
   const stopping = new AbortController();
-  const spent = new Pace({ clock: manualClock(), bytesPerSecond: 1 }).spend(1, stopping.signal);
+  const spent = new RateLimit({ clock: manualClock(), bytesPerSecond: 1 }).spend(
+    1,
+    stopping.signal,
+  );
   stopping.abort(new Error("enough"));
   await expect(spent).rejects.toThrow("enough");
 });
 
 test("nobody waits if the rate is unlimited", async () => {
-  const pace = new Pace({ clock: manualClock(), bytesPerSecond: Infinity, creditMsMax: 50 });
-  for (let count = 0; count < 3; count += 1) await pace.spend(1e9);
+  const limit = new RateLimit({ clock: manualClock(), bytesPerSecond: Infinity, creditMsMax: 50 });
+  for (let count = 0; count < 3; count += 1) await limit.spend(1e9);
 });

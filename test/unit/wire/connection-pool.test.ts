@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 
-import { SpreadCalls } from "../../../src/wire/connection-pool.js";
+import { ConnectionPool } from "../../../src/wire/connection-pool.js";
 import { HandClock } from "../client/hand-clock.js";
 
 /** What a server of Node.js 20 allows. */
@@ -53,12 +53,12 @@ class FakeCall extends EventEmitter {
 }
 
 function spread(clock = new HandClock()): {
-  readonly calls: SpreadCalls<FakeConnection>;
+  readonly calls: ConnectionPool<FakeConnection>;
   readonly made: FakeConnection[];
   readonly start: () => FakeCall;
 } {
   const made: FakeConnection[] = [];
-  const calls = new SpreadCalls(() => {
+  const calls = new ConnectionPool(() => {
     const connection = new FakeConnection();
     made.push(connection);
     return connection;

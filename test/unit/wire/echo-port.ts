@@ -1,5 +1,5 @@
 /**
- * A `Port` in front of a server that says who called it: "nobody", "plain", the common name of the
+ * A `TlsListener` in front of a server that says who called it: "nobody", "plain", the common name of the
  * certificate, or what is wrong with it. The text that the caller sent follows.
  */
 import { connect, createServer } from "node:net";
@@ -11,11 +11,11 @@ import type { Caller } from "../../../src/common/caller.js";
 import type { Clock } from "../../../src/common/clock.js";
 import { systemClock } from "../../../src/common/system.js";
 import { secure } from "../../../src/wire/handshake.js";
-import { Port } from "../../../src/wire/tls-listener.js";
+import { TlsListener } from "../../../src/wire/tls-listener.js";
 import type { TlsFiles } from "../../../src/wire/tls-files.js";
 
 export interface EchoPort {
-  readonly port: Port;
+  readonly port: TlsListener;
   readonly server: Server;
   readonly number: number;
   /** Why connections were refused. */
@@ -29,7 +29,7 @@ export async function startPort(
 ): Promise<EchoPort> {
   const refused: string[] = [];
   const onRefused = (_: string, reason: string): number => refused.push(reason);
-  const port = new Port({ tls, protocol: "h2", clock, onRefused });
+  const port = new TlsListener({ tls, protocol: "h2", clock, onRefused });
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     socket.on("error", () => undefined);

@@ -17,7 +17,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { timestampText } from "../../../http/response/representation.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
-import { complaintOf } from "../error-line.js";
+import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "../flags.js";
 import { isJson, jsonOfLine, looksLikeJson } from "../json-lines.js";
@@ -276,7 +276,7 @@ class Production {
     }
     const { number, error } = failure;
     if (this.#plan.values.length === 1) {
-      complain(complaintOf(error));
+      complain(errorLineOf(error));
       return exitCodeOf(error);
     }
     const last = Math.max(number, this.#number);
@@ -284,7 +284,7 @@ class Production {
     if (this.#isFromInput || last < this.#plan.values.length) {
       parts.push(`nothing after ${what} ${String(last)} was sent`);
     }
-    complain(`${capital(what)} ${String(number)}: ${complaintOf(error)} ${sentence(parts)}`);
+    complain(`${capital(what)} ${String(number)}: ${errorLineOf(error)} ${sentence(parts)}`);
     return this.#tally.hasUnknown ? exitCodes.outcomeUnknown : exitCodeOf(error);
   }
 }

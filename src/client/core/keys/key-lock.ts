@@ -11,7 +11,7 @@ import type { Clock } from "../../../common/clock.js";
 /** Maximum length of a turn. After this time, the next update starts anyway. */
 const turnMs = 1000;
 
-export class KeyTurns {
+export class KeyLock {
   readonly #clock: Clock;
   /**
    * For each key, a promise that resolves when the last update has ended or has run for `turnMs`.

@@ -14,7 +14,7 @@ import { hasCode, invalid, trimmedTo } from "../errors.js";
 import { checkKey } from "../options/key-options.js";
 import type { IfUnchanged, KeyOptions } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import type { KeyTurns } from "./key-lock.js";
+import type { KeyLock } from "./key-lock.js";
 import { linkedAbort } from "../linked-abort.js";
 import { unlessAborted } from "../open-calls.js";
 import { checkTimeout } from "../options/read-options.js";
@@ -87,7 +87,7 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   readonly consume: (options: KeyOptions & KeyReadOptions, last?: number) => AsyncIterable<Item>;
   readonly transport: KeyAppends<Value, Terms>;
   /** Shared by all streams of the log. */
-  readonly turns: KeyTurns;
+  readonly turns: KeyLock;
   readonly calls: Calls;
 }
 

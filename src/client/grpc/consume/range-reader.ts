@@ -18,7 +18,7 @@ import { backoffMs } from "../../../common/random.js";
 import type { RecordBatch } from "../../../common/record.js";
 import { cutOut } from "../../../common/record.js";
 import { BatchReader } from "./batch-reader.js";
-import { HolderSearch, reachesStill } from "../../core/find-record.js";
+import { reachesStill, RecordFinder } from "../../core/find-record.js";
 import { linkedAbort } from "../../core/linked-abort.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
@@ -60,7 +60,7 @@ export class RangeReader {
   #failed: string[] = [];
   /** Why streams have failed since the last batch, and since when. */
   #trouble: { readonly error: ProglogError; readonly sinceMs: number } | undefined;
-  readonly #holders: HolderSearch;
+  readonly #holders: RecordFinder;
   /** True after a reconnect, until something shows that the log hasn't been replaced. */
   #isInDoubt = false;
   /** How many times the reader has left a silent stream for another node since the last batch. */
@@ -70,7 +70,7 @@ export class RangeReader {
 
   constructor(reads: LogReads, request: RangeRequest) {
     this.#reads = reads;
-    this.#holders = new HolderSearch(async (...asked) => reads.holds(...asked));
+    this.#holders = new RecordFinder(async (...asked) => reads.holds(...asked));
     this.#request = request;
     this.#to = request.to ?? Infinity;
   }

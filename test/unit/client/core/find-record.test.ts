@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import {
-  HolderSearch,
+  RecordFinder,
   isThereAfter,
   reachesStill,
 } from "../../../../src/client/core/find-record.js";
@@ -18,7 +18,7 @@ test.each([
 ] as const)("a search finds %s", async (_, answers, found, expected) => {
   const asked: string[] = [];
   const names = ["a", "b", "own"];
-  const search = new HolderSearch(async (server) => {
+  const search = new RecordFinder(async (server) => {
     asked.push(server);
     return Promise.resolve(answers[names.indexOf(server)]);
   });
@@ -43,7 +43,7 @@ test.each([
 });
 
 test("a search doesn't find its own server if that lacks the record", async () => {
-  const search = new HolderSearch(async () => Promise.resolve(false));
+  const search = new RecordFinder(async () => Promise.resolve(false));
   expect(await search.find([], 7, new AbortController().signal, "own")).toBeUndefined();
 });
 

@@ -4,14 +4,14 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
-import { KeyTurns } from "../../../../src/client/core/keys/key-lock.js";
+import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
 import { callsOf } from "../answers.js";
 import { HandClock, turns } from "../hand-clock.js";
 
 /** Takes turns for the key `a`, and notes who has had one. */
 function start() {
   const clock = new HandClock();
-  const keyTurns = new KeyTurns(clock);
+  const keyTurns = new KeyLock(clock);
   const had: string[] = [];
   const take = (name: string, signal = new AbortController().signal, waitMs = 60_000) =>
     keyTurns.take("a", { signal, waitMs }).then(

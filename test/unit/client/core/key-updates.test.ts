@@ -7,7 +7,7 @@ import { conditionsOf, matchOf } from "../../../../src/client/core/options/key-o
 import type { IfUnchanged } from "../../../../src/client/core/options/key-options.js";
 import { KeyStream } from "../../../../src/client/core/keys/key-stream.js";
 import type { KeyUpdateOptions } from "../../../../src/client/core/keys/key-stream.js";
-import { KeyTurns } from "../../../../src/client/core/keys/key-lock.js";
+import { KeyLock } from "../../../../src/client/core/keys/key-lock.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { keyConditionsMax } from "../../../../src/common/api/keys.js";
 import { randomFrom } from "../../storage/simulated.js";
@@ -30,7 +30,7 @@ function start(...errors: Error[]) {
   const reads: KeyUpdateOptions[] = [];
   const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
   const stream = new KeyStream<{ readonly offset: number }, unknown, Terms>("a", {
-    turns: new KeyTurns(clock),
+    turns: new KeyLock(clock),
     calls: callsOf(clock, {}, { random: { ...randomFrom(1), next: () => 1 } }),
     async *consume(options) {
       reads.push(options);

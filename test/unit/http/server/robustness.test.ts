@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { Exchange } from "../../../../src/http/exchange.js";
-import { HttpGateway } from "../../../../src/http/server.js";
+import { HttpServer } from "../../../../src/http/server.js";
 import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
 import { refusedWith } from "../../../support/refused.js";
@@ -361,7 +361,7 @@ describe("close", () => {
 
   test("ends at once if the gateway never listened", async () => {
     const node = new MemoryNode();
-    const gateway = new HttpGateway({
+    const gateway = new HttpServer({
       ...memoryServices(node),
       clock: systemClock,
       logger: console,
@@ -402,7 +402,7 @@ describe("start", () => {
   test("names a port that is in use, and the remedy", async () => {
     const gateway = await startGateway();
     const node = new MemoryNode();
-    const second = new HttpGateway({
+    const second = new HttpServer({
       ...memoryServices(node),
       clock: systemClock,
       logger: console,
