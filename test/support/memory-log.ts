@@ -330,14 +330,14 @@ export class MemoryLog implements LogService {
   }
 
   /** Throws if the node can't take an append. */
-  protected refuseWrite(): void {
+  refuseWrite(): void {
     const { leader } = this;
     if (leader === undefined) return;
     throw new ProglogError("not-leader", `Node ${leader.name} leads.`, { fields: { leader } });
   }
 
   /** Throws if the node can't confirm the end of the log. A log alone always can. */
-  protected refuseUnconfirmed(): void {
+  refuseUnconfirmed(): void {
     return;
   }
 
@@ -381,12 +381,12 @@ export class MemoryLog implements LogService {
     }
   }
 
-  protected changed(): void {
+  changed(): void {
     for (const wake of [...this.#waiters]) wake();
   }
 
   /** Waits until `holds` returns true. Returns false after `timeoutMs`. */
-  protected async until(
+  async until(
     holds: () => boolean,
     timeoutMs?: number,
     signal?: AbortSignal,

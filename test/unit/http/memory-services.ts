@@ -86,7 +86,7 @@ export class MemoryNode extends MemoryLog {
     throw new ProglogError("cannot-confirm", "There is no leader to confirm the end of the log.");
   }
 
-  protected override refuseWrite(): void {
+  override refuseWrite(): void {
     switch (this.state) {
       case "leading":
       case "following":
