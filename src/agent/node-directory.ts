@@ -9,11 +9,10 @@ import { assert } from "../common/assert.js";
 import type { Random } from "../common/random.js";
 import type { Checkpoint, CheckpointStore } from "../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../storage/damage.js";
-import type { Disk, DiskLock } from "../storage/disk/disk.js";
 import { DiskError } from "../storage/disk/disk.js";
-import type { Identity } from "../storage/identity.js";
-import type { FormationState } from "../storage/identity.js";
+import type { Disk, DiskLock } from "../storage/disk/disk.js";
 import { noFormation, readIdentity, restoreIdentity, writeIdentity } from "../storage/identity.js";
+import type { FormationState, Identity } from "../storage/identity.js";
 import { setAside } from "./replacement.js";
 import { StartError } from "./start-error.js";
 

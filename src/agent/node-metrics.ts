@@ -4,8 +4,8 @@
  * What a leader knows about the other members is only read on the leader.
  */
 import type { Clock } from "../common/clock.js";
-import type { BoundedReading, Subject } from "../observability/bounded-gauges.js";
 import { queueSubject, seriesPerQueue } from "../observability/bounded-gauges.js";
+import type { BoundedReading, Subject } from "../observability/bounded-gauges.js";
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";

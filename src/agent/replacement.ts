@@ -10,25 +10,25 @@
  * has its old id, finds the same damage and asks again. Once the new identity is written, the next
  * start sets the files aside.
  */
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import type { Random } from "../common/random.js";
 import { backoffMs } from "../common/random.js";
+import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import { parseConfiguration } from "../replica/entry-frame.js";
 import { keysDirectory } from "../replica/key-indexes.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
+import { namedDirectory } from "../storage/commit-log/segment.js";
 import { DamageError, isRepairable } from "../storage/damage.js";
-import type { Disk } from "../storage/disk/disk.js";
 import { spaceOf } from "../storage/disk/disk-space.js";
-import type { Identity } from "../storage/identity.js";
+import type { Disk } from "../storage/disk/disk.js";
 import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
+import type { Identity } from "../storage/identity.js";
 import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
-import { namedDirectory } from "../storage/commit-log/segment.js";
 
 /** Where damaged data is kept. proglog never deletes it. */
 const asideDirectory = "damaged";

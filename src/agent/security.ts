@@ -11,8 +11,8 @@ import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls-files.js";
 import { readAccess } from "./options/access-file.js";
 import type { NodeOptions } from "./options/options.js";
-import { StartError } from "./start-error.js";
 import { UsageError } from "./options/usage-error.js";
+import { StartError } from "./start-error.js";
 
 export type SecurityOptions = Pick<
   NodeOptions,

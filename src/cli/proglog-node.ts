@@ -13,8 +13,8 @@ import { fileURLToPath } from "node:url";
 
 import { systemClock } from "../common/system.js";
 import { runCommandLine } from "./command-line.js";
-import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { closeLostTerminals } from "./lost-terminal.js";
+import { standardOutput, stopBlocking } from "./proglog-node/log-output.js";
 import { hasTerminal, listenForStop } from "./proglog-node/stop-request.js";
 import type { Surroundings } from "./surroundings.js";
 

@@ -9,19 +9,18 @@
  *
  * Invariant: closing the client ends every call under way.
  */
-import type { Clock } from "../common/clock.js";
 import type { ClusterStatus } from "../common/api/cluster-status.js";
-import type { ServerInfo } from "./core/cluster-admin.js";
 import type { LogDescription } from "../common/api/log-description.js";
+import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
-import type { TraceOption } from "./core/active-trace.js";
 import { traceSourceOf } from "./core/active-trace.js";
+import type { TraceOption } from "./core/active-trace.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
+import type { ServerInfo } from "./core/cluster-admin.js";
 import { closedError, invalid } from "./core/errors.js";
-import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import type {
@@ -32,6 +31,7 @@ import type {
   OpenOptions,
   SchemaOptions,
 } from "./core/logs.js";
+import { checkPorts, refuseUnknownOptions } from "./core/options/known-options.js";
 import { checkToken } from "./core/token.js";
 import { webClock, webRandom } from "./core/web-system.js";
 import { logPath } from "./fetch/bindings.js";

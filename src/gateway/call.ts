@@ -2,10 +2,10 @@
  * Runs the operations (common/api/operations.ts) in a gateway. The members see only the gateway's
  * own token, so the gateway must check the caller's logs itself.
  */
-import type { Call } from "../common/api/operations.js";
 import { operations } from "../common/api/operations.js";
-import type { Context, Handlers, SharedServices } from "../service/handlers.js";
+import type { Call } from "../common/api/operations.js";
 import { checkScope, passedOn, sharedHandlers } from "../service/handlers.js";
+import type { Context, Handlers, SharedServices } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { GatewayLogs } from "./logs.js";
 import type { GatewayMembers } from "./members.js";

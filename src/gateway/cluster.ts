@@ -17,12 +17,12 @@ import type {
   NodeIdentity,
   Readiness,
 } from "../service/api.js";
-import { askAll, combineExplanations } from "../service/explain/gather.js";
-import type { Explanation } from "../service/explain/types.js";
-import { counted } from "../service/explain/types.js";
-import type { GatewayMembers } from "./members.js";
 import type { MembershipHistory } from "../service/cluster/membership-history.js";
+import { askAll, combineExplanations } from "../service/explain/gather.js";
+import { counted } from "../service/explain/types.js";
+import type { Explanation } from "../service/explain/types.js";
 import type { PeerCalls } from "../service/peer-calls.js";
+import type { GatewayMembers } from "./members.js";
 
 export interface GatewayClusterParts {
   readonly members: GatewayMembers;

@@ -9,20 +9,21 @@
  * `not-leader`, because the client may not be able to reach the leader.
  */
 import { KeysCheck, passBeforeAppend } from "../client/core/keys-check.js";
+import type { From } from "../client/core/options/read-options.js";
+import { WaitLimit } from "../client/core/wait-limit.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";
+import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
-import { RangeReader } from "../client/grpc/consume/range-reader.js";
-import type { From } from "../client/core/options/read-options.js";
 import type { Deadline } from "../client/grpc/servers.js";
-import { WaitLimit } from "../client/core/wait-limit.js";
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
-import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Turns } from "../common/read-budget.js";
+import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { ProducerSequence } from "../machine/producers.js";
+import { isCommitted } from "../service/api.js";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -37,13 +38,12 @@ import type {
   ReadOptions,
   StreamRequest,
 } from "../service/api.js";
-import { isCommitted } from "../service/api.js";
-import type { GatewayMembers } from "./members.js";
-import type { KnownBounds } from "./known-bounds.js";
-import { PageFill } from "../service/records/page-fill.js";
 import type { PeerCalls } from "../service/peer-calls.js";
-import { waitFor, waitForCall } from "../service/waiting.js";
+import { PageFill } from "../service/records/page-fill.js";
 import { checkConcern } from "../service/records/write-concern.js";
+import { waitFor, waitForCall } from "../service/waiting.js";
+import type { KnownBounds } from "./known-bounds.js";
+import type { GatewayMembers } from "./members.js";
 
 export interface GatewayLogParts {
   readonly members: GatewayMembers;

@@ -17,9 +17,9 @@ import type {
   LogsRequest,
   LogsService,
 } from "../service/api.js";
+import { KnownBounds } from "./known-bounds.js";
 import { GatewayLog } from "./log.js";
 import type { GatewayLogParts } from "./log.js";
-import { KnownBounds } from "./known-bounds.js";
 
 export type GatewayLogsParts = Omit<GatewayLogParts, "named" | "turns">;
 

@@ -10,16 +10,16 @@
  * address is in flight.
  */
 import type { ClientChannels } from "../client/grpc/node-calls.js";
-import type { ServerInfo } from "../client/grpc/servers.js";
 import { Servers } from "../client/grpc/servers.js";
-import type { Clock, Timer } from "../common/clock.js";
+import type { ServerInfo } from "../client/grpc/servers.js";
 import { sleep } from "../common/clock.js";
-import type { LeaderHint } from "../common/errors.js";
+import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
+import type { LeaderHint } from "../common/errors.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
-import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
 import type { ClusterStatus } from "../service/api.js";
+import { isRefusal, withoutRefusal } from "../wire/call-errors.js";
 import { KnownBounds } from "./known-bounds.js";
 
 export interface GatewayMembersOptions {

@@ -10,10 +10,10 @@ import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
+import { ConcurrencyLimit } from "./concurrency-limit.js";
+import type { HttpOptions } from "./options.js";
 import { AppendSlots } from "./request/append-slots.js";
 import { Budget } from "./request/budget.js";
-import type { HttpOptions } from "./options.js";
-import { ConcurrencyLimit } from "./concurrency-limit.js";
 
 /** The node's metrics, as text. */
 export type MetricsSource = () => Promise<{

@@ -7,19 +7,19 @@
  */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
-import { assert } from "../common/assert.js";
-import type { In, Name, Out } from "../common/api/operations.js";
 import { operations, waitMsOf } from "../common/api/operations.js";
+import type { In, Name, Out } from "../common/api/operations.js";
+import { assert } from "../common/assert.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { callWork } from "../common/read-budget.js";
 import { defaultLogName } from "../machine/log-table.js";
+import type { Span } from "../observability/tracing.js";
 import { unknownLog } from "../replica/refusals.js";
 import type { Right } from "../security/access.js";
 import { everyLog } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
-import type { Span } from "../observability/tracing.js";
 import type { LogService } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";

@@ -38,7 +38,6 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../common/assert.js";
-import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import {
   allocateFrame,
   controlFrame,
@@ -49,6 +48,7 @@ import {
   framePreambleBytesMax,
   sealFrame,
 } from "../storage/frame.js";
+import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
 import type { JobStep } from "./queues/queue-table.js";

@@ -23,8 +23,8 @@
  */
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import type { ProducerRow } from "../storage/checkpoint/rows.js";
 import { compareProducers, positionOf } from "../storage/checkpoint/rows.js";
+import type { ProducerRow } from "../storage/checkpoint/rows.js";
 
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {

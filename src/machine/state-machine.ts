@@ -12,24 +12,24 @@ import { crc32 } from "node:zlib";
 
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import type { Checkpoint, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { FrameHeader } from "../storage/frame.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
-import type { Condition, DecodedPart, Settings } from "./command.js";
+import type { FrameHeader } from "../storage/frame.js";
 import { decodeCommand, decodeConditions, decodeParts } from "./command.js";
-import type { CursorAnswer } from "./cursor-table.js";
+import type { Condition, DecodedPart, Settings } from "./command.js";
 import { CursorTable } from "./cursor-table.js";
-import type { LogChanges } from "./log-table.js";
+import type { CursorAnswer } from "./cursor-table.js";
 import { LogTable } from "./log-table.js";
-import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
+import type { LogChanges } from "./log-table.js";
 import { Producers, idIn } from "./producers.js";
-import type { JobFault } from "./queues/queue-table.js";
+import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
 import { QueueTable } from "./queues/queue-table.js";
-import type { Table, Tables } from "./table.js";
+import type { JobFault } from "./queues/queue-table.js";
 import { tableEntries, tableOf } from "./table.js";
+import type { Table, Tables } from "./table.js";
 
 /** A Raft entry, as far as the state machine needs it. */
 export type Input =

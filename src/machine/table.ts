@@ -6,8 +6,8 @@
  * object, because a checkpoint compares the objects to find out what has changed.
  */
 import type { Rows } from "../storage/checkpoint/rows.js";
-import type { FrameKind } from "../storage/frame.js";
 import { frameKinds } from "../storage/frame.js";
+import type { FrameKind } from "../storage/frame.js";
 import type { CursorAnswer, CursorChange } from "./cursor-table.js";
 import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
 

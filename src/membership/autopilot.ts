@@ -14,8 +14,8 @@ import type { Logger } from "../observability/logger.js";
 import type { NodeId, RaftStatus } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
 import type { Transport } from "../replica/transport.js";
-import type { VoterRules } from "./voters.js";
 import { nextChanges } from "./voters.js";
+import type { VoterRules } from "./voters.js";
 
 export interface AutopilotParts {
   readonly replica: Pick<Replica, "status" | "changeConfiguration">;

@@ -22,8 +22,8 @@
  * Nodes that never exchanged a message can't know of each other. So discovery must link all new
  * nodes, directly or through others, before `settleMs` is over.
  */
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";

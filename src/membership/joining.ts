@@ -11,11 +11,11 @@
  * will come back. A node that was a member waits for these members indefinitely. Any other node
  * waits for a minute.
  */
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import type { Random } from "../common/random.js";
 import { backoffMs } from "../common/random.js";
+import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 

@@ -3,8 +3,8 @@
  * stops. The node repeats the request until it succeeds, is refused, or time runs out. If the node
  * isn't removed, it stops anyway, and stays a member.
  */
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 
 export interface LeavingParts {

@@ -15,15 +15,15 @@ import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Member } from "../raft/index.js";
 import type { Replica } from "../replica/replica.js";
-import type { Cluster } from "../service/cluster/cluster.js";
 import { everyLog } from "../security/log-scope.js";
+import type { Cluster } from "../service/cluster/cluster.js";
 import type { Context } from "../service/handlers.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { FormationState, Identity } from "../storage/identity.js";
-import type { FormAnswer, FormRequest } from "./formation.js";
 import { Formation } from "./formation.js";
-import type { Joined } from "./joining.js";
+import type { FormAnswer, FormRequest } from "./formation.js";
 import { join } from "./joining.js";
+import type { Joined } from "./joining.js";
 import { leave } from "./leaving.js";
 
 const membershipCheckMs = 1000;

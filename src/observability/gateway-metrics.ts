@@ -4,8 +4,8 @@
  * A gateway doesn't count appends and records, because the nodes do that already. A test compares
  * docs/reference/metrics.md with this file.
  */
-import type { GaugeTable } from "./gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";
+import type { GaugeTable } from "./gauges.js";
 
 /** The current state of the cluster, as the gateway sees it. */
 export interface GatewayReading {

@@ -7,10 +7,10 @@
  */
 import { Counter, Histogram } from "prom-client";
 
-import type { BoundedReading } from "./bounded-gauges.js";
 import { boundedGauges } from "./bounded-gauges.js";
-import type { GaugeTable } from "./gauges.js";
+import type { BoundedReading } from "./bounded-gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";
+import type { GaugeTable } from "./gauges.js";
 
 /** The current state of the node. */
 export interface NodeReading {

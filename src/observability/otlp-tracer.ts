@@ -40,12 +40,12 @@ import {
 } from "@opentelemetry/sdk-trace-base";
 
 import type { Clock } from "../common/clock.js";
-import type { TraceContext } from "../common/traceparent.js";
 import { formatTraceparent, parseTraceparent, tracesMax } from "../common/traceparent.js";
+import type { TraceContext } from "../common/traceparent.js";
 import type { Logger } from "./logger.js";
 import type { ExportSettings, TraceSettings } from "./trace-settings.js";
-import type { Span, SpanAttributes, TracedRequest, Tracer } from "./tracing.js";
 import { combineSpans } from "./tracing.js";
+import type { Span, SpanAttributes, TracedRequest, Tracer } from "./tracing.js";
 
 export interface OtlpTracerParts {
   readonly settings: TraceSettings;

@@ -14,11 +14,11 @@ import { hasCommittedInTerm } from "./commit.js";
 import type { ConfigurationChange, Refusal } from "./effects.js";
 import type { Configuration, Member, NodeId } from "./message.js";
 import { hasQuorum } from "./quorum.js";
-import { broadcastAppend, followConfiguration } from "./replication.js";
 import { maybeConfirmRound } from "./read-index.js";
+import { broadcastAppend, followConfiguration } from "./replication.js";
 import { becomeFollower } from "./roles.js";
-import type { RaftState } from "./state.js";
 import { isIn } from "./state.js";
+import type { RaftState } from "./state.js";
 import { furthestVoter, sendTimeoutNow } from "./transfer.js";
 
 /** Leader: appends the changed configuration, or says why it can't. */

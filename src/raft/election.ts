@@ -7,12 +7,12 @@
  * of its request, once per node, and only from a voter of the candidate's own configuration.
  */
 import { assert } from "../common/assert.js";
-import { broadcastAppend, followConfiguration } from "./replication.js";
 import type { NodeId, VoteRequest, VoteResponse } from "./message.js";
 import { hasQuorum } from "./quorum.js";
+import { broadcastAppend, followConfiguration } from "./replication.js";
 import { becomeFollower, rejectForwardedReads } from "./roles.js";
-import type { RaftState } from "./state.js";
 import { isIn } from "./state.js";
+import type { RaftState } from "./state.js";
 
 /** Times for a leader whose entries don't arrive, in election timeouts (rule R-E13). */
 const stall = {

@@ -44,8 +44,8 @@ import {
 } from "./replication.js";
 import { becomeFollower } from "./roles.js";
 import { handleSnapshotFetched, handleSnapshotOffer, handleSnapshotResponse } from "./snapshot.js";
-import type { InitialState, RaftOptions, Role } from "./state.js";
 import { RaftState } from "./state.js";
+import type { InitialState, RaftOptions, Role } from "./state.js";
 import { handleTimeoutNow, handleTransfer, maybeFinishTransfer, tickTransfer } from "./transfer.js";
 
 /** A follower's state, as its leader sees it. */

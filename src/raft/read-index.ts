@@ -6,8 +6,8 @@
  * so no late or duplicate answer can confirm a newer read (rule R-Q2). Reads that arrive during a
  * round share the next round. A follower passes its reads on to its leader.
  */
-import type { NodeId, ReadIndexRequest, ReadIndexResponse } from "./message.js";
 import { hasCommittedInTerm } from "./commit.js";
+import type { NodeId, ReadIndexRequest, ReadIndexResponse } from "./message.js";
 import { quorumValue } from "./quorum.js";
 import { broadcastHeartbeat } from "./replication.js";
 import type { RaftState } from "./state.js";

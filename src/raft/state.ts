@@ -14,8 +14,8 @@
 import { assert } from "../common/assert.js";
 import type { Random } from "../common/random.js";
 import type { Effect, Persist, RoleCause } from "./effects.js";
-import type { LogImage } from "./log.js";
 import { RaftLog } from "./log.js";
+import type { LogImage } from "./log.js";
 import type { Configuration, Entry, HardState, Message, NodeId } from "./message.js";
 import type { InflightLimits, Progress } from "./progress.js";
 

@@ -3,12 +3,12 @@
  * entries that it lacks, and asks it to campaign at once. If the target hasn't taken over within an
  * election timeout, the leader accepts proposals again.
  */
-import type { NodeId, TimeoutNow } from "./message.js";
 import { campaign } from "./election.js";
+import type { NodeId, TimeoutNow } from "./message.js";
 import { maybeAppend } from "./replication.js";
 import { endTransfer } from "./roles.js";
-import type { RaftState } from "./state.js";
 import { isIn } from "./state.js";
+import type { RaftState } from "./state.js";
 
 /** Leader: starts a transfer. A newer request replaces an older one. */
 export function handleTransfer(state: RaftState, id: number, wanted: NodeId | undefined): void {

@@ -8,8 +8,8 @@
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import type { RecordBatch } from "../common/record.js";
 import { Turns } from "../common/read-budget.js";
+import type { RecordBatch } from "../common/record.js";
 import type { Logger } from "../observability/logger.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { Disk } from "../storage/disk/disk.js";

@@ -13,8 +13,16 @@ import type { Clock, Timer } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Applied, StateMachine } from "../machine/state-machine.js";
 import type { Logger } from "../observability/logger.js";
-import type { Effect, Entry, Event, Message, NodeId, Persist } from "../raft/index.js";
-import type { Raft, RoleCause } from "../raft/index.js";
+import type {
+  Effect,
+  Entry,
+  Event,
+  Message,
+  NodeId,
+  Persist,
+  Raft,
+  RoleCause,
+} from "../raft/index.js";
 import type { CheckpointStore } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { Disk } from "../storage/disk/disk.js";
@@ -23,21 +31,21 @@ import { AddressBook } from "./address-book.js";
 import { Applier } from "./applier.js";
 import { Changes } from "./changes.js";
 import { Checkpointer } from "./checkpointer.js";
-import { ClockWatch } from "./watch/clock-watch.js";
-import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
-import { DiskWatch } from "./watch/disk-watch.js";
 import { CopyWaits, memberDisksOf } from "./copy-waits.js";
 import { DurableWaits } from "./durable-waits.js";
-import { Lag } from "./watch/lag.js";
-import type { ReplicaObserver } from "./watch/observer.js";
+import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
 import type { ReplicaOptions } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Proposals } from "./proposals.js";
-import { refusalError } from "./refusals.js";
 import { Reads } from "./reads.js";
+import { refusalError } from "./refusals.js";
 import { SnapshotInstalling } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { Transport } from "./transport.js";
+import { ClockWatch } from "./watch/clock-watch.js";
+import { DiskWatch } from "./watch/disk-watch.js";
+import { Lag } from "./watch/lag.js";
+import type { ReplicaObserver } from "./watch/observer.js";
 
 /** What a replica consists of; open-replica.ts puts it together. */
 export interface ReplicaParts {

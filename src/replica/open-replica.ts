@@ -9,9 +9,10 @@
  * Entries after the checkpoint are replayed once a leader says which of them are committed. The
  * commit logs aren't changed before the checkpoint and the Raft log are known to fit together.
  */
-import type { Settings } from "../machine/command.js";
 import { encodeSettings } from "../machine/command.js";
+import type { Settings } from "../machine/command.js";
 import { StateMachine } from "../machine/state-machine.js";
+import { Raft } from "../raft/index.js";
 import type {
   Configuration,
   ConfigurationAt,
@@ -19,22 +20,21 @@ import type {
   Member,
   RaftOptions,
 } from "../raft/index.js";
-import { Raft } from "../raft/index.js";
-import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
-import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
-import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import { DamageError } from "../storage/damage.js";
-import type { EntryPlaces } from "../storage/raft-log/entry-places.js";
-import { stampSlot } from "../storage/frame.js";
 import {
   checkCovered,
   checkFollows,
   checkTerm,
   isOvertaken,
 } from "../storage/checkpoint/checkpoint-check.js";
-import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
+import { emptyCheckpoint } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
+import { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import { DamageError } from "../storage/damage.js";
+import { stampSlot } from "../storage/frame.js";
+import type { EntryPlaces } from "../storage/raft-log/entry-places.js";
 import { RaftLogStore } from "../storage/raft-log/raft-log.js";
+import type { OpenedRaftLog, RaftLogOptions } from "../storage/raft-log/raft-log.js";
 import { frameOf, parseConfiguration } from "./entry-frame.js";
 import type { ReplicaParts } from "./loop.js";
 import { Replica } from "./replica.js";

@@ -11,7 +11,6 @@
 import { present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import type { Append, Part } from "../machine/command.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
@@ -19,6 +18,7 @@ import {
   mayShareEntry,
   partBytes,
 } from "../machine/command.js";
+import type { Append, Part } from "../machine/command.js";
 import type { Applied, AppliedPart, Dropped, Repeat } from "../machine/state-machine.js";
 import type { Proposal, Refusal } from "../raft/index.js";
 import { cursorError, jobError, refusalError, stopping, unknownLog } from "./refusals.js";

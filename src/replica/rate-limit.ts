@@ -5,8 +5,8 @@
  * Callers of one limit share its rate, in the order in which they ask. A limit never allows more
  * than its rate, except for the credit that it was created with.
  */
-import type { Clock } from "../common/clock.js";
 import { sleep } from "../common/clock.js";
+import type { Clock } from "../common/clock.js";
 
 export interface RateLimitParts {
   readonly clock: Clock;

@@ -6,8 +6,8 @@
  * ends: either it's confirmed, or it's rejected because there is no leader, the leader has changed,
  * too many reads wait, or the node stops.
  */
-import type { Random } from "../common/random.js";
 import { ProglogError } from "../common/errors.js";
+import type { Random } from "../common/random.js";
 
 interface Waiting {
   readonly resolve: () => void;

@@ -6,35 +6,35 @@
  */
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
-import type { Append } from "../machine/command.js";
 import { encodeCommand } from "../machine/command.js";
+import type { Append } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
-import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
-import { tableEntries } from "../machine/table.js";
-import type { FrameKind } from "../storage/frame.js";
-import { frameKinds } from "../storage/frame.js";
-import { Formats } from "./formats.js";
 import type { ProducerSequence, Settlement } from "../machine/producers.js";
 import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
-import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
+import { tableEntries } from "../machine/table.js";
+import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
+import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
 import { formatWithLogs } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import { frameKinds } from "../storage/frame.js";
+import type { FrameKind } from "../storage/frame.js";
 import type { AddressBook } from "./address-book.js";
 import type { CopyWaits } from "./copy-waits.js";
+import { Formats } from "./formats.js";
 import { KeyIndexes } from "./key-indexes.js";
-import type { Lag } from "./watch/lag.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
 import type { AppendDone } from "./proposals.js";
-import { refusalError, stopping } from "./refusals.js";
 import { cannotConfirm } from "./reads.js";
-import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
+import { refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
+import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js";
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
 import type { Introduction } from "./transport.js";
+import type { Lag } from "./watch/lag.js";
 
 /** Who leads, and whether a leader can be elected. This tells `no-leader` from `no-quorum`. */
 export interface Contact {

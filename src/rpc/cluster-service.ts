@@ -29,8 +29,8 @@ import type { ClusterProposal, ClusterService } from "../service/api.js";
 import type { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { requireAddress } from "../wire/addresses.js";
 import { addMethods } from "./operations.js";
-import type { CallGate } from "./server/call-gate.js";
 import { tolerant } from "./server/call-gate.js";
+import type { CallGate } from "./server/call-gate.js";
 
 /** Maximum number of characters in a field of a member. */
 const textLengthMax = 512;

@@ -4,12 +4,12 @@
  */
 import type { Server, ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
 
-import type { Call, In, Name } from "../common/api/operations.js";
 import { operationNames, waitMsOf } from "../common/api/operations.js";
+import type { Call, In, Name } from "../common/api/operations.js";
 import type { Context } from "../service/handlers.js";
 import { bindings } from "../wire/bindings.js";
-import type { CallContext, CallGate } from "./server/call-gate.js";
 import { tolerant } from "./server/call-gate.js";
+import type { CallContext, CallGate } from "./server/call-gate.js";
 
 const operationPaths = new Set(operationNames.map((name) => bindings[name].path));
 const same = (wire: Buffer): Buffer => wire;

@@ -4,8 +4,9 @@
  *
  * Every failure is a ProglogError. Every wait ends, by its own deadline or by its signal.
  */
-import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
 import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
+import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
+import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type {
   AppendOutcome,
   CursorDescription,
@@ -19,7 +20,6 @@ import type {
 } from "../common/api/log-description.js";
 import type { CursorsPage, Listing } from "../common/api/operations.js";
 import type { JobFinish } from "../common/api/queues.js";
-import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Tags } from "../common/tags.js";
 import type { ProducerSequence } from "../machine/producers.js";

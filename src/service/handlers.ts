@@ -6,11 +6,11 @@
  * pass it around, and it could be applied long after its caller gave up.
  */
 import { requireAdded } from "../common/api/cluster-change.js";
-import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { operations } from "../common/api/operations.js";
+import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import type { LeaderHint } from "../common/errors.js";
-import type { LogScope } from "../security/log-scope.js";
 import { fits } from "../security/log-scope.js";
+import type { LogScope } from "../security/log-scope.js";
 import type {
   ClusterChanges,
   ClusterService,
@@ -19,8 +19,8 @@ import type {
   LogsService,
 } from "./api.js";
 import { notLeaderError } from "./leader.js";
-import type { LogSources } from "./log-sources.js";
 import { recordsOf } from "./log-sources.js";
+import type { LogSources } from "./log-sources.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";

@@ -3,8 +3,8 @@
  *
  * A hint may be outdated. In that case, the node named in the hint answers with a newer hint.
  */
-import type { LeaderHint } from "../common/errors.js";
 import { ProglogError } from "../common/errors.js";
+import type { LeaderHint } from "../common/errors.js";
 import { refusalError } from "../replica/refusals.js";
 import type { Replica } from "../replica/replica.js";
 

@@ -43,17 +43,17 @@ import { crc32 } from "node:zlib";
 
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
-import type { RecordBatch } from "../common/record.js";
-import { countRecords } from "../common/record.js";
-import type { Random } from "../common/random.js";
 import { randomInteger } from "../common/random.js";
+import type { Random } from "../common/random.js";
+import { countRecords } from "../common/record.js";
+import type { RecordBatch } from "../common/record.js";
 import { ByteQueue } from "./byte-queue.js";
-import type { LogRow } from "./checkpoint/checkpoint.js";
 import { formatVersionMax } from "./checkpoint/checkpoint.js";
+import type { LogRow } from "./checkpoint/checkpoint.js";
+import type { SegmentRef } from "./commit-log/segment.js";
 import { DamageError } from "./damage.js";
-import type { DiskFile } from "./disk/disk.js";
 import { writeAll } from "./disk/disk.js";
-import type { FrameHeader } from "./frame.js";
+import type { DiskFile } from "./disk/disk.js";
 import {
   frameBody,
   frameBytes,
@@ -65,7 +65,7 @@ import {
   readHeader,
   sealHeader,
 } from "./frame.js";
-import type { SegmentRef } from "./commit-log/segment.js";
+import type { FrameHeader } from "./frame.js";
 
 export const backupHeaderBytes = 112;
 export const backupTrailerBytes = 48;

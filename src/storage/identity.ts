@@ -8,11 +8,11 @@
 import { crc32 } from "node:zlib";
 
 import { commitLogDefaults } from "./commit-log/commit-log.js";
-import { DamageError, IntactDataError } from "./damage.js";
-import type { Disk } from "./disk/disk.js";
-import { DiskError, readWholeFile, replaceFile } from "./disk/disk.js";
-import { raftLogDefaults } from "./raft-log/raft-log.js";
 import { namedDirectory } from "./commit-log/segment.js";
+import { DamageError, IntactDataError } from "./damage.js";
+import { DiskError, readWholeFile, replaceFile } from "./disk/disk.js";
+import type { Disk } from "./disk/disk.js";
+import { raftLogDefaults } from "./raft-log/raft-log.js";
 
 const fileName = "identity.json";
 const copyName = "identity-copy.json";

@@ -6,8 +6,8 @@
  * errors as in production. The only addition: virtual time moves while a call is awaited.
  */
 import { PartedClient } from "../client/client.js";
-import type { RecordLoop } from "../client/grpc/client-log.js";
 import { Hold } from "../client/core/open-calls.js";
+import type { RecordLoop } from "../client/grpc/client-log.js";
 import type { ClientOptions } from "../client/grpc/options.js";
 import type { SeededRandom } from "./seeded-random.js";
 import { SimulatedChannels } from "./simulated/channel.js";

@@ -2,8 +2,8 @@
  * Converts cursors and cursor changes to and from their gRPC messages, for clients and nodes. In
  * the messages, 0 means "no epoch", because the epoch of a claim is at least 1.
  */
-import { ProglogError } from "../common/errors.js";
 import type { CursorDescription, CursorRequest } from "../common/api/log-description.js";
+import { ProglogError } from "../common/errors.js";
 import type { ChangeCursorRequest, Cursor } from "../gen/log/v1/log.js";
 import { offsetFrom } from "./records.js";
 

@@ -16,8 +16,8 @@ import { Client } from "@grpc/grpc-js";
 import type { ChannelCredentials, ChannelOptions } from "@grpc/grpc-js";
 
 import type { Clock } from "../common/clock.js";
-import type { Address } from "./addresses.js";
 import { dialTarget } from "./addresses.js";
+import type { Address } from "./addresses.js";
 import { HeldCredentials } from "./credentials.js";
 
 /** The flow-control window of a session and of each stream in it, in both directions. */

@@ -12,17 +12,16 @@
  * could match another producer's id.
  */
 import { togetherMax } from "../common/api/append-terms.js";
-import { assert } from "../common/assert.js";
-import { ProglogError } from "../common/errors.js";
 import type { KeyCondition } from "../common/api/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
 import type { JobFinish } from "../common/api/queues.js";
+import { assert } from "../common/assert.js";
+import { ProglogError } from "../common/errors.js";
 import type { RecordBatch } from "../common/record.js";
 import { tracesMax } from "../common/traceparent.js";
 import { JobFinish as WireJob, LogService, ProduceError } from "../gen/log/v1/log.js";
-import type { SplitRequest } from "./many-headers.js";
 import { decodeSplitRequest } from "./many-headers.js";
-import type { Uint64 } from "./protobuf.js";
+import type { SplitRequest } from "./many-headers.js";
 import {
   FieldReader,
   FieldWriter,
@@ -32,6 +31,7 @@ import {
   presentLengthFieldBytes,
   withLongTag,
 } from "./protobuf.js";
+import type { Uint64 } from "./protobuf.js";
 
 /** The id of a batch. The client chooses it, and the answer repeats it. */
 export type BatchId = Uint64;

@@ -2,8 +2,8 @@
  * Converts logs, their settings and the outcomes of appends to and from their messages. In the
  * messages, offsets, sizes and durations are bigints.
  */
-import { ProglogError } from "../common/errors.js";
 import type { AppendOutcome, LogDescription, LogSettings } from "../common/api/log-description.js";
+import { ProglogError } from "../common/errors.js";
 import { Outcome as WireOutcome } from "../gen/log/v1/log.js";
 import type {
   GetOutcomeResponse,

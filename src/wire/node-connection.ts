@@ -9,18 +9,18 @@
 import { Metadata } from "@grpc/grpc-js";
 import type { ChannelCredentials, Client, ServiceError } from "@grpc/grpc-js";
 
-import type { In, Limits, Name, Out } from "../common/api/operations.js";
 import { isLocal, operations } from "../common/api/operations.js";
+import type { In, Limits, Name, Out } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { traceHeaders } from "../common/traceparent.js";
 import { requireAddress } from "./addresses.js";
 import { bindings } from "./bindings.js";
 import { fromServiceError, isTimeout, withoutRefusal } from "./call-errors.js";
-import type { ChannelLimits, HeldChannel } from "./held-channel.js";
-import { holdChannel } from "./held-channel.js";
-import type { PooledCall } from "./connection-pool.js";
 import { ConnectionPool } from "./connection-pool.js";
+import type { PooledCall } from "./connection-pool.js";
+import { holdChannel } from "./held-channel.js";
+import type { ChannelLimits, HeldChannel } from "./held-channel.js";
 
 /** Metadata that names the caller's cluster. A node of another cluster refuses the call. */
 export const clusterIdKey = "proglog-cluster-id";

@@ -11,8 +11,8 @@ import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { startNode } from "../../src/index.js";
-import type { LogAnswers } from "./answers.js";
 import { ask, everything } from "./answers.js";
+import type { LogAnswers } from "./answers.js";
 import { unpackFormat } from "./packed.js";
 
 let directory: string;

@@ -15,8 +15,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import type { Answer } from "./answers.js";
 import { ask, everything } from "./answers.js";
+import type { Answer } from "./answers.js";
 import { pack } from "./packed.js";
 
 const [checkout = ".", format = ""] = process.argv.slice(2);

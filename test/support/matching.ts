@@ -2,8 +2,8 @@
  * Picks records out of a stream of batches by their keys, for fakes of the log. A node also uses
  * its index.
  */
-import type { Clock } from "../../src/common/clock.js";
 import type { KeyMatch } from "../../src/common/api/keys.js";
+import type { Clock } from "../../src/common/clock.js";
 import type { RecordBatch } from "../../src/common/record.js";
 import { matcherOf, matchesIn, progressTo } from "../../src/service/records/match-reader.js";
 

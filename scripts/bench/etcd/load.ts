@@ -7,10 +7,10 @@
 import { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
 
-import { EtcdPut } from "./put.js";
+import type { Load, Meter } from "../loads/load.js";
 import { encodeFrame, frameFlags, FrameReader, frameTypes, preface } from "./http2-frames.js";
 import type { Frame } from "./http2-frames.js";
-import type { Load, Meter } from "../loads/load.js";
+import { EtcdPut } from "./put.js";
 
 export interface EtcdLoadOptions {
   /** The leader's address for clients. */

@@ -1,9 +1,9 @@
 /** Measures how fast etcd takes a number of puts in flight. */
-import type { EtcdCluster } from "./cluster.js";
-import { EtcdLoad } from "./load.js";
 import { measureLoad } from "../points/measure.js";
 import type { Measured } from "../points/measure.js";
 import { bySpeed } from "../points/rounds.js";
+import type { EtcdCluster } from "./cluster.js";
+import { EtcdLoad } from "./load.js";
 
 export interface EtcdMeasured extends Measured {
   readonly connections: number;

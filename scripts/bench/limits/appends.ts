@@ -15,8 +15,8 @@ import {
   oneRecord,
   slowJson,
 } from "./batches.js";
-import type { Limit, LimitGroup, Stage } from "./stage.js";
 import { expectCount, inParallel, mebibyte, throughGateway, times } from "./stage.js";
+import type { Limit, LimitGroup, Stage } from "./stage.js";
 
 const keyed = async (stage: Stage): Promise<number> => stage.log("keyed", { keys: true });
 

@@ -1,6 +1,6 @@
 /** Records and batches that are as large, or as many, as a node accepts. */
-import type { NewContent } from "../../../src/common/record.js";
 import { encodeRecords, recordBytes } from "../../../src/common/record.js";
+import type { NewContent } from "../../../src/common/record.js";
 import { mebibyte, times } from "./stage.js";
 
 export const empty = Buffer.alloc(0);

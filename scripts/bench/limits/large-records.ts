@@ -2,8 +2,8 @@
 import { encodeRecords } from "../../../src/common/record.js";
 import { empty, fullBatch, jsonArray, nameOf } from "./batches.js";
 import { get, source } from "./reads.js";
-import type { LimitGroup } from "./stage.js";
 import { mebibyte } from "./stage.js";
+import type { LimitGroup } from "./stage.js";
 
 const recordBytes = 16 * mebibyte;
 const batchBytes = recordBytes + mebibyte;

@@ -5,8 +5,8 @@ import { setTimeout as pause } from "node:timers/promises";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import { empty, fullBatch, mostHeaders, nameOf, slowJson } from "./batches.js";
-import type { Limit, LimitGroup, Stage, Step } from "./stage.js";
 import { expectCount, inParallel, mebibyte, throughGateway, times } from "./stage.js";
+import type { Limit, LimitGroup, Stage, Step } from "./stage.js";
 
 /** A log with one batch, which is appended when a row first needs it. */
 interface Source {

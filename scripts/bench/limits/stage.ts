@@ -12,10 +12,10 @@ import { credentials } from "@grpc/grpc-js";
 import { countRecords } from "../../../src/common/record.js";
 import { LogClient } from "../../../src/gen/log/v1/log.js";
 import { channelOptions } from "../../../src/wire/held-channel.js";
-import type { BatchRequest } from "../../../src/wire/log-codec.js";
 import { produceBatchMethod, separate } from "../../../src/wire/log-codec.js";
-import type { NodeProcess } from "../../../test/support/cluster/harness.js";
+import type { BatchRequest } from "../../../src/wire/log-codec.js";
 import { Run, TestCluster } from "../../../test/support/cluster/harness.js";
+import type { NodeProcess } from "../../../test/support/cluster/harness.js";
 import { until } from "../../../test/support/cluster/poll.js";
 import { freePort } from "../../../test/support/cluster/ports.js";
 

@@ -6,8 +6,8 @@ import { producerNameBytesMax } from "../../../src/service/records/producer.js";
 import { until } from "../../../test/support/cluster/poll.js";
 import { usageOf } from "../machine/usage.js";
 import { oneRecord } from "./batches.js";
-import type { Batch, LimitGroup, Stage, Step } from "./stage.js";
 import { expectCount, inParallel, mebibyte, patienceMs, times, untilReady } from "./stage.js";
+import type { Batch, LimitGroup, Stage, Step } from "./stage.js";
 
 const logCount = 10_000;
 const clientCount = 32_768;

@@ -8,8 +8,8 @@ import { appendLimits } from "./appends.js";
 import { largeRecordLimits } from "./large-records.js";
 import { queueLimits } from "./queues.js";
 import { readLimits } from "./reads.js";
-import type { LimitGroup, Measured } from "./stage.js";
 import { Stage } from "./stage.js";
+import type { LimitGroup, Measured } from "./stage.js";
 import { logLimits, producerLimits } from "./tables.js";
 
 const groups = [

@@ -10,8 +10,8 @@ import { performance } from "node:perf_hooks";
 import { Client, credentials } from "@grpc/grpc-js";
 
 import { channelOptions } from "../../../src/wire/held-channel.js";
-import { echoPath } from "./echo-server.js";
 import { Samples } from "../loads/samples.js";
+import { echoPath } from "./echo-server.js";
 
 const blockBytes = 4096;
 const fileBytes = 1024 * 1024;

@@ -8,8 +8,8 @@ import { join, resolve } from "node:path";
 
 import type { TestCluster } from "../../../test/support/cluster/harness.js";
 import { median } from "../../../test/support/cluster/poll.js";
-import type { Column } from "../markdown-table.js";
 import { markdownTable } from "../markdown-table.js";
+import type { Column } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
 import type { Measured } from "./measure.js";
 import { pointGroups } from "./points.js";

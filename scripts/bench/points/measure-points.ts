@@ -3,13 +3,13 @@ import type { TestCluster } from "../../../test/support/cluster/harness.js";
 import { EtcdCluster } from "../etcd/cluster.js";
 import { findConnections, measureEtcd } from "../etcd/point.js";
 import type { EtcdMeasured } from "../etcd/point.js";
+import { timeFdatasync, timeRoundTrip } from "../machine/yardsticks.js";
 import type { BenchOptions } from "../options.js";
 import { pointGroups } from "./points.js";
 import type { Point } from "./points.js";
 import { pointLine } from "./results.js";
 import type { PointResult } from "./results.js";
 import { Rounds, takeTurns } from "./rounds.js";
-import { timeFdatasync, timeRoundTrip } from "../machine/yardsticks.js";
 
 /** Number of syncs that are timed before each measured point, and again after it. */
 const syncCount = 300;

@@ -2,10 +2,10 @@
 import type { TestCluster } from "../../../test/support/cluster/harness.js";
 import type { ClientUse } from "../loads/client-process.js";
 import { HttpLoad } from "../loads/http-load.js";
+import { RpcLoad } from "../loads/rpc-load.js";
+import type { BenchOptions } from "../options.js";
 import { measureClient, measureLoad } from "./measure.js";
 import type { ClusterPids, Measured } from "./measure.js";
-import type { BenchOptions } from "../options.js";
-import { RpcLoad } from "../loads/rpc-load.js";
 
 export interface Point {
   readonly name: string;

@@ -12,13 +12,13 @@ import type {
 } from "../../../test/support/cluster/harness.js";
 import { HttpLoad } from "../loads/http-load.js";
 import type { Load } from "../loads/load.js";
+import { RpcLoad } from "../loads/rpc-load.js";
+import { Samples } from "../loads/samples.js";
 import { markdownTable } from "../markdown-table.js";
 import { measureLoad } from "../points/measure.js";
 import type { Measured } from "../points/measure.js";
 import { pidsOf } from "../points/points.js";
 import { Rounds, takeTurns } from "../points/rounds.js";
-import { RpcLoad } from "../loads/rpc-load.js";
-import { Samples } from "../loads/samples.js";
 import { startOne, startRecords } from "../points/starts.js";
 
 const factor = 10;

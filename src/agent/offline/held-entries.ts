@@ -6,15 +6,15 @@
  */
 import type { Entry } from "../../raft/index.js";
 import { decodeEntry } from "../../replica/entry-frame.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../storage/damage.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { readWholeFile } from "../../storage/disk/disk.js";
 import {
   checkCovered,
   checkFollows,
   isOvertaken,
 } from "../../storage/checkpoint/checkpoint-check.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { DamageError } from "../../storage/damage.js";
+import { readWholeFile } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
 import type { FoundLog } from "../../storage/raft-log/raft-log-recovery.js";
 
 /** The last entry that a node has in its log, or that its checkpoint covers. */

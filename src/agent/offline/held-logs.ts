@@ -5,8 +5,8 @@
  * all, and its results are upper limits.
  */
 import { decodeCommand, decodeParts } from "../../machine/command.js";
-import type { LogChanges } from "../../machine/log-table.js";
 import { LogTable } from "../../machine/log-table.js";
+import type { LogChanges } from "../../machine/log-table.js";
 import type { Entry } from "../../raft/index.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../../storage/disk/disk-space.js";

@@ -5,8 +5,8 @@
  * lost cluster gave out after this state was saved. The new cluster must not give them out again.
  */
 import { assert } from "../../common/assert.js";
-import type { Random } from "../../common/random.js";
 import { randomInteger } from "../../common/random.js";
+import type { Random } from "../../common/random.js";
 import type { Checkpoint, NamedLogs } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 

@@ -3,8 +3,8 @@
  * watch for a failure of the log themselves.
  */
 import { assert } from "../../common/assert.js";
-import type { RaftLogPorts } from "../../storage/raft-log/raft-log.js";
 import { RaftLogStore, raftLogDefaults } from "../../storage/raft-log/raft-log.js";
+import type { RaftLogPorts } from "../../storage/raft-log/raft-log.js";
 
 /** The term of all restored entries. The node's first election is for the next term. */
 export const restoredTerm = 1;

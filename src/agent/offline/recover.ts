@@ -28,28 +28,28 @@ import type { Configuration, Member } from "../../raft/index.js";
 import { inputOf } from "../../replica/applier.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
 import { keysDirectory } from "../../replica/key-indexes.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
+import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
-import type { Identity } from "../../storage/identity.js";
 import { readIdentity, writeIdentity } from "../../storage/identity.js";
-import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
-import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
-import type { FoundLog } from "../../storage/raft-log/raft-log-recovery.js";
+import type { Identity } from "../../storage/identity.js";
 import {
   checkReaches,
   findRaftLog,
   reachesFile,
   salvageRaftLog,
 } from "../../storage/raft-log/raft-log-recovery.js";
+import type { FoundLog } from "../../storage/raft-log/raft-log-recovery.js";
+import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
+import { UsageError } from "../options/usage-error.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import { withNewNumbers } from "./new-numbers.js";
 import { Failing, createRaftLog, spareBytes, syncBytes } from "./offline-logs.js";
-import { UsageError } from "../options/usage-error.js";
 
 export interface RecoverParts {
   /** The data directory. The caller must have locked it. */

@@ -11,11 +11,11 @@ import type { BackupReader, SavedLog } from "../../storage/backup-file.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { syncFile, writeAll } from "../../storage/disk/disk.js";
-import { frameBody } from "../../storage/frame.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { logDirectory, namedDirectory, segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { syncFile, writeAll } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { frameBody } from "../../storage/frame.js";
 import { Failing, restoredTerm, syncBytes } from "./offline-logs.js";
 
 export interface RestoreWriting {

@@ -23,19 +23,19 @@ import { parseConfiguration } from "../../replica/entry-frame.js";
 import { checkpointIn } from "../../service/logs/cluster-backups.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
 import type { BackupReader, BackupSummary, SavedLog } from "../../storage/backup-file.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import { allSegments, emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
+import { logDirectory } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { noFormation, readIdentity, writeIdentity } from "../../storage/identity.js";
-import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
 import { findRaftLog } from "../../storage/raft-log/raft-log-recovery.js";
-import { logDirectory } from "../../storage/commit-log/segment.js";
+import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
+import { UsageError } from "../options/usage-error.js";
 import { withNewNumbers } from "./new-numbers.js";
 import { createRaftLog, restoredTerm } from "./offline-logs.js";
 import { RestoreRoom } from "./restore-room.js";
 import { writeCluster, writeLog } from "./restore-writing.js";
 import type { RestoreWriting } from "./restore-writing.js";
-import { UsageError } from "../options/usage-error.js";
 
 /** Names that an empty directory may contain: the lock, and what a new file system starts with. */
 const emptyNames: ReadonlySet<string> = new Set(["lock", "lost+found"]);

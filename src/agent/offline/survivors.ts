@@ -9,11 +9,11 @@ import type { Configuration, Member } from "../../raft/index.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
-import type { Fault, Inspection } from "../../storage/inspect/inspect-report.js";
 import type { Disk } from "../../storage/disk/disk.js";
+import type { Fault, Inspection } from "../../storage/inspect/inspect-report.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
-import type { NamedReach, Reach } from "./held-logs.js";
 import { HeldLogs } from "./held-logs.js";
+import type { NamedReach, Reach } from "./held-logs.js";
 
 /**
  * The content of one data directory, as in the JSON of `recover --dry-run`. Its own offsets are

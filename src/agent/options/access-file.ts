@@ -8,8 +8,8 @@ import { ProglogError } from "../../common/errors.js";
 import { mayHoldSecret } from "../../common/secret-text.js";
 import { Access } from "../../security/access.js";
 import type { AccessTerms } from "../../security/access.js";
-import { UsageError } from "./usage-error.js";
 import { readSettings } from "./settings-file.js";
+import { UsageError } from "./usage-error.js";
 
 /**
  * @param terms What callers must prove. Undefined if the node doesn't use TLS.

@@ -8,8 +8,8 @@ import { lookup } from "node:dns/promises";
 import { createServer, isIP } from "node:net";
 import { hostname, networkInterfaces } from "node:os";
 
-import type { Address } from "../../wire/addresses.js";
 import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
+import type { Address } from "../../wire/addresses.js";
 import { StartError } from "../start-error.js";
 
 /** The ports, names and interfaces of the host. */

@@ -11,8 +11,8 @@ import {
   withoutUrlSecrets,
 } from "../../common/secret-text.js";
 import { shownValue } from "../../common/shown-value.js";
-import type { Tags } from "../../common/tags.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
+import type { Tags } from "../../common/tags.js";
 import { parseAddress } from "../../wire/addresses.js";
 import { formatDuration, parseDuration } from "./duration.js";
 import { UsageError } from "./usage-error.js";

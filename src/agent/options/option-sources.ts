@@ -7,7 +7,6 @@
  */
 import { isPemText, mayHoldSecret } from "../../common/secret-text.js";
 import { listedIn } from "../../observability/trace-settings.js";
-import { UsageError } from "./usage-error.js";
 import type { OptionRow } from "./option-kinds.js";
 import { optionTable } from "./option-table.js";
 import {
@@ -20,6 +19,7 @@ import {
 } from "./options.js";
 import type { OptionKey, OptionValues } from "./options.js";
 import { readSettings } from "./settings-file.js";
+import { UsageError } from "./usage-error.js";
 
 /** Where a value was set, and the name that it has there. */
 export type OptionSource =

@@ -16,21 +16,21 @@ import { environmentNameOf } from "../../agent/options/options.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import { sleep } from "../../common/clock.js";
 import type { Access } from "../../security/access.js";
-import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
+import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
 import { TlsFiles } from "../../wire/tls-files.js";
+import { quoted, variable } from "../shell-words.js";
+import { exitCodes } from "../surroundings.js";
+import type { Surroundings } from "../surroundings.js";
 import type { CertificatePaths } from "./certs/certificate-files.js";
 import { curlWords, tlsFlags } from "./certs/certs.js";
-import { ChildNode, dataDirectoryIn } from "./child-node.js";
 import { ensureCertificates, keepCertificates } from "./certs/cluster-certificates.js";
 import type { ClusterCertificates } from "./certs/cluster-certificates.js";
+import { ChildNode, dataDirectoryIn } from "./child-node.js";
 import { formedCluster } from "./cluster-poll.js";
 import type { Formed } from "./cluster-poll.js";
 import { readFlags } from "./node-flags.js";
 import type { SplitArguments } from "./node-flags.js";
-import { quoted, variable } from "../shell-words.js";
-import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
 
 /** The command's own options. */
 export const clusterTable = {

@@ -2,14 +2,14 @@
  * `proglog-node config`: prints the value of every option and where it was set. It starts nothing,
  * so you can check the options of a node before you start it. It never prints a secret.
  */
-import { describeSource } from "../../agent/options/option-sources.js";
-import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import {
   defaultText,
   plainText,
   printableValue,
   valueText,
 } from "../../agent/options/option-kinds.js";
+import { describeSource } from "../../agent/options/option-sources.js";
+import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";

@@ -4,8 +4,8 @@
  * Only log events may go to standard output.
  */
 import type { GatewayOptions } from "../../agent/options/gateway-options.js";
-import { runService } from "./service-life.js";
 import type { Surroundings } from "../surroundings.js";
+import { runService } from "./service-life.js";
 
 /** Runs the gateway until it's stopped, and resolves with the exit code. */
 export async function runGateway(

@@ -7,9 +7,9 @@ import { join } from "node:path";
 
 import { DiskError } from "../../storage/disk/disk.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
-import { warnIfRunning } from "./lock-holder.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
+import { warnIfRunning } from "./lock-holder.js";
 
 /** Prints a summary of the directory, and the damage on standard error. */
 export async function inspect(directory: string, surroundings: Surroundings): Promise<number> {

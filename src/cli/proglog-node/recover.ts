@@ -11,24 +11,24 @@ import { join, resolve } from "node:path";
 
 import type { Argv } from "yargs";
 
+import { recover } from "../../agent/offline/recover.js";
+import type { Recovered } from "../../agent/offline/recover.js";
+import { compare, isFurther, parseSurveys, surveyOf } from "../../agent/offline/survivors.js";
+import type { Survey } from "../../agent/offline/survivors.js";
 import { nodeOptions } from "../../agent/options/options.js";
 import { UsageError } from "../../agent/options/usage-error.js";
-import type { Recovered } from "../../agent/offline/recover.js";
-import { recover } from "../../agent/offline/recover.js";
 import { StartError } from "../../agent/start-error.js";
-import type { Survey } from "../../agent/offline/survivors.js";
-import { compare, isFurther, parseSurveys, surveyOf } from "../../agent/offline/survivors.js";
 import { systemRandom } from "../../common/system.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import { inspectDirectory } from "../../storage/inspect/inspect.js";
 import { LevelCheckpointStore } from "../../storage/checkpoint/level-checkpoint.js";
+import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
+import { inspectDirectory } from "../../storage/inspect/inspect.js";
+import { textsOf } from "../proglog/flags.js";
+import { exitCodes } from "../surroundings.js";
+import type { Surroundings } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
 import type { SplitArguments } from "./node-flags.js";
 import { doneLines, surveyLines, verdictLines } from "./recover-lines.js";
-import { exitCodes } from "../surroundings.js";
-import type { Surroundings } from "../surroundings.js";
-import { textsOf } from "../proglog/flags.js";
 
 export interface RecoverOptions {
   readonly dataDirs: readonly string[];

@@ -8,12 +8,12 @@
 import { sleep } from "../../common/clock.js";
 import type { LogLevel, Logger, ProcessLogger } from "../../observability/logger.js";
 import { createLogger, readableFormat } from "../../observability/process-logger.js";
-import { settleCollector } from "./gc-tuning.js";
-import { LogOutput } from "./log-output.js";
-import type { StopRequest } from "./stop-request.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { messageOf } from "../usage.js";
+import { settleCollector } from "./gc-tuning.js";
+import { LogOutput } from "./log-output.js";
+import type { StopRequest } from "./stop-request.js";
 
 /** How long an exiting process waits for its last log lines to be written. */
 const lastLinesMs = 1000;

@@ -4,8 +4,8 @@
  * Only log events may go to standard output.
  */
 import type { ResolvedOptions } from "../../agent/options/option-sources.js";
-import { runService } from "./service-life.js";
 import type { Surroundings } from "../surroundings.js";
+import { runService } from "./service-life.js";
 
 /** Runs the node, and resolves with the exit code after everything has been closed. */
 export async function start(

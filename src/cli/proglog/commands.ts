@@ -3,17 +3,17 @@
  *
  * To add one, write a module for it and add a row here.
  */
-import { benchCommand } from "./records/bench.js";
+import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
 import type { ProglogCommand } from "./command.js";
-import { consumeCommand } from "./records/consume.js";
 import { cursorsCommand } from "./cursors.js";
 import { logsCommand } from "./logs.js";
 import { membersCommand } from "./members/members.js";
-import { produceCommand } from "./records/produce.js";
-import { queuesCommand } from "./queues.js";
-import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
-import { statusCommand } from "./status.js";
 import { transferLeaderCommand } from "./members/transfer-leader.js";
+import { queuesCommand } from "./queues.js";
+import { benchCommand } from "./records/bench.js";
+import { consumeCommand } from "./records/consume.js";
+import { produceCommand } from "./records/produce.js";
+import { statusCommand } from "./status.js";
 
 export const proglogCommands: readonly ProglogCommand[] = [
   produceCommand,

@@ -3,8 +3,8 @@
  *
  * The line never has a stack trace.
  */
-import type { ErrorCode } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
+import type { ErrorCode } from "../../common/errors.js";
 import { messageOf } from "../usage.js";
 
 const noMajority =

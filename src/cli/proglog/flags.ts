@@ -8,10 +8,10 @@ import type { Argv } from "yargs";
 
 import { formatDuration, parseDuration } from "../../agent/options/duration.js";
 import { UsageError } from "../../agent/options/usage-error.js";
-import { isAddress } from "../../wire/addresses.js";
-import type { SecretOptions } from "../../client/grpc/secrets.js";
 import { isToken } from "../../client/core/token.js";
+import type { SecretOptions } from "../../client/grpc/secrets.js";
 import { shownValue } from "../../common/shown-value.js";
+import { isAddress } from "../../wire/addresses.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 
 /** A flag with one value. */

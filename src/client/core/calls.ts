@@ -7,14 +7,14 @@
  * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
  * client closes.
  */
-import type { In, Name, Out } from "../../common/api/operations.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
+import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { closedError } from "./errors.js";
-import { refuseUnknownOptions } from "./options/known-options.js";
 import { onAbort, signalOf } from "./on-abort.js";
 import type { Hold } from "./open-calls.js";
+import { refuseUnknownOptions } from "./options/known-options.js";
 import { checkTimeout } from "./options/read-options.js";
 import type { Consistency } from "./options/read-options.js";
 import { withRetries } from "./retries.js";

@@ -4,10 +4,10 @@
  * The leader decides whether a change is safe. Only addresses are checked here.
  */
 import type { AddedMember } from "../../common/api/cluster-change.js";
-import { ProglogError } from "../../common/errors.js";
-import { shownValue } from "../../common/shown-value.js";
 import type { ClusterStatus, Explanation } from "../../common/api/cluster-status.js";
 import type { In, Out } from "../../common/api/operations.js";
+import { ProglogError } from "../../common/errors.js";
+import { shownValue } from "../../common/shown-value.js";
 import type { CallOptions, Calls, ClientName } from "./calls.js";
 
 /** A member of the cluster, in the list that a node returned. */

@@ -8,19 +8,19 @@
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import { present } from "../../common/assert.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { cancellableLoop } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
 import { beforeChange } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
-import { matchOf } from "./options/key-options.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
+import { Table } from "./keys/table.js";
+import type { Keyed, TableOptions } from "./keys/table.js";
 import type { LogLookup } from "./log-lookup.js";
-import { Queue, queuesOf } from "./queues/queue.js";
-import type { QueueOptions } from "./queues/queue.js";
-import type { JobRecords } from "./queues/worker.js";
+import { matchOf } from "./options/key-options.js";
 import {
   checkConsume,
   checkCursorName,
@@ -29,11 +29,11 @@ import {
   startOf,
 } from "./options/read-options.js";
 import type { Consistency, ConsumeOptions, From, ReadOptions } from "./options/read-options.js";
+import { Queue, queuesOf } from "./queues/queue.js";
+import type { QueueOptions } from "./queues/queue.js";
+import type { JobRecords } from "./queues/worker.js";
 import type { Deadline } from "./retries.js";
 import { WaitLimit } from "./wait-limit.js";
-import { present } from "../../common/assert.js";
-import { Table } from "./keys/table.js";
-import type { Keyed, TableOptions } from "./keys/table.js";
 
 /** Options of `setCursor`. */
 export interface SetCursorOptions extends CallOptions {

@@ -7,8 +7,8 @@
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
-import { refuseUnknownOptions } from "./options/known-options.js";
 import { LogLookup } from "./log-lookup.js";
+import { refuseUnknownOptions } from "./options/known-options.js";
 import { TypedView } from "./typed/typed-log.js";
 import type { Kinds, PlainLog } from "./typed/typed-log.js";
 import { Values } from "./typed/values.js";

@@ -3,8 +3,8 @@
  *
  * Invariant: a pause never lasts beyond the deadline of its call.
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 
 /**
  * @returns False if the pause has reached the deadline. The caller must not try again then: a try

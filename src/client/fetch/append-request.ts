@@ -4,10 +4,10 @@
  * Invariant: a request has newer fields only if it needs them, so that older servers accept it.
  */
 import { ProglogError } from "../../common/errors.js";
+import type { LogLookup } from "../core/log-lookup.js";
 import { fieldOf } from "../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
 import { refuseUnknownOptions } from "../core/options/known-options.js";
-import type { LogLookup } from "../core/log-lookup.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
 import { dataPath } from "./bindings.js";

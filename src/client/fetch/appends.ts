@@ -8,31 +8,31 @@
  * Invariants: a request that may have been applied is sent again with the same records, sequence
  * and `since`. A call that ended with `not_applied` is never sent afterwards.
  */
+import type { KeyCondition } from "../../common/api/keys.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { KeyCondition } from "../../common/api/keys.js";
-import type { Random } from "../../common/random.js";
 import { backoffMs } from "../../common/random.js";
+import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
-import { copiesMs } from "../core/producer-pool.js";
-import { asError, unknownOutcome } from "./errors.js";
-import type { HttpServers } from "./servers.js";
-import { toJson } from "./servers.js";
-import { conditionsOf } from "../core/options/key-options.js";
+import { closedError, invalid, notApplied } from "../core/errors.js";
 import { linkedAbort } from "../core/linked-abort.js";
+import type { LogLookup } from "../core/log-lookup.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
-import { withDelay } from "../core/queues/delay.js";
-import { JsonValue } from "../core/options/record-input.js";
-import { pauseBeforeTry } from "../core/try-pause.js";
-import type { Try } from "../core/retries.js";
-import type { LogLookup } from "../core/log-lookup.js";
 import { checkTerms } from "../core/options/append-options.js";
 import type { AfterStep, AppendTerms } from "../core/options/append-options.js";
-import { closedError, invalid, notApplied } from "../core/errors.js";
-import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
+import { conditionsOf } from "../core/options/key-options.js";
+import { JsonValue } from "../core/options/record-input.js";
 import type { RecordInput } from "../core/options/record-input.js";
+import { copiesMs } from "../core/producer-pool.js";
+import { withDelay } from "../core/queues/delay.js";
+import type { Try } from "../core/retries.js";
+import { pauseBeforeTry } from "../core/try-pause.js";
+import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
+import { asError, unknownOutcome } from "./errors.js";
 import type { HttpCursorRecord } from "./record.js";
+import { toJson } from "./servers.js";
+import type { HttpServers } from "./servers.js";
 
 /** Options of `produceBatch`. */
 export type HttpBatchOptions = AppendTerms<HttpCursorRecord>;

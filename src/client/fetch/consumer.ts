@@ -25,6 +25,7 @@ import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { startMaxOf } from "../core/options/read-options.js";
 import type { Consistency, From } from "../core/options/read-options.js";
+import type { Deadline } from "../core/retries.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
 import { HttpCursorRecord, pageStartOf, progressOf, recordOf } from "./record.js";
@@ -32,7 +33,6 @@ import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";
 import { HttpStream } from "./stream.js";
 import type { FetchParts, FetchTransport } from "./transport.js";
-import type { Deadline } from "../core/retries.js";
 
 export interface HttpConsumerParts extends FetchParts {
   readonly transport: FetchTransport;

@@ -5,17 +5,17 @@
  * All logs of a client share its servers. Each log has its own queues of appends, so a slow append
  * to one log doesn't delay the others.
  */
-import { termNames } from "../core/options/append-options.js";
-import type { AfterStep } from "../core/options/append-options.js";
 import { invalid } from "../core/errors.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
-import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { LogBase } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
-import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
-import { heldOf } from "../core/queues/job.js";
+import { termNames } from "../core/options/append-options.js";
+import type { AfterStep } from "../core/options/append-options.js";
+import { refuseUnknownOptions } from "../core/options/known-options.js";
 import { inputOf } from "../core/options/record-input.js";
 import type { RecordInput } from "../core/options/record-input.js";
+import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
+import { heldOf } from "../core/queues/job.js";
 import type { TypedView } from "../core/typed/typed-log.js";
 import { HttpAppends } from "./appends.js";
 import type {

@@ -3,11 +3,11 @@
  *
  * Values that aren't UTF-8 text come as base64, and are decoded to bytes.
  */
-import { notOfNode } from "./errors.js";
-import type { AfterLoop } from "../core/options/append-options.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
+import type { AfterLoop } from "../core/options/append-options.js";
 import { heldOf } from "../core/queues/job.js";
+import { notOfNode } from "./errors.js";
 
 /** A record that was read from the log. */
 export interface HttpRecord {

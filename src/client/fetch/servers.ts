@@ -6,10 +6,10 @@
  */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { TraceSource } from "../core/active-trace.js";
-import { problemFrom, silent } from "./errors.js";
 import { traceHeaders } from "../../common/traceparent.js";
+import type { TraceSource } from "../core/active-trace.js";
 import { linkedAbort } from "../core/linked-abort.js";
+import { problemFrom, silent } from "./errors.js";
 
 export interface HttpServersParts {
   /** Base URLs, at least one. */

@@ -9,11 +9,11 @@
  * the middle of a line, or isn't NDJSON, counts as a failure, not as the end of the log.
  */
 import type { Clock } from "../../common/clock.js";
-import { notOfNode, problemFrom, silent } from "./errors.js";
 import { traceHeaders } from "../../common/traceparent.js";
-import type { HttpServers } from "./servers.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import type { LinkedAbort } from "../core/linked-abort.js";
+import { notOfNode, problemFrom, silent } from "./errors.js";
+import type { HttpServers } from "./servers.js";
 
 export interface HttpStreamParts {
   readonly server: string;

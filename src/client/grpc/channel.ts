@@ -3,13 +3,13 @@
  *
  * There is one channel for each address. A channel connects on its first call.
  */
-import { ProglogError } from "../../common/errors.js";
 import type { Call } from "../../common/api/operations.js";
+import { ProglogError } from "../../common/errors.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
-import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
 import { NodeConnection, setTrace } from "../../wire/node-connection.js";
+import type { CallMarks, ConnectionParts } from "../../wire/node-connection.js";
 import { recordFromWire, wireConsistency } from "../../wire/records.js";
 import type {
   BatchesRequest,

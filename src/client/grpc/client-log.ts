@@ -6,25 +6,27 @@
  * doesn't delay the others.
  */
 import type { LogRecord } from "../../common/record.js";
-import type { AfterStep } from "../core/options/append-options.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
-import type { KeyStream } from "../core/keys/key-stream.js";
 import type { KeysCheck } from "../core/keys-check.js";
-import { noOptions } from "../core/options/known-options.js";
+import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
 import type { AttendLoop, Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import type { Hold } from "../core/open-calls.js";
+import type { AfterStep } from "../core/options/append-options.js";
+import { noOptions } from "../core/options/known-options.js";
+import type { ConsumeOptions } from "../core/options/read-options.js";
+import { inputOf } from "../core/options/record-input.js";
 import { IdleProducers, waitsForCopies } from "../core/producer-pool.js";
 import { heldOf } from "../core/queues/job.js";
-import type { ConsumeOptions } from "../core/options/read-options.js";
+import type { TypedView } from "../core/typed/typed-log.js";
 import { ownRecords } from "./consume/consumed-batch.js";
 import type { LogReads } from "./consume/log-reads.js";
 import { RangeReader } from "./consume/range-reader.js";
-import type { ResolvedOptions } from "./options.js";
 import { resolveProducerLimits } from "./options.js";
+import type { ResolvedOptions } from "./options.js";
 import type { BatchReceipt } from "./produce/produce-call.js";
 import { Producer, promised } from "./produce/producer.js";
 import type {
@@ -35,8 +37,6 @@ import type {
 } from "./produce/producer.js";
 import { ConsumedRecord, rowOf } from "./record.js";
 import type { RecordInput, RecordValue } from "./record.js";
-import { inputOf } from "../core/options/record-input.js";
-import type { TypedView } from "../core/typed/typed-log.js";
 
 export type { ConsumeOptions } from "../core/options/read-options.js";
 

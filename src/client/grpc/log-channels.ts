@@ -2,8 +2,8 @@
  * The calls to nodes, for the records of one named log. Readers use them like those for the default
  * log. A producer names the log in each of its batches.
  */
-import type { RecordCalls, WhichLog } from "./node-calls.js";
 import type { LogLookup } from "../core/log-lookup.js";
+import type { RecordCalls, WhichLog } from "./node-calls.js";
 
 /** Finds the calls to a node by its address. */
 export interface RecordChannels {

@@ -5,8 +5,8 @@
  * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
  * ends: with an answer, with an error, by its timeout or by its signal.
  */
-import type { Call } from "../../common/api/operations.js";
 import type { KeyMatch } from "../../common/api/keys.js";
+import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
 import type { Consistency } from "../core/options/read-options.js";

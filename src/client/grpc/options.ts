@@ -9,11 +9,11 @@ import type { Random } from "../../common/random.js";
 import { shownValue } from "../../common/shown-value.js";
 import { systemClock, systemRandom } from "../../common/system.js";
 import { isAddress } from "../../wire/addresses.js";
-import type { TraceOption, TraceSource } from "../core/active-trace.js";
 import { traceSourceOf } from "../core/active-trace.js";
+import type { TraceOption, TraceSource } from "../core/active-trace.js";
 import { checkPorts, refuseUnknownOptions } from "../core/options/known-options.js";
-import type { SecretOptions } from "./secrets.js";
 import { secretNames } from "./secrets.js";
+import type { SecretOptions } from "./secrets.js";
 
 const mebibyte = 1024 * 1024;
 

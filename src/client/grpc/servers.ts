@@ -9,18 +9,18 @@
  * the same cluster. A node that failed is avoided for a limited time, and used anyway if all others
  * failed too.
  */
+import type { ClusterStatus } from "../../common/api/cluster-status.js";
 import type { Clock } from "../../common/clock.js";
-import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Random } from "../../common/random.js";
+import type { LeaderHint, ProglogErrorOptions } from "../../common/errors.js";
 import { backoffMs, randomInteger } from "../../common/random.js";
+import type { Random } from "../../common/random.js";
 import { isAddress } from "../../wire/addresses.js";
 import { isRefusal } from "../../wire/call-errors.js";
-import type { ClusterStatus } from "../../common/api/cluster-status.js";
+import type { ServerInfo } from "../core/cluster-admin.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
 import type { Deadline } from "../core/retries.js";
-import type { ServerInfo } from "../core/cluster-admin.js";
 
 export type { Deadline, ServerInfo };
 

@@ -6,8 +6,8 @@
  */
 import { errorTable } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
-import { integer, schema, text } from "./description.js";
 import type { Answer, Route } from "../routes/route-table.js";
+import { integer, schema, text } from "./description.js";
 import { schemas } from "./schemas.js";
 
 const positionHeaders = {

@@ -3,9 +3,9 @@
  *
  * Limits and lists of codes come from the modules that enforce them.
  */
-import { errorTable } from "../../common/errors.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
 import { queueRanges } from "../../common/api/queues.js";
+import { errorTable } from "../../common/errors.js";
 import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
 import { producerNameBytesMax } from "../../service/records/producer.js";

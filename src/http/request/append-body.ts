@@ -6,8 +6,8 @@
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
-import type { JobFinish } from "../../common/api/queues.js";
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
+import type { JobFinish } from "../../common/api/queues.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Steps } from "../../common/read-budget.js";
 import {
@@ -19,10 +19,12 @@ import {
 } from "../../common/record.js";
 import type { NewContent, RecordContent } from "../../common/record.js";
 import type { AppendRequest, CursorMove, WriteConcern } from "../../service/api.js";
+import { cursorId, epochRange, integer } from "../openapi/description.js";
+import { timeoutMs as timeoutRange } from "../openapi/schemas.js";
+import type { HttpOptions } from "../options.js";
 import { AppendFields } from "./append-fields.js";
 import { producerOfFields, producerOfQuery } from "./append-producer.js";
 import { tooLarge } from "./body.js";
-import { cursorId, epochRange, integer } from "../openapi/description.js";
 import {
   booleanField,
   integerField,
@@ -33,9 +35,7 @@ import {
   refuseUnknownFields,
   scanJsonObject,
 } from "./json-body.js";
-import type { HttpOptions } from "../options.js";
 import { Query } from "./query.js";
-import { timeoutMs as timeoutRange } from "../openapi/schemas.js";
 
 /** An append as it was posted. */
 export interface ParsedAppend {

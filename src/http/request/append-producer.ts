@@ -15,9 +15,9 @@ import {
 } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import { integer } from "../openapi/description.js";
+import { producerId } from "../openapi/schemas.js";
 import { integerField, invalid, isText } from "./json-body.js";
 import type { Query } from "./query.js";
-import { producerId } from "../openapi/schemas.js";
 
 /** The fields of a request that name its producer. */
 interface ProducerFields {

@@ -7,11 +7,11 @@ import { isUtf8 } from "node:buffer";
 
 import { withoutByteOrderMark } from "../../common/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Steps } from "../../common/read-budget.js";
 import { finish } from "../../common/read-budget.js";
+import type { Steps } from "../../common/read-budget.js";
 import type { IntegerRange } from "../openapi/description.js";
-import type { JsonVisitor } from "./json-scan.js";
 import { jsonDepthMax, scanJson } from "./json-scan.js";
+import type { JsonVisitor } from "./json-scan.js";
 
 export interface JsonObject {
   /** A client can use any name, even `__proto__`. So read only own properties. */

@@ -4,13 +4,13 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
-import { parseTimestamp } from "../../common/api/time-text.js";
+import { lastMax } from "../../common/api/keys.js";
 import type { KeyMatch } from "../../common/api/keys.js";
+import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Consistency, RangeStart } from "../../service/api.js";
 import { integer } from "../openapi/description.js";
 import type { IntegerRange } from "../openapi/description.js";
 import { invalid } from "./json-body.js";
-import { lastMax } from "../../common/api/keys.js";
 
 /** The parameters of one request. */
 export class Query {

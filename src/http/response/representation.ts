@@ -7,12 +7,12 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import type { Steps } from "../../common/read-budget.js";
 import { finish } from "../../common/read-budget.js";
-import type { LogRecord } from "../../common/record.js";
+import type { Steps } from "../../common/read-budget.js";
 import { recordWork } from "../../common/record.js";
-import type { JsonFault } from "../request/json-scan.js";
+import type { LogRecord } from "../../common/record.js";
 import { scanJson } from "../request/json-scan.js";
+import type { JsonFault } from "../request/json-scan.js";
 
 /** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
 const pieceBytes = 96 * 1024;

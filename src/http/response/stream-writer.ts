@@ -7,11 +7,11 @@
  * is a comment. In NDJSON it is a space, because JSON allows spaces before a value, while an empty
  * line would break readers that parse each line.
  */
+import type { KeyMatch } from "../../common/api/keys.js";
 import type { Timer } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
-import type { KeyMatch } from "../../common/api/keys.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
 import { batchWork } from "../../common/record.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { Exchange } from "../exchange.js";
 import { problemAnswer } from "./problem.js";
 import { joinInSteps, recordJson, recordJsonInSteps } from "./representation.js";

@@ -5,23 +5,23 @@
  * its end never looks complete. With NDJSON, the connection is cut, not closed. With server-sent
  * events, the last event says why the stream ends.
  */
+import { resumed as resumedMatch } from "../../common/api/keys.js";
+import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { decodeBatch, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import type { Timer } from "../../common/clock.js";
 import type { RangeStart } from "../../service/api.js";
-import { integer } from "../openapi/description.js";
-import { eventBatches } from "./event-source.js";
-import type { EventSourceRequest, StreamStart } from "./event-source.js";
 import { ClientGoneError, stopping } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
+import { integer } from "../openapi/description.js";
 import { parseInteger, Query } from "../request/query.js";
-import { rangeStart } from "../routes/range-start.js";
 import { traceIdOf } from "../request/request-span.js";
+import { rangeStart } from "../routes/range-start.js";
+import { eventBatches } from "./event-source.js";
+import type { EventSourceRequest, StreamStart } from "./event-source.js";
 import { isLarge } from "./representation.js";
 import { problemEvent, StreamWriter } from "./stream-writer.js";
 import type { StreamType } from "./stream-writer.js";
-import { resumed as resumedMatch } from "../../common/api/keys.js";
 
 const streamNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],

@@ -5,21 +5,21 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/read-budget.js";
-import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import { isCommitted, isPatient } from "../../service/api.js";
+import type { AppendAnswer, AppendRequest } from "../../service/api.js";
+import type { Exchange } from "../exchange.js";
+import { integer, json, query, schema, text } from "../openapi/description.js";
+import { delayMs, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
 import { isJsonType, parseJsonAppend, parseRawAppend } from "../request/append-body.js";
 import type { ParsedAppend } from "../request/append-body.js";
 import { idempotencyKey, idempotencyKeyOf } from "../request/append-producer.js";
 import type { AppendSlots } from "../request/append-slots.js";
 import { readBody } from "../request/body.js";
-import { integer, json, query, schema, text } from "../openapi/description.js";
-import type { Exchange } from "../exchange.js";
 import { invalid } from "../request/json-body.js";
 import { refuseQuery } from "../request/query.js";
+import { refuseOtherOrigin } from "../request/same-origin.js";
 import { timestampText } from "../response/representation.js";
 import type { Route } from "./route-table.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
-import { delayMs, producerId, timeoutMs, writeConcern } from "../openapi/schemas.js";
 
 const location = {
   Location: { description: "The address of the first record", schema: text },

@@ -3,8 +3,8 @@
  * and passes it on to the leader.
  */
 import type { AddedMember } from "../../common/api/cluster-change.js";
-import type { ErrorCode } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
+import type { ErrorCode } from "../../common/errors.js";
 import type { ClusterService, MemberStatus } from "../../service/api.js";
 import { integer, json, query, schema } from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";

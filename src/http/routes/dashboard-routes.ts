@@ -10,8 +10,8 @@ import { extname } from "node:path";
 
 import { ProglogError } from "../../common/errors.js";
 import { dashboardAssets } from "../../gen/dashboard-assets.js";
-import { text } from "../openapi/description.js";
 import type { Exchange } from "../exchange.js";
+import { text } from "../openapi/description.js";
 import type { Route } from "./route-table.js";
 
 const pageName = "index.html";

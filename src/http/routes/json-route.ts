@@ -4,11 +4,11 @@
  *
  * A web page from another origin must never make a change through its visitor's browser.
  */
-import type { Name } from "../../common/api/operations.js";
 import { operations } from "../../common/api/operations.js";
+import type { Name } from "../../common/api/operations.js";
 import type { Exchange } from "../exchange.js";
-import type { IntegerRange } from "../openapi/description.js";
 import { json } from "../openapi/description.js";
+import type { IntegerRange } from "../openapi/description.js";
 import { readBody } from "../request/body.js";
 import {
   booleanField,

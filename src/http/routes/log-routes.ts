@@ -4,11 +4,11 @@
  * A log's records have the same routes as those of the default log at /Data.
  */
 import type { ErrorCode } from "../../common/errors.js";
-import { appendRoutes } from "./append-routes.js";
 import { integer, json, logId, query, schema, text } from "../openapi/description.js";
+import { appendRoutes } from "./append-routes.js";
+import { jsonRoute } from "./json-route.js";
 import { outcomeRoutes } from "./outcome-routes.js";
 import { readRoutes } from "./read-routes.js";
-import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
 
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } as const;

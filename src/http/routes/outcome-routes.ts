@@ -9,6 +9,9 @@ import { operations } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { AppendOutcome } from "../../service/api.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
+import type { Exchange } from "../exchange.js";
+import { integer, json, query, schema } from "../openapi/description.js";
+import { producerId } from "../openapi/schemas.js";
 import {
   idempotencyKey,
   idempotencyKeyOf,
@@ -16,14 +19,11 @@ import {
   producerOfQuery,
 } from "../request/append-producer.js";
 import { readBody } from "../request/body.js";
-import { integer, json, query, schema } from "../openapi/description.js";
-import type { Exchange } from "../exchange.js";
 import { invalid, parseJsonObject, refuseUnknownFields } from "../request/json-body.js";
 import { Query, refuseQuery } from "../request/query.js";
+import { refuseOtherOrigin } from "../request/same-origin.js";
 import { timestampText } from "../response/representation.js";
 import type { Route } from "./route-table.js";
-import { refuseOtherOrigin } from "../request/same-origin.js";
-import { producerId } from "../openapi/schemas.js";
 
 const bodyBytesMax = 64 * 1024;
 const names: ReadonlySet<string> = new Set(["producerId", "sequence"]);

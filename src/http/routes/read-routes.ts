@@ -5,15 +5,16 @@
  * record with the node before each use. The record itself never changes, but retention may delete
  * it, and a new cluster may get the same address.
  */
-import type { Steps } from "../../common/read-budget.js";
+import { lastMax } from "../../common/api/keys.js";
 import { finish } from "../../common/read-budget.js";
-import type { LogRecord } from "../../common/record.js";
+import type { Steps } from "../../common/read-budget.js";
 import { recordWork } from "../../common/record.js";
+import type { LogRecord } from "../../common/record.js";
 import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
-import { preferredType } from "../request/accept.js";
-import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
 import { largeAnswerBytes } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
+import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
+import { preferredType } from "../request/accept.js";
 import { invalid } from "../request/json-body.js";
 import { Query } from "../request/query.js";
 import {
@@ -23,10 +24,9 @@ import {
   recordJson,
   recordJsonInSteps,
 } from "../response/representation.js";
-import type { Route } from "./route-table.js";
-import { rangeStart } from "./range-start.js";
 import { serveStream } from "../response/stream.js";
-import { lastMax } from "../../common/api/keys.js";
+import { rangeStart } from "./range-start.js";
+import type { Route } from "./route-table.js";
 
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([

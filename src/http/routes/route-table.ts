@@ -7,8 +7,8 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { ErrorCode } from "../../common/errors.js";
-import type { Right } from "../../security/access.js";
 import { defaultLogName } from "../../machine/log-table.js";
+import type { Right } from "../../security/access.js";
 import type { Exchange } from "../exchange.js";
 import { traceRequest } from "../request/request-span.js";
 

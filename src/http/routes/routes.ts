@@ -3,14 +3,14 @@
  *
  * To add a route, define it next to its handler, and add it to that file's list of routes.
  */
+import { json } from "../openapi/description.js";
+import { openApiOf } from "../openapi/openapi.js";
 import { appendRoutes } from "./append-routes.js";
 import { clusterRoutes } from "./cluster-routes.js";
 import { cursorRoutes } from "./cursor-routes.js";
 import { dashboardRoutes } from "./dashboard-routes.js";
-import { json } from "../openapi/description.js";
 import { healthRoutes } from "./health-routes.js";
 import { logRoutes } from "./log-routes.js";
-import { openApiOf } from "../openapi/openapi.js";
 import { outcomeRoutes } from "./outcome-routes.js";
 import { queueRoutes } from "./queue-routes.js";
 import { readRoutes } from "./read-routes.js";

@@ -10,17 +10,17 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { DamageError } from "../../storage/damage.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { DamageError } from "../../storage/damage.js";
 import { RateLimit } from "../rate-limit.js";
-import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
 import { askMembers, checksumText, isSameSegment, majorityAgainst } from "./segment-exchange.js";
+import type { SegmentSource, SegmentVote } from "./segment-exchange.js";
 
 export interface ScrubParts {
   readonly logs: CommitLogs;

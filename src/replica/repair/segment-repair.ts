@@ -14,15 +14,15 @@ import type { Clock, Timer } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { SegmentDiffersError, rebuildSegment } from "../../storage/commit-log/segment-rebuild.js";
+import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
+import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError } from "../../storage/disk/disk.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
-import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
-import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
-import { SegmentDiffersError, rebuildSegment } from "../../storage/commit-log/segment-rebuild.js";
 import { RateLimit } from "../rate-limit.js";
-import type { SegmentRequest, SegmentSource } from "./segment-exchange.js";
 import { askMembers, majorityAgainst, segmentReadBytesMax } from "./segment-exchange.js";
+import type { SegmentRequest, SegmentSource } from "./segment-exchange.js";
 
 export interface SegmentRepairParts {
   readonly logs: CommitLogs;

@@ -3,8 +3,8 @@
  * and proposes an entry that trims the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../replica.js";

@@ -8,12 +8,12 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
-import type { Disk, DiskFile } from "../../storage/disk/disk.js";
-import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { incomingName, incomingSegment } from "../../storage/commit-log/segment.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { DiskError, syncFile, writeAll } from "../../storage/disk/disk.js";
+import type { Disk, DiskFile } from "../../storage/disk/disk.js";
 import type { HeldSegment, SegmentChunk } from "./snapshot-parts.js";
 
 /** Where a snapshot is stored until it's in force. */

@@ -6,11 +6,11 @@
  * drop its entries (R-S3). While a snapshot is being put in force, nothing is applied, later
  * persists wait, and no other transfer may write to the directory that holds the snapshot's files.
  */
+import type { StateMachine } from "../../machine/state-machine.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Event, NodeId, Persist } from "../../raft/index.js";
 import type { StoredHardState } from "../../storage/raft-log/raft-log-recovery.js";
 import type { RaftLogStore, RaftLogAppend } from "../../storage/raft-log/raft-log.js";
-import type { StateMachine } from "../../machine/state-machine.js";
 import type { Applier } from "../applier.js";
 import type { Checkpointer } from "../checkpointer.js";
 import type { DurableWaits } from "../durable-waits.js";

@@ -10,20 +10,20 @@
  * Putting a snapshot in force can safely be interrupted at any point. The bytes that the older
  * checkpoint names are still there, because segments are the same on every node (rule R-S3).
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ProducerLimits } from "../../machine/producers.js";
 import { StateMachine } from "../../machine/state-machine.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member, NodeId } from "../../raft/index.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { Disk } from "../../storage/disk/disk.js";
-import { DiskError } from "../../storage/disk/disk.js";
-import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
+import { DiskError } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
 import { IncomingSegments, incomingDirectory, isSame } from "./incoming-segments.js";
 import type { FetchedSnapshot, SnapshotPort } from "./snapshot-installing.js";
 import type { SnapshotSource } from "./snapshot-parts.js";

@@ -11,11 +11,11 @@ import { crc32 } from "node:zlib";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { segmentPath } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { RateLimit } from "../rate-limit.js";
 import type { HeldSegment, SnapshotPart, SnapshotRequest } from "./snapshot-parts.js";
 

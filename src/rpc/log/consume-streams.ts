@@ -8,13 +8,14 @@
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 
-import type { Clock } from "../../common/clock.js";
-import { sleep } from "../../common/clock.js";
-import { ProglogError } from "../../common/errors.js";
-import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
+import { lastMax } from "../../common/api/keys.js";
 import type { KeyMatch } from "../../common/api/keys.js";
-import type { RecordBatch } from "../../common/record.js";
+import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
 import type { Turns } from "../../common/read-budget.js";
+import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import type {
   ConsumeBatchesRequest,
   ConsumeRequest,
@@ -23,11 +24,10 @@ import type {
 import type { Span } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
 import type { LogService, StreamRequest } from "../../service/api.js";
-import type { CallContext, Decoded } from "../server/call-gate.js";
-import { requireDecoded } from "../server/call-gate.js";
-import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import type { LogFields } from "../../service/log-sources.js";
-import { lastMax } from "../../common/api/keys.js";
+import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
+import { requireDecoded } from "../server/call-gate.js";
+import type { CallContext, Decoded } from "../server/call-gate.js";
 
 /** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
 const waitMs = 60_000;

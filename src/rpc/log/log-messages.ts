@@ -4,14 +4,15 @@
  * wire/records.ts converts the records in them.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { NewContent } from "../../common/record.js";
 import {
   checkEncodable,
   encodeRecords,
   recordBytes,
   recordHeaderBytes,
 } from "../../common/record.js";
+import type { NewContent } from "../../common/record.js";
 import type { ProduceResponse, Server } from "../../gen/log/v1/log.js";
+import { isCommitted } from "../../service/api.js";
 import type {
   AppendAnswer,
   AppendRequest,
@@ -19,7 +20,6 @@ import type {
   MemberStatus,
   WriteConcern,
 } from "../../service/api.js";
-import { isCommitted } from "../../service/api.js";
 import { keyedProducer, namedProducer, relayedProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import type { BatchRequest } from "../../wire/log-codec.js";

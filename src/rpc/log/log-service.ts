@@ -17,13 +17,10 @@ import type {
   ProduceResponse,
 } from "../../gen/log/v1/log.js";
 import type { LogScope } from "../../security/log-scope.js";
-import type { ClusterService, LogService } from "../../service/api.js";
 import { isPatient } from "../../service/api.js";
-import type { CallContext } from "../server/call-gate.js";
-import { addMethods } from "../operations.js";
-import { tolerant } from "../server/call-gate.js";
-import type { ConsumeParts } from "./consume-streams.js";
-import { consumeBatches, consumeStream } from "./consume-streams.js";
+import type { ClusterService, LogService } from "../../service/api.js";
+import { recordsOf } from "../../service/log-sources.js";
+import type { LogFields } from "../../service/log-sources.js";
 import {
   decodeProduceRequest,
   encodeBatchResponse,
@@ -31,6 +28,11 @@ import {
 } from "../../wire/log-codec.js";
 import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
+import { addMethods } from "../operations.js";
+import { tolerant } from "../server/call-gate.js";
+import type { CallContext } from "../server/call-gate.js";
+import { consumeBatches, consumeStream } from "./consume-streams.js";
+import type { ConsumeParts } from "./consume-streams.js";
 import {
   appendRequestFrom,
   produceResponseFrom,
@@ -38,12 +40,10 @@ import {
   singleAppendFrom,
   tooFewCopiesFrom,
 } from "./log-messages.js";
-import type { LogFields } from "../../service/log-sources.js";
-import { recordsOf } from "../../service/log-sources.js";
-import type { ProduceBatchCall } from "./produce-batch.js";
 import { ProduceBatchStream } from "./produce-batch.js";
-import type { ProduceParts, ProduceStreamCall } from "./produce-stream.js";
+import type { ProduceBatchCall } from "./produce-batch.js";
 import { ProduceStream } from "./produce-stream.js";
+import type { ProduceParts, ProduceStreamCall } from "./produce-stream.js";
 
 const identity = (wire: Buffer): Buffer => wire;
 

@@ -16,21 +16,21 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ProduceRequest, ProduceResponse } from "../../gen/log/v1/log.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
-import type { AppendAnswer } from "../../service/api.js";
 import { isPatient } from "../../service/api.js";
-import type { CallContext, CallGate, Decoded } from "../server/call-gate.js";
+import type { AppendAnswer } from "../../service/api.js";
+import { recordsOf } from "../../service/log-sources.js";
+import type { LogSources } from "../../service/log-sources.js";
+import type { RpcOptions } from "../options.js";
 import { requireDecoded } from "../server/call-gate.js";
+import type { CallContext, CallGate, Decoded } from "../server/call-gate.js";
 import { endBatch, traceStreamed } from "../server/call-span.js";
-import type { SingleAppend } from "./log-messages.js";
 import {
   appendRequestFrom,
   produceResponseFrom,
   singleAppendFrom,
   tooFewCopiesFrom,
 } from "./log-messages.js";
-import type { LogSources } from "../../service/log-sources.js";
-import { recordsOf } from "../../service/log-sources.js";
-import type { RpcOptions } from "../options.js";
+import type { SingleAppend } from "./log-messages.js";
 import { StreamLedger } from "./stream-ledger.js";
 
 export type ProduceStreamCall = ServerDuplexStream<Decoded<ProduceRequest>, ProduceResponse>;

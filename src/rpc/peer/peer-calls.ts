@@ -10,13 +10,14 @@
  */
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
-import type { In, Name, Out } from "../../common/api/operations.js";
-import { operations, waitMsOf } from "../../common/api/operations.js";
 import { openProduceBatch } from "../../client/grpc/channel.js";
+import { operations, waitMsOf } from "../../common/api/operations.js";
+import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock, Timer } from "../../common/clock.js";
-import type { LeaderHint } from "../../common/errors.js";
 import { ProglogError } from "../../common/errors.js";
+import type { LeaderHint } from "../../common/errors.js";
 import { ClusterServiceService as methods } from "../../gen/cluster/v1/cluster.js";
+import { isPatient } from "../../service/api.js";
 import type {
   AppendAnswer,
   AppendReceipt,
@@ -28,14 +29,12 @@ import type {
   JoinRequest,
   NodeIdentity,
 } from "../../service/api.js";
-import { isPatient } from "../../service/api.js";
 import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
 import { formatAddress, requireAddress } from "../../wire/addresses.js";
 import { credentialsWith } from "../../wire/credentials.js";
 import { messageBytesMaxDefault } from "../../wire/held-channel.js";
-import type { CallTerms, ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
 import { NodeConnection } from "../../wire/node-connection.js";
-import { callBatch } from "../server/call-span.js";
+import type { CallTerms, ConnectionParts, UnaryMethod } from "../../wire/node-connection.js";
 import {
   memberFromWire,
   memberToWire,
@@ -43,8 +42,9 @@ import {
   proposalToWire,
   viewFromWire,
 } from "../cluster-service.js";
-import type { RelayLimits, RelayLink } from "./relay-stream.js";
+import { callBatch } from "../server/call-span.js";
 import { RelayStream } from "./relay-stream.js";
+import type { RelayLimits, RelayLink } from "./relay-stream.js";
 
 export interface PeerCallOptions extends RelayLimits {
   /** The deadline of calls that read. */

@@ -15,13 +15,13 @@ import type { ClientDuplexStream, Metadata } from "@grpc/grpc-js";
 
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
-import type { ExchangeResponse } from "../../gen/raft/v1/raft.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
+import type { ExchangeResponse } from "../../gen/raft/v1/raft.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Message } from "../../raft/message.js";
 import type { Peer } from "../../replica/transport.js";
-import type { Address } from "../../wire/addresses.js";
 import { parseAddress } from "../../wire/addresses.js";
+import type { Address } from "../../wire/addresses.js";
 import type { HeldChannel } from "../../wire/held-channel.js";
 import type { Lane } from "./peer-handshake.js";
 

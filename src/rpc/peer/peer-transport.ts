@@ -20,11 +20,11 @@ import type {
 } from "@grpc/grpc-js";
 
 import { assert } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Random } from "../../common/random.js";
 import { LogThrottle } from "../../common/log-throttle.js";
+import type { Random } from "../../common/random.js";
 import type {
   ExchangeResponse,
   FetchSnapshotRequest,
@@ -35,15 +35,15 @@ import type {
 import type { Member, Message, NodeId } from "../../raft/message.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import type { Address } from "../../wire/addresses.js";
-import type { PeerAsking } from "./segment-call.js";
 import { holdChannel } from "../../wire/held-channel.js";
 import { NameLookups } from "./name-lookups.js";
-import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
 import { handshakeMetadata, isRefusal, lanes, readHandshake } from "./peer-handshake.js";
-import type { LaneLimits, LanePort } from "./peer-lane.js";
+import type { Handshake, Lane, Refusal } from "./peer-handshake.js";
 import { PeerLane } from "./peer-lane.js";
+import type { LaneLimits, LanePort } from "./peer-lane.js";
 import { MessageEncoder, decodeMessage } from "./raft-codec.js";
 import { readSegment } from "./segment-call.js";
+import type { PeerAsking } from "./segment-call.js";
 import { readSnapshot } from "./snapshot-stream.js";
 
 type InboundCall = ServerDuplexStream<Buffer, ExchangeResponse>;

@@ -16,6 +16,7 @@ import type {
 
 import { InvariantError } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
+import { RaftService } from "../../gen/raft/v1/raft.js";
 import type {
   ExchangeResponse,
   FetchSnapshotRequest,
@@ -23,14 +24,13 @@ import type {
   ReadSegmentRequest,
   ReadSegmentResponse,
 } from "../../gen/raft/v1/raft.js";
-import { RaftService } from "../../gen/raft/v1/raft.js";
 import { isRefusal } from "./peer-handshake.js";
-import type { PeerTransport } from "./peer-transport.js";
 import { endWith } from "./peer-transport.js";
+import type { PeerTransport } from "./peer-transport.js";
 import { errorCodeKey } from "./segment-call.js";
 import type { SegmentHandler } from "./segment-wire.js";
-import type { SnapshotHandler } from "./snapshot-stream.js";
 import { sendSnapshot } from "./snapshot-stream.js";
+import type { SnapshotHandler } from "./snapshot-stream.js";
 
 const identity = (wire: Buffer): Buffer => wire;
 

@@ -23,8 +23,8 @@ import { countRecords } from "../../common/record.js";
 import { tracesMax } from "../../common/traceparent.js";
 import { producerIdBytesMax } from "../../machine/command.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
-import { fromProduceError } from "../../wire/described-error.js";
 import { withoutRefusal } from "../../wire/call-errors.js";
+import { fromProduceError } from "../../wire/described-error.js";
 import type { BatchRequest, BatchResponse } from "../../wire/log-codec.js";
 import { copyFields } from "../log/log-messages.js";
 

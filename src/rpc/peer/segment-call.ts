@@ -7,11 +7,11 @@ import { status } from "@grpc/grpc-js";
 import type { Metadata, ServiceError } from "@grpc/grpc-js";
 
 import { isErrorCode, ProglogError } from "../../common/errors.js";
-import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
+import type { ReadSegmentRequest, ReadSegmentResponse } from "../../gen/raft/v1/raft.js";
 import type { Peer } from "../../replica/transport.js";
-import type { Address } from "../../wire/addresses.js";
 import { requireAddress } from "../../wire/addresses.js";
+import type { Address } from "../../wire/addresses.js";
 import type { HeldChannel } from "../../wire/held-channel.js";
 
 /** The trailer with the code of a ProglogError. */

@@ -9,10 +9,10 @@ import type { ClientReadableStream, ServerWritableStream, ServiceError } from "@
 
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
 import { RaftService } from "../../gen/raft/v1/raft.js";
-import type { PeerAsking } from "./segment-call.js";
+import type { FetchSnapshotRequest, FetchSnapshotResponse } from "../../gen/raft/v1/raft.js";
 import { dial, peerError } from "./segment-call.js";
+import type { PeerAsking } from "./segment-call.js";
 
 /**
  * Sends a snapshot part by part. `write` resolves when the next part may follow. If the receiver

@@ -23,18 +23,18 @@ import type {
 import { status } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
-import type { Turns } from "../../common/read-budget.js";
 import { callWork } from "../../common/read-budget.js";
+import type { Turns } from "../../common/read-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
 import type { NodeIdentity } from "../../service/api.js";
 import { forwardedKey, localKey } from "../../wire/node-connection.js";
+import type { RpcOptions } from "../options.js";
 import { CallScopes } from "./access-check.js";
 import { endCall, traceCall, traceIdOf } from "./call-span.js";
 import { checkCluster } from "./cluster-check.js";
 import { isUnexpected, statusFrom } from "./grpc-errors.js";
-import type { RpcOptions } from "../options.js";
 
 /** Replaces a message that can't be decoded, so that the handler can answer with a reason. */
 const undecodable: unique symbol = Symbol("undecodable");

@@ -7,6 +7,7 @@
 import { status } from "@grpc/grpc-js";
 import type { Server, ServerWritableStream } from "@grpc/grpc-js";
 
+import type { Clock, Timer } from "../../common/clock.js";
 import {
   HealthCheckResponse_ServingStatus,
   HealthService,
@@ -16,7 +17,6 @@ import type {
   HealthCheckResponse,
   HealthServer,
 } from "../../gen/grpc/health/v1/health.js";
-import type { Clock, Timer } from "../../common/clock.js";
 import type { CallGate } from "./call-gate.js";
 
 /** The service name for liveness probes. Its status is SERVING even while the node isn't ready. */

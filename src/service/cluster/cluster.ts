@@ -5,12 +5,12 @@
  * it connects to the node's address ("dials it back"). So a wrong address causes an error, instead
  * of adding a member that never answers.
  */
-import type { Clock } from "../../common/clock.js";
-import { sleep } from "../../common/clock.js";
-import { assertNever } from "../../common/assert.js";
 import type { ChangeAnswer, ClusterChange } from "../../common/api/cluster-change.js";
-import type { LeaderHint } from "../../common/errors.js";
+import { assertNever } from "../../common/assert.js";
+import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import type { LeaderHint } from "../../common/errors.js";
 import type { Tags } from "../../common/tags.js";
 import type { ConfigurationChange, Member } from "../../raft/index.js";
 import { refusalError } from "../../replica/refusals.js";
@@ -31,14 +31,14 @@ import type {
   NodeIdentity,
   Readiness,
 } from "../api.js";
-import { Departures } from "./departures.js";
-import type { ExplainingParts } from "../explain/gather.js";
 import { Explaining } from "../explain/gather.js";
+import type { ExplainingParts } from "../explain/gather.js";
 import type { Explanation } from "../explain/types.js";
 import { leaderHint, noLeaderError } from "../leader.js";
-import type { MembershipHistory } from "./membership-history.js";
-import { timeOf } from "./membership-history.js";
 import type { PeerCalls } from "../peer-calls.js";
+import { Departures } from "./departures.js";
+import { timeOf } from "./membership-history.js";
+import type { MembershipHistory } from "./membership-history.js";
 
 export interface ClusterParts {
   readonly replica: Replica;

@@ -6,8 +6,8 @@
  * member would hold the only vote. So a member leaves only if another member is in contact and
  * stays.
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 
 export interface DepartureOptions {

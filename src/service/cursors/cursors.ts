@@ -7,9 +7,9 @@
  * the timeout of each claim, so a change of leader alone never ends a claim.
  */
 import { claimLeaseMs } from "../../common/api/log-description.js";
+import type { CursorsPage, Listing } from "../../common/api/operations.js";
 import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
-import type { CursorsPage, Listing } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
 import { cursorError } from "../../replica/refusals.js";
@@ -17,8 +17,8 @@ import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
-import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkRange } from "../queues/checks.js";
 import { waitForCall } from "../waiting.js";
 

@@ -9,11 +9,11 @@ import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
 import type { QueueTrouble } from "../queues/queues.js";
-import type { MemberAddress } from "./addresses.js";
 import { explainAddresses } from "./addresses.js";
+import type { MemberAddress } from "./addresses.js";
 import { explainQueues } from "./queue-findings.js";
-import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
+import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
 
 /** Why a learner isn't a voter; `soon` if nothing prevents it. */
 export type PromotionBlock =

@@ -9,18 +9,18 @@
  * that ask in the meantime share the result. At most `askedMax` members are asked, each once, with
  * the usual deadline of a call.
  */
-import type { Clock } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ClusterStatus } from "../api.js";
-import type { MemberAddress } from "./addresses.js";
-import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
-import { explainLocally, summaryOf } from "./findings.js";
-import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
-import { bySeverity } from "./types.js";
+import type { VoteNotes } from "../cluster/vote-notes.js";
 import type { PeerCalls } from "../peer-calls.js";
 import type { QueueTrouble } from "../queues/queues.js";
-import type { VoteNotes } from "../cluster/vote-notes.js";
+import type { MemberAddress } from "./addresses.js";
+import { explainLocally, summaryOf } from "./findings.js";
+import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
+import { bySeverity } from "./types.js";
+import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
 
 /** An entry that isn't committed after this time is worth reporting. */
 const waitingMs = 250;

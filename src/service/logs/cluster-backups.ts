@@ -11,10 +11,10 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import type { Replica } from "../../replica/replica.js";
-import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js";
-import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
+import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
+import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 

@@ -6,8 +6,8 @@
  * a log already has the wanted settings. Then it first confirms that it still leads.
  */
 import { ProglogError } from "../../common/errors.js";
-import type { Retention } from "../../machine/log-table.js";
 import { defaultLogName } from "../../machine/log-table.js";
+import type { Retention } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type {
   LogChanges,
@@ -19,8 +19,8 @@ import type {
   LogsService,
   PutLog,
 } from "../api.js";
-import { KeyGuard } from "../records/key-guard.js";
 import { confirmLead, noLeaderError, notApplied } from "../leader.js";
+import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
 import type { ReplicatedLogParts } from "../records/replicated-log.js";
 

@@ -13,22 +13,22 @@
  * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
  * and checks that the append isn't a repeat whose own first try has changed the key.
  */
+import { keyConditionsMax } from "../../common/api/keys.js";
+import type { KeyCondition } from "../../common/api/keys.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { KeyCondition } from "../../common/api/keys.js";
-import { keyConditionsMax } from "../../common/api/keys.js";
 import { Turns } from "../../common/read-budget.js";
 import { rawKeyOf } from "../../common/record.js";
 import type { ProducerSequence } from "../../machine/producers.js";
-import type { AppendDone } from "../../replica/proposals.js";
 import { repeatAnswer } from "../../replica/proposals.js";
+import type { AppendDone } from "../../replica/proposals.js";
 import { refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
-import { proposeVoid } from "./outcome.js";
-import type { Blocker } from "./underway-keys.js";
-import { UnderwayKeys } from "./underway-keys.js";
 import { waitFor, waitForCall } from "../waiting.js";
+import { proposeVoid } from "./outcome.js";
+import { UnderwayKeys } from "./underway-keys.js";
+import type { Blocker } from "./underway-keys.js";
 
 export interface GuardedAppend {
   readonly log: number;

@@ -8,9 +8,9 @@
  * offset and doesn't name it. So it never passes a matching record that has been trimmed.
  */
 import type { KeyMatch } from "../../common/api/keys.js";
-import type { RecordBatch } from "../../common/record.js";
-import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { Turns } from "../../common/read-budget.js";
+import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
 export interface MatchReaderParts {

@@ -5,23 +5,24 @@
  * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
  * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
  */
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { JobFinish } from "../../common/api/queues.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { KeyMatch } from "../../common/api/keys.js";
-import type { LogRecord, RecordBatch } from "../../common/record.js";
 import { batchWork, countRecords, decodeRecord, nextRecordPosition } from "../../common/record.js";
-import type { AppendDone, Appended } from "../../replica/proposals.js";
-import { repeatAnswer } from "../../replica/proposals.js";
-import type { JobFinish } from "../../common/api/queues.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { Span } from "../../observability/tracing.js";
+import { repeatAnswer } from "../../replica/proposals.js";
+import type { AppendDone, Appended } from "../../replica/proposals.js";
 import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
-import type { Span } from "../../observability/tracing.js";
+import type { CommitLog } from "../../storage/commit-log/commit-log.js";
 import { isTrimmedError, offsetTrimmed } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
-import type { ProducerSequence } from "../../machine/producers.js";
 import type {
   AppendAnswer,
   AppendOutcome,
@@ -38,17 +39,16 @@ import type {
   StreamRequest,
 } from "../api.js";
 import { confirmLead, leaderHint, noLeaderError, notLeaderError } from "../leader.js";
-import { decidedOutcome, knownOutcome, proposeVoid } from "./outcome.js";
-import { addStages, appendAttributes, readAttributes } from "./record-span.js";
-import { checkRepeated } from "./repeated-append.js";
-import type { CommitLog } from "../../storage/commit-log/commit-log.js";
-import { checkConditions, keepsKeys, KeyGuard, keysNotKept, requireKeys } from "./key-guard.js";
-import { MatchReader, progressTo } from "./match-reader.js";
-import { PageFill } from "./page-fill.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor, waitForCall } from "../waiting.js";
-import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
+import { checkConditions, keepsKeys, KeyGuard, keysNotKept, requireKeys } from "./key-guard.js";
+import { MatchReader, progressTo } from "./match-reader.js";
 import { startOfNewest } from "./newest-of-key.js";
+import { decidedOutcome, knownOutcome, proposeVoid } from "./outcome.js";
+import { PageFill } from "./page-fill.js";
+import { addStages, appendAttributes, readAttributes } from "./record-span.js";
+import { checkRepeated } from "./repeated-append.js";
+import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
 
 export interface ReplicatedLogOptions {
   /** Maximum bytes of one record's value, key and headers. */

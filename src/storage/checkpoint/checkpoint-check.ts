@@ -6,9 +6,9 @@
  * also be void, because a snapshot replaced it. Anything else is damage: entries that the node has
  * acknowledged are gone.
  */
-import type { Checkpoint } from "./checkpoint.js";
 import { DamageError } from "../damage.js";
 import type { EntryPlaces } from "../raft-log/entry-places.js";
+import type { Checkpoint } from "./checkpoint.js";
 
 type Applied = Pick<Checkpoint, "appliedIndex" | "appliedTerm">;
 

@@ -8,10 +8,10 @@
  */
 import { parseInSteps, stringifyInSteps } from "../../common/json-steps.js";
 import type { SegmentRef } from "../commit-log/segment.js";
-import type { Checkpoint, Floors, NamedLogs, StoredCheckpoint } from "./checkpoint.js";
 import { fromStored, storedRef } from "./checkpoint.js";
-import type { ProducerRow } from "./rows.js";
+import type { Checkpoint, Floors, NamedLogs, StoredCheckpoint } from "./checkpoint.js";
 import { isCount, isText, noRows, rowCodecs } from "./rows.js";
+import type { ProducerRow } from "./rows.js";
 
 /** A line of rows ends once it is this long. */
 const lineLength = 128 * 1024;

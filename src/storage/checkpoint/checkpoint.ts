@@ -6,8 +6,8 @@
  * previous checkpoint. The node checks this when it starts.
  */
 import type { SegmentRef } from "../commit-log/segment.js";
-import type { Rows } from "./rows.js";
 import { noRows } from "./rows.js";
+import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
 export const formatVersionMax = 3;

@@ -24,6 +24,10 @@ import { crc32 } from "node:zlib";
 import { Level } from "level";
 
 import type { Clock } from "../../common/clock.js";
+import type { SegmentRef } from "../commit-log/segment.js";
+import { DamageError, IntactDataError } from "../damage.js";
+import { levelError } from "../disk/node-disk.js";
+import { allSegments, formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
 import type {
   Checkpoint,
   CheckpointStore,
@@ -31,12 +35,8 @@ import type {
   NamedLogs,
   StoredCheckpoint,
 } from "./checkpoint.js";
-import { allSegments, formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
-import type { Rows } from "./rows.js";
 import { compareProducers, digits, noRows, rowCodecs } from "./rows.js";
-import { DamageError, IntactDataError } from "../damage.js";
-import { levelError } from "../disk/node-disk.js";
-import type { SegmentRef } from "../commit-log/segment.js";
+import type { Rows } from "./rows.js";
 
 const metaKey = "meta";
 const segmentPrefix = "segment/";

@@ -17,14 +17,14 @@ import { assert, present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Checkpoint, LogState, NamedLogs } from "../checkpoint/checkpoint.js";
+import { DamageError, isRepairable } from "../damage.js";
+import { DiskError, removeIfThere } from "../disk/disk.js";
+import type { Disk } from "../disk/disk.js";
 import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
-import { DamageError, isRepairable } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
-import { DiskError, removeIfThere } from "../disk/disk.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
-import type { SegmentId } from "./segment.js";
 import { incomingName, logDirectory, namedDirectory, segmentPath } from "./segment.js";
+import type { SegmentId } from "./segment.js";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;

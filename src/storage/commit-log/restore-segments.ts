@@ -9,10 +9,10 @@ import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
 import { DamageError, IntactDataError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { syncFile } from "../disk/disk.js";
-import type { SegmentPlace, SegmentRef } from "./segment.js";
+import type { Disk } from "../disk/disk.js";
 import { Segment, filesOf, storeName } from "./segment.js";
+import type { SegmentPlace, SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
 
 export interface RestoreParts {

@@ -6,8 +6,8 @@ import { crc32 } from "node:zlib";
 
 import { DamageError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
-import type { SegmentRef } from "./segment.js";
 import { Segment, logDirectory, segmentPath } from "./segment.js";
+import type { SegmentRef } from "./segment.js";
 
 function segmentOf(disk: Disk, ref: SegmentRef): Segment {
   const { log } = ref;

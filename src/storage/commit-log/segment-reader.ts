@@ -7,8 +7,8 @@
 import { crc32 } from "node:zlib";
 
 import { present } from "../../common/assert.js";
-import type { RecordBatch } from "../../common/record.js";
 import { recordPosition } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { frameBody } from "../frame.js";
 import type { LocatedFrame, Segment } from "./segment.js";

@@ -9,11 +9,11 @@
 import { crc32 } from "node:zlib";
 
 import { DamageError } from "../damage.js";
-import type { DiskFile } from "../disk/disk.js";
 import { writeAll } from "../disk/disk.js";
+import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.js";
-import type { SegmentRef } from "./segment.js";
 import { isFrameOf, segmentPath } from "./segment.js";
+import type { SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
 
 /** A copy of the segment, which may be damaged. */

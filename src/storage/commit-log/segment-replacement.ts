@@ -3,8 +3,8 @@
  * draft first. A crash leaves either the old file or the new one.
  */
 import { assert } from "../../common/assert.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
 import { DiskError, syncFile } from "../disk/disk.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
 import type { Segment } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
 

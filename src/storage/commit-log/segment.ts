@@ -10,9 +10,8 @@
  */
 import { assert } from "../../common/assert.js";
 import { DamageError, IntactDataError } from "../damage.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
 import { DiskError, readWholeFile, replaceFile } from "../disk/disk.js";
-import type { FrameHeader } from "../frame.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
 import {
   frameBytesOf,
   frameHeaderBytes,
@@ -21,6 +20,7 @@ import {
   isOfNewerVersion,
   readHeader,
 } from "../frame.js";
+import type { FrameHeader } from "../frame.js";
 import { SparseIndex } from "./sparse-index.js";
 
 /** Identifies a segment among those of all logs. */

@@ -10,8 +10,8 @@
  * Invariant: frames reach their files in the order in which they were added.
  */
 import type { Clock, Timer } from "../../common/clock.js";
-import type { Disk, DiskCallback, DiskFile } from "../disk/disk.js";
 import { DiskError, gathered, syncFile } from "../disk/disk.js";
+import type { Disk, DiskCallback, DiskFile } from "../disk/disk.js";
 import type { Segment } from "./segment.js";
 
 export interface WriteBehindOptions {

@@ -29,9 +29,9 @@ import { types } from "node:util";
 import { Level } from "level";
 
 import { assert, assertSafe } from "../../common/assert.js";
+import { assertDirectoryPath, assertFilePath } from "./disk-path.js";
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "./disk.js";
-import { assertDirectoryPath, assertFilePath } from "./disk-path.js";
 
 const isWindows = process.platform === "win32";
 const fileMode = 0o600;

@@ -4,13 +4,8 @@
  */
 import { crc32 } from "node:zlib";
 
-import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
-import { DamageError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
-import { DiskError, readWholeFile } from "../disk/disk.js";
-import type { Report } from "./inspect-report.js";
-import type { SegmentPlace, SegmentRef } from "../commit-log/segment.js";
+import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
 import {
   Segment,
   baseOffsetOf,
@@ -19,7 +14,12 @@ import {
   namedDirectory,
   storeName,
 } from "../commit-log/segment.js";
+import type { SegmentPlace, SegmentRef } from "../commit-log/segment.js";
 import { SparseIndex } from "../commit-log/sparse-index.js";
+import { DamageError } from "../damage.js";
+import { DiskError, readWholeFile } from "../disk/disk.js";
+import type { Disk } from "../disk/disk.js";
+import type { Report } from "./inspect-report.js";
 
 /** Checks the segments of all logs. */
 export async function inspectLogs(

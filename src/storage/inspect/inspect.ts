@@ -13,25 +13,25 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import type { Checkpoint } from "../checkpoint/checkpoint.js";
+import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
 import { allSegments } from "../checkpoint/checkpoint.js";
+import type { Checkpoint } from "../checkpoint/checkpoint.js";
+import { LevelCheckpointStore } from "../checkpoint/level-checkpoint.js";
 import { DamageError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";
+import type { Disk } from "../disk/disk.js";
+import { NodeDisk } from "../disk/node-disk.js";
 import { frameBody, frameKinds } from "../frame.js";
 import { identityFaults, readIdentity, refuseLostIdentity } from "../identity.js";
 import type { Identity } from "../identity.js";
-import type { HeldState, Inspection } from "./inspect-report.js";
-import { Report } from "./inspect-report.js";
-import { inspectLogs } from "./inspect-logs.js";
-import { LevelCheckpointStore } from "../checkpoint/level-checkpoint.js";
-import { NodeDisk } from "../disk/node-disk.js";
-import type { ScannedFile } from "../raft-log/raft-file.js";
 import { readRaftFileHeader, scanRaftFile, sequenceOf } from "../raft-log/raft-file.js";
-import { raftLogDefaults } from "../raft-log/raft-log.js";
-import { checkCovered, checkFollows, checkTerm } from "../checkpoint/checkpoint-check.js";
-import type { FoundLog } from "../raft-log/raft-log-recovery.js";
+import type { ScannedFile } from "../raft-log/raft-file.js";
 import { checkReaches, findRaftLog } from "../raft-log/raft-log-recovery.js";
+import type { FoundLog } from "../raft-log/raft-log-recovery.js";
+import { raftLogDefaults } from "../raft-log/raft-log.js";
+import { inspectLogs } from "./inspect-logs.js";
+import { Report } from "./inspect-report.js";
+import type { HeldState, Inspection } from "./inspect-report.js";
 
 const checkpointDirectory = "checkpoint";
 const raftDirectory = raftLogDefaults.directory;

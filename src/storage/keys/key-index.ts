@@ -7,18 +7,18 @@
  *
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
-import { ProglogError } from "../../common/errors.js";
 import type { KeyMatch } from "../../common/api/keys.js";
-import type { RecordBatch } from "../../common/record.js";
-import { rawKeyOf, slicesOf } from "../../common/record.js";
+import { ProglogError } from "../../common/errors.js";
 import type { Turns } from "../../common/read-budget.js";
+import { rawKeyOf, slicesOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
-import type { KeyRow, KeyRows, MarkedRange } from "./key-run.js";
+import type { Disk } from "../disk/disk.js";
 import { indexedKey, KeyRun, keyStartBytes } from "./key-run.js";
-import type { IndexedLog } from "./key-runs.js";
+import type { KeyRow, KeyRows, MarkedRange } from "./key-run.js";
 import { mergeable, mergedRows, nextSequence, openRuns, runName } from "./key-runs.js";
+import type { IndexedLog } from "./key-runs.js";
 import { RecentKeys } from "./recent-keys.js";
 
 export interface KeyIndexParts {

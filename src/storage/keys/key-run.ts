@@ -17,11 +17,11 @@
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 
-import type { RecordBatch } from "../../common/record.js";
 import { recordPosition } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
 import { syncFile, writeAll } from "../disk/disk.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
 
 /** A key as `indexedKey` returns it, and the offset of a record with that key. */
 export interface KeyRow {

@@ -2,13 +2,13 @@
  * The files of an index by key, which are called runs (key-run.ts). At a start, the runs that cover
  * consecutive offsets are opened. When there are enough runs of similar size, they are merged.
  */
-import type { RecordBatch } from "../../common/record.js";
 import { cutOut } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { removeIfThere } from "../disk/disk.js";
-import type { KeyRow, MarkedRange } from "./key-run.js";
+import type { Disk } from "../disk/disk.js";
 import { isBefore, KeyRun, markOf } from "./key-run.js";
+import type { KeyRow, MarkedRange } from "./key-run.js";
 
 /** What an index by key reads of its log. */
 export interface IndexedLog {

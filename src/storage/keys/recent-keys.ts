@@ -3,10 +3,10 @@
  * written as a run (key-run.ts).
  */
 import { present } from "../../common/assert.js";
-import type { RecordBatch } from "../../common/record.js";
 import { eachKey } from "../../common/record.js";
-import type { KeyRow, MarkedRange } from "./key-run.js";
+import type { RecordBatch } from "../../common/record.js";
 import { indexedKey, markOf } from "./key-run.js";
+import type { KeyRow, MarkedRange } from "./key-run.js";
 
 /** Minimum number of rows in each part that `rows` returns, except the last one. */
 const partRows = 1024;

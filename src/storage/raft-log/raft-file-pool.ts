@@ -8,10 +8,10 @@
  */
 import { assert } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import type { Random } from "../../common/random.js";
 import { randomInteger } from "../../common/random.js";
-import type { Disk, DiskFile } from "../disk/disk.js";
+import type { Random } from "../../common/random.js";
 import { DiskError, syncFile, writeAll } from "../disk/disk.js";
+import type { Disk, DiskFile } from "../disk/disk.js";
 import { draftName, encodeRaftFileHeader, raftFileName } from "./raft-file.js";
 
 /** An open file of the log. */

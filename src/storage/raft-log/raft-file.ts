@@ -26,9 +26,8 @@
 import { crc32 } from "node:zlib";
 
 import { DamageError, IntactDataError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { readWholeFile } from "../disk/disk.js";
-import type { FrameHeader } from "../frame.js";
+import type { Disk } from "../disk/disk.js";
 import {
   findFileId,
   frameBytesOf,
@@ -40,6 +39,7 @@ import {
   readHeader,
   readPreambleBytes,
 } from "../frame.js";
+import type { FrameHeader } from "../frame.js";
 
 export const raftFileHeaderBytes = 4096;
 const magic = "PLRAFT01";

@@ -7,10 +7,9 @@
 import { assert } from "../../common/assert.js";
 import { DamageError, isRepairable } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
-import { EntryPlaces } from "./entry-places.js";
-import type { FrameHeader } from "../frame.js";
 import { frameBody, frameBytesOf, frameKinds } from "../frame.js";
-import type { RaftFileContent, ScannedFile } from "./raft-file.js";
+import type { FrameHeader } from "../frame.js";
+import { EntryPlaces } from "./entry-places.js";
 import {
   checkEnd,
   raftFileHeaderBytes,
@@ -19,6 +18,7 @@ import {
   readRaftFile,
   sequenceOf,
 } from "./raft-file.js";
+import type { RaftFileContent, ScannedFile } from "./raft-file.js";
 
 /** Term and vote as they are stored. An empty vote means none. */
 export interface StoredHardState {

@@ -19,9 +19,8 @@ import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { DamageError, IntactDataError } from "../damage.js";
-import type { Disk } from "../disk/disk.js";
 import { gathered, syncFile, writeAll } from "../disk/disk.js";
-import type { EntryPlaces } from "./entry-places.js";
+import type { Disk } from "../disk/disk.js";
 import {
   controlFrame,
   frameBytesOf,
@@ -30,11 +29,12 @@ import {
   readHeader,
   stampPlace,
 } from "../frame.js";
-import type { LogFile } from "./raft-file-pool.js";
+import type { EntryPlaces } from "./entry-places.js";
 import { RaftFilePool, zero } from "./raft-file-pool.js";
-import type { FoundLog, StoredHardState } from "./raft-log-recovery.js";
-import { checkReaches, findRaftLog, forgetCut } from "./raft-log-recovery.js";
+import type { LogFile } from "./raft-file-pool.js";
 import { raftFileHeaderBytes } from "./raft-file.js";
+import { checkReaches, findRaftLog, forgetCut } from "./raft-log-recovery.js";
+import type { FoundLog, StoredHardState } from "./raft-log-recovery.js";
 
 export interface RaftLogOptions {
   readonly directory: string;

@@ -3,9 +3,10 @@
  * node's services, and requests for segments and snapshots. The bytes of records, segments and
  * snapshots are copied, as a real connection would do.
  */
+import type { NodeCore } from "../../agent/node-core.js";
 import { unlessAborted } from "../../common/abort.js";
-import type { In, Name, Out } from "../../common/api/operations.js";
 import { operations, waitMsOf } from "../../common/api/operations.js";
+import type { In, Name, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LeaderHint } from "../../common/errors.js";
 import type { SegmentSource } from "../../replica/repair/segment-exchange.js";
@@ -22,13 +23,12 @@ import type {
   NodeIdentity,
 } from "../../service/api.js";
 import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
-import type { NodeCore } from "../../agent/node-core.js";
+import { SimulatedRelays } from "./appends.js";
 import type { CallEndpoint } from "./call-endpoint.js";
-import type { SimulatedNetwork } from "./network.js";
 import { hostOf } from "./network.js";
+import type { SimulatedNetwork } from "./network.js";
 import { callOver, unanswered } from "./operations.js";
 import type { SimulatedProcess } from "./process.js";
-import { SimulatedRelays } from "./appends.js";
 import { SimulatedStream } from "./stream.js";
 
 /** Time limit for calls that may wait for a commit: changes, and questions about an outcome. */

@@ -6,8 +6,6 @@
  * error codes and outcomes. Reads of records skip the gRPC conversions, but appends don't
  * (appends.ts).
  */
-import type { Call, Limits, Operation } from "../../common/api/operations.js";
-import { operations } from "../../common/api/operations.js";
 import type { NodeCore } from "../../agent/node-core.js";
 import type {
   BatchesRequest,
@@ -17,13 +15,15 @@ import type {
   ProduceBatchCall,
   ReadRequest,
 } from "../../client/grpc/node-calls.js";
+import { operations } from "../../common/api/operations.js";
+import type { Call, Limits, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { PulledBatches } from "./pulled-batches.js";
 import { SimulatedAppends } from "./appends.js";
 import { hostOf } from "./network.js";
 import { callOver, unanswered } from "./operations.js";
+import { PulledBatches } from "./pulled-batches.js";
 import { SimulatedStream } from "./stream.js";
 import type { StreamParts } from "./stream.js";
 

@@ -10,8 +10,8 @@ import { crc32 } from "node:zlib";
 import { decodeCheckpoint, encodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
-import type { Disk } from "../../storage/disk/disk.js";
 import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
 
 export const checkpointFile = "checkpoint.json";
 

@@ -17,9 +17,9 @@ import { assert, assertSafe, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
+import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
 import { DiskError } from "../../storage/disk/disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "../../storage/disk/disk.js";
-import { assertDirectoryPath, assertFilePath, parentOf } from "../../storage/disk/disk-path.js";
 import { SimulatedDirectory, SimulatedFileSystem, SimulatedInode } from "./file-system.js";
 import type { CrashMode, SimulatedNode } from "./file-system.js";
 

@@ -12,8 +12,8 @@ import type { Member, Message, NodeId } from "../../raft/index.js";
 import type { Introduction, Peer, Transport } from "../../replica/transport.js";
 import { decodeMessage, encodeMessage } from "../../rpc/peer/raft-codec.js";
 import type { SeededRandom } from "../seeded-random.js";
-import type { SimulatedProcess } from "./process.js";
 import type { Simulation } from "../simulation.js";
+import type { SimulatedProcess } from "./process.js";
 
 /** How a link behaves. */
 export interface LinkFaults {

@@ -3,25 +3,25 @@
  * simulated disk, network and clock. It can be killed, lose power, be paused, stopped and wiped.
  * Its options stay the same across restarts.
  */
-import type { NodeLimits, NodeObserver } from "../../agent/node-core.js";
 import { membershipLookMs, NodeCore } from "../../agent/node-core.js";
+import type { NodeLimits, NodeObserver } from "../../agent/node-core.js";
 import { NodeDirectory } from "../../agent/node-directory.js";
-import { replaceDamaged } from "../../agent/replacement.js";
 import type { NodeOptions } from "../../agent/options/options.js";
-import type { Logger } from "../../observability/logger.js";
+import { replaceDamaged } from "../../agent/replacement.js";
 import { silentLogger } from "../../observability/logger.js";
+import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
-import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { SeededRandom } from "../seeded-random.js";
-import { SimulatedCalls, simulatedSegments, simulatedSnapshots } from "./calls.js";
+import type { Simulation } from "../simulation.js";
 import type { CallEndpoint } from "./call-endpoint.js";
+import { SimulatedCalls, simulatedSegments, simulatedSnapshots } from "./calls.js";
 import { SimulatedCheckpoints } from "./checkpoints.js";
 import type { CrashMode, SimulatedDisk } from "./disk.js";
-import type { SimulatedNetwork } from "./network.js";
 import { SimulatedTransport, hostOf } from "./network.js";
+import type { SimulatedNetwork } from "./network.js";
 import { SimulatedProcess } from "./process.js";
-import type { Simulation } from "../simulation.js";
 
 export interface SimulatedNodeParts {
   readonly simulation: Simulation;

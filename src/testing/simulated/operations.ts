@@ -3,13 +3,13 @@
  * through their gRPC messages, so they are copied and checked as on a real connection.
  */
 import type { NodeCore } from "../../agent/node-core.js";
-import type { In, Name, Operation, Out } from "../../common/api/operations.js";
 import { isLocal } from "../../common/api/operations.js";
+import type { In, Name, Operation, Out } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
 import { everyLog } from "../../security/log-scope.js";
 import { bindings } from "../../wire/bindings.js";
-import type { SimulatedStream } from "./stream.js";
 import { callerGone } from "./stream.js";
+import type { SimulatedStream } from "./stream.js";
 
 interface Asked<N extends Name> {
   readonly name: N;

@@ -9,10 +9,10 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 
-import { skipWithout } from "../../support/needs.js";
 import { ask, clusterStatus, post, produce, readAll } from "../../support/cluster/http-client.js";
 import type { Status } from "../../support/cluster/http-client.js";
 import { briefly, until } from "../../support/cluster/poll.js";
+import { skipWithout } from "../../support/needs.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { Engine, whyNoEngine } from "./engine.js";

@@ -20,8 +20,8 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 
 import { nodeRelease, nodeVersions } from "../../support/node-releases.js";
-import type { Engine } from "./engine.js";
 import { findTool, tell } from "./engine.js";
+import type { Engine } from "./engine.js";
 
 const repository = join(import.meta.dirname, "../../..");
 const dockerfile = readFileSync(join(repository, "deploy", "Dockerfile"), "utf8");

@@ -7,10 +7,10 @@ import { join } from "node:path";
 
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
-import { alertRules } from "../monitoring/alerts.js";
-import { skipWithout } from "../../support/needs.js";
-import { read } from "../../repo/tidy/tree.js";
 import { environmentNameOf, optionKeys } from "../../../src/agent/options/options.js";
+import { read } from "../../repo/tidy/tree.js";
+import { skipWithout } from "../../support/needs.js";
+import { alertRules } from "../monitoring/alerts.js";
 import { chartDirectory, helm, render, valueFlags } from "./helm.js";
 import { allOf, oneOf, selects, statefulSetOf } from "./manifests.js";
 import type {

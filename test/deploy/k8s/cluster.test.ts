@@ -6,10 +6,10 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import { ask, clusterStatus } from "../../support/cluster/http-client.js";
 import type { Status } from "../../support/cluster/http-client.js";
 import { briefly, report, until } from "../../support/cluster/poll.js";
+import { skipWithout } from "../../support/needs.js";
 import { whyNoEngine } from "../compose/engine.js";
 import { Load } from "./load.js";
 import { setName } from "./namespace.js";

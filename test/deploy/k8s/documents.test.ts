@@ -8,8 +8,8 @@ import { join } from "node:path";
 
 import { beforeEach, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import { filesUnder, read } from "../../repo/tidy/tree.js";
+import { skipWithout } from "../../support/needs.js";
 import { EmptyRelease } from "./empty-release.js";
 import { repository } from "./helm.js";
 import type { PodSpec } from "./manifests.js";

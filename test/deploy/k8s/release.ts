@@ -6,10 +6,10 @@
 import { chmodSync, chownSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+import type { TlsParts } from "../../support/security/certificates.js";
 import { Engine } from "../compose/engine.js";
 import { buildImage } from "../compose/images.js";
 import { Tunnel, dial } from "../compose/tunnel.js";
-import type { TlsParts } from "../../support/security/certificates.js";
 import { Kubelet } from "./kubelet.js";
 import { selects } from "./manifests.js";
 import type { ServiceSpec, StoredPod, Volume } from "./manifests.js";

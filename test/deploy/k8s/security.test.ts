@@ -4,12 +4,12 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import { ask } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
-import { whyNoEngine } from "../compose/engine.js";
+import { skipWithout } from "../../support/needs.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
+import { whyNoEngine } from "../compose/engine.js";
 import { Load } from "./load.js";
 import { setName } from "./namespace.js";
 import type { Namespace } from "./namespace.js";

@@ -5,8 +5,8 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import { read } from "../../repo/tidy/tree.js";
+import { skipWithout } from "../../support/needs.js";
 import { promtool, whyNoPrometheus } from "./promtool.js";
 
 interface Dashboard {

@@ -5,8 +5,8 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import { read } from "../../repo/tidy/tree.js";
+import { skipWithout } from "../../support/needs.js";
 import { promtool, whyNoPrometheus } from "./promtool.js";
 
 test("promtool accepts the configuration, with and without the lines for TLS", (context) => {

@@ -15,12 +15,12 @@ import { Client } from "../../../src/client/client.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
-import { FakeCluster } from "../../unit/client/grpc/fake-cluster.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { TestAuthority } from "../../support/security/certificates.js";
+import { FakeCluster } from "../../unit/client/grpc/fake-cluster.js";
 
 const bin = join(import.meta.dirname, "../../../bin/proglog.js");
 const flags = ["--max-record-bytes", "256KiB", "--segment-bytes", "1MiB"];

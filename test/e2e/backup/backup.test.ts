@@ -8,9 +8,9 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
+import { keepBackup, placeOf } from "../../../src/cli/proglog/backup/backup-place.js";
 import { backup } from "../../../src/cli/proglog/backup/backup.js";
 import type { BackupOptions } from "../../../src/cli/proglog/backup/backup.js";
-import { keepBackup, placeOf } from "../../../src/cli/proglog/backup/backup-place.js";
 import { restore } from "../../../src/cli/proglog/backup/restore.js";
 import { Client } from "../../../src/client/client.js";
 import { json } from "../../../src/client/grpc/record.js";
@@ -18,8 +18,8 @@ import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import type { EmbeddedNode } from "../../../src/index.js";
-import type { BackupSummary } from "../../../src/storage/backup-file.js";
 import { BackupWriter } from "../../../src/storage/backup-file.js";
+import type { BackupSummary } from "../../../src/storage/backup-file.js";
 import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";

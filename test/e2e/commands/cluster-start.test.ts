@@ -11,8 +11,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { runCommandLine } from "../../../src/cli/command-line.js";
 import { exitCodes } from "../../../src/cli/surroundings.js";
 import type { Surroundings } from "../../../src/cli/surroundings.js";
-import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
+import { noFormation, writeIdentity } from "../../../src/storage/identity.js";
 import { HandClock } from "../../unit/client/hand-clock.js";
 
 let directory: string;

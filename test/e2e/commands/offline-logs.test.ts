@@ -12,8 +12,8 @@ import { runCommandLine } from "../../../src/cli/command-line.js";
 import type { Surroundings } from "../../../src/cli/surroundings.js";
 import { systemClock } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
-import type { LogAnswers } from "../../formats/answers.js";
 import { ask, everything } from "../../formats/answers.js";
+import type { LogAnswers } from "../../formats/answers.js";
 import { unpackFormat } from "../../formats/packed.js";
 
 let scratch: string;

@@ -6,19 +6,19 @@ import { PassThrough, Readable, Writable } from "node:stream";
 
 import { describe, expect, test, vi } from "vitest";
 
+import { runProglog } from "../../../src/cli/proglog/command-line.js";
+import { proglogCommands } from "../../../src/cli/proglog/commands.js";
+import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
+import { exitCodeMeanings, exitCodeOf, exitCodes } from "../../../src/cli/proglog/exit-codes.js";
 import type { Client } from "../../../src/client/client.js";
 import type { ClientOptions } from "../../../src/client/grpc/options.js";
 import { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { runProglog } from "../../../src/cli/proglog/command-line.js";
-import { proglogCommands } from "../../../src/cli/proglog/commands.js";
-import { errorLineOf } from "../../../src/cli/proglog/error-line.js";
-import { exitCodeMeanings, exitCodeOf, exitCodes } from "../../../src/cli/proglog/exit-codes.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
 import { rowsUnder } from "../../repo/docs/tables.js";
 import { read } from "../../repo/tidy/tree.js";
 import { runWith } from "../../unit/cli/proglog/run-with.js";
+import { HandClock } from "../../unit/client/hand-clock.js";
 
 interface Heard {
   readonly code: number;

@@ -7,15 +7,15 @@ import { inspect } from "node:util";
 import { afterAll, expect, test } from "vitest";
 
 import { nodeOptions } from "../../../src/agent/options/options.js";
-import { ChildNode } from "../../../src/cli/proglog-node/child-node.js";
 import { runCommandLine } from "../../../src/cli/command-line.js";
-import { HttpClient } from "../../../src/client/http.js";
+import { ChildNode } from "../../../src/cli/proglog-node/child-node.js";
+import type { Surroundings } from "../../../src/cli/surroundings.js";
 import { asError, silent } from "../../../src/client/fetch/errors.js";
+import { HttpClient } from "../../../src/client/http.js";
 import { shownValue } from "../../../src/common/shown-value.js";
 import { TlsFiles } from "../../../src/wire/tls-files.js";
-import { HandClock } from "../../unit/client/hand-clock.js";
-import type { Surroundings } from "../../../src/cli/surroundings.js";
 import { TestAuthority } from "../../support/security/certificates.js";
+import { HandClock } from "../../unit/client/hand-clock.js";
 
 const directory = mkdtempSync(join(tmpdir(), "proglog-secrets-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

@@ -8,8 +8,8 @@ import { performance } from "node:perf_hooks";
 
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
 import { TestCluster } from "../../support/cluster/harness.js";
+import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, problemOf, produce } from "../../support/cluster/http-client.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";

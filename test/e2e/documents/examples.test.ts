@@ -21,12 +21,12 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 
 import { Client, json } from "../../../src/index.js";
 import type { ClientLog, ConsumedRecord, ConsumeOptions } from "../../../src/index.js";
-import { skipWithout } from "../../support/needs.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
-import { BrowserPage, chromium } from "../monitoring/browser.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
+import { BrowserPage, chromium } from "../monitoring/browser.js";
 
 let cluster: TestCluster;
 let other: TestCluster;

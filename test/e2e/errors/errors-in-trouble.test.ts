@@ -13,7 +13,6 @@ import { basename, join } from "node:path";
 
 import { afterEach, describe, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
 import {
   clusterClient,
   expectFailure,
@@ -30,6 +29,7 @@ import { freePort } from "../../support/cluster/ports.js";
 import { Collected } from "../../support/cluster/rpc-client.js";
 import type { Message } from "../../support/cluster/rpc-client.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
 
 const gibibyte = 2 ** 30;
 const clusters: TestCluster[] = [];

@@ -9,10 +9,10 @@ import { join } from "node:path";
 import { status as rpcStatus } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-import type { NodeProcess } from "../../support/cluster/harness.js";
 import { TestCluster } from "../../support/cluster/harness.js";
-import type { Page } from "../../support/cluster/http-client.js";
+import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, post, problemOf, produce, readAll } from "../../support/cluster/http-client.js";
+import type { Page } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { Collected, StubClient, detailsOf, ownProto } from "../../support/cluster/rpc-client.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";

@@ -9,16 +9,16 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
-import { skipWithout } from "../../support/needs.js";
-import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
-import { BrowserPage, chromium } from "./browser.js";
-import { contrastFaults } from "./contrast.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, post, produce, readAll } from "../../support/cluster/http-client.js";
 import { handOver } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
+import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
+import { BrowserPage, chromium } from "./browser.js";
+import { contrastFaults } from "./contrast.js";
 
 const hostile =
   '</textarea></script><script>document.title = "owned"</script>' +

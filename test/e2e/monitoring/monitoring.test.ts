@@ -9,15 +9,15 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
+import { rulesPath } from "../../deploy/monitoring/alerts.js";
+import { whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
+import { read } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { rulesPath } from "../../deploy/monitoring/alerts.js";
-import { whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
 import { skipWithout } from "../../support/needs.js";
-import { read } from "../../repo/tidy/tree.js";
 
 const reason = whyNoPrometheus();
 let cluster: TestCluster;

@@ -11,6 +11,7 @@ import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
 import type { TestContext } from "vitest";
 
+import { read, root } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { post, readAll } from "../../support/cluster/http-client.js";
@@ -20,7 +21,6 @@ import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { nodeRelease, nodeVersions as versions } from "../../support/node-releases.js";
 import { canAllowResets, survivesResets } from "../../unit/rpc/resets.js";
-import { read, root } from "../../repo/tidy/tree.js";
 
 const cluster = new TestCluster();
 showLogsOnFailure(() => cluster);

@@ -20,6 +20,7 @@ import { promisify } from "node:util";
 
 import { afterAll, beforeAll, expect, test } from "vitest";
 
+import { read, root } from "../../repo/tidy/tree.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
@@ -27,7 +28,6 @@ import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
 import { useTls } from "../../support/cluster/secrets.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
-import { read, root } from "../../repo/tidy/tree.js";
 import { BrowserPage, chromium } from "../monitoring/browser.js";
 
 const host = "a.example";

@@ -9,9 +9,9 @@ import { NodeDirectory } from "../../../src/agent/node-directory.js";
 import { StartError } from "../../../src/agent/start-error.js";
 import { systemRandom } from "../../../src/common/system.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { DiskError } from "../../../src/storage/disk/disk.js";
-import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-checkpoint.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import {
   SimulatedCheckpoints,

@@ -5,14 +5,14 @@
  */
 import { expect, test } from "vitest";
 
-import type { NodeOptions } from "../../../src/agent/options/options.js";
 import { nodeOptions } from "../../../src/agent/options/options.js";
+import type { NodeOptions } from "../../../src/agent/options/options.js";
+import { present } from "../../../src/common/assert.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedNetwork } from "../../../src/testing/simulated/network.js";
 import { SimulatedNode } from "../../../src/testing/simulated/node.js";
 import { Simulation } from "../../../src/testing/simulation.js";
-import { present } from "../../../src/common/assert.js";
 import { quickDisk } from "../storage/simulated.js";
 
 class World {

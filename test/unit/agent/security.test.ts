@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 
 import { openSecurity, watchCertificate } from "../../../src/agent/security.js";
-import { HandClock } from "../client/hand-clock.js";
 import { savedIn, shortLived, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
+import { HandClock } from "../client/hand-clock.js";
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;

@@ -6,19 +6,19 @@ import { Writable } from "node:stream";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
-import { ProglogError } from "../../../src/common/errors.js";
-import { systemClock } from "../../../src/common/system.js";
-import { linesOf } from "../../../src/cli/proglog/records/lines.js";
 import {
   leavingNamed,
   memberLines,
   memberNamed,
 } from "../../../src/cli/proglog/members/member-lines.js";
 import { Output } from "../../../src/cli/proglog/output.js";
+import { linesOf } from "../../../src/cli/proglog/records/lines.js";
+import { Tally } from "../../../src/cli/proglog/records/tally.js";
 import { explanationLines } from "../../../src/cli/proglog/status.js";
 import { tableLines } from "../../../src/cli/proglog/table.js";
-import { Tally } from "../../../src/cli/proglog/records/tally.js";
+import type { Explanation, MemberStatus } from "../../../src/client/grpc/cluster-admin.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import { systemClock } from "../../../src/common/system.js";
 import { HandClock } from "../client/hand-clock.js";
 
 async function* chunksOf(chunks: readonly Buffer[]): AsyncGenerator<Buffer> {

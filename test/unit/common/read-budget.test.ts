@@ -1,8 +1,8 @@
 /** All streams together do a limited amount of work in one turn of the event loop, in order. */
 import { expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
 import { Turns } from "../../../src/common/read-budget.js";
+import { systemClock } from "../../../src/common/system.js";
 
 async function nextTurn(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));

@@ -2,7 +2,6 @@
 import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import type { RecordBatch, RecordContent } from "../../../src/common/record.js";
 import {
   checkEncodable,
   countRecords,
@@ -13,6 +12,7 @@ import {
   recordHeaderBytes,
   recordPosition,
 } from "../../../src/common/record.js";
+import type { RecordBatch, RecordContent } from "../../../src/common/record.js";
 
 const value = Buffer.from("value");
 const records: readonly RecordContent[] = [

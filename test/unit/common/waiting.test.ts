@@ -4,8 +4,8 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 
 import { sleep } from "../../../src/common/clock.js";
-import { backoffMs } from "../../../src/common/random.js";
 import { LogThrottle } from "../../../src/common/log-throttle.js";
+import { backoffMs } from "../../../src/common/random.js";
 import { manualClock, outcomeOf } from "../storage/simulated.js";
 
 test("a sleep ends after its time, and leaves neither a timer nor a listener", async () => {

@@ -3,13 +3,13 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
-import type { ClusterService, CursorDescription } from "../../../src/service/api.js";
 import { gatewayCall } from "../../../src/gateway/call.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
-import { GatewayWorld } from "./gateway-world.js";
-import type { Answers } from "../service/calls.js";
+import type { ClusterService, CursorDescription } from "../../../src/service/api.js";
 import { anybody } from "../service/calls.js";
+import type { Answers } from "../service/calls.js";
+import { GatewayWorld } from "./gateway-world.js";
 
 const billing = { log: "default", name: "billing" } as const;
 const claim = { ...billing, type: "claim", holder: "one", waitMs: 60_000 } as const;

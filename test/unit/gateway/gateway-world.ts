@@ -3,14 +3,14 @@
  * two interfaces that a gateway uses. Tests set what each member knows. Nothing here elects or
  * replicates.
  */
+import type { Consistency } from "../../../src/client/core/options/read-options.js";
 import type {
   BatchesRequest,
   ClientChannels,
   NodeCalls,
 } from "../../../src/client/grpc/node-calls.js";
-import type { Consistency } from "../../../src/client/core/options/read-options.js";
-import { ProglogError } from "../../../src/common/errors.js";
 import type { KeyCondition } from "../../../src/common/api/keys.js";
+import { ProglogError } from "../../../src/common/errors.js";
 import type { LeaderHint } from "../../../src/common/errors.js";
 import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
@@ -25,11 +25,11 @@ import type {
   NodeIdentity,
 } from "../../../src/service/api.js";
 import type { Explanation } from "../../../src/service/explain/types.js";
-import { matcherOf, progressTo } from "../../../src/service/records/match-reader.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
+import { matcherOf, progressTo } from "../../../src/service/records/match-reader.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import type { Answers } from "../service/calls.js";
 import { answering } from "../service/calls.js";
+import type { Answers } from "../service/calls.js";
 
 export const clusterId = "c0ffee00-0000-4000-8000-000000000000";
 

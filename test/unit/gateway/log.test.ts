@@ -5,15 +5,15 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords, recordBytes } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
-import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import { GatewayCluster } from "../../../src/gateway/cluster.js";
 import { gatewayCall } from "../../../src/gateway/call.js";
+import { GatewayCluster } from "../../../src/gateway/cluster.js";
 import type { GatewayLog } from "../../../src/gateway/log.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
+import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
-import { clusterId, GatewayWorld } from "./gateway-world.js";
 import { anybody } from "../service/calls.js";
+import { clusterId, GatewayWorld } from "./gateway-world.js";
 
 interface Scene {
   readonly world: GatewayWorld;

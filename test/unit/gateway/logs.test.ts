@@ -4,9 +4,9 @@ import { expect, onTestFinished, test } from "vitest";
 import type { WhichLog } from "../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
-import type { LogDescription } from "../../../src/service/api.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
+import type { LogDescription } from "../../../src/service/api.js";
 import { recordsOf } from "../rpc/loopback.js";
 import { GatewayWorld } from "./gateway-world.js";
 

@@ -6,8 +6,8 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import { HandClock } from "../client/hand-clock.js";
 import { randomFrom } from "../storage/simulated.js";
-import type { FakeMember } from "./gateway-world.js";
 import { clusterId, GatewayWorld } from "./gateway-world.js";
+import type { FakeMember } from "./gateway-world.js";
 
 interface Scene {
   readonly world: GatewayWorld;

@@ -6,12 +6,12 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
-import type { LogRecord } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { Turns } from "../../../src/common/read-budget.js";
+import type { LogRecord } from "../../../src/common/record.js";
+import { KnownBounds } from "../../../src/gateway/known-bounds.js";
 import { GatewayLog } from "../../../src/gateway/log.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
-import { KnownBounds } from "../../../src/gateway/known-bounds.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
 import { HandClock } from "../client/hand-clock.js";
 import { randomFrom } from "../storage/simulated.js";

@@ -4,8 +4,8 @@ import { request } from "node:http";
 import { describe, expect, test } from "vitest";
 
 import { errorTable } from "../../../src/common/errors.js";
-import { openApi, routes } from "../../../src/http/routes/routes.js";
 import type { Route } from "../../../src/http/routes/route-table.js";
+import { openApi, routes } from "../../../src/http/routes/routes.js";
 import { read } from "../../repo/tidy/tree.js";
 import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
 import type { Gateway } from "./harness.js";

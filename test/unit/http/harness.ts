@@ -8,9 +8,9 @@ import type { Socket } from "node:net";
 import { afterEach, expect } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
-import { HttpServer } from "../../../src/http/server.js";
-import { openApi } from "../../../src/http/routes/routes.js";
 import type { HttpOptions } from "../../../src/http/options.js";
+import { openApi } from "../../../src/http/routes/routes.js";
+import { HttpServer } from "../../../src/http/server.js";
 import type { Access } from "../../../src/security/access.js";
 import type { TlsFiles } from "../../../src/wire/tls-files.js";
 import { MemoryNode, memoryServices } from "./memory-services.js";

@@ -16,11 +16,11 @@ import { startNode } from "../../../src/index.js";
 import type { RunningNode } from "../../../src/index.js";
 import { fromServiceError } from "../../../src/wire/call-errors.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
-import { ask, Collected, failureOf, produceRequest } from "../rpc/loopback.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
+import { ask, Collected, failureOf, produceRequest } from "../rpc/loopback.js";
+import { servicesOf } from "../service/calls.js";
 import { call, expectProblem, jsonOf, nodeLimits, startGateway } from "./harness.js";
 import { MemoryNode } from "./memory-services.js";
-import { servicesOf } from "../service/calls.js";
 
 const limited = "token-for-some-logs";
 const logs = ["orders", "audit-*"];

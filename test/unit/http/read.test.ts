@@ -1,8 +1,8 @@
 /** GET /Data for one record or a page of records. */
 import { describe, expect, test } from "vitest";
 
-import { preferredType } from "../../../src/http/request/accept.js";
 import { parseTimestamp } from "../../../src/common/api/time-text.js";
+import { preferredType } from "../../../src/http/request/accept.js";
 import { call, eventually, expectProblem, jsonOf, post, startGateway } from "./harness.js";
 
 describe("one record", () => {

@@ -3,8 +3,8 @@ import { getEventListeners } from "node:events";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
 import { Turns } from "../../../src/common/read-budget.js";
+import { systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
 import { HandClock } from "../client/hand-clock.js";
 import {

@@ -4,7 +4,6 @@
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
-import type { Append } from "../../../src/machine/command.js";
 import {
   conditionBytesMax,
   conditionBytesOf,
@@ -13,6 +12,7 @@ import {
   encodeAppends,
   encodeSettings,
 } from "../../../src/machine/command.js";
+import type { Append } from "../../../src/machine/command.js";
 import {
   frameBody,
   frameKinds,

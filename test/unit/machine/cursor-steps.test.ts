@@ -1,8 +1,8 @@
 /** When an append may move a cursor, and which fault it gets if it may not. */
 import { expect, test } from "vitest";
 
-import type { CursorStep } from "../../../src/machine/cursor-table.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
+import type { CursorStep } from "../../../src/machine/cursor-table.js";
 
 const endOffset = 50;
 

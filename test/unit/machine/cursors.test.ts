@@ -3,10 +3,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
-import type { Append } from "../../../src/machine/command.js";
 import { decodeConditions, encodeAppends } from "../../../src/machine/command.js";
-import type { CursorChange } from "../../../src/machine/cursor-table.js";
+import type { Append } from "../../../src/machine/command.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
+import type { CursorChange } from "../../../src/machine/cursor-table.js";
 import { framePreamble, readHeader } from "../../../src/storage/frame.js";
 
 const ends = new Map([

@@ -4,7 +4,6 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import { encodeAppends, encodeSettings } from "../../../src/machine/command.js";
-import { encodeCursorChanges, encodeFormat, encodeLogChanges } from "./commands.js";
 import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
 import type { ProducerSequence } from "../../../src/machine/producers.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
@@ -16,6 +15,7 @@ import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
+import { encodeCursorChanges, encodeFormat, encodeLogChanges } from "./commands.js";
 
 const records = encodeRecords([{ value: Buffer.from("a") }]);
 const limits = { named: 2, clients: 3, keys: 2 };

@@ -5,17 +5,17 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import type { Append, Part } from "../../../src/machine/command.js";
 import { encodeAppends, encodeParts, encodeSettings } from "../../../src/machine/command.js";
-import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "./commands.js";
-import type { Applied } from "../../../src/machine/state-machine.js";
+import type { Append, Part } from "../../../src/machine/command.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
+import type { Applied } from "../../../src/machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { readHeader } from "../../../src/storage/frame.js";
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
+import { readHeader } from "../../../src/storage/frame.js";
 import { manualClock, quickDisk } from "../storage/simulated.js";
+import { encodeCursorChanges, encodeLogChanges, encodeTrim } from "./commands.js";
 
 const retention = { retentionBytes: 0, retentionMs: 0 };
 

@@ -4,21 +4,21 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import type { Append } from "../../../src/machine/command.js";
+import { systemClock } from "../../../src/common/system.js";
 import { encodeAppends, encodeParts, encodeSettings } from "../../../src/machine/command.js";
-import { encodeLogChanges } from "./commands.js";
+import type { Append } from "../../../src/machine/command.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Applied } from "../../../src/machine/state-machine.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import type { FrameHeader } from "../../../src/storage/frame.js";
-import { frameBytesOf, readHeader } from "../../../src/storage/frame.js";
 import { logDirectory, segmentPath } from "../../../src/storage/commit-log/segment.js";
+import { frameBytesOf, readHeader } from "../../../src/storage/frame.js";
+import type { FrameHeader } from "../../../src/storage/frame.js";
 import { manualClock, quickDisk, randomFrom } from "../storage/simulated.js";
+import { encodeLogChanges } from "./commands.js";
 
 const retention = { retentionBytes: 0, retentionMs: 0 };
 const opened: CommitLogs[] = [];

@@ -5,21 +5,21 @@ import { expect, test } from "vitest";
 
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
-import type { Append } from "../../../src/machine/command.js";
 import { encodeAppends, encodeSettings } from "../../../src/machine/command.js";
-import { firstPart, encodeCursorChanges, encodeTrim } from "./commands.js";
+import type { Append } from "../../../src/machine/command.js";
 import { appendCountMax } from "../../../src/machine/producers.js";
-import type { Input } from "../../../src/machine/state-machine.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
+import type { Input } from "../../../src/machine/state-machine.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
+import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import { baseOffsetOf } from "../../../src/storage/commit-log/segment.js";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { manualClock, quickDisk, randomFrom, slowDisk, unevenDisk } from "../storage/simulated.js";
+import { firstPart, encodeCursorChanges, encodeTrim } from "./commands.js";
 
 interface Node {
   readonly disk: SimulatedDisk;

@@ -5,8 +5,8 @@
  */
 import { expect, test } from "vitest";
 
-import type { FormAnswer, FormRequest } from "../../../src/membership/formation.js";
 import { Formation } from "../../../src/membership/formation.js";
+import type { FormAnswer, FormRequest } from "../../../src/membership/formation.js";
 import type { Member } from "../../../src/raft/index.js";
 import type { FormationState } from "../../../src/storage/identity.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";

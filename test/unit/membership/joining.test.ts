@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import type { JoinParts } from "../../../src/membership/joining.js";
 import { join } from "../../../src/membership/joining.js";
+import type { JoinParts } from "../../../src/membership/joining.js";
 import { manualClock, randomFrom, settled } from "../storage/simulated.js";
 
 const self = { id: "me", name: "me", rpcAddr: "me:1", httpAddr: "me:2" };

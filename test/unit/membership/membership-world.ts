@@ -4,8 +4,8 @@
  */
 import { ProglogError } from "../../../src/common/errors.js";
 import type { Joined } from "../../../src/membership/joining.js";
-import type { OwnMembershipParts } from "../../../src/membership/own-membership.js";
 import { OwnMembership } from "../../../src/membership/own-membership.js";
+import type { OwnMembershipParts } from "../../../src/membership/own-membership.js";
 import type { Member } from "../../../src/raft/index.js";
 import type { FormAnswer, FormRequest, JoinRequest } from "../../../src/service/api.js";
 import { manualClock, randomFrom, settled } from "../storage/simulated.js";

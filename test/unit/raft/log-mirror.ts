@@ -5,8 +5,13 @@
  * entry has a chain, a number that stands for the whole log up to it. So two prefixes are equal if
  * and only if their chains are equal. This file must not share code with `src/raft/log.ts`.
  */
-import type { Configuration, Entry, LogImage, TermRun } from "../../../src/raft/index.js";
-import type { ConfigurationAt } from "../../../src/raft/index.js";
+import type {
+  Configuration,
+  ConfigurationAt,
+  Entry,
+  LogImage,
+  TermRun,
+} from "../../../src/raft/index.js";
 
 /** Gives each distinct log prefix a number. */
 export class Chains {

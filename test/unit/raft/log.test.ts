@@ -5,8 +5,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
-import type { Entry } from "../../../src/raft/index.js";
 import { emptyLogImage } from "../../../src/raft/index.js";
+import type { Entry } from "../../../src/raft/index.js";
 import { RaftLog } from "../../../src/raft/log.js";
 
 /** The model: a plain list of entries. */

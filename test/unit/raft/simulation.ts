@@ -6,10 +6,10 @@
  * everything heals, and within a limited time the cluster must have one leader and equal logs, and
  * every read and transfer must have exactly one answer.
  */
-import type { Random } from "../../../src/common/random.js";
 import { randomInteger } from "../../../src/common/random.js";
-import type { ConfigurationChange, Message } from "../../../src/raft/index.js";
+import type { Random } from "../../../src/common/random.js";
 import { raftDefaults } from "../../../src/raft/index.js";
+import type { ConfigurationChange, Message } from "../../../src/raft/index.js";
 import { configurationOf, member, Network } from "./network.js";
 import { Reigns } from "./reigns.js";
 

@@ -5,8 +5,8 @@
 import { expect, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
-import type { Entry, Message } from "../../../src/raft/index.js";
 import { Raft, raftDefaults } from "../../../src/raft/index.js";
+import type { Entry, Message } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
 import type { ReplicaParts } from "../../../src/replica/loop.js";
 import { Replica } from "../../../src/replica/replica.js";

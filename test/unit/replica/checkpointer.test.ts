@@ -2,10 +2,10 @@
 import { beforeEach, expect, test } from "vitest";
 
 import { Checkpointer } from "../../../src/replica/checkpointer.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
+import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
 import type { RaftLogStore } from "../../../src/storage/raft-log/raft-log.js";
 import { settled } from "../storage/simulated.js";
 

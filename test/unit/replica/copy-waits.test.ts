@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
 import type { RaftStatus } from "../../../src/raft/index.js";
-import type { CopiesHeld, CopyCount } from "../../../src/replica/copy-waits.js";
 import { CopyWaits, memberDisksOf } from "../../../src/replica/copy-waits.js";
+import type { CopiesHeld, CopyCount } from "../../../src/replica/copy-waits.js";
 
 const later = Number.MAX_SAFE_INTEGER;
 

@@ -6,8 +6,8 @@ import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
-import type { Member } from "../../../src/raft/index.js";
 import { raftDefaults } from "../../../src/raft/index.js";
+import type { Member } from "../../../src/raft/index.js";
 import { openReplica } from "../../../src/replica/open-replica.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import type { CheckpointStore } from "../../../src/storage/checkpoint/checkpoint.js";

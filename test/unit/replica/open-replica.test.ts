@@ -1,17 +1,17 @@
 /** How a node starts from its Raft log and its checkpoint, whichever entries each of them has. */
 import { describe, expect, test } from "vitest";
 
-import type { Configuration, Entry } from "../../../src/raft/index.js";
 import { raftDefaults } from "../../../src/raft/index.js";
+import type { Configuration, Entry } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
 import { openReplica } from "../../../src/replica/open-replica.js";
 import type { Replica } from "../../../src/replica/replica.js";
-import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError } from "../../../src/storage/damage.js";
-import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
-import type { Disk } from "../../../src/storage/disk/disk.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { storeName } from "../../../src/storage/commit-log/segment.js";
+import { DamageError } from "../../../src/storage/damage.js";
+import type { Disk } from "../../../src/storage/disk/disk.js";
+import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
 import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-bench.js";
 import { append, openLog } from "../storage/raft-log/raft-log-bench.js";
 import { manualClock, quickDisk, randomFrom } from "../storage/simulated.js";

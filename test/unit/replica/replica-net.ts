@@ -2,17 +2,17 @@
  * Whole replicas (core, both logs, state machine) over an in-memory transport and simulated disks,
  * on the real clock, for tests of the loop itself.
  */
-import { systemClock } from "../../../src/common/system.js";
+import type { ProglogError } from "../../../src/common/errors.js";
 import type { Random } from "../../../src/common/random.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
-import type { ProglogError } from "../../../src/common/errors.js";
-import type { Member, Message } from "../../../src/raft/index.js";
+import { systemClock } from "../../../src/common/system.js";
 import { raftDefaults } from "../../../src/raft/index.js";
+import type { Member, Message } from "../../../src/raft/index.js";
 import { openReplica } from "../../../src/replica/open-replica.js";
-import type { Appended } from "../../../src/replica/proposals.js";
-import type { ReplicaOptions } from "../../../src/replica/options.js";
-import type { Replica } from "../../../src/replica/replica.js";
 import { replicaDefaults } from "../../../src/replica/options.js";
+import type { ReplicaOptions } from "../../../src/replica/options.js";
+import type { Appended } from "../../../src/replica/proposals.js";
+import type { Replica } from "../../../src/replica/replica.js";
 import type {
   SnapshotPart,
   SnapshotRequest,

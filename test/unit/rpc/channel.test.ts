@@ -6,16 +6,16 @@ import { setMaxListeners } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
+import { WaitLimit } from "../../../src/client/core/wait-limit.js";
 import { Channels } from "../../../src/client/grpc/channel.js";
+import { BatchReader } from "../../../src/client/grpc/consume/batch-reader.js";
 import { LogReads } from "../../../src/client/grpc/consume/log-reads.js";
+import { RangeReader } from "../../../src/client/grpc/consume/range-reader.js";
 import type { CallLimits } from "../../../src/client/grpc/node-calls.js";
 import { resolveClientOptions } from "../../../src/client/grpc/options.js";
-import { RangeReader } from "../../../src/client/grpc/consume/range-reader.js";
-import { WaitLimit } from "../../../src/client/core/wait-limit.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { RecordBatch } from "../../../src/common/record.js";
 import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
+import type { RecordBatch } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
 import { recordsOf, startLoopback, until } from "./loopback.js";

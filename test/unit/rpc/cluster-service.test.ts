@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from "vitest";
 
-import { fromServiceError } from "../../../src/wire/call-errors.js";
 import { systemClock } from "../../../src/common/system.js";
+import type { ExplainResponse, GetStatusResponse } from "../../../src/gen/cluster/v1/cluster.js";
 import type { Introduction } from "../../../src/replica/transport.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import type { PeerCallOptions } from "../../../src/rpc/peer/peer-calls.js";
-import type { ExplainResponse, GetStatusResponse } from "../../../src/gen/cluster/v1/cluster.js";
+import { fromServiceError } from "../../../src/wire/call-errors.js";
 import { ask, failureOf, marked, startLoopback, until, testClusterId } from "./loopback.js";
 import type { Loopback } from "./loopback.js";
 import { startProxy } from "./peer/peer-net.js";

@@ -3,8 +3,8 @@
  * closes everything, and prints which sockets and timers are left. It only exits if nothing keeps
  * it running.
  */
-import { systemClock } from "../../../src/common/system.js";
 import { encodeRecords } from "../../../src/common/record.js";
+import { systemClock } from "../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
 import { MemoryLog } from "../../support/memory-log.js";

@@ -18,12 +18,12 @@ import { LogClient } from "../../../src/gen/log/v1/log.js";
 import type { ProduceRequest, Record as WireRecord } from "../../../src/gen/log/v1/log.js";
 import { unknownLog } from "../../../src/replica/refusals.js";
 import type { RpcOptions } from "../../../src/rpc/options.js";
-import type { RpcServerSettings } from "../../../src/rpc/server/server.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
+import type { RpcServerSettings } from "../../../src/rpc/server/server.js";
 import type { LogsService } from "../../../src/service/api.js";
 import { MemoryLog } from "../../support/memory-log.js";
-import type { SomeServices } from "../service/calls.js";
 import { servicesOf } from "../service/calls.js";
+import type { SomeServices } from "../service/calls.js";
 import { ClusterWorld } from "../service/cluster-world.js";
 
 export const testClusterId = "c0ffee00-0000-4000-8000-000000000000";

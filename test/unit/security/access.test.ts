@@ -3,11 +3,11 @@ import { X509Certificate } from "node:crypto";
 
 import { beforeAll, describe, expect, test } from "vitest";
 
+import type { Caller } from "../../../src/common/caller.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { Access, rights } from "../../../src/security/access.js";
 import type { Right } from "../../../src/security/access.js";
 import { LogScope } from "../../../src/security/log-scope.js";
-import type { Caller } from "../../../src/common/caller.js";
 import { refusedWith } from "../../support/refused.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";

@@ -3,8 +3,8 @@ import type { In, Name, Out } from "../../../src/common/api/operations.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import { everyLog } from "../../../src/security/log-scope.js";
-import type { NodeServices } from "../../../src/service/handlers.js";
 import { nodeCall } from "../../../src/service/handlers.js";
+import type { NodeServices } from "../../../src/service/handlers.js";
 import { leaderHint } from "../../../src/service/leader.js";
 import type { PeerCalls, PeerTerms } from "../../../src/service/peer-calls.js";
 

@@ -19,8 +19,8 @@ import type {
 import { Cluster } from "../../../src/service/cluster/cluster.js";
 import type { ClusterParts } from "../../../src/service/cluster/cluster.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { VoteNotes } from "../../../src/service/cluster/vote-notes.js";
+import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { manualClock, settled } from "../storage/simulated.js";
 import { answering } from "./calls.js";
 

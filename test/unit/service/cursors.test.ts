@@ -1,18 +1,18 @@
 /** Cursors and claims over real replicas, and a pipe from one log to another. */
 import { afterEach, expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { encodeRecords } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { CursorRequest } from "../../../src/service/api.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { systemClock } from "../../../src/common/system.js";
 import type { ReplicaOptions } from "../../../src/replica/options.js";
 import type { Replica } from "../../../src/replica/replica.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
+import type { CursorRequest } from "../../../src/service/api.js";
 import { Cursors, claimMs } from "../../../src/service/cursors/cursors.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
+import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { ReplicaNet, append, until } from "../replica/replica-net.js";
-import type { ManualClock } from "../storage/simulated.js";
 import { manualClock, settled } from "../storage/simulated.js";
+import type { ManualClock } from "../storage/simulated.js";
 import { anybody, servicesOf } from "./calls.js";
 
 let net: ReplicaNet;

@@ -1,22 +1,22 @@
 /** What a node says about its cluster: each finding when it applies, and none when it doesn't. */
 import { afterEach, describe, expect, test } from "vitest";
 
-import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { errorTable } from "../../../src/common/errors.js";
-import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.js";
-import type { Transport } from "../../../src/replica/transport.js";
-import { explainAddresses } from "../../../src/service/explain/addresses.js";
-import { combineExplanations } from "../../../src/service/explain/gather.js";
-import type { Explanation, Finding } from "../../../src/service/explain/types.js";
-import { findingTable } from "../../../src/service/explain/types.js";
-import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
+import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { GatewayCluster } from "../../../src/gateway/cluster.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
+import type { RaftStatus, VoteRequest, VoteResponse } from "../../../src/raft/index.js";
+import type { Transport } from "../../../src/replica/transport.js";
+import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
 import { VoteNotes } from "../../../src/service/cluster/vote-notes.js";
-import type { TestClusterOptions, TestNode } from "../../../src/testing/index.js";
+import { explainAddresses } from "../../../src/service/explain/addresses.js";
+import { combineExplanations } from "../../../src/service/explain/gather.js";
+import { findingTable } from "../../../src/service/explain/types.js";
+import type { Explanation, Finding } from "../../../src/service/explain/types.js";
 import { TestCluster } from "../../../src/testing/index.js";
-import { manualClock } from "../storage/simulated.js";
+import type { TestClusterOptions, TestNode } from "../../../src/testing/index.js";
 import { GatewayWorld } from "../gateway/gateway-world.js";
+import { manualClock } from "../storage/simulated.js";
 
 let open: TestCluster | undefined;
 

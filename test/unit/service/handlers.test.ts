@@ -1,8 +1,8 @@
 /** What a node does with each operation of the table before a service gets it. */
 import { describe, expect, test } from "vitest";
 
-import type { In, Name } from "../../../src/common/api/operations.js";
 import { operationNames, operations } from "../../../src/common/api/operations.js";
+import type { In, Name } from "../../../src/common/api/operations.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import { anybody, servicesOf } from "./calls.js";
 import { ClusterWorld, memberOf } from "./cluster-world.js";

@@ -1,14 +1,14 @@
 /** Named logs over three real replicas: created, changed, deleted, and copied by snapshots. */
 import { afterEach, expect, test } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
-import { encodeRecords } from "../../../src/common/record.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import type { LogService } from "../../../src/service/api.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { systemClock } from "../../../src/common/system.js";
 import type { Replica } from "../../../src/replica/replica.js";
+import type { LogService } from "../../../src/service/api.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
 import type { ReplicatedLogsParts } from "../../../src/service/logs/replicated-logs.js";
+import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { ReplicaNet, until } from "../replica/replica-net.js";
 import { settled } from "../storage/simulated.js";
 import { answering } from "./calls.js";

@@ -20,10 +20,13 @@ import {
   fileSink,
   looksLikeBackup,
 } from "../../../src/storage/backup-file.js";
-import type { BackupContents, BackupOrigin } from "../../../src/storage/backup-file.js";
+import type {
+  BackupContents,
+  BackupOrigin,
+  BackupSummary,
+} from "../../../src/storage/backup-file.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
-import type { BackupSummary } from "../../../src/storage/backup-file.js";
 import {
   allocateFrame,
   frameBody,

@@ -17,6 +17,7 @@ import {
   encodeBackupHeader,
   encodeBackupTrailer,
 } from "../../../src/storage/backup-file.js";
+import { SparseIndex } from "../../../src/storage/commit-log/sparse-index.js";
 import {
   allocateFrame,
   frameHeaderBytes,
@@ -27,7 +28,6 @@ import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
 } from "../../../src/storage/raft-log/raft-file.js";
-import { SparseIndex } from "../../../src/storage/commit-log/sparse-index.js";
 
 /** Prettier pads the cells of tables. One space is enough here. */
 const text = readFileSync(

@@ -12,10 +12,10 @@ import {
   emptyCommitLog,
 } from "../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogState } from "../../../src/storage/commit-log/commit-log.js";
-import { syncFile } from "../../../src/storage/disk/disk.js";
-import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
 import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.js";
+import { syncFile } from "../../../src/storage/disk/disk.js";
+import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
 import { manualClock, quickDisk, settled } from "./simulated.js";
 
 /** Each of these handles one entry or batch, and drops the old ones from time to time. */

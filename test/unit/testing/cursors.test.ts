@@ -3,8 +3,8 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import type { ClientLog } from "../../../src/client/grpc/client-log.js";
 import type { CursorRecord } from "../../../src/client/core/cursors/cursor-record.js";
+import type { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestClient } from "../../../src/testing/index.js";
 

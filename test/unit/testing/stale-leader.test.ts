@@ -4,8 +4,8 @@
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
 import type { NodeCore } from "../../../src/agent/node-core.js";
+import { encodeRecords } from "../../../src/common/record.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import type { TestNode } from "../../../src/testing/index.js";
 

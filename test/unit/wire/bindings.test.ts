@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 
 import type { In, Name } from "../../../src/common/api/operations.js";
-import type { Binding } from "../../../src/wire/bindings.js";
-import { bindings } from "../../../src/wire/bindings.js";
 import { ProduceBatchRequest } from "../../../src/gen/log/v1/log.js";
+import { bindings } from "../../../src/wire/bindings.js";
+import type { Binding } from "../../../src/wire/bindings.js";
 import { decodeBatchRequest, encodeBatchRequest } from "../../../src/wire/log-codec.js";
 
 const id = "n4";

@@ -16,11 +16,11 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { nodeDnsName } from "../../../src/common/caller.js";
 import { systemClock } from "../../../src/common/system.js";
 import { TlsFiles } from "../../../src/wire/tls-files.js";
-import { HandClock } from "../client/hand-clock.js";
 import { savedIn } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { authorityLink, dayMs, leafLink } from "../../support/security/chains.js";
 import type { Link, LinkTerms } from "../../support/security/chains.js";
+import { HandClock } from "../client/hand-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 const root = await authorityLink("root", { toDay: 3000 });

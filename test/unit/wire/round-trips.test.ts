@@ -1,14 +1,14 @@
 /** Whatever one node says about errors, cursors and logs, the other one understands. */
 import { expect, test } from "vitest";
 
-import { ProglogError } from "../../../src/common/errors.js";
-import type { ErrorFields } from "../../../src/common/errors.js";
 import type {
   CursorDescription,
   CursorRequest,
   LogDescription,
   LogSettings,
 } from "../../../src/common/api/log-description.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import type { ErrorFields } from "../../../src/common/errors.js";
 import {
   ChangeCursorRequest,
   Cursor,

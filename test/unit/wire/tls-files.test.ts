@@ -9,9 +9,9 @@ import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "v
 
 import { systemClock } from "../../../src/common/system.js";
 import { TlsFiles } from "../../../src/wire/tls-files.js";
-import { HandClock } from "../client/hand-clock.js";
 import { chained, savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
+import { HandClock } from "../client/hand-clock.js";
 import { dialTls, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;

@@ -11,10 +11,10 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { systemClock } from "../../../src/common/system.js";
 import { secure } from "../../../src/wire/handshake.js";
 import { TlsFiles } from "../../../src/wire/tls-files.js";
-import { HandClock } from "../client/hand-clock.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
+import { HandClock } from "../client/hand-clock.js";
 import { dial, dialTls, ended, say, startPort } from "./echo-port.js";
 
 let authority: TestAuthority;

@@ -13,6 +13,8 @@ import { join } from "node:path";
 
 import type { Random } from "../../../common/random.js";
 import type { TlsSources } from "../../../wire/tls-files.js";
+import { shortHost } from "./certificate-names.js";
+import type { CertificateRequest } from "./certificate-names.js";
 import {
   authorityMsMin,
   authorityName,
@@ -22,8 +24,6 @@ import {
   makeKey,
   makeSigned,
 } from "./certificate.js";
-import { shortHost } from "./certificate-names.js";
-import type { CertificateRequest } from "./certificate-names.js";
 
 /** Paths of a certificate, of its key, and of the authority. */
 export interface CertificatePaths extends TlsSources {

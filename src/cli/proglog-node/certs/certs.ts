@@ -10,15 +10,15 @@ import { withDefaults } from "../../../agent/options/option-kinds.js";
 import type { OptionRows } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
 import { systemRandom } from "../../../common/system.js";
-import type { CertificatePaths, Issued, Written } from "./certificate-files.js";
-import { clientRequest, nodeRequest } from "./certificate-names.js";
-import type { CertificateRequest } from "./certificate-names.js";
-import { readFlags } from "../node-flags.js";
-import type { SplitArguments } from "../node-flags.js";
 import { tableLines } from "../../proglog/table.js";
 import { quoted } from "../../shell-words.js";
 import { exitCodes } from "../../surroundings.js";
 import type { Surroundings } from "../../surroundings.js";
+import { readFlags } from "../node-flags.js";
+import type { SplitArguments } from "../node-flags.js";
+import type { CertificatePaths, Issued, Written } from "./certificate-files.js";
+import { clientRequest, nodeRequest } from "./certificate-names.js";
+import type { CertificateRequest } from "./certificate-names.js";
 
 /** The command's flags. */
 export const certsTable = {

@@ -8,10 +8,10 @@ import { join, resolve } from "node:path";
 import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
 import { systemRandom } from "../../../common/system.js";
-import type { CertificatePaths } from "./certificate-files.js";
-import { clientRequest, nodeRequest } from "./certificate-names.js";
 import type { Surroundings } from "../../surroundings.js";
 import { messageOf } from "../../usage.js";
+import type { CertificatePaths } from "./certificate-files.js";
+import { clientRequest, nodeRequest } from "./certificate-names.js";
 
 /** Absolute paths, because people copy commands that contain them. */
 export interface ClusterCertificates {

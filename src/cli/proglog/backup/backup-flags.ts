@@ -9,10 +9,10 @@ import type { Options } from "yargs";
 
 import { UsageError } from "../../../agent/options/usage-error.js";
 import type { BackupSink } from "../../../storage/backup-file.js";
-import type { BackupSurroundings } from "./backup.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { logFlag } from "../flags.js";
+import type { BackupSurroundings } from "./backup.js";
 
 /** Moves to the start of the line and clears it. */
 const clearLine = "\r\u001b[K";

@@ -10,10 +10,10 @@ import { basename, dirname, resolve } from "node:path";
 
 import { UsageError } from "../../../agent/options/usage-error.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { BackupSink } from "../../../storage/backup-file.js";
 import { fileSink, looksLikeBackup } from "../../../storage/backup-file.js";
-import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.js";
+import type { BackupSink } from "../../../storage/backup-file.js";
 import { DiskError, syncFile } from "../../../storage/disk/disk.js";
+import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
 
 export interface BackupPlace {

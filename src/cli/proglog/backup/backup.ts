@@ -9,9 +9,9 @@
  */
 import { parseInteger } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
-import type { SecretOptions } from "../../../client/grpc/secrets.js";
-import { secretsFrom } from "../../../client/grpc/secrets.js";
 import { pauseBeforeTry } from "../../../client/core/try-pause.js";
+import { secretsFrom } from "../../../client/grpc/secrets.js";
+import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -21,10 +21,10 @@ import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js"
 import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { credentialsWith } from "../../../wire/credentials.js";
-import { BackupProgress, roundBytes } from "./backup-progress.js";
-import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
-import { SourceError, copyCluster } from "./cluster-source.js";
 import { gatewayHint } from "../gateway-hint.js";
+import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
+import { BackupProgress, roundBytes } from "./backup-progress.js";
+import { SourceError, copyCluster } from "./cluster-source.js";
 import { LogSource } from "./log-source.js";
 
 /** How often the copy of a log starts, if retention deletes the records that it's about to read. */

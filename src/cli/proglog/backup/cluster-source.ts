@@ -5,17 +5,17 @@
  */
 import { unlessAborted } from "../../../client/core/open-calls.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { BackupResponse } from "../../../gen/cluster/v1/cluster.js";
 import { ClusterServiceService } from "../../../gen/cluster/v1/cluster.js";
-import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
+import type { BackupResponse } from "../../../gen/cluster/v1/cluster.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
-import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
+import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
 import { BackupReader } from "../../../storage/backup-file.js";
+import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
 import { allSegments } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
-import type { ConnectionParts } from "../../../wire/node-connection.js";
 import { NodeConnection } from "../../../wire/node-connection.js";
+import type { ConnectionParts } from "../../../wire/node-connection.js";
 
 /** How long a node may send nothing. It saves a checkpoint before it sends the first bytes. */
 const silenceMsMax = 120_000;

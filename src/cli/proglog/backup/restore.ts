@@ -9,20 +9,20 @@ import { existsSync } from "node:fs";
 import { rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 
+import { restore as restoreInto } from "../../../agent/offline/restore.js";
+import type { Restored } from "../../../agent/offline/restore.js";
 import { flagOf, nodeOptions, parseOption } from "../../../agent/options/options.js";
 import type { NodeOptions } from "../../../agent/options/options.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
-import type { Restored } from "../../../agent/offline/restore.js";
-import { restore as restoreInto } from "../../../agent/offline/restore.js";
 import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js";
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
 import { LevelCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
-import type { BackupSurroundings } from "./backup.js";
-import { countsText } from "./backup.js";
+import { textOf } from "../flags.js";
 import { fileOf, openBackup, pipeName, telling } from "./backup-place.js";
 import { BackupProgress } from "./backup-progress.js";
-import { textOf } from "../flags.js";
+import { countsText } from "./backup.js";
+import type { BackupSurroundings } from "./backup.js";
 
 const optionKeys = [
   "dataDir",

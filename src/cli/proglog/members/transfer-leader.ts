@@ -4,9 +4,9 @@
  */
 import type { Argv } from "yargs";
 
-import type { LeaderHint } from "../../../common/errors.js";
-import { ProglogError } from "../../../common/errors.js";
 import { sleep } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { LeaderHint } from "../../../common/errors.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { isOn } from "../flags.js";

@@ -21,8 +21,8 @@ import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "../flags.js";
 import { isJson, jsonOfLine, looksLikeJson } from "../json-lines.js";
-import { linesOf } from "./lines.js";
 import { Progress } from "../progress.js";
+import { linesOf } from "./lines.js";
 import { Tally } from "./tally.js";
 
 /** Maximum number of records that wait for an answer. */

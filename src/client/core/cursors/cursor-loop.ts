@@ -4,17 +4,17 @@
  *
  * Invariant: the loop gets no records while its claim may have expired.
  */
-import type { Timer } from "../../../common/clock.js";
-import { ProglogError } from "../../../common/errors.js";
 import type {
   CursorDescription,
   CursorMove,
   CursorRequest,
 } from "../../../common/api/log-description.js";
-import type { AfterLoop } from "../options/append-options.js";
+import type { Timer } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
+import type { AfterLoop } from "../options/append-options.js";
 import type { Deadline } from "../retries.js";
 import { CursorMoves } from "./cursor-moves.js";
 import type { Stretch } from "./cursor-moves.js";

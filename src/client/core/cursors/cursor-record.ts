@@ -4,10 +4,10 @@
  */
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
+import { ConsumedRecord } from "../../grpc/record.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { heldOf } from "../queues/job.js";
 import type { RecordsLoop } from "./cursor-loop.js";
-import { ConsumedRecord } from "../../grpc/record.js";
 
 /** A record from a loop with a cursor. */
 export class CursorRecord extends ConsumedRecord {

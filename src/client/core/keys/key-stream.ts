@@ -8,17 +8,17 @@
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
-import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import type { Calls } from "../calls.js";
 import { hasCode, invalid, trimmedTo } from "../errors.js";
+import { linkedAbort } from "../linked-abort.js";
+import { unlessAborted } from "../open-calls.js";
+import type { AfterLoop, AfterStep } from "../options/append-options.js";
 import { checkKey } from "../options/key-options.js";
 import type { IfUnchanged, KeyOptions } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
-import type { KeyLock } from "./key-lock.js";
-import { linkedAbort } from "../linked-abort.js";
-import { unlessAborted } from "../open-calls.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
+import type { KeyLock } from "./key-lock.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {

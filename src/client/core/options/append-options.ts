@@ -5,9 +5,9 @@
 import type { CursorMove } from "../../../common/api/log-description.js";
 import type { JobFinish } from "../../../common/api/queues.js";
 import { invalid } from "../errors.js";
-import type { IfUnchanged } from "./key-options.js";
 import type { Delay } from "../queues/delay.js";
 import type { AnyJob } from "../queues/job.js";
+import type { IfUnchanged } from "./key-options.js";
 import { checkTimeout } from "./read-options.js";
 
 /**

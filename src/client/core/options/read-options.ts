@@ -4,10 +4,10 @@
  * Wrong values are refused, so that a misspelt `consistency` never silently changes what a read
  * guarantees.
  */
+import { invalid } from "../errors.js";
 import { matchNames } from "./key-options.js";
 import type { KeyOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
-import { invalid } from "../errors.js";
 
 /**
  * Who says where the log ends. `linearizable`: the leader, so no acknowledged record is missed.

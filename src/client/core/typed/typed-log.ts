@@ -4,13 +4,13 @@
  *
  * Invariant: a loop never passes a record whose value is invalid. It ends there with an error.
  */
-import type { Keyed } from "../keys/table.js";
+import { invalid } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
 import type { KeyTerms } from "../keys/key-stream.js";
-import { invalid } from "../errors.js";
-import { refuseUnknownOptions } from "../options/known-options.js";
+import type { Keyed } from "../keys/table.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { RecordTransport } from "../log-base.js";
+import { refuseUnknownOptions } from "../options/known-options.js";
 import type { JsonValue, RecordInput } from "../options/record-input.js";
 import type { Values } from "./values.js";
 

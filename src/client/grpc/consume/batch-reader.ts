@@ -5,8 +5,8 @@
  * the connection's window fills up and the node stops reading the log.
  */
 import { ProglogError } from "../../../common/errors.js";
-import type { RecordBatch } from "../../../common/record.js";
 import { countRecords } from "../../../common/record.js";
+import type { RecordBatch } from "../../../common/record.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
 import type { BatchesRequest, ConsumeBatchesCall, RecordCalls } from "../node-calls.js";
 

@@ -6,11 +6,11 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { ProduceBatchCall, RecordCalls } from "../node-calls.js";
 import { fromServiceError, withoutStranger } from "../../../wire/call-errors.js";
 import { describedError } from "../../../wire/described-error.js";
-import type { BatchRequest, BatchResponse } from "../../../wire/log-codec.js";
 import { separate } from "../../../wire/log-codec.js";
+import type { BatchRequest, BatchResponse } from "../../../wire/log-codec.js";
+import type { ProduceBatchCall, RecordCalls } from "../node-calls.js";
 
 /** Callbacks of a stream. None is called after `ended` or after `drop()`. */
 export interface StreamListener {

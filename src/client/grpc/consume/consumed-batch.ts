@@ -9,8 +9,8 @@
  */
 import { markAsUntransferable } from "node:worker_threads";
 
-import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
+import type { LogRecord, RecordBatch } from "../../../common/record.js";
 
 /** Values smaller than this stay in the shared buffer. Node.js uses the same limit for its pool. */
 const ownBytesMin = Buffer.poolSize >>> 1;

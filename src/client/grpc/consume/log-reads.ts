@@ -7,22 +7,22 @@
  */
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { Random } from "../../../common/random.js";
 import { backoffMs } from "../../../common/random.js";
+import type { Random } from "../../../common/random.js";
 import type { LogRecord } from "../../../common/record.js";
 import { isRefusal } from "../../../wire/call-errors.js";
-import { isThereAfter } from "../../core/find-record.js";
-import type { RecordChannels } from "../log-channels.js";
-import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
-import type { ResolvedOptions } from "../options.js";
-import type { Consistency, From } from "../../core/options/read-options.js";
 import { hasCode } from "../../core/errors.js";
+import { isThereAfter } from "../../core/find-record.js";
 import type { LogLookup } from "../../core/log-lookup.js";
+import type { Consistency, From } from "../../core/options/read-options.js";
 import { readRules, withRetries } from "../../core/retries.js";
 import type { Deadline, Route } from "../../core/retries.js";
 import { channelsOfLog, whichLog } from "../log-channels.js";
-import { Servers } from "../servers.js";
+import type { RecordChannels } from "../log-channels.js";
+import type { CallLimits, ClientChannels, ReadRequest, RecordCalls } from "../node-calls.js";
+import type { ResolvedOptions } from "../options.js";
 import { sharedStreams } from "../produce/shared-streams.js";
+import { Servers } from "../servers.js";
 
 export interface ReadParts {
   readonly servers: Servers;

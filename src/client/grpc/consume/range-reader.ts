@@ -11,22 +11,22 @@
  *
  * Invariant: the batches cover the range exactly, without a gap or a repeat.
  */
+import { resumed } from "../../../common/api/keys.js";
 import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
-import type { RecordBatch } from "../../../common/record.js";
 import { cutOut } from "../../../common/record.js";
-import { BatchReader } from "./batch-reader.js";
+import type { RecordBatch } from "../../../common/record.js";
+import { trimmedTo } from "../../core/errors.js";
 import { reachesStill, RecordFinder } from "../../core/find-record.js";
 import { linkedAbort } from "../../core/linked-abort.js";
+import type { Range } from "../../core/log-base.js";
+import { unlessAborted } from "../../core/open-calls.js";
+import { startMaxOf } from "../../core/options/read-options.js";
+import { BatchReader } from "./batch-reader.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
-import { unlessAborted } from "../../core/open-calls.js";
-import { trimmedTo } from "../../core/errors.js";
-import type { Range } from "../../core/log-base.js";
-import { startMaxOf } from "../../core/options/read-options.js";
-import { resumed } from "../../../common/api/keys.js";
 
 export interface RangeRequest extends Range {
   /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */

@@ -3,8 +3,8 @@
  * thousands of calls doesn't have to copy their records again.
  */
 import { present } from "../../../common/assert.js";
-import type { NewContent } from "../../../common/record.js";
 import { writeRecord } from "../../../common/record.js";
+import type { NewContent } from "../../../common/record.js";
 
 /** Largest buffer, unless the records of a single call are larger. */
 const bufferBytesMax = 256 * 1024;

@@ -5,18 +5,18 @@
  * Once a frame may have been applied, every further try has the same records and the same sequence.
  * So the log applies it at most once.
  */
+import type { KeyCondition } from "../../../common/api/keys.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
-import type { KeyCondition } from "../../../common/api/keys.js";
 import type { NewContent } from "../../../common/record.js";
 import type { BatchRequest } from "../../../wire/log-codec.js";
 import { tracesOfCalls } from "../../core/active-trace.js";
+import { withOutcome } from "../../core/errors.js";
 import { fieldOf } from "../../core/options/append-options.js";
 import type { AfterStep, WriteConcern } from "../../core/options/append-options.js";
-import { withOutcome } from "../../core/errors.js";
+import type { WhichLog } from "../node-calls.js";
 import { joinRecords } from "./encoded-records.js";
 import type { Encoded } from "./encoded-records.js";
-import type { WhichLog } from "../node-calls.js";
 
 /** Where the records of an append are. */
 export interface BatchReceipt {

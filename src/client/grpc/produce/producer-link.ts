@@ -14,15 +14,21 @@
  */
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { Random } from "../../../common/random.js";
 import { backoffMs } from "../../../common/random.js";
+import type { Random } from "../../../common/random.js";
+import { isRefusal } from "../../../wire/call-errors.js";
 import { fromProduceError } from "../../../wire/described-error.js";
 import type { BatchApplied, BatchResponse } from "../../../wire/log-codec.js";
-import type { Backlog } from "./backlog.js";
-import { BatchStream } from "../consume/batch-stream.js";
 import { notApplied } from "../../core/errors.js";
+import type { LogLookup } from "../../core/log-lookup.js";
 import { copiesMs } from "../../core/producer-pool.js";
-import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
+import { BatchStream } from "../consume/batch-stream.js";
+import { whichLog } from "../log-channels.js";
+import type { RecordChannels } from "../log-channels.js";
+import { rememberedAppends } from "../options.js";
+import type { ResolvedOptions } from "../options.js";
+import type { Servers } from "../servers.js";
+import type { Backlog } from "./backlog.js";
 import {
   forgottenError,
   frameOf,
@@ -31,13 +37,7 @@ import {
   settleApplied,
   withdrawalOf,
 } from "./produce-call.js";
-import type { RecordChannels } from "../log-channels.js";
-import { whichLog } from "../log-channels.js";
-import type { LogLookup } from "../../core/log-lookup.js";
-import type { ResolvedOptions } from "../options.js";
-import { rememberedAppends } from "../options.js";
-import type { Servers } from "../servers.js";
-import { isRefusal } from "../../../wire/call-errors.js";
+import type { ProduceBatch, ProduceCall, Settle } from "./produce-call.js";
 
 export interface LinkParts {
   readonly id: string;

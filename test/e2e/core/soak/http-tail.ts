@@ -2,8 +2,8 @@
  * Follows a node's log over HTTP, as newline-delimited JSON or as server-sent events.
  */
 import { exchange } from "../../../support/cluster/http-client.js";
-import { nameOfMessage } from "./messages.js";
 import type { NamedRecord } from "./log-stub.js";
+import { nameOfMessage } from "./messages.js";
 
 /** Follows the log from an offset until the signal aborts or the stream breaks. */
 export async function tail(

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 
 import { withNewNumbers } from "../../../../src/agent/offline/new-numbers.js";
 import type { Random } from "../../../../src/common/random.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 
 const always = (value: number): Random => ({ next: () => value, uuid: () => "" });
 const cursor = { log: 0, offset: 3, movedMs: 7 };

@@ -6,11 +6,11 @@
 import { describe, expect, test } from "vitest";
 
 import { NodeDirectory } from "../../../../src/agent/node-directory.js";
-import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { recover } from "../../../../src/agent/offline/recover.js";
 import type { Recovered, RecoverParts } from "../../../../src/agent/offline/recover.js";
-import type { Survey } from "../../../../src/agent/offline/survivors.js";
 import { compare, isFurther, parseSurveys } from "../../../../src/agent/offline/survivors.js";
+import type { Survey } from "../../../../src/agent/offline/survivors.js";
+import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";

@@ -7,19 +7,19 @@ import { Readable } from "node:stream";
 
 import { describe, expect, test } from "vitest";
 
-import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { restore } from "../../../../src/agent/offline/restore.js";
 import type { RestoreParts, Restored } from "../../../../src/agent/offline/restore.js";
+import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
-import type { SavedLog } from "../../../../src/storage/backup-file.js";
 import { BackupReader, BackupWriter } from "../../../../src/storage/backup-file.js";
+import type { SavedLog } from "../../../../src/storage/backup-file.js";
 import { DamageError } from "../../../../src/storage/damage.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { DiskError, readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { readIdentity } from "../../../../src/storage/identity.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import {

@@ -3,12 +3,12 @@
  */
 import { describe, expect, test } from "vitest";
 
+import { mebibyte } from "../../../../src/agent/options/option-kinds.js";
 import { describeSource, resolveOptions } from "../../../../src/agent/options/option-sources.js";
 import type {
   OptionInputs,
   ResolvedOptions,
 } from "../../../../src/agent/options/option-sources.js";
-import { mebibyte } from "../../../../src/agent/options/option-kinds.js";
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
 
 function resolve(

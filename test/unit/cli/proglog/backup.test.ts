@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
-import { backupOptions } from "../../../../src/cli/proglog/backup/backup.js";
 import {
   keepBackup,
   openBackup,
@@ -14,18 +13,19 @@ import {
   telling,
 } from "../../../../src/cli/proglog/backup/backup-place.js";
 import { BackupProgress, roundBytes } from "../../../../src/cli/proglog/backup/backup-progress.js";
-import { exitCodeOf, exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
+import { backupOptions } from "../../../../src/cli/proglog/backup/backup.js";
 import { LogSource } from "../../../../src/cli/proglog/backup/log-source.js";
 import { restore, restoreOptions } from "../../../../src/cli/proglog/backup/restore.js";
+import { exitCodeOf, exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import { cutOut, decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
-import type { BackupSummary } from "../../../../src/storage/backup-file.js";
 import { BackupWriter } from "../../../../src/storage/backup-file.js";
+import type { BackupSummary } from "../../../../src/storage/backup-file.js";
 import { readWholeFile } from "../../../../src/storage/disk/disk.js";
 import { inspectDirectory } from "../../../../src/storage/inspect/inspect.js";
-import { FakeCluster, refusal } from "../../client/grpc/fake-cluster.js";
 import { freePorts } from "../../../support/cluster/ports.js";
+import { FakeCluster, refusal } from "../../client/grpc/fake-cluster.js";
 import { manualClock, quickDisk } from "../../storage/simulated.js";
 
 let directory: string;

@@ -8,9 +8,9 @@ import { expect, test } from "vitest";
 
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
-import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop.js";
 import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
+import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { ConsumedRecord } from "../../../../src/client/grpc/record.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { HandClock } from "../../client/hand-clock.js";

@@ -3,9 +3,9 @@ import { PassThrough, Readable } from "node:stream";
 
 import { expect } from "vitest";
 
-import type { Client } from "../../../../src/client/client.js";
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import type { Client } from "../../../../src/client/client.js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 
 export interface Ended {

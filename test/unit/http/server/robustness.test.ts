@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { Exchange } from "../../../../src/http/exchange.js";
-import { HttpServer } from "../../../../src/http/server.js";
 import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
+import { HttpServer } from "../../../../src/http/server.js";
 import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import {

@@ -6,17 +6,17 @@ import { afterEach, describe, expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import type { Member } from "../../../../src/raft/index.js";
 import { Scrub } from "../../../../src/replica/repair/scrub.js";
-import type { SegmentSource } from "../../../../src/replica/repair/segment-exchange.js";
 import {
   answerSegment,
   segmentReadBytesMax,
 } from "../../../../src/replica/repair/segment-exchange.js";
+import type { SegmentSource } from "../../../../src/replica/repair/segment-exchange.js";
 import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.js";
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
+import { segmentPath, storeName } from "../../../../src/storage/commit-log/segment.js";
 import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import { writeAll } from "../../../../src/storage/disk/disk.js";
-import { segmentPath, storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import {
   add,

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 
 import type { LogTrim } from "../../../../src/machine/log-table.js";
 import { LogTrims } from "../../../../src/replica/retention/log-trims.js";
-import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { Retention } from "../../../../src/replica/retention/retention.js";
 import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
+import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { add, openCommitLog, segmentBytes } from "../../storage/commit-log/commit-log-bench.js";
 import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
 import type { ManualClock } from "../../storage/simulated.js";

@@ -7,8 +7,8 @@ import {
   IncomingSegments,
   incomingDirectory,
 } from "../../../../src/replica/snapshot/incoming-segments.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { incomingName } from "../../../../src/storage/commit-log/segment.js";
 import { quickDisk } from "../../storage/simulated.js";
 

@@ -6,8 +6,8 @@ import { beforeEach, expect, test } from "vitest";
 
 import type { StateMachine } from "../../../../src/machine/state-machine.js";
 import type { Event, Persist } from "../../../../src/raft/index.js";
-import type { SnapshotInstallingParts } from "../../../../src/replica/snapshot/snapshot-installing.js";
 import { SnapshotInstalling } from "../../../../src/replica/snapshot/snapshot-installing.js";
+import type { SnapshotInstallingParts } from "../../../../src/replica/snapshot/snapshot-installing.js";
 import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import { outcomeOf, settled } from "../../storage/simulated.js";
 

@@ -12,8 +12,8 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import type { SnapshotReceivingParts } from "../../../../src/replica/snapshot/snapshot-receiving.js";
 import { SnapshotReceiving } from "../../../../src/replica/snapshot/snapshot-receiving.js";
+import type { SnapshotReceivingParts } from "../../../../src/replica/snapshot/snapshot-receiving.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../../../src/storage/disk/disk.js";
 import { manualClock, outcomeOf, quickDisk } from "../../storage/simulated.js";

@@ -17,10 +17,10 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import type { Checkpoint, CheckpointStore } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
+import { DiskError, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import type { Disk } from "../../../../src/storage/disk/disk.js";
 import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import {
   add,

@@ -9,9 +9,8 @@ import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import type { PeerCallOptions } from "../../../../src/rpc/peer/peer-calls.js";
 import { Access } from "../../../../src/security/access.js";
 import type { CursorsService } from "../../../../src/service/api.js";
-import { HandClock } from "../../client/hand-clock.js";
 import { accessContent } from "../../../support/security/tokens.js";
-import type { Loopback } from "../loopback.js";
+import { HandClock } from "../../client/hand-clock.js";
 import {
   ask,
   detailsOf,
@@ -21,6 +20,7 @@ import {
   startLoopback,
   until,
 } from "../loopback.js";
+import type { Loopback } from "../loopback.js";
 import { startProxy } from "../peer/peer-net.js";
 
 const relayed = { isForwarded: true };

@@ -3,11 +3,11 @@ import type { EventEmitter } from "node:events";
 
 import { expect, onTestFinished, test } from "vitest";
 
-import type { ErrorCode } from "../../../../src/common/errors.js";
 import type {
   CursorDescription,
   LogDescription,
 } from "../../../../src/common/api/log-description.js";
+import type { ErrorCode } from "../../../../src/common/errors.js";
 import { LogClient } from "../../../../src/gen/log/v1/log.js";
 import type {
   ListLogsResponse,

@@ -7,9 +7,9 @@ import { loadSync } from "@grpc/proto-loader";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
+import { Turns } from "../../../../src/common/read-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
-import { Turns } from "../../../../src/common/read-budget.js";
 import { ProduceRequest } from "../../../../src/gen/log/v1/log.js";
 import type {
   ConsumeBatchesResponse,
@@ -22,7 +22,6 @@ import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-s
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import type { Loopback } from "../loopback.js";
 import {
   ask,
   Collected,
@@ -34,6 +33,7 @@ import {
   startLoopback,
   until,
 } from "../loopback.js";
+import type { Loopback } from "../loopback.js";
 
 const outOfRange = 11;
 const invalidArgument = 3;

@@ -12,11 +12,10 @@ import type {
   ProduceRequest,
   ProduceResponse,
 } from "../../../../src/gen/log/v1/log.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import { keyedProducer, namedProducer } from "../../../../src/service/records/producer.js";
+import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { fromProduceError } from "../../../../src/wire/described-error.js";
-import type { Loopback } from "../loopback.js";
 import {
   ask,
   Collected,
@@ -28,6 +27,7 @@ import {
   startLoopback,
   until,
 } from "../loopback.js";
+import type { Loopback } from "../loopback.js";
 import { startProxy } from "../peer/peer-net.js";
 
 const invalidArgument = 3;

@@ -11,15 +11,15 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { systemClock, systemRandom } from "../../../../src/common/system.js";
 import type { Tags } from "../../../../src/common/tags.js";
 import type { Introduction } from "../../../../src/replica/transport.js";
-import {
-  enlargeServerWindow,
-  serverChannelOptions,
-} from "../../../../src/rpc/server/http2-window.js";
 import { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import type { PeerTransportOptions } from "../../../../src/rpc/peer/peer-transport.js";
 import { addRaftService } from "../../../../src/rpc/peer/raft-service.js";
 import type { SegmentHandler } from "../../../../src/rpc/peer/segment-wire.js";
 import type { SnapshotHandler } from "../../../../src/rpc/peer/snapshot-stream.js";
+import {
+  enlargeServerWindow,
+  serverChannelOptions,
+} from "../../../../src/rpc/server/http2-window.js";
 import type { TransportNet, TransportNode } from "../../replica/transport-contract.js";
 
 export interface LoggedEvent {

@@ -10,8 +10,8 @@ import type {
 } from "../../../../src/replica/repair/segment-exchange.js";
 import { segmentHandler, segmentSource } from "../../../../src/rpc/peer/segment-wire.js";
 import { refusedWith } from "../../../support/refused.js";
-import type { PeerNodeOptions } from "./peer-net.js";
 import { startNode } from "./peer-net.js";
+import type { PeerNodeOptions } from "./peer-net.js";
 
 type Node = Awaited<ReturnType<typeof startNode>>;
 const cleanups: (() => Promise<void>)[] = [];

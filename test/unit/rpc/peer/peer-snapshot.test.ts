@@ -5,8 +5,8 @@ import { PassThrough, Readable } from "node:stream";
 import { Metadata } from "@grpc/grpc-js";
 import { afterEach, describe, expect, test } from "vitest";
 
-import { systemClock } from "../../../../src/common/system.js";
 import { ProglogError } from "../../../../src/common/errors.js";
+import { systemClock } from "../../../../src/common/system.js";
 import type { FetchSnapshotResponse } from "../../../../src/gen/raft/v1/raft.js";
 import type { SnapshotPart } from "../../../../src/replica/snapshot/snapshot-parts.js";
 import { readSnapshot } from "../../../../src/rpc/peer/snapshot-stream.js";
@@ -16,8 +16,8 @@ import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.j
 import { refusedWith } from "../../../support/refused.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { until } from "../../replica/transport-contract.js";
-import type { PeerNodeOptions } from "./peer-net.js";
 import { pause, startNode } from "./peer-net.js";
+import type { PeerNodeOptions } from "./peer-net.js";
 
 type Node = Awaited<ReturnType<typeof startNode>>;
 const net = { step: () => pause() };

@@ -16,8 +16,8 @@ import {
   transportContract,
   until,
 } from "../../replica/transport-contract.js";
-import type { PeerNodeOptions } from "./peer-net.js";
 import { makePeerNet, pause, startNode, startProxy, testClusterId } from "./peer-net.js";
+import type { PeerNodeOptions } from "./peer-net.js";
 
 transportContract("gRPC on loopback", makePeerNet);
 

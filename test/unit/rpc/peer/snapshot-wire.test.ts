@@ -12,9 +12,9 @@ import type {
   SnapshotPart,
   SnapshotRequest,
 } from "../../../../src/replica/snapshot/snapshot-parts.js";
-import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-text.js";
 import type { PeerTransport } from "../../../../src/rpc/peer/peer-transport.js";
 import { snapshotHandler, snapshotSource } from "../../../../src/rpc/peer/snapshot-wire.js";
+import { encodeCheckpoint } from "../../../../src/storage/checkpoint/checkpoint-text.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { refusedWith } from "../../../support/refused.js";
 

@@ -8,8 +8,8 @@ import { ClusterServiceService } from "../../../../src/gen/cluster/v1/cluster.js
 import { LogClient, LogService } from "../../../../src/gen/log/v1/log.js";
 import { RaftService } from "../../../../src/gen/raft/v1/raft.js";
 import { rightOf } from "../../../../src/rpc/server/access-check.js";
-import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { Access, rights } from "../../../../src/security/access.js";
+import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
 import { accessContent, tokenOf } from "../../../support/security/tokens.js";
 import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.js";

@@ -3,14 +3,14 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { peerMessageBytesMax } from "../../../../src/agent/node-core.js";
 import { Client } from "../../../../src/client/client.js";
-import { ProglogError } from "../../../../src/common/errors.js";
 import type { LogDescription } from "../../../../src/common/api/log-description.js";
+import { ProglogError } from "../../../../src/common/errors.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import type { LogsService } from "../../../../src/service/api.js";
 import { MemoryLog } from "../../../support/memory-log.js";
-import type { LoopbackSettings } from "../loopback.js";
 import { recordsOf, startLoopback, until } from "../loopback.js";
+import type { LoopbackSettings } from "../loopback.js";
 
 /** A node on which every name stands for the log `named`, a client, and a relay. */
 async function start(options: LoopbackSettings["options"] = {}) {

@@ -2,15 +2,15 @@
 import { Metadata } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
+import { openTracer } from "../../../../src/agent/tracer.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { ConsumeResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { openTracer } from "../../../../src/agent/tracer.js";
 import { isPatient } from "../../../../src/service/api.js";
 import type { MemoryLog } from "../../../support/memory-log.js";
-import type { CollectedSpan } from "../../observability/trace-collector.js";
 import { TraceCollector } from "../../observability/trace-collector.js";
-import type { Loopback } from "../loopback.js";
+import type { CollectedSpan } from "../../observability/trace-collector.js";
 import { Collected, produceRequest, recordsOf, startLoopback, until } from "../loopback.js";
+import type { Loopback } from "../loopback.js";
 
 const traceId = "a".repeat(32);
 const callerSpan = "b7ad6b7169203331";

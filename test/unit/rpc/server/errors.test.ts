@@ -4,9 +4,12 @@ import { expect, test } from "vitest";
 
 import { errorTable, ProglogError } from "../../../../src/common/errors.js";
 import type { ErrorCode } from "../../../../src/common/errors.js";
+import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
+import { checkConcern } from "../../../../src/service/records/write-concern.js";
 import { fromServiceError } from "../../../../src/wire/call-errors.js";
 import { fromProduceError } from "../../../../src/wire/described-error.js";
+import { refusedWith } from "../../../support/refused.js";
 import {
   ask,
   Collected,
@@ -16,9 +19,6 @@ import {
   recordsOf,
   startLoopback,
 } from "../loopback.js";
-import { checkConcern } from "../../../../src/service/records/write-concern.js";
-import type { ProduceBatchResponse, ProduceResponse } from "../../../../src/gen/log/v1/log.js";
-import { refusedWith } from "../../../support/refused.js";
 
 const codes = Object.keys(errorTable) as ErrorCode[];
 const leader = { id: "a", name: "two", rpcAddr: "127.0.0.1:1", httpAddr: "127.0.0.1:2" };

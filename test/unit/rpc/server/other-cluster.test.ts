@@ -5,8 +5,8 @@
 import { Metadata } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 
-import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
 import { Channels } from "../../../../src/client/grpc/channel.js";
+import { BatchReader } from "../../../../src/client/grpc/consume/batch-reader.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../../src/rpc/peer/peer-calls.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";

@@ -14,12 +14,12 @@ import {
   HealthCheckResponse_ServingStatus as ServingStatus,
 } from "../../../../src/gen/grpc/health/v1/health.js";
 import { Consistency, LogClient } from "../../../../src/gen/log/v1/log.js";
-import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
+import { CallGate } from "../../../../src/rpc/server/call-gate.js";
 import { Access } from "../../../../src/security/access.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
-import { HandClock } from "../../client/hand-clock.js";
 import { accessContent, tokenOf } from "../../../support/security/tokens.js";
+import { HandClock } from "../../client/hand-clock.js";
 import {
   ask,
   Collected,

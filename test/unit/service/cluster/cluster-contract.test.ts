@@ -8,8 +8,8 @@ import { systemClock } from "../../../../src/common/system.js";
 import type { Member } from "../../../../src/raft/index.js";
 import type { Cluster } from "../../../../src/service/cluster/cluster.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
-import { ClusterWorld, clusterOn, memberOf } from "../cluster-world.js";
 import { answering } from "../calls.js";
+import { ClusterWorld, clusterOn, memberOf } from "../cluster-world.js";
 
 /** A cluster of one node, and two nodes that answer but aren't members. */
 interface Tried {

@@ -3,13 +3,13 @@ import { afterEach, describe, expect, test } from "vitest";
 
 import { logEvents } from "../../../../src/agent/membership-log.js";
 import type { MembershipEvent } from "../../../../src/service/api.js";
+import { MembershipHistory } from "../../../../src/service/cluster/membership-history.js";
 import type {
   MembershipView,
   SeenMember,
 } from "../../../../src/service/cluster/membership-history.js";
-import { MembershipHistory } from "../../../../src/service/cluster/membership-history.js";
-import type { TestClusterOptions, TestNode } from "../../../../src/testing/index.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import type { TestClusterOptions, TestNode } from "../../../../src/testing/index.js";
 
 let open: TestCluster | undefined;
 

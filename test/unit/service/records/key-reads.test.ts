@@ -2,10 +2,10 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
-import { cutOut, encodeRecords } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
 import { Turns } from "../../../../src/common/read-budget.js";
+import { cutOut, encodeRecords } from "../../../../src/common/record.js";
+import type { RecordBatch } from "../../../../src/common/record.js";
+import { systemClock } from "../../../../src/common/system.js";
 import { MatchReader } from "../../../../src/service/records/match-reader.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { quickDisk } from "../../storage/simulated.js";

@@ -14,9 +14,9 @@ import type {
   LogService,
   ProduceOptions,
 } from "../../../../src/service/api.js";
-import { KeyGuard } from "../../../../src/service/records/key-guard.js";
-import type { PeerCalls } from "../../../../src/service/peer-calls.js";
 import { ReplicatedLogs } from "../../../../src/service/logs/replicated-logs.js";
+import type { PeerCalls } from "../../../../src/service/peer-calls.js";
+import { KeyGuard } from "../../../../src/service/records/key-guard.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 

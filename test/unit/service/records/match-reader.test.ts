@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
 import { cutOut, decodeBatch, encodeRecords, rawKeyOf } from "../../../../src/common/record.js";
+import type { RecordBatch } from "../../../../src/common/record.js";
 import { MatchReader, matcherOf } from "../../../../src/service/records/match-reader.js";
 
 const batchCount = 10;

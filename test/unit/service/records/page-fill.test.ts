@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 
 import { finish } from "../../../../src/common/read-budget.js";
-import type { RecordBatch } from "../../../../src/common/record.js";
 import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.js";
+import type { RecordBatch } from "../../../../src/common/record.js";
 import { PageFill } from "../../../../src/service/records/page-fill.js";
 
 function batchOf(bytes: number, offset: number): RecordBatch {

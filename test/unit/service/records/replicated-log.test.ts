@@ -14,8 +14,8 @@ import type {
 } from "../../../../src/service/api.js";
 import type { PeerCalls } from "../../../../src/service/peer-calls.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
-import { DamageError } from "../../../../src/storage/damage.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
+import { DamageError } from "../../../../src/storage/damage.js";
 import { ReplicaNet, append, until } from "../../replica/replica-net.js";
 import { settled } from "../../storage/simulated.js";
 import { answering } from "../calls.js";

@@ -4,11 +4,11 @@ import { afterEach, expect, test } from "vitest";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
+import type { Replica } from "../../../../src/replica/replica.js";
 import type { AppendRequest, WriteConcern } from "../../../../src/service/api.js";
 import type { PeerCalls } from "../../../../src/service/peer-calls.js";
 import { ReplicatedLog } from "../../../../src/service/records/replicated-log.js";
 import { copiesOf, whenCopied } from "../../../../src/service/records/write-concern.js";
-import type { Replica } from "../../../../src/replica/replica.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 
 /** Empty in tests that need no replica. */

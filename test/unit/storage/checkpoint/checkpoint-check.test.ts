@@ -4,14 +4,14 @@
  */
 import { expect, test } from "vitest";
 
-import { DamageError } from "../../../../src/storage/damage.js";
-import { EntryPlaces } from "../../../../src/storage/raft-log/entry-places.js";
 import {
   checkCovered,
   checkFollows,
   checkTerm,
   isOvertaken,
 } from "../../../../src/storage/checkpoint/checkpoint-check.js";
+import { DamageError } from "../../../../src/storage/damage.js";
+import { EntryPlaces } from "../../../../src/storage/raft-log/entry-places.js";
 
 const checkpoint = { appliedIndex: 10, appliedTerm: 3 };
 

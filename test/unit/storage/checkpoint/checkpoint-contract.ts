@@ -5,12 +5,12 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
 import type {
   Checkpoint,
   CheckpointStore,
   NamedLogs,
 } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 
 /** Where checkpoints are stored, and how to remove it afterwards. */

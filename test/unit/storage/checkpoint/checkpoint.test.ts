@@ -5,8 +5,8 @@ import { allSegments, fromStored } from "../../../../src/storage/checkpoint/chec
 import { compareProducers } from "../../../../src/storage/checkpoint/rows.js";
 import type { ProducerRow } from "../../../../src/storage/checkpoint/rows.js";
 import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
-import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
 import { quickDisk } from "../simulated.js";
+import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
 
 checkpointContract("SimulatedCheckpoints", async () => {
   const disk = quickDisk();

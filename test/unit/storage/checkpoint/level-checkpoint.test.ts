@@ -9,8 +9,8 @@ import type { MockInstance } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import { LevelCheckpointStore } from "../../../../src/storage/checkpoint/level-checkpoint.js";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import { checkpointContract, checkpointWith, namedWith } from "./checkpoint-contract.js";
 
 async function makeDirectory(): Promise<string> {

@@ -5,12 +5,12 @@
 import { expect, test } from "vitest";
 
 import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
 
 test("a log is behind only until its records are written", async () => {
   const { log } = await openCommitLog(quickDisk());

@@ -6,15 +6,15 @@ import { describe, expect, test } from "vitest";
 
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
 import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
+import type { CommitLog, CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
+import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
 import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
 import { SimulatedCheckpoints } from "../../../../src/testing/simulated/checkpoints.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, unevenDisk } from "../simulated.js";
+import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
 
 const crashModes = ["lose-unsynced", "keep-some", "tear"] as const;
 

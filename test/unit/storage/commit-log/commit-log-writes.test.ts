@@ -7,15 +7,15 @@ import {
   emptyCommitLog,
 } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
-import { writeAll } from "../../../../src/storage/disk/disk.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { TailCache } from "../../../../src/storage/commit-log/tail-cache.js";
+import { writeAll } from "../../../../src/storage/disk/disk.js";
+import type { Disk } from "../../../../src/storage/disk/disk.js";
 import type { DiskCall, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { add, readAll, smallLog, uncached } from "./commit-log-bench.js";
 import { gatedDisk } from "../gated-disk.js";
 import { manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
 import type { ManualClock } from "../simulated.js";
+import { add, readAll, smallLog, uncached } from "./commit-log-bench.js";
 
 const path = segmentPath({ log: 0, baseOffset: 0 });
 

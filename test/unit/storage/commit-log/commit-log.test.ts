@@ -7,15 +7,23 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
 import { emptyCommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import { DamageError } from "../../../../src/storage/damage.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
-import { frameBytes, frameHeaderBytes } from "../../../../src/storage/frame.js";
-import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
+import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
 import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
+import { DamageError } from "../../../../src/storage/damage.js";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import type { Disk } from "../../../../src/storage/disk/disk.js";
+import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
+import { frameBytes, frameHeaderBytes } from "../../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import {
+  countingOpenFiles,
+  outcomeOf,
+  quickDisk,
+  settled,
+  slowDisk,
+  unevenDisk,
+} from "../simulated.js";
 import {
   add,
   openCommitLog,
@@ -25,14 +33,6 @@ import {
   uncached,
   valuesOf,
 } from "./commit-log-bench.js";
-import {
-  countingOpenFiles,
-  outcomeOf,
-  quickDisk,
-  settled,
-  slowDisk,
-  unevenDisk,
-} from "../simulated.js";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-commit-log-"));

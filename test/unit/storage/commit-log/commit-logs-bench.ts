@@ -4,15 +4,15 @@ import { crc32 } from "node:zlib";
 import { expect } from "vitest";
 
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogOptions } from "../../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import type { SegmentId } from "../../../../src/storage/commit-log/segment.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import type { ManualClock } from "../simulated.js";
 import { manualClock, quickDisk } from "../simulated.js";
+import type { ManualClock } from "../simulated.js";
 
 const segmentBytes = 1000;
 

@@ -5,14 +5,14 @@
 import { afterEach, expect, test } from "vitest";
 
 import { decodeBatch } from "../../../../src/common/record.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import { indexName, logDirectory, storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { DiskCall, DiskVerdict } from "../../../../src/testing/simulated/disk.js";
-import type { Node } from "./commit-logs-bench.js";
-import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
 import { quickDisk, randomFrom, settled } from "../simulated.js";
+import { add, checkpointOf, closeAll, crashed, open } from "./commit-logs-bench.js";
+import type { Node } from "./commit-logs-bench.js";
 
 afterEach(closeAll);
 

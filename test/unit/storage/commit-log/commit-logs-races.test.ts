@@ -4,11 +4,11 @@
  */
 import { afterEach, expect, test } from "vitest";
 
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { incomingName, segmentPath } from "../../../../src/storage/commit-log/segment.js";
-import type { Node } from "./commit-logs-bench.js";
-import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-bench.js";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { settled } from "../simulated.js";
+import { add, checkpointOf, closeAll, long, open, restarted } from "./commit-logs-bench.js";
+import type { Node } from "./commit-logs-bench.js";
 
 const directory = "logs/0000000001";
 const path = segmentPath({ log: 1, baseOffset: 0 });

@@ -3,16 +3,17 @@ import { afterEach, expect, test } from "vitest";
 
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
-import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import {
   filesOf,
   incomingName,
   logDirectory,
   segmentPath,
 } from "../../../../src/storage/commit-log/segment.js";
+import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { gatedDisk } from "../gated-disk.js";
+import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
 import { add as addBatch } from "./commit-log-bench.js";
-import type { Node } from "./commit-logs-bench.js";
 import {
   add,
   checkpointOf,
@@ -23,8 +24,7 @@ import {
   restarted,
   textsOf,
 } from "./commit-logs-bench.js";
-import { gatedDisk } from "../gated-disk.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
+import type { Node } from "./commit-logs-bench.js";
 
 afterEach(closeAll);
 

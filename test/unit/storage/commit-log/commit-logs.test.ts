@@ -6,10 +6,11 @@ import {
   commitLogDefaults,
   emptyCommitLog,
 } from "../../../../src/storage/commit-log/commit-log.js";
-import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
+import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { countingOpenFiles, quickDisk, settled } from "../simulated.js";
 import {
   add,
   checkpointOf,
@@ -19,7 +20,6 @@ import {
   restarted,
   textsOf,
 } from "./commit-logs-bench.js";
-import { countingOpenFiles, quickDisk, settled } from "../simulated.js";
 
 afterEach(closeAll);
 

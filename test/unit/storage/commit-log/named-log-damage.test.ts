@@ -4,14 +4,14 @@ import { crc32 } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.js";
 import { answerSegment } from "../../../../src/replica/repair/segment-exchange.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { SegmentRepair } from "../../../../src/replica/repair/segment-repair.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
-import { DamageError } from "../../../../src/storage/damage.js";
 import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
+import { DamageError } from "../../../../src/storage/damage.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../simulated.js";
 

@@ -4,14 +4,14 @@ import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 
 import { encodeRecords } from "../../../../src/common/record.js";
-import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { TailCache, TailLimit } from "../../../../src/storage/commit-log/tail-cache.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import type { ManualClock } from "../simulated.js";
 import { countingOpenFiles, manualClock, outcomeOf, quickDisk, settled } from "../simulated.js";
+import type { ManualClock } from "../simulated.js";
 
 const options = { ...commitLogDefaults, tailCacheBytes: 0 };
 

@@ -1,13 +1,13 @@
 /** How the segments of a log are opened as a checkpoint describes them. */
 import { expect, test } from "vitest";
 
-import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import { restoreSegments } from "../../../../src/storage/commit-log/restore-segments.js";
 import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
+import { DamageError, IntactDataError } from "../../../../src/storage/damage.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { add, openCommitLog } from "./commit-log-bench.js";
 import { countingOpenFiles, quickDisk } from "../simulated.js";
+import { add, openCommitLog } from "./commit-log-bench.js";
 
 /** A log of at least four segments at its checkpoint, and more records after the checkpoint. */
 async function written(): Promise<{ disk: SimulatedDisk; refs: readonly SegmentRef[] }> {

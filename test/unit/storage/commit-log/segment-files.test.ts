@@ -4,8 +4,8 @@
 import { expect, test } from "vitest";
 
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
+import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
 
 test("readers of old segments don't disturb a segment that is being completed", async () => {
   const disk = quickDisk();

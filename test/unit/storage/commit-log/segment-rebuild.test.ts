@@ -5,6 +5,15 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
+import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
+import {
+  SegmentDiffersError,
+  rebuildSegment,
+} from "../../../../src/storage/commit-log/segment-rebuild.js";
+import type { Rebuilt, SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.js";
+import type { SegmentWriter } from "../../../../src/storage/commit-log/segment-replacement.js";
+import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import {
   allocateFrame,
@@ -13,19 +22,10 @@ import {
   readHeader,
   sealFrame,
 } from "../../../../src/storage/frame.js";
-import type { CommitLogState } from "../../../../src/storage/commit-log/commit-log.js";
-import type { SegmentWriter } from "../../../../src/storage/commit-log/segment-replacement.js";
-import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
-import { indexName, storeName } from "../../../../src/storage/commit-log/segment.js";
-import type { Rebuilt, SegmentCopy } from "../../../../src/storage/commit-log/segment-rebuild.js";
-import {
-  SegmentDiffersError,
-  rebuildSegment,
-} from "../../../../src/storage/commit-log/segment-rebuild.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
 import { add, openCommitLog, readAll, uncached } from "./commit-log-bench.js";
 import type { OpenCommitLog } from "./commit-log-bench.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
 
 const never = new AbortController().signal;
 const atOnce = async (): Promise<void> => undefined;

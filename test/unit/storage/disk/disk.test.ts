@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 
 import { readWholeFile, removeIfThere, replaceFile } from "../../../../src/storage/disk/disk.js";
-import { faultOf } from "./disk-contract.js";
 import { countingOpenFiles, quickDisk } from "../simulated.js";
+import { faultOf } from "./disk-contract.js";
 
 test("a file in a directory is replaced durably, even if an earlier try left a draft", async () => {
   const disk = quickDisk();

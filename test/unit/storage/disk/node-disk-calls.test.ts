@@ -13,8 +13,8 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { DiskFile } from "../../../../src/storage/disk/disk.js";
 import { NodeDisk } from "../../../../src/storage/disk/node-disk.js";
-import { faultOf } from "./disk-contract.js";
 import { settled } from "../simulated.js";
+import { faultOf } from "./disk-contract.js";
 
 type Done = (error: Error | null, bytes?: number) => void;
 

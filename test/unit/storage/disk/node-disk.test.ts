@@ -9,9 +9,9 @@ import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { TestContext } from "vitest";
 
-import { skipWithout } from "../../../support/needs.js";
 import { syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { levelError, NodeDisk, unwritten } from "../../../../src/storage/disk/node-disk.js";
+import { skipWithout } from "../../../support/needs.js";
 import { diskContract, faultOf } from "./disk-contract.js";
 
 async function temporaryDirectory(): Promise<string> {

@@ -1,15 +1,15 @@
 /** The files of an index by key: large or damaged ones, and those that change during a read. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
+import { Turns } from "../../../../src/common/read-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
+import { systemClock } from "../../../../src/common/system.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
-import { systemClock } from "../../../../src/common/system.js";
-import { Turns } from "../../../../src/common/read-budget.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import type { KeyRow } from "../../../../src/storage/keys/key-run.js";
 import { indexedKey, KeyRun, markOf } from "../../../../src/storage/keys/key-run.js";
+import type { KeyRow } from "../../../../src/storage/keys/key-run.js";
 import { mergeable, mergedRows, runName } from "../../../../src/storage/keys/key-runs.js";
 import { RecentKeys } from "../../../../src/storage/keys/recent-keys.js";
 import { gatedDisk } from "../gated-disk.js";

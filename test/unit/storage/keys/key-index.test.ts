@@ -3,14 +3,14 @@
  */
 import { beforeEach, describe, expect, test } from "vitest";
 
+import type { KeyMatch } from "../../../../src/common/api/keys.js";
+import { Turns } from "../../../../src/common/read-budget.js";
 import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import type { KeyMatch } from "../../../../src/common/api/keys.js";
 import { systemClock } from "../../../../src/common/system.js";
-import { Turns } from "../../../../src/common/read-budget.js";
+import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { nextSequence, runName } from "../../../../src/storage/keys/key-runs.js";
-import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { quickDisk, randomFrom, settled } from "../simulated.js";
 

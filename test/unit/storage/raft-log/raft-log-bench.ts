@@ -1,9 +1,9 @@
 /**
  * Helpers that append to a Raft log and read it back, and a model of the log's contents.
  */
+import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { controlFrame, frameBody, frameKinds, readHeader } from "../../../../src/storage/frame.js";
 import type { FrameKind } from "../../../../src/storage/frame.js";
-import type { Disk } from "../../../../src/storage/disk/disk.js";
 import type { StoredHardState } from "../../../../src/storage/raft-log/raft-log-recovery.js";
 import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
 import type {

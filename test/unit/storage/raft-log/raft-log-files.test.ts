@@ -24,15 +24,6 @@ import { salvageRaftLog } from "../../../../src/storage/raft-log/raft-log-recove
 import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import {
-  append,
-  configurationEntry,
-  contents,
-  entries,
-  entry,
-  openLog,
-  smallFiles,
-} from "./raft-log-bench.js";
-import {
   countingOpenFiles,
   manualClock,
   outcomeOf,
@@ -41,6 +32,15 @@ import {
   settled,
   slowDisk,
 } from "../simulated.js";
+import {
+  append,
+  configurationEntry,
+  contents,
+  entries,
+  entry,
+  openLog,
+  smallFiles,
+} from "./raft-log-bench.js";
 
 const { fileBytes } = smallFiles;
 

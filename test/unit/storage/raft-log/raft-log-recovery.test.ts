@@ -15,16 +15,16 @@ import {
   stampPlace,
   stampSlot,
 } from "../../../../src/storage/frame.js";
-import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import {
   encodeRaftFileHeader,
   raftFileHeaderBytes,
   raftFileName,
   sequenceOf,
 } from "../../../../src/storage/raft-log/raft-file.js";
+import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
-import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-bench.js";
 import { quickDisk, randomFrom, settled, unevenDisk } from "../simulated.js";
+import { JournalModel, append, contents, entries, entry, openLog } from "./raft-log-bench.js";
 
 const powerCuts = ["lose-unsynced", "keep-some", "tear"] as const;
 

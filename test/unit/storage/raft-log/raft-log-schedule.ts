@@ -14,6 +14,7 @@ import { raftFileHeaderBytes } from "../../../../src/storage/raft-log/raft-file.
 import type { RaftLogStore, RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import type { CrashMode, SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { provenBytes } from "../../../simulation/durable-image.js";
+import { randomFrom, settled, unevenDisk } from "../simulated.js";
 import {
   JournalModel,
   append,
@@ -23,7 +24,6 @@ import {
   openLog,
 } from "./raft-log-bench.js";
 import type { OpenLog } from "./raft-log-bench.js";
-import { randomFrom, settled, unevenDisk } from "../simulated.js";
 
 /** A violation that a run found. The message starts with the rule's name. */
 export class ScheduleError extends Error {}

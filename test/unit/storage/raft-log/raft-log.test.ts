@@ -17,6 +17,7 @@ import {
 import type { ScannedFile, ScannedFrame } from "../../../../src/storage/raft-log/raft-file.js";
 import type { RaftLogAppend } from "../../../../src/storage/raft-log/raft-log.js";
 import type { DiskCall } from "../../../../src/testing/simulated/disk.js";
+import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
 import {
   JournalModel,
   append,
@@ -28,7 +29,6 @@ import {
   smallFiles,
 } from "./raft-log-bench.js";
 import type { OpenLog } from "./raft-log-bench.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
 
 async function withDirectory(run: (disk: Disk) => Promise<void>): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "proglog-raft-log-"));
