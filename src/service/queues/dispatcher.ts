@@ -15,6 +15,7 @@ import type {
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
+import { callWork } from "../../common/read-budget.js";
 import { recordBytes } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
@@ -237,7 +238,7 @@ export class Dispatcher {
 
   /** @throws ProglogError; the signal's reason. */
   async take(request: TakeRequest, signal: AbortSignal | undefined): Promise<Taken> {
-    const { clock } = this.#parts;
+    const { clock, replica } = this.#parts;
     const startMs = clock.now();
     const worker = this.holders.heard(request.worker);
     await this.holders.join(worker, request.workerName ?? request.worker);
@@ -253,6 +254,9 @@ export class Dispatcher {
     this.#lookAt(worker.heardMs + leaseMs);
     let jobs: LeasedJob[] = [];
     try {
+      // A thousand workers may get their jobs at the same moment.
+      const later = leases.length > 0 ? replica.keys.readTurns.take(callWork) : undefined;
+      if (later !== undefined) await later;
       const [read] = await Promise.all([
         this.#jobsOf(leases),
         leases.length > 0 && this.#confirm(),
