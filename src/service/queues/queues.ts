@@ -2,8 +2,8 @@
  * The service for work queues, on top of this node's replica. Only the leader answers, because only
  * it knows who holds which job (ADR-0031).
  *
- * Invariant: while this node leads and has applied an entry of its term, each queue has a
- * dispatcher of that term. Otherwise, no queue has one.
+ * Invariant: while this node leads and has applied an entry of its term, each queue has or
+ * soon gets a dispatcher of that term. Otherwise, no queue has one.
  */
 import type {
   ChangeJobsRequest,
@@ -27,7 +27,7 @@ import type {
 import { queueDefaults } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { recordBytes } from "../../common/record.js";
-import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -63,12 +63,15 @@ export interface QueueTrouble extends Pick<QueueReading, "log" | "name" | "skipp
 const queueLimits: BacklogLimits = { aheadMax: 100_000, parkedMax: 2_000_000 };
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
+const startsPerTurn = 250;
 
 export class Queues {
   readonly #parts: QueuesParts & DispatcherParts;
   readonly #dispatchers = new Map<number, Dispatcher>();
   /** The term of the dispatchers; 0 if there are none. */
   #term = 0;
+  /** Defined while some queues still wait for their dispatchers. */
+  #starting: Promise<void> | undefined;
   #isClosed = false;
   readonly #unsubscribe: readonly (() => void)[];
 
@@ -93,11 +96,23 @@ export class Queues {
     if (this.#term !== 0 && (!leads || this.#term !== replica.term)) {
       const error = this.#isClosed ? stopping() : refusalError("not-leader");
       for (const dispatcher of this.#dispatchers.values()) dispatcher.close(error);
-      this.#term = 0;
+      [this.#term, this.#starting] = [0, undefined];
     }
     if (this.#term !== 0 || !leads || !replica.hasAppliedInTerm) return;
     this.#term = replica.term;
-    for (const { queue } of replica.queues.all()) this.#dispatcherOf(queue);
+    this.#start(replica.queues.all(), this.#term);
+  }
+
+  /** Gives the queues their dispatchers, some in each turn. A call needn't wait for its queue's. */
+  #start(queues: Queue[], term: number): void {
+    if (term !== this.#term) return;
+    for (const { queue } of queues.splice(0, startsPerTurn)) this.#dispatcherOf(queue);
+    this.#starting =
+      queues.length === 0
+        ? undefined
+        : new Promise<void>((resolve) => this.#parts.clock.defer(resolve)).then(() =>
+            this.#start(queues, term),
+          );
   }
 
   #dispatcherOf(number: number | undefined): Dispatcher | undefined {
@@ -199,12 +214,14 @@ export class Queues {
     await this.#lead();
     await this.#parts.logs.confirmLead();
     if (wanted !== undefined) await this.#parts.logs.find(wanted, request.logId);
+    while (this.#starting !== undefined) await this.#starting;
     await this.#lead();
     // A space sorts before every character of a name.
+    const last = after.replace("/", " ");
     const all = this.#all()
       .filter(({ log }) => log === (wanted ?? log) && isVisible(log))
-      .map((found) => ({ ...found, place: `${found.log} ${found.dispatcher.queue.name}` }))
-      .filter(({ place }) => place > after.replace("/", " "))
+      .map(({ dispatcher, log }) => ({ dispatcher, log, place: `${log} ${dispatcher.queue.name}` }))
+      .filter(({ place }) => place > last)
       .sort((one, other) => (one.place < other.place ? -1 : 1));
     const page = all.slice(0, limit);
     await this.#scan(page.map(({ dispatcher }) => dispatcher));
@@ -218,10 +235,13 @@ export class Queues {
 
   #all(): { readonly dispatcher: Dispatcher; readonly log: string }[] {
     const { queues, logTable } = this.#parts.replica;
-    return queues.all().flatMap(({ queue, log }) => {
-      const dispatcher = this.#dispatcherOf(queue);
-      return dispatcher === undefined ? [] : [{ dispatcher, log: logTable.nameOf(log) ?? "" }];
-    });
+    const dispatchers =
+      this.#starting === undefined
+        ? queues.all().map(({ queue }) => this.#dispatcherOf(queue))
+        : [...this.#dispatchers.values()];
+    return dispatchers
+      .filter((dispatcher) => dispatcher !== undefined)
+      .map((dispatcher) => ({ dispatcher, log: logTable.nameOf(dispatcher.queue.log) ?? "" }));
   }
 
   /** The queues that are stalled or have skipped jobs; none unless this node leads. */
@@ -240,10 +260,11 @@ export class Queues {
    * none unless it leads.
    */
   async readings(countMax = Infinity): Promise<QueueReading[]> {
-    const sized = this.#all().map((found) => {
-      const { jobs, log } = found.dispatcher.queue;
-      const open = this.#parts.replica.logs.stateOf(log).endOffset - jobs.floor - jobs.closedCount;
-      return { ...found, size: open + found.dispatcher.backlog.dueCount + jobs.deadCount };
+    while (this.#starting !== undefined) await this.#starting;
+    const sized = this.#all().map(({ dispatcher, log }) => {
+      const { jobs, log: id } = dispatcher.queue;
+      const open = this.#parts.replica.logs.stateOf(id).endOffset - jobs.floor - jobs.closedCount;
+      return { dispatcher, log, size: open + dispatcher.backlog.dueCount + jobs.deadCount };
     });
     const all = sized.sort((one, other) => other.size - one.size).slice(0, countMax);
     await this.#scan(all.map(({ dispatcher }) => dispatcher));

@@ -67,3 +67,20 @@ test("a queue that can't park its next job is reported as stalled", async () => 
   await run(queues.take({ ...named, worker: "a", max: 1, waitMs: 1000 }));
   expect(explainQueues(queues.troubles())).toMatchObject([{ code: "queue-stalled" }]);
 });
+
+test("a new leader starts many queues in several turns, and lists them all", async () => {
+  const { clock, core, run } = await start();
+  const names = Array.from({ length: 300 }, (_, at) => `q${at}`);
+  await run(
+    Promise.all(names.map(async (name) => core.queues.put({ ...named, name, settings: {} }))),
+  );
+  core.queues.close();
+  const { replica, logs } = core;
+  const random = { next: () => 0, uuid: () => "" };
+  const queues = new Queues({ clock, random, logger: { warn: () => undefined }, replica, logs });
+  onTestFinished(() => queues.close());
+  queues.stepOf({ log: "default", queue: "q0", lease: "" });
+  const started = replica.queues.all().filter(({ onChange }) => onChange !== undefined);
+  expect(started.length).toBeLessThan(names.length);
+  expect((await run(queues.list({}, () => true))).queues).toHaveLength(names.length);
+});
