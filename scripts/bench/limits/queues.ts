@@ -109,7 +109,7 @@ const retryDead: Step = async (stage) => {
 
 const delayJobs: Step = async (stage) => {
   // The jobs must all be parked before they are due, which takes longer on a busy machine.
-  const delayMs = 15_000 + 4000 * Math.max(...loadavg());
+  const delayMs = 30_000 + 6000 * Math.max(...loadavg());
   const runAt = new Date(Date.now() + delayMs).toISOString();
   await fill(stage, "late", delayedCount, { [delayHeaders.runAt]: runAt });
   await untilCount(stage, "late", "delayed", delayedCount);
