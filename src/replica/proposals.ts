@@ -51,7 +51,7 @@ export interface EntryTimes {
 export type AppendDone = (result: Appended | ProglogError, times?: EntryTimes) => void;
 
 interface Pending {
-  readonly append: Append;
+  append: Append;
   readonly done: AppendDone;
   /** Called when this node's disk has the append, if that happens before `done`. */
   readonly onDurable: (() => void) | undefined;
@@ -158,6 +158,20 @@ export class Proposals {
     const pending = { append, done, onDurable, arrivedMs, deadline, firstRecord: 0, isDone: false };
     this.#waiting.push(pending);
     return this.#waiting.length === 1;
+  }
+
+  /** True if an append that waits for its entry has `since`. */
+  get hasSince(): boolean {
+    return this.#waiting.some(({ append }) => append.producer?.since !== undefined);
+  }
+
+  /** Removes `since` from the waiting appends, because older releases don't know it. */
+  dropSince(): void {
+    for (const pending of this.#waiting) {
+      const { producer } = pending.append;
+      if (producer === undefined) continue;
+      pending.append = { ...pending.append, producer: { ...producer, since: undefined } };
+    }
   }
 
   /** Turns the appends that have arrived into as few entries as possible. */

@@ -316,6 +316,18 @@ export class Replica {
   /** Proposes all appends of one turn together. */
   #proposeTaken(): void {
     try {
+      if (this.formats.applied < 3 && this.#loop.proposals.hasSince) {
+        // An entry of an earlier term may still raise the format. Then `since` must stay, or the
+        // append could be applied twice. All appends wait, so that they keep their order.
+        if (this.isLeader && !this.hasAppliedInTerm) {
+          const end = this.onApplied(() => {
+            end();
+            this.#parts.clock.defer(() => this.#proposeTaken());
+          });
+          return;
+        }
+        this.#loop.proposals.dropSince();
+      }
       const proposals = this.#loop.proposals.take();
       if (proposals.length > 0) this.#loop.dispatch({ type: "propose", proposals });
       this.#mayHurry = this.#gathered === 1 && !this.#loop.proposals.isEmpty;

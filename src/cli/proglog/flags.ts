@@ -170,7 +170,8 @@ export function durationOf(
   if (given === undefined) return undefined;
   const value = given === "0" ? 0 : Math.round(parseDuration(given) ?? NaN);
   if (value >= minimum && value <= maximum) return value;
-  const ends = `from ${formatDuration(minimum)} to ${formatDuration(maximum).replace(/^1d$/, "24h")}`;
+  const most = formatDuration(maximum).replace(/^1d$/, "24h");
+  const ends = `from ${formatDuration(minimum)} to ${most}`;
   const range = `a time ${ends}, with its unit: 500ms, 10s, 2m`;
   throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
 }

@@ -1,4 +1,7 @@
-/** Formats work queues and their jobs for people. */
+/**
+ * Formats work queues and their jobs for people.
+ * Keys and errors come from users, so they are written as plain text.
+ */
 import { formatDuration } from "../../agent/options/duration.js";
 import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";

@@ -1,4 +1,7 @@
-/** The findings about work queues. Each kind is one finding, however many queues it concerns. */
+/**
+ * The findings about work queues. Each kind is one finding, however many queues it concerns.
+ * Only the leader knows of them, because only it reads the jobs.
+ */
 import type { QueueTrouble } from "../queues/queues.js";
 import type { Finding } from "./types.js";
 import { counted, joined } from "./types.js";

@@ -145,7 +145,7 @@ export class ReplicatedLog implements LogService {
     const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
-    const producer = this.#storable(request.producer);
+    const { producer } = request;
     return new Promise((resolve, reject) => {
       const append = { log, records, count, expectedOffset, producer, cursor, job };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
@@ -183,7 +183,7 @@ export class ReplicatedLog implements LogService {
       }
       const guarded = { log, records, ifUnchanged, deadline: startMs + timeoutMs };
       this.#guard
-        .propose({ ...guarded, producer: request.producer, signal: options.signal }, done, propose)
+        .propose({ ...guarded, producer, signal: options.signal }, done, propose)
         .catch((error: unknown) => {
           done(ProglogError.from(error));
         });
@@ -210,12 +210,6 @@ export class ReplicatedLog implements LogService {
 
   #jobStepOf({ job }: AppendRequest): JobStep | ProglogError | undefined {
     return job === undefined ? undefined : this.#stepOfJob(job);
-  }
-
-  /** The producer as an entry can hold it. Members of older releases don't know `since`. */
-  #storable(producer: ProducerSequence | undefined): ProducerSequence | undefined {
-    if (producer?.since === undefined || this.#replica.formats.applied >= 3) return producer;
-    return { id: producer.id, sequence: producer.sequence };
   }
 
   /** The name of the log, if this node knows it. */

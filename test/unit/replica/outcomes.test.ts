@@ -5,6 +5,10 @@
 import { afterEach, expect, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
+import { encodeRecords } from "../../../src/common/record.js";
+import { systemClock } from "../../../src/common/system.js";
+import { ReplicatedLog } from "../../../src/service/records/replicated-log.js";
+import type { ReplicatedLogParts } from "../../../src/service/records/replicated-log.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import { ReplicaNet, append, seededRandom, texts, until } from "./replica-net.js";
 
@@ -252,4 +256,30 @@ test("a follower with a full disk holds up nobody, and catches up when there is 
   disk.capacityBytes = Number.MAX_SAFE_INTEGER;
   await until(() => (full.logs.default.endOffset === 60 ? true : undefined));
   expect(await texts(full)).toEqual(await texts(leader));
+});
+
+test("a new leader keeps an append's since, although it hasn't applied the format yet", async () => {
+  net = new ReplicaNet(1, 43, { producers: { named: 1, clients: 1, keys: 1 } });
+  const first = await net.startVoters();
+  await first.formats.raise();
+  const records = encodeRecords([{ value: Buffer.from("x") }]);
+  const send = async (replica: Replica, id: string): Promise<unknown> => {
+    const limits = { recordBytesMax: 100, appendBytesMax: 100, requestTimeoutMs: 5000 };
+    const parts = { replica, clock: systemClock, options: limits } as ReplicatedLogParts;
+    const producer = { id, sequence: 1, since: id === "p/a" ? 0 : undefined };
+    return new ReplicatedLog(parts).produce({ records, producer }).catch((error: unknown) => error);
+  };
+  for (const id of ["p/a", "p/b"]) await send(first, id);
+  net.crash("n1");
+  const again = await net.start("n1");
+  const repeat = await new Promise((resolve) => {
+    const end = again.onChange(() => {
+      if (!again.isLeader) return;
+      end();
+      expect(again.formats.applied).toBe(1);
+      resolve(send(again, "p/a"));
+    });
+  });
+  expect(repeat).toMatchObject({ code: "sequence-too-old", outcome: "unknown" });
+  expect(again.logs.at(0).endOffset).toBe(2);
 });

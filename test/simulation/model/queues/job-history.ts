@@ -153,7 +153,9 @@ export class JobHistory {
     if (attempt >= attempts) return parked.state === "dead";
     if (parked.state === "dead") return tries.some(({ ending }) => ending?.type === "give-up");
     const pauseMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax);
-    return parked.atMs >= (before?.wallMs ?? 0) + pauseMs || !areClocksRight;
+    // A job that is in the way may be parked between its failure and that failure's entry.
+    const sinceMs = before?.cause === "park" ? before.parked?.atMs : before?.wallMs;
+    return parked.atMs >= (sinceMs ?? 0) + pauseMs || !areClocksRight;
   }
 
   #ordersFor(queue: TrueQueue, type: Order["type"], at: number): Order[] {
