@@ -237,8 +237,8 @@ export class Backlog {
 
   async #read(crowded: readonly ParkedJob[]): Promise<void> {
     const { replica, queue, limits, clock } = this.#parts;
-    this.isStalled = !(await this.#park(crowded)) && this.#isFull;
-    if (this.#isFull) return;
+    this.isStalled = (!(await this.#park(crowded)) && this.#isFull) || this.#isOverShare;
+    if (this.#isFull || this.isStalled) return;
     const wanted = (from: number): number => queue.jobs.nextOpen(Math.max(from, this.#next));
     for await (const records of readRecords(replica, queue.log, wanted)) {
       const jobs = records.map((record) => jobOf(record, clock.wallNow()));
@@ -253,6 +253,13 @@ export class Backlog {
       }
       if (jobs.length > 0) return;
     }
+  }
+
+  /** A failed job is always parked, so a queue with more than its share must start no new ones. */
+  get #isOverShare(): boolean {
+    const { replica, queue, limits } = this.#parts;
+    if (replica.queues.parkedCount <= limits.parkedMax) return false;
+    return queue.jobs.parkedCount * replica.queues.all().length > limits.parkedMax;
   }
 
   /** Parks as many of the jobs as the cluster has room for. @returns False if some are left. */

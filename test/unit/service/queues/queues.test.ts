@@ -365,6 +365,27 @@ describe("limits", () => {
     expect(await take("a", { waitMs: 2500 })).toEqual(["3/1"]);
   });
 
+  test("a queue whose jobs all fail stops at the limit of parked jobs, and others go on", async () => {
+    const { run, queues, add, takeAll, settle, status, change, limit } = await start();
+    limit(2, 4);
+    await add(...Array<Job>(30).fill(null));
+    const failAll = async (): Promise<number> => {
+      const { jobs } = await takeAll("a", { waitMs: 2500 });
+      await settle({ failed: jobs.map(({ lease }) => ({ lease, giveUp: true })) });
+      return jobs.length;
+    };
+    while ((await failAll()) > 0);
+    const { dead, waiting } = await status();
+    expect(dead).toBeLessThan(10);
+    expect(dead + waiting).toBe(30);
+    expect(queues().troubles()).toMatchObject([{ isStalled: true }]);
+
+    await run(queues().put({ ...named, name: "others", settings: {} }));
+    expect((await takeAll("b", { name: "others" })).jobs).not.toEqual([]);
+    await change("drop", "dead");
+    expect(await failAll()).toBeGreaterThan(0);
+  });
+
   test.each([{ attempts: 0 }, { leaseMs: 1.5 }, { order: "fifo" }, { paused: 1 }, { retries: 3 }])(
     "%j is refused and changes nothing",
     async (wrong) => {
