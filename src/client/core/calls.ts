@@ -33,6 +33,8 @@ export type ClientName = Exclude<Name, "leave" | "outcome">;
 
 /** Carries the unary calls of a client: over gRPC, or through `fetch`. */
 export interface Transport {
+  /** Limits a worker's wait for jobs, if only a missing answer shows that a server has frozen. */
+  readonly idleMs?: number;
   /** Chooses the servers for one call. */
   route(): Route;
   /** Makes one try. @throws ProglogError; the signal's reason. */

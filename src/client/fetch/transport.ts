@@ -26,6 +26,7 @@ export interface FetchParts {
 const backoff = { baseMs: 50, maxMs: 1000 };
 
 export class FetchTransport implements Transport {
+  readonly idleMs = 3000;
   readonly #parts: FetchParts;
 
   constructor(parts: FetchParts) {

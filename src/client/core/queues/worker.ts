@@ -216,7 +216,8 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
 
   async #work(): Promise<void> {
     const { calls, records } = this.#parts;
-    const { clock, random } = calls.parts;
+    const { clock, random, transport } = calls.parts;
+    const { idleMs = times.idleMs } = transport;
     const place = { ...(await this.#place()), worker: random.uuid() };
     const line = { calls, signal: this.#ended.signal, onError: this.#report };
     const onFatal = (error: unknown): void => this.#fail(error);
@@ -231,8 +232,8 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       const { leaseMs, all } = leases;
       const max = this.#room;
       // While jobs are held, a silent leader must be noticed well within a lease.
-      const shortMs = Math.min(times.idleMs, Math.ceil(leaseMs / 5));
-      const waitMs = hadJobs || all.size > 0 ? shortMs : times.idleMs;
+      const shortMs = Math.min(idleMs, Math.ceil(leaseMs / 5));
+      const waitMs = hadJobs || all.size > 0 ? shortMs : idleMs;
       const number = newest;
       const call = persist(line, { name: "takeJobs", leaseMs, first }, () => {
         if (number !== newest) throw closingReason();

@@ -1,0 +1,24 @@
+/** What a worker needs over HTTP, where no keepalive shows that a server has frozen. */
+import { expect, test } from "vitest";
+
+import { openDesk } from "./http-desk.js";
+
+test("an idle worker leaves a silent server before a new leader gives up on it", async () => {
+  const { client, clock, next } = openDesk();
+  const errors: unknown[] = [];
+  const worker = client
+    .log("mails")
+    .queue("senders")
+    .work(() => undefined, { onError: (error) => errors.push(error) });
+  await (await next()).findLog(1);
+  await (await next()).answer({ id: 1 });
+  expect((await next()).line).toBe("a POST /logs/mails/queues/senders/take");
+  // In steps, because each timer starts the next one.
+  for (let ms = 0; ms < 6000; ms += 500) await clock.advance(500);
+  expect((await next()).line).toBe("b POST /logs/mails/queues/senders/take");
+  expect(errors).toEqual([]);
+
+  const closed = worker.close();
+  await (await next(1)).answer({ lost: [], leaseMs: 10_000 });
+  await closed;
+});
