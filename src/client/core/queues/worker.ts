@@ -235,10 +235,13 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       const shortMs = Math.min(idleMs, Math.ceil(leaseMs / 5));
       const waitMs = hadJobs || all.size > 0 ? shortMs : idleMs;
       const number = newest;
+      let tries = 0;
       const call = persist(line, { name: "takeJobs", leaseMs, first }, () => {
         if (number !== newest) throw closingReason();
         const holding = Array.from(all, ({ lease }) => lease);
-        return { ...place, workerName, max, waitMs, holding, turn };
+        // A further try may reach a frozen leader again, so it must fail soon.
+        tries += 1;
+        return { ...place, workerName, max, waitMs: tries > 1 ? 0 : waitMs, holding, turn };
       });
       // The leader ends a call that is left behind, when the next one arrives.
       const taken = await this.#unless(call, () => (max === 0) !== (this.#room === 0));

@@ -15,7 +15,11 @@ test("an idle worker leaves a silent server before a new leader gives up on it",
   expect((await next()).line).toBe("a POST /logs/mails/queues/senders/take");
   // In steps, because each timer starts the next one.
   for (let ms = 0; ms < 6000; ms += 500) await clock.advance(500);
-  expect((await next()).line).toBe("b POST /logs/mails/queues/senders/take");
+  // The next server may pass the call on to the frozen one, so this try doesn't wait for jobs.
+  expect(await next()).toMatchObject({
+    line: "b POST /logs/mails/queues/senders/take",
+    body: { waitMs: 0 },
+  });
   expect(errors).toEqual([]);
 
   const closed = worker.close();
