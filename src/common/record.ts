@@ -15,6 +15,7 @@
  * Invariants: decode(encode(x)) equals x. A batch that `countRecords` accepts can be decoded to its
  * end.
  */
+import type { JobRecord } from "./api/queues.js";
 import { ProglogError } from "./errors.js";
 
 /** Bytes before the key, headers and value of each record. */
@@ -48,6 +49,12 @@ export interface LogRecord extends RecordContent {
   readonly offset: number;
   /** Milliseconds since 1970. Never lower than the timestamp of an earlier record. */
   readonly timestampMs: number;
+}
+
+/** Returns a job's record with its value as a `Buffer`, which shares the memory. */
+export function logRecordOf(record: JobRecord): LogRecord {
+  const { buffer, byteOffset, length } = record.value;
+  return { ...record, value: Buffer.from(buffer, byteOffset, length) };
 }
 
 /** Consecutive records: the unit in which the log is written, sent and read. */

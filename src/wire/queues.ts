@@ -5,6 +5,7 @@
 import type { Listing } from "../common/api/operations.js";
 import type * as api from "../common/api/queues.js";
 import { ProglogError } from "../common/errors.js";
+import { logRecordOf } from "../common/record.js";
 import type { LogRecord } from "../common/record.js";
 import type * as gen from "../gen/log/v1/log.js";
 import { offsetFrom, recordFromWire, recordToWire } from "./records.js";
@@ -132,10 +133,10 @@ export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
   return { ...present(wire.queue, "queue"), ...selection, key };
 }
 
-export function jobToWire<Job extends { readonly record: LogRecord }>(
+export function jobToWire<Job extends { readonly record: api.JobRecord }>(
   job: Job,
 ): Omit<Job, "record"> & { record: gen.Record } {
-  return { ...job, record: recordToWire(job.record) };
+  return { ...job, record: recordToWire(logRecordOf(job.record)) };
 }
 
 export function jobFromWire<Job extends { readonly record?: gen.Record | undefined }>(

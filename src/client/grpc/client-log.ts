@@ -5,6 +5,7 @@
  * and closes these shared parts. Each log has its own producers, so a slow append to one log
  * doesn't delay the others.
  */
+import { logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
@@ -124,7 +125,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       records: (range, loop) => this.#groups(range, loop),
       loopOf: (after) => CursorRecord.loopOf(after),
       offsetOf: async (...asked) => (await reads.placeOf(...asked)).start,
-      itemOf: (record) => new ConsumedRecord(record),
+      itemOf: (record) => new ConsumedRecord(logRecordOf(record)),
       rowOf,
       inputOf,
       append: async (...asked) => this.#appendToStream(...asked),

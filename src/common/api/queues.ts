@@ -2,7 +2,6 @@
  * What programs, gateways and nodes tell each other about work queues: their settings, their
  * counts, and the jobs that workers take and settle.
  */
-import type { LogRecord } from "../record.js";
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -135,15 +134,25 @@ export interface TakeRequest extends InQueue {
   readonly turn?: string | undefined;
 }
 
+/** A `LogRecord`, without the types of Node.js, which programs for browsers don't have. */
+export interface JobRecord {
+  readonly offset: number;
+  readonly timestampMs: number;
+  readonly value: Uint8Array;
+  readonly key?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly json?: boolean;
+}
+
 /** A record that a worker holds. */
-export interface LeasedJob<Item = LogRecord> {
+export interface LeasedJob<Item = JobRecord> {
   readonly record: Item;
   /** From 1. */
   readonly attempt: number;
   readonly lease: string;
 }
 
-export interface Taken<Item = LogRecord> {
+export interface Taken<Item = JobRecord> {
   readonly jobs: readonly LeasedJob<Item>[];
   /** The new leases last at least until `waitedMs` and `leaseMs` after the call was sent. */
   readonly leaseMs: number;
@@ -194,7 +203,7 @@ export interface ListJobsRequest extends JobSelection {
 }
 
 /** A dead or delayed job. */
-export interface ListedJob<Item = LogRecord> {
+export interface ListedJob<Item = JobRecord> {
   readonly record: Item;
   /** The number of attempts that have failed. */
   readonly attempt: number;
@@ -204,7 +213,7 @@ export interface ListedJob<Item = LogRecord> {
   readonly error: string | null;
 }
 
-export interface JobsPage<Item = LogRecord> {
+export interface JobsPage<Item = JobRecord> {
   /** By offset. */
   readonly jobs: readonly ListedJob<Item>[];
   /** null on the last page. */

@@ -5,8 +5,8 @@
 import { queueRanges } from "../../common/api/queues.js";
 import type { ErrorCode } from "../../common/errors.js";
 import type { Steps } from "../../common/read-budget.js";
-import type { LogRecord } from "../../common/record.js";
-import { recordWork } from "../../common/record.js";
+import type { JobRecord } from "../../common/api/queues.js";
+import { logRecordOf, recordWork } from "../../common/record.js";
 import type { Exchange } from "../exchange.js";
 import {
   cursorId,
@@ -254,7 +254,7 @@ export const queueRoutes: readonly Route[] = [
   ...routesOf("delayed"),
 ];
 
-type Jobs = readonly { readonly record: LogRecord }[];
+type Jobs = readonly { readonly record: JobRecord }[];
 
 /** The JSON of an answer with jobs. Other requests get their turns while it is written. */
 async function withJobs({ host, signal }: Exchange, jobs: Jobs, rest: object): Promise<Buffer> {
@@ -263,7 +263,8 @@ async function withJobs({ host, signal }: Exchange, jobs: Jobs, rest: object): P
 
 function* jobsJson(jobs: Jobs, rest: object): Steps<Buffer> {
   const parts: Buffer[] = [Buffer.from('{"jobs":[')];
-  for (const { record, ...fields } of jobs) {
+  for (const { record: given, ...fields } of jobs) {
+    const record = logRecordOf(given);
     yield recordWork(record);
     const shown = isLarge(record)
       ? yield* joinInSteps(yield* recordJsonInSteps(record))

@@ -4,11 +4,10 @@
  * Invariants: only the answer of the newest `takeJobs` is used. The leader releases the jobs of any
  * other answer, because the next call doesn't list them. No handler starts after its lease's time.
  */
-import type { InQueue, Taken } from "../../../common/api/queues.js";
+import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { Timer } from "../../../common/clock.js";
-import type { LogRecord } from "../../../common/record.js";
 import type { Calls, OpenCall } from "../calls.js";
 import { hasCode, invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
@@ -53,7 +52,7 @@ export interface JobRecords {
   /** The default name of a worker, and the first part of a reader's name in a claim. */
   readonly reader: string;
   /** Converts a record in the answer to an operation. */
-  itemOf(record: LogRecord): object;
+  itemOf(record: JobRecord): object;
   /** Only for a typed view: adds `data`. @throws ProglogError `invalid-value` */
   readonly addData?: ((item: never) => unknown) | undefined;
 }
