@@ -11,6 +11,7 @@
  */
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import type { LogDescription } from "../common/api/log-description.js";
+import type { QueueStatus } from "../common/api/queues.js";
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
@@ -23,6 +24,7 @@ import type { ServerInfo } from "./core/cluster-admin.js";
 import { closedError, invalid } from "./core/errors.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
+import { queuesOf } from "./core/queues/queue.js";
 import type {
   CreateLogOptions,
   JsonOptions,
@@ -208,6 +210,11 @@ export class HttpClient extends HttpLog {
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
+  }
+
+  /** Lists the queues of all logs, by log and name. @throws the errors of `logs()`. */
+  async allQueues(options: CallOptions = {}): Promise<QueueStatus[]> {
+    return this.#calls.run(options, [], async (limits) => queuesOf(this.#calls, limits));
   }
 
   /**

@@ -131,20 +131,18 @@ export class Backlog {
     }
     const dropAtMs = (): number => (this.#dead.peek()?.atMs ?? Infinity) + queue.settings.deadMs;
     const old: number[] = [];
-    for (; old.length < changeJobsMax && dropAtMs() <= nowMs; this.#dead.pop()) {
+    while (old.length < changeJobsMax && dropAtMs() <= nowMs) {
       old.push(this.#dead.peek()?.offset ?? 0);
+      this.#dead.pop();
     }
-    if (old.length > 0)
-      void this.#dropOld(
-        old.filter((offset) => !this.#changing.has(offset)),
-        old,
-      );
+    if (old.length > 0) void this.#dropOld(old);
     return Math.min(this.#delayed.peek()?.atMs ?? Infinity, dropAtMs());
   }
 
   /** Jobs that are still dead afterwards are tried again a second later. */
-  async #dropOld(offsets: readonly number[], all: readonly number[]): Promise<void> {
+  async #dropOld(all: readonly number[]): Promise<void> {
     const { clock, queue, onChange } = this.#parts;
+    const offsets = all.filter((offset) => !this.#changing.has(offset));
     await this.changeParked("drop", true, offsets).catch(() => undefined);
     const left = all.filter((offset) => queue.jobs.parked(offset)?.state === "dead");
     if (left.length === 0) return;

@@ -206,7 +206,8 @@ class Office {
       this.#place(program.handle(log.name), name);
     const busy = live.filter((queue) => queue.unfinished().length > 0);
     for (const queue of busy) {
-      if (this.#finishers.has(queue)) continue;
+      // A worker ends at once if its program only knew an earlier log of this name.
+      if (this.#finishers.get(queue)?.hasFailed === false) continue;
       this.#finishers.set(queue, this.#start(program, placeOf(queue), true));
     }
     if (busy.length > 0) {

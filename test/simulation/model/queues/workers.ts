@@ -28,6 +28,7 @@ export class Worker {
   readonly name: string;
   readonly beganAt: number;
   isDead = false;
+  hasFailed = false;
   readonly #parts: WorkerParts;
   readonly #concurrency: number;
   readonly #running = new Set<Run>();
@@ -50,6 +51,7 @@ export class Worker {
       void Promise.reject(error);
     };
     this.#api = queue.work(async (job) => this.#handle(job), { ...options, onError });
+    this.#api.closed.catch(() => (this.hasFailed = true));
   }
 
   async close(graceMs: number): Promise<void> {
