@@ -166,6 +166,7 @@ async function opened(page: string, size: string): Promise<{ dom: string; said: 
       "--headless",
       "--no-sandbox",
       "--disable-gpu",
+      ...["--no-first-run", "--disable-background-networking", "--disable-component-update"],
       "--enable-logging=stderr",
     ].concat(
       `--user-data-dir=${join(directory, "profile")}`,
