@@ -8,6 +8,7 @@ import { Gauge } from "prom-client";
 import type { Registry } from "prom-client";
 
 import type { QueueStatus } from "../common/api/queues.js";
+import { jobStates } from "../common/api/queues.js";
 
 export const boundedGaugeTable = {
   proglog_queue_jobs: {
@@ -40,8 +41,6 @@ export interface BoundedReading {
   /** The number of series of the subjects that weren't even read. */
   readonly unreadCount: number;
 }
-
-const jobStates = ["waiting", "active", "delayed", "dead", "done", "skipped"] as const;
 
 export const seriesPerQueue = jobStates.length + 1;
 

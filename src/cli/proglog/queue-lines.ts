@@ -4,12 +4,11 @@
  */
 import { formatDuration } from "../../agent/options/duration.js";
 import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
+import { jobStates } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
 import { counted } from "../../service/explain/types.js";
 import { logRecordOf } from "./records/consume.js";
 import { tableLines } from "./table.js";
-
-const states = ["waiting", "active", "delayed", "dead", "done", "skipped"] as const;
 
 /**
  * Escapes the characters that would control a terminal or break a line, because keys and errors
@@ -28,19 +27,19 @@ function ageOf({ waiting, oldestMs }: QueueStatus): string {
 }
 
 export function queueLines(queues: readonly QueueStatus[]): string[] {
-  const titles = ["log", "name", ...states, "oldest", "workers"].map((one) => one.toUpperCase());
+  const titles = ["log", "name", ...jobStates, "oldest", "workers"];
   const rows = queues.map((queue) => [
-    ...[queue.log, queue.name, ...states.map((state) => String(queue[state]))],
+    ...[queue.log, queue.name, ...jobStates.map((state) => String(queue[state]))],
     ...[ageOf(queue), String(queue.workers.length), queue.paused ? "paused" : ""],
   ]);
-  return tableLines([titles, ...rows]);
+  return tableLines([titles.map((one) => one.toUpperCase()), ...rows]);
 }
 
 /** The settings have the names of their flags. */
 export function statusLines(queue: QueueStatus): string[] {
   return tableLines([
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
-    ["jobs", states.map((state) => `${queue[state]} ${state}`).join(", ")],
+    ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
     ["oldest", ageOf(queue)],
     ["attempts", String(queue.attempts)],
     ["backoff", formatDuration(queue.backoffMs)],

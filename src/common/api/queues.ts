@@ -2,6 +2,7 @@
  * What programs, gateways and nodes tell each other about work queues: their settings, their
  * counts, and the jobs that workers take and settle.
  */
+import { ProglogError } from "../errors.js";
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -41,15 +42,32 @@ export const queueRanges = {
   /** Also the range of `retryMs`. */
   delayMs: { minimum: 0, maximum: 366 * dayMs },
   max: { minimum: 0, maximum: 1000 },
+  concurrency: { minimum: 1, maximum: 1000 },
   waitMs: { minimum: 0, maximum: 60_000 },
   limit: { minimum: 1, maximum: 1000 },
   /** The number of leases or offsets in one call. */
   items: { minimum: 0, maximum: 10_000 },
 } as const;
 
-/**
- * The headers that delay a job: milliseconds from its record's timestamp, and a time (RFC 3339).
- */
+export type RangeName = keyof typeof queueRanges;
+
+/** A missing value passes. @throws ProglogError `invalid-request` that names the field. */
+export function checkRange(range: RangeName, value?: number, field: string = range): void {
+  const { minimum, maximum } = queueRanges[range];
+  if (value === undefined) return;
+  if (Number.isInteger(value) && value >= minimum && value <= maximum) return;
+  const detail = `${field} must be an integer from ${minimum} to ${maximum}.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
+/** Checks the id or the name of a worker. @throws ProglogError `invalid-request` */
+export function checkWorker(name: unknown, field: string): void {
+  if (typeof name === "string" && /^[^\p{Cc}\p{Cs}]{1,200}$/u.test(name)) return;
+  const detail = `${field} must be a string of 1 to 200 characters without line breaks.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
+/** The headers that delay a job: milliseconds from its timestamp, and a time (RFC 3339). */
 export const delayHeaders = { delayMs: "proglog-delay-ms", runAt: "proglog-run-at" } as const;
 
 /** Names a queue. With `id` or `logId`, the call fails if another one has the name now. */
@@ -68,6 +86,8 @@ export interface PutQueueRequest extends InQueue {
   /** True: leave the settings of an existing queue as they are. */
   readonly ifNew?: boolean | undefined;
 }
+
+export const jobStates = ["waiting", "active", "delayed", "dead", "done", "skipped"] as const;
 
 /** The number of jobs in each state. Cancelled and dropped jobs aren't counted. */
 export interface QueueCounts {

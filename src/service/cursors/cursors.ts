@@ -19,7 +19,7 @@ import type { CursorDescription, CursorRequest, CursorsService } from "../api.js
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
-import { checkRange } from "../queues/checks.js";
+import { checkRange } from "../../common/api/queues.js";
 import { waitForCall } from "../waiting.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */

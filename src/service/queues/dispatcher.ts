@@ -4,14 +4,7 @@
  * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
  */
-import type {
-  Failure,
-  LeasedJob,
-  SettleRequest,
-  Settled,
-  TakeRequest,
-  Taken,
-} from "../../common/api/queues.js";
+import type * as api from "../../common/api/queues.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
@@ -46,6 +39,8 @@ interface Waiting {
   grantedMs: number;
   readonly end: () => void;
 }
+
+type Failure = Omit<api.Failure, "lease">;
 
 const errorBytesMax = 1024;
 /** The pause after a read or an entry has failed. */
@@ -237,7 +232,7 @@ export class Dispatcher {
   }
 
   /** @throws ProglogError; the signal's reason. */
-  async take(request: TakeRequest, signal: AbortSignal | undefined): Promise<Taken> {
+  async take(request: api.TakeRequest, signal: AbortSignal | undefined): Promise<api.Taken> {
     const { clock, replica } = this.#parts;
     const startMs = clock.now();
     const worker = this.holders.heard(request.worker);
@@ -252,7 +247,7 @@ export class Dispatcher {
     const leaseMs = Math.min(this.queue.settings.leaseMs, ...leftMs);
     worker.heardMs = clock.now();
     this.#lookAt(worker.heardMs + leaseMs);
-    let jobs: LeasedJob[] = [];
+    let jobs: api.LeasedJob[] = [];
     try {
       // A thousand workers may get their jobs at the same moment.
       const later = leases.length > 0 ? replica.keys.readTurns.take(callWork) : undefined;
@@ -273,8 +268,8 @@ export class Dispatcher {
 
   async #wait(
     worker: Worker,
-    request: TakeRequest,
-    signal: AbortSignal | undefined,
+    request: api.TakeRequest,
+    signal?: AbortSignal,
   ): Promise<Waiting | undefined> {
     const { clock } = this.#parts;
     const { max, waitMs = 0, holding } = request;
@@ -299,22 +294,18 @@ export class Dispatcher {
 
   /** Resolves when no read is under way. */
   async #whenRead(): Promise<void> {
-    for (
-      let reading = this.backlog.reading;
-      reading !== undefined;
-      reading = this.backlog.reading
-    ) {
-      await reading.catch(() => undefined);
+    while (this.backlog.reading !== undefined) {
+      await this.backlog.reading.catch(() => undefined);
       await new Promise<void>((resolve) => this.#parts.clock.defer(resolve));
     }
   }
 
   /** The records of as many of the leases as fit into an answer. */
-  async #jobsOf(leases: readonly Lease[]): Promise<LeasedJob[]> {
+  async #jobsOf(leases: readonly Lease[]): Promise<api.LeasedJob[]> {
     if (leases.length === 0) return [];
     const byOffset = new Map(leases.map((lease) => [lease.offset, lease]));
     const offsets = [...byOffset.keys()].sort((one, other) => one - other);
-    const jobs: LeasedJob[] = [];
+    const jobs: api.LeasedJob[] = [];
     let bytes = 0;
     for await (const record of recordsAt(this.#parts.replica, this.queue.log, offsets)) {
       const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
@@ -326,7 +317,7 @@ export class Dispatcher {
   }
 
   /** @throws ProglogError */
-  async settle(request: SettleRequest): Promise<Settled> {
+  async settle(request: api.SettleRequest): Promise<api.Settled> {
     const { done = [], failed = [], renew = [], release = [] } = request;
     const { clock } = this.#parts;
     const { leaseMs } = this.queue.settings;
@@ -390,7 +381,7 @@ export class Dispatcher {
     await Promise.all(entries);
   }
 
-  async #fail(failures: readonly (readonly [Lease, Omit<Failure, "lease">])[]): Promise<void> {
+  async #fail(failures: readonly (readonly [Lease, Failure])[]): Promise<void> {
     const byLease = new Map(failures);
     return this.#settle([...byLease.keys()], (leases) => ({
       type: "fail",
@@ -400,28 +391,19 @@ export class Dispatcher {
   }
 
   /** What a job becomes after a failed attempt. */
-  #failed({ offset, attempt, hash }: Lease, failure: Omit<Failure, "lease">): ParkedJob {
+  #failed({ offset, attempt, hash }: Lease, failure: Failure): ParkedJob {
     const { clock, random } = this.#parts;
     const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
     const nowMs = clock.wallNow();
     const error = cutToBytes(failure.error ?? "The attempt has failed.", errorBytesMax);
+    const job = { offset, state: "retry", atMs: nowMs, attempts: attempt, hash, error } as const;
     if (failure.retryMs !== undefined && failure.giveUp !== true) {
-      return {
-        offset,
-        state: "retry",
-        atMs: nowMs + failure.retryMs,
-        attempts: attempt - 1,
-        hash,
-        error,
-      };
+      return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
     }
-    if (failure.giveUp === true || attempt >= attempts) {
-      return { offset, state: "dead", atMs: nowMs, attempts: attempt, hash, error };
-    }
+    if (failure.giveUp === true || attempt >= attempts) return { ...job, state: "dead" };
     // Jobs that failed together shouldn't all come back together.
     const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);
-    const atMs = nowMs + Math.round(Math.min(pauseMs, backoffMsMax));
-    return { offset, state: "retry", atMs, attempts: attempt, hash, error };
+    return { ...job, atMs: nowMs + Math.round(Math.min(pauseMs, backoffMsMax)) };
   }
 }
 

@@ -9,19 +9,13 @@
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
  */
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { workerCountMax } from "../../machine/queues/queue-table.js";
-import type { Replica } from "../../replica/replica.js";
+import type { BacklogParts } from "./backlog.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";
 import { isNewer, leaseText, parseLease } from "./leases.js";
 
-export interface HoldersParts {
-  readonly replica: Replica;
-  readonly clock: Clock;
-  readonly queue: Queue;
-  readonly change: (change: QueueChange, weight: number) => Promise<number>;
+export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "queue" | "change"> {
   /** Called when a lease has begun (1) or ended (-1). */
   readonly onLease: (lease: Lease, change: 1 | -1) => void;
   /** Called when no worker can hold unknown leases any more. */
@@ -131,37 +125,18 @@ export class Holders {
   grant(worker: Worker, offset: number, attempt: number, hash: number): Lease {
     worker.turn = this.#nextTurn();
     const { queue } = this.#parts.queue;
-    return this.#begin(worker, {
-      queue,
-      offset,
-      attempt,
-      hash,
-      term: this.#term,
-      serial: this.#serial,
-    });
+    const name = { queue, offset, attempt, hash, term: this.#term, serial: this.#serial };
+    return this.#begin(worker, name);
   }
 
   #begin(worker: Worker, name: LeaseName): Lease {
-    const { clock, queue, onLease } = this.#parts;
-    const { offset, attempt, hash, term, serial } = name;
+    const { clock, onLease } = this.#parts;
+    const { leaseMs } = this.#parts.queue.settings;
+    const { queue, offset, attempt, hash, term, serial } = name;
     // A lease of an earlier term may be longer than the queue's setting is now.
-    const untilMs = Math.max(
-      clock.now() + queue.settings.leaseMs,
-      this.#awaited.get(worker.id) ?? 0,
-    );
+    const untilMs = Math.max(clock.now() + leaseMs, this.#awaited.get(worker.id) ?? 0);
     const text = leaseText(name);
-    const lease = {
-      queue: name.queue,
-      offset,
-      attempt,
-      hash,
-      term,
-      serial,
-      text,
-      worker,
-      untilMs,
-      settling: undefined,
-    };
+    const lease = { queue, offset, attempt, hash, term, serial, text, worker, untilMs };
     this.leases.set(offset, lease);
     worker.leases.add(lease);
     onLease(lease, 1);

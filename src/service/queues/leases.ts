@@ -38,10 +38,8 @@ export interface Lease extends LeaseName {
   readonly worker: Worker;
   /** By the monotonic clock. */
   untilMs: number;
-  /**
-   * Resolves when the entry that ends the lease is applied. undefined if there is no such entry.
-   */
-  settling: Promise<unknown> | undefined;
+  /** Resolves when the entry that ends the lease is applied, if there is such an entry. */
+  settling?: Promise<unknown> | undefined;
 }
 
 /** A worker, as the leader knows it. */

@@ -5,26 +5,8 @@
  * Invariant: while this node leads and has applied an entry of its term, each queue has or
  * soon gets a dispatcher of that term. Otherwise, no queue has one.
  */
-import type {
-  ChangeJobsRequest,
-  InQueue,
-  JobFinish,
-  JobSelection,
-  JobsPage,
-  ListJobsRequest,
-  ListedJob,
-  PutQueue,
-  PutQueueRequest,
-  QueueCounts,
-  QueueStatus,
-  QueuesPage,
-  QueuesRequest,
-  SettleRequest,
-  Settled,
-  TakeRequest,
-  Taken,
-} from "../../common/api/queues.js";
-import { queueDefaults } from "../../common/api/queues.js";
+import type * as api from "../../common/api/queues.js";
+import { checkRange, queueDefaults } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { recordBytes } from "../../common/record.js";
 import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
@@ -37,7 +19,7 @@ import { checkName } from "../logs/replicated-logs.js";
 import { waitFor } from "../waiting.js";
 import type { BacklogLimits } from "./backlog.js";
 import { changeJobsMax } from "./backlog.js";
-import { checkPut, checkRange, checkSelection, checkSettle, checkTake } from "./checks.js";
+import { checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { answerBytesMax, hashOf, recordsAt } from "./job-records.js";
@@ -49,7 +31,7 @@ export interface QueuesParts extends Omit<DispatcherParts, "limits" | "confirmLe
 }
 
 /** What metrics need to know about a queue. */
-export interface QueueReading extends QueueStatus {
+export interface QueueReading extends api.QueueStatus {
   /** True while the queue can't read on, because the cluster has too many parked jobs. */
   readonly isStalled: boolean;
 }
@@ -135,7 +117,7 @@ export class Queues {
   }
 
   /** The queue that a request names. A leader confirms that it still leads before it denies one. */
-  async #find({ log, logId, name, id }: InQueue): Promise<Dispatcher> {
+  async #find({ log, logId, name, id }: api.InQueue): Promise<Dispatcher> {
     const { replica, logs } = this.#parts;
     for (let isConfirmed = false; ; isConfirmed = true) {
       await this.#lead();
@@ -152,7 +134,7 @@ export class Queues {
     }
   }
 
-  async put(request: PutQueueRequest): Promise<PutQueue> {
+  async put(request: api.PutQueueRequest): Promise<api.PutQueue> {
     const { replica, logs } = this.#parts;
     const { name, from = "earliest" } = request;
     checkName(name, "queue");
@@ -194,12 +176,12 @@ export class Queues {
     return { queue: await this.#status(dispatcher, request.log), isNew };
   }
 
-  async delete(request: InQueue): Promise<undefined> {
+  async delete(request: api.InQueue): Promise<undefined> {
     const { queue } = (await this.#find(request)).queue;
     await this.#parts.replica.change("queues", { type: "delete", queue });
   }
 
-  async status(request: InQueue): Promise<QueueStatus> {
+  async status(request: api.InQueue): Promise<api.QueueStatus> {
     await this.#lead();
     await this.#parts.logs.confirmLead();
     const dispatcher = await this.#find(request);
@@ -208,7 +190,10 @@ export class Queues {
   }
 
   /** @param isVisible Says whether the caller may see the queues of a log. */
-  async list(request: QueuesRequest, isVisible: (log: string) => boolean): Promise<QueuesPage> {
+  async list(
+    request: api.QueuesRequest,
+    isVisible: (log: string) => boolean,
+  ): Promise<api.QueuesPage> {
     const { log: wanted, after = "", limit = 1000 } = request;
     checkRange("limit", limit);
     await this.#lead();
@@ -225,7 +210,7 @@ export class Queues {
       .sort((one, other) => (one.place < other.place ? -1 : 1));
     const page = all.slice(0, limit);
     await this.#scan(page.map(({ dispatcher }) => dispatcher));
-    const queues: QueueStatus[] = [];
+    const queues: api.QueueStatus[] = [];
     for (const { dispatcher, log } of page) queues.push(await this.#status(dispatcher, log));
     return {
       queues,
@@ -285,7 +270,7 @@ export class Queues {
     await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
   }
 
-  async #status({ queue, backlog, holders }: Dispatcher, log: string): Promise<QueueStatus> {
+  async #status({ queue, backlog, holders }: Dispatcher, log: string): Promise<api.QueueStatus> {
     const { replica, clock } = this.#parts;
     await replica.keys.readTurns.take(2 + backlog.lines.jobs.size / 500);
     const unreadAtMs = await backlog.unreadAtMs().catch(() => Infinity);
@@ -298,7 +283,7 @@ export class Queues {
       (offset) => jobs.isOpen(offset) || backlog.lines.jobs.has(offset),
     );
     const { dueCount } = backlog;
-    const counts: QueueCounts = {
+    const counts: api.QueueCounts = {
       waiting: Math.max(0, end - jobs.floor - jobs.closedCount + dueCount - held.length),
       active: held.length,
       delayed: jobs.parkedCount - jobs.deadCount - dueCount,
@@ -318,22 +303,22 @@ export class Queues {
     return { log, name: queue.name, id: queue.queue, ...settings, ...counts, oldestMs, workers };
   }
 
-  async take(request: TakeRequest, signal?: AbortSignal): Promise<Taken> {
+  async take(request: api.TakeRequest, signal?: AbortSignal): Promise<api.Taken> {
     checkTake(request);
     return (await this.#find(request)).take(request, signal);
   }
 
-  async settle(request: SettleRequest): Promise<Settled> {
+  async settle(request: api.SettleRequest): Promise<api.Settled> {
     checkSettle(request);
     return (await this.#find(request)).settle(request);
   }
 
-  async listJobs(request: ListJobsRequest): Promise<JobsPage> {
+  async listJobs(request: api.ListJobsRequest): Promise<api.JobsPage> {
     const { from = 0, limit = 100 } = request;
     checkRange("limit", limit);
     checkSelection({ ...request, offsets: [from] });
     const dispatcher = await this.#selecting(request);
-    const jobs: ListedJob[] = [];
+    const jobs: api.ListedJob[] = [];
     let bytes = 0;
     for await (const some of this.#select(dispatcher, request, from)) {
       const byOffset = new Map(some.map((job) => [job.offset, job]));
@@ -350,7 +335,7 @@ export class Queues {
   }
 
   /** @returns The number of jobs that were changed. */
-  async changeJobs(request: ChangeJobsRequest): Promise<{ readonly count: number }> {
+  async changeJobs(request: api.ChangeJobsRequest): Promise<{ readonly count: number }> {
     const dispatcher = await this.#selecting(request);
     let count = 0;
     try {
@@ -372,7 +357,7 @@ export class Queues {
   }
 
   /** The queue, once it knows all of its delayed and dead jobs. */
-  async #selecting(selection: JobSelection): Promise<Dispatcher> {
+  async #selecting(selection: api.JobSelection): Promise<Dispatcher> {
     checkSelection(selection);
     await this.#lead();
     await this.#parts.logs.confirmLead();
@@ -390,7 +375,7 @@ export class Queues {
   /** The selected jobs by offset, in groups that fit into a change. */
   async *#select(
     dispatcher: Dispatcher,
-    selection: JobSelection,
+    selection: api.JobSelection,
     from: number,
   ): AsyncGenerator<ParkedJob[], void> {
     const { key } = selection;
@@ -420,7 +405,7 @@ export class Queues {
   }
 
   /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
-  stepOf({ log, queue: name, lease }: JobFinish): JobStep | ProglogError {
+  stepOf({ log, queue: name, lease }: api.JobFinish): JobStep | ProglogError {
     const { queues, logTable } = this.#parts.replica;
     this.#follow();
     const dispatcher = this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, name)?.queue);
@@ -435,7 +420,7 @@ export class Queues {
 
 function isIn(
   { queue, backlog, holders }: Dispatcher,
-  { state }: JobSelection,
+  { state }: api.JobSelection,
   job: ParkedJob,
 ): boolean {
   if (queue.jobs.parked(job.offset) !== job) return false;

@@ -21,6 +21,8 @@ export interface LeasesParts<Job> extends WorkerLine {
   readonly onFatal: (error: unknown) => void;
 }
 
+type Place = InQueue & { readonly worker: string };
+
 const settleMax = { count: 1000, errorChars: 100_000 };
 /** Leases are renewed after this share of their time. */
 const renewShare = 1 / 4;
@@ -28,7 +30,7 @@ const renewShare = 1 / 4;
 export class Leases<Job extends AnyJob> {
   readonly all = new Set<Held<Job>>();
   readonly calls: Calls;
-  readonly place: InQueue & { readonly worker: string };
+  readonly place: Place;
   /** The queue's setting, from the last answer. */
   leaseMs = queueDefaults.leaseMs;
   readonly #parts: LeasesParts<Job>;
@@ -37,7 +39,7 @@ export class Leases<Job extends AnyJob> {
   #sending: Promise<void> | undefined;
   #look: { readonly atMs: number; readonly timer: Timer } | undefined;
 
-  constructor(parts: LeasesParts<Job>, place: InQueue & { readonly worker: string }) {
+  constructor(parts: LeasesParts<Job>, place: Place) {
     this.#parts = parts;
     this.calls = parts.calls;
     this.place = place;
@@ -160,11 +162,8 @@ interface Sent<Job extends AnyJob> {
   readonly leave: boolean;
 }
 
-function fieldsOf({
-  ended,
-  running,
-  leave,
-}: Sent<AnyJob>): Omit<SettleRequest, keyof InQueue | "worker"> {
+function fieldsOf(sent: Sent<AnyJob>): Omit<SettleRequest, keyof Place> {
+  const { ended, running, leave } = sent;
   return {
     done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),
     failed: ended.map(({ outcome }) => outcome).filter((outcome) => typeof outcome === "object"),

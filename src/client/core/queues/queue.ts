@@ -11,7 +11,7 @@ import type {
   QueuesPage,
   QueueStatus,
 } from "../../../common/api/queues.js";
-import { queueDefaults, queueRanges } from "../../../common/api/queues.js";
+import { checkRange, queueDefaults } from "../../../common/api/queues.js";
 import { checkInteger } from "../options/append-options.js";
 import type { CallOptions, Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
@@ -256,9 +256,6 @@ function checkSettings(options: QueueOptions, more: readonly string[]): void {
   if (typeof paused !== "boolean") throw invalid("Option paused must be true or false.");
   if (typeof create !== "boolean") throw invalid("Option create must be true or false.");
   for (const [name, value] of Object.entries(numbers)) {
-    const { minimum, maximum } = queueRanges[name as keyof typeof numbers];
-    if (value === undefined || (Number.isInteger(value) && value >= minimum && value <= maximum))
-      continue;
-    throw invalid(`Option ${name} must be an integer from ${minimum} to ${maximum}.`);
+    checkRange(name as keyof typeof numbers, value, `Option ${name}`);
   }
 }

@@ -5,7 +5,7 @@
  * other answer, because the next call doesn't list them. No handler starts after its lease's time.
  */
 import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
-import { queueRanges } from "../../../common/api/queues.js";
+import { checkRange, checkWorker } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
@@ -354,13 +354,8 @@ function checkWork(handler: unknown, options: WorkOptions<never>): void {
   if (typeof handler !== "function") throw invalid("The handler must be a function.");
   refuseUnknownOptions(options, ["concurrency", "timeoutMs", "name", "onError", "signal"]);
   checkTimeout(options);
-  const { concurrency = 1, name = "-", onError = print } = options;
-  const { maximum } = queueRanges.max;
-  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > maximum) {
-    throw invalid(`Option concurrency must be an integer from 1 to ${maximum}.`);
-  }
-  if (typeof name !== "string" || !/^[^\p{Cc}\p{Cs}]{1,200}$/u.test(name)) {
-    throw invalid("Option name must be a string of 1 to 200 characters without line breaks.");
-  }
+  const { concurrency, name = "-", onError = print } = options;
+  checkRange("concurrency", concurrency, "Option concurrency");
+  checkWorker(name, "Option name");
   if (typeof onError !== "function") throw invalid("Option onError must be a function.");
 }
