@@ -60,8 +60,8 @@ export function checkRange(range: RangeName, value?: number, field: string = ran
   throw new ProglogError("invalid-request", detail);
 }
 
-/** Checks the id or the name of a worker. @throws ProglogError `invalid-request` */
-export function checkWorker(name: unknown, field: string): void {
+/** Checks the name of whoever holds jobs or a cursor. @throws ProglogError `invalid-request` */
+export function checkHolder(name: unknown, field: string): void {
   if (typeof name === "string" && /^[^\p{Cc}\p{Cs}]{1,200}$/u.test(name)) return;
   const detail = `${field} must be a string of 1 to 200 characters without line breaks.`;
   throw new ProglogError("invalid-request", detail);

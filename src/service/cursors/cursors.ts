@@ -12,6 +12,7 @@ import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
+import { checkHolder, checkRange } from "../../common/api/queues.js";
 import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
@@ -19,7 +20,7 @@ import type { CursorDescription, CursorRequest, CursorsService } from "../api.js
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
-import { checkRange } from "../../common/api/queues.js";
+import { pageAfter } from "../paging.js";
 import { waitForCall } from "../waiting.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
@@ -30,7 +31,6 @@ const lookMs = 1000;
 /** What a new leader adds to a short lease, because the holder has to find the leader first. */
 const findLeaderMs = 5000;
 const waitMsMax = 300_000;
-const holderPattern = /^[^\p{Cc}\p{Cs}]{1,200}$/u;
 
 export interface CursorsParts {
   readonly replica: Replica;
@@ -83,16 +83,12 @@ export class Cursors implements CursorsService {
     const { after = "", limit = 1000 } = request;
     checkRange("limit", limit);
     if (leaderHint(replica) !== undefined) await logs.confirm();
-    // A space sorts before every character of a name.
     const all = replica.cursors
       .rows()
-      .map((row) => ({ row, log: replica.logTable.nameOf(row.log) ?? "" }))
-      .map(({ row, log }) => ({ row, log, place: `${log} ${row.name}` }))
-      .filter(({ log, place }) => isVisible(log) && place > after.replace("/", " "))
-      .sort((one, other) => (one.place < other.place ? -1 : 1));
-    const last = all.length > limit ? all[limit - 1] : undefined;
-    const cursors = all.slice(0, limit).map(({ log, row }) => this.#describe(log, row));
-    return { cursors, next: last?.place.replace(" ", "/") ?? null };
+      .map((row) => ({ row, name: row.name, log: replica.logTable.nameOf(row.log) ?? "" }))
+      .filter(({ log }) => isVisible(log));
+    const { page, next } = pageAfter(all, after, limit);
+    return { cursors: page.map(({ log, row }) => this.#describe(log, row)), next };
   }
 
   async find(log: string, name: string, logId?: number): Promise<CursorDescription> {
@@ -374,10 +370,7 @@ function checkClaim({
   holder,
   leaseMs = claimMs,
 }: CursorRequest & { readonly type: "claim" }): void {
-  if (!holderPattern.test(holder)) {
-    const detail = "The holder must be a string of 1 to 200 characters without line breaks.";
-    throw new ProglogError("invalid-request", detail);
-  }
+  checkHolder(holder, "The holder");
   const { minimum, maximum } = claimLeaseMs;
   if (leaseMs >= minimum && leaseMs <= maximum) return;
   throw new ProglogError("invalid-request", `leaseMs must be from ${minimum} to ${maximum}.`);

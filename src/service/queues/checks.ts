@@ -3,7 +3,7 @@
  * throws a ProglogError `invalid-request` that names the field.
  */
 import type * as api from "../../common/api/queues.js";
-import { checkRange, checkWorker, queueDefaults } from "../../common/api/queues.js";
+import { checkRange, checkHolder, queueDefaults } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { isCount } from "../../storage/checkpoint/rows.js";
 
@@ -30,8 +30,8 @@ export function checkPut(request: api.PutQueueRequest): Partial<api.QueueSetting
 
 export function checkTake(request: api.TakeRequest): void {
   const { worker, workerName = worker, max, waitMs, holding } = request;
-  checkWorker(worker, "worker");
-  checkWorker(workerName, "workerName");
+  checkHolder(worker, "worker");
+  checkHolder(workerName, "workerName");
   checkRange("max", max);
   checkRange("waitMs", waitMs);
   checkRange("items", holding?.length, "The number of leases");
@@ -39,7 +39,7 @@ export function checkTake(request: api.TakeRequest): void {
 
 export function checkSettle(request: api.SettleRequest): void {
   const { worker, done = [], failed = [], renew = [], release = [] } = request;
-  checkWorker(worker, "worker");
+  checkHolder(worker, "worker");
   const count = done.length + failed.length + renew.length + release.length;
   checkRange("items", count, "The number of leases");
   for (const { retryMs } of failed) checkRange("delayMs", retryMs, "retryMs");

@@ -16,6 +16,7 @@ import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
+import { pageAfter } from "../paging.js";
 import { waitFor } from "../waiting.js";
 import type { BacklogLimits } from "./backlog.js";
 import { changeJobsMax } from "./backlog.js";
@@ -201,32 +202,25 @@ export class Queues {
     if (wanted !== undefined) await this.#parts.logs.find(wanted, request.logId);
     while (this.#starting !== undefined) await this.#starting;
     await this.#lead();
-    // A space sorts before every character of a name.
-    const last = after.replace("/", " ");
-    const all = this.#all()
-      .filter(({ log }) => log === (wanted ?? log) && isVisible(log))
-      .map(({ dispatcher, log }) => ({ dispatcher, log, place: `${log} ${dispatcher.queue.name}` }))
-      .filter(({ place }) => place > last)
-      .sort((one, other) => (one.place < other.place ? -1 : 1));
-    const page = all.slice(0, limit);
+    const all = this.#all().filter(({ log }) => log === (wanted ?? log) && isVisible(log));
+    const { page, next } = pageAfter(all, after, limit);
     await this.#scan(page.map(({ dispatcher }) => dispatcher));
     const queues: api.QueueStatus[] = [];
     for (const { dispatcher, log } of page) queues.push(await this.#status(dispatcher, log));
-    return {
-      queues,
-      next: all.length > limit ? (page.at(-1)?.place.replace(" ", "/") ?? null) : null,
-    };
+    return { queues, next };
   }
 
-  #all(): { readonly dispatcher: Dispatcher; readonly log: string }[] {
+  #all(): { readonly dispatcher: Dispatcher; readonly log: string; readonly name: string }[] {
     const { queues, logTable } = this.#parts.replica;
     const dispatchers =
       this.#starting === undefined
         ? queues.all().map(({ queue }) => this.#dispatcherOf(queue))
         : [...this.#dispatchers.values()];
-    return dispatchers
-      .filter((dispatcher) => dispatcher !== undefined)
-      .map((dispatcher) => ({ dispatcher, log: logTable.nameOf(dispatcher.queue.log) ?? "" }));
+    return dispatchers.flatMap((dispatcher) => {
+      if (dispatcher === undefined) return [];
+      const { log, name } = dispatcher.queue;
+      return { dispatcher, log: logTable.nameOf(log) ?? "", name };
+    });
   }
 
   /** The queues that are stalled or have skipped jobs; none unless this node leads. */

@@ -5,7 +5,7 @@
  * other answer, because the next call doesn't list them. No handler starts after its lease's time.
  */
 import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
-import { checkRange, checkWorker } from "../../../common/api/queues.js";
+import { checkRange, checkHolder } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
@@ -356,6 +356,6 @@ function checkWork(handler: unknown, options: WorkOptions<never>): void {
   checkTimeout(options);
   const { concurrency, name = "-", onError = print } = options;
   checkRange("concurrency", concurrency, "Option concurrency");
-  checkWorker(name, "Option name");
+  checkHolder(name, "Option name");
   if (typeof onError !== "function") throw invalid("Option onError must be a function.");
 }
