@@ -155,11 +155,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       (wire) => ({ ...queues.unnamed(wire), holding: wire.holding?.items }),
     ],
     [
-      ({ jobs, waitedMs, ...rest }) => ({
-        ...rest,
-        jobs: jobs.map(queues.jobToWire),
-        waitedMs: Math.floor(waitedMs),
-      }),
+      (taken) => ({ ...taken, jobs: taken.jobs.map(queues.jobToWire) }),
       (wire) => ({ ...wire, jobs: wire.jobs.map(queues.jobFromWire) }),
     ],
   ),

@@ -37,11 +37,10 @@ const nothing = (): undefined => undefined;
 const memberPath = (id: string): string => `/cluster/members/${segment(id)}`;
 const cursorPath = (log: string, name: string): string =>
   `${logPath(log)}/cursors/${segment(name)}`;
-const queuePath = ({ log, name }: InQueue): string => `${logPath(log)}/queues/${segment(name)}`;
 
 /** A call whose other fields are sent as they are. */
 function toQueue(method: string, suffix: string, { log, name, ...fields }: InQueue): Sent {
-  return [method, queuePath({ log, name }) + suffix, fields];
+  return [method, `${logPath(log)}/queues/${segment(name)}${suffix}`, fields];
 }
 
 /** The jobs of an answer. Each `record` is an `HttpRecord`, unlike in the table of operations. */

@@ -2,10 +2,10 @@
  * /logs/{name}/queues: work queues, their workers, and their dead and delayed jobs. In an answer, a
  * job is a record with further fields.
  */
+import type { JobRecord } from "../../common/api/queues.js";
 import { queueRanges } from "../../common/api/queues.js";
 import type { ErrorCode } from "../../common/errors.js";
 import type { Steps } from "../../common/read-budget.js";
-import type { JobRecord } from "../../common/api/queues.js";
 import { logRecordOf, recordWork } from "../../common/record.js";
 import type { Exchange } from "../exchange.js";
 import {
@@ -163,7 +163,7 @@ const take = jsonRoute({
   ...withLists,
   async answer(exchange, given, log = "", name = "") {
     const { jobs, ...rest } = await exchange.call("takeJobs", { ...given, log, name });
-    return [200, await withJobs(exchange, jobs, { ...rest, waitedMs: Math.floor(rest.waitedMs) })];
+    return [200, await withJobs(exchange, jobs, rest)];
   },
 });
 

@@ -42,11 +42,11 @@ const turnJobsMax = 5000;
 
 export class Backlog {
   readonly lines: Lines;
-  /** Resolves when all parked jobs are known. */
-  readonly loaded: Promise<void>;
   /** True while the cluster has too many parked jobs for this queue to read on. */
   isStalled = false;
   readonly #parts: BacklogParts;
+  /** Resolves when all parked jobs are known. */
+  readonly #loaded: Promise<void>;
   #isLoaded = false;
   /** False if nothing has happened since `#crowded` has found no job. */
   #mayBeCrowded = true;
@@ -74,7 +74,7 @@ export class Backlog {
     this.lines = new Lines(
       (job) => !this.#early.has(job.offset) && !this.#changing.has(job.offset) && parts.isFree(job),
     );
-    this.loaded = this.#load();
+    this.#loaded = this.#load();
   }
 
   async #load(): Promise<void> {
@@ -190,7 +190,7 @@ export class Backlog {
 
   /** The read that is under way. */
   get reading(): Promise<void> | undefined {
-    return this.#isLoaded ? this.#reading : this.loaded;
+    return this.#isLoaded ? this.#reading : this.#loaded;
   }
 
   /** The first open job that isn't in the lines. */
@@ -273,7 +273,7 @@ export class Backlog {
   async scan(): Promise<void> {
     const { replica, queue } = this.#parts;
     const { endOffset = 0 } = replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log) : {};
-    await this.loaded;
+    await this.#loaded;
     while (queue.jobs.nextOpen(Math.max(this.#scanned, this.#next)) < endOffset) {
       this.#scanning ??= this.#scanTo(endOffset).finally(() => {
         this.#scanning = undefined;

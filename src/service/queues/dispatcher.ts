@@ -105,10 +105,6 @@ export class Dispatcher {
     for (const { end } of this.#waiting.values()) end();
   }
 
-  get isClosed(): boolean {
-    return this.#ended !== undefined;
-  }
-
   #checkOpen(): void {
     if (this.#ended !== undefined) throw this.#ended;
   }
@@ -171,7 +167,7 @@ export class Dispatcher {
     this.#isPumpDue = true;
     queueMicrotask(() => {
       this.#isPumpDue = false;
-      if (!this.isClosed) this.#pump();
+      if (this.#ended === undefined) this.#pump();
     });
   }
 
@@ -200,22 +196,16 @@ export class Dispatcher {
     const reading = this.#isReading ? undefined : this.backlog.read();
     if (reading === undefined) return;
     this.#isReading = true;
-    const again = (isLater: boolean): void => {
-      const go = (): void => {
-        this.#isReading = false;
-        this.#pumpSoon();
-      };
-      if (isLater) this.#parts.clock.setTimer(retryMs, go);
-      else go();
+    const again = (): void => {
+      this.#isReading = false;
+      this.#pumpSoon();
     };
-    reading.then(
-      () => again(this.backlog.isStalled),
-      () => again(true),
-    );
+    const later = (): void => void this.#parts.clock.setTimer(retryMs, again);
+    reading.then(() => (this.backlog.isStalled ? later() : again()), later);
   }
 
   #lookAt(atMs: number): void {
-    if (atMs >= this.#lookAtMs || this.isClosed) return;
+    if (atMs >= this.#lookAtMs || this.#ended !== undefined) return;
     const { clock } = this.#parts;
     this.#timer?.cancel();
     this.#lookAtMs = atMs;

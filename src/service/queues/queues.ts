@@ -31,14 +31,10 @@ export interface QueuesParts extends Omit<DispatcherParts, "limits" | "confirmLe
   readonly queueLimits?: BacklogLimits | undefined;
 }
 
-/** What metrics need to know about a queue. */
-export interface QueueReading extends api.QueueStatus {
+/** What findings need to know about a queue. */
+export interface QueueTrouble extends Pick<api.QueueStatus, "log" | "name" | "skipped"> {
   /** True while the queue can't read on, because the cluster has too many parked jobs. */
   readonly isStalled: boolean;
-}
-
-/** What findings need to know about a queue. */
-export interface QueueTrouble extends Pick<QueueReading, "log" | "name" | "skipped" | "isStalled"> {
   /** True if the log's oldest record is an open job, so the next trim would skip it. */
   readonly isAtStart: boolean;
 }
@@ -238,7 +234,7 @@ export class Queues {
    * The queues with the most due and dead jobs, as this node sees them now, without a confirmation;
    * none unless it leads.
    */
-  async readings(countMax = Infinity): Promise<QueueReading[]> {
+  async readings(countMax: number): Promise<api.QueueStatus[]> {
     while (this.#starting !== undefined) await this.#starting;
     const sized = this.#all().map(({ dispatcher, log }) => {
       const { jobs, log: id } = dispatcher.queue;
@@ -247,13 +243,8 @@ export class Queues {
     });
     const all = sized.sort((one, other) => other.size - one.size).slice(0, countMax);
     await this.#scan(all.map(({ dispatcher }) => dispatcher));
-    const readings: QueueReading[] = [];
-    for (const { dispatcher, log } of all) {
-      readings.push({
-        ...(await this.#status(dispatcher, log)),
-        isStalled: dispatcher.backlog.isStalled,
-      });
-    }
+    const readings: api.QueueStatus[] = [];
+    for (const { dispatcher, log } of all) readings.push(await this.#status(dispatcher, log));
     return readings;
   }
 

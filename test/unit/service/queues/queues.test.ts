@@ -358,9 +358,8 @@ describe("limits", () => {
     limit(100, 2);
     await add(...Array<Job>(3).fill(delayed(null, hourMs)), null);
     expect(await take("a", { waitMs: 2500 })).toEqual([]);
-    expect(await run(queues().readings())).toMatchObject([
-      { isStalled: true, delayed: 2, waiting: 2 },
-    ]);
+    expect(await run(queues().readings(1))).toMatchObject([{ delayed: 2, waiting: 2 }]);
+    expect(queues().troubles()).toMatchObject([{ isStalled: true }]);
     await change("drop", "delayed", { offsets: [0] });
     expect(await take("a", { waitMs: 2500 })).toEqual(["3/1"]);
   });
