@@ -131,6 +131,9 @@ const remove = jsonRoute({
   },
 });
 
+const jobList = { type: "array", items: schema("Job") };
+const taken = objectOf({ jobs: jobList, leaseMs: integer, waitedMs: integer, turn: text });
+
 const take = jsonRoute({
   method: "POST",
   path: `${path}/take`,
@@ -149,23 +152,15 @@ const take = jsonRoute({
       turn: { ...text, description: "The turn of the last answer" },
     },
   },
-  responses: {
-    200: answerOf(
-      "The jobs; none if the wait is over",
-      objectOf({
-        jobs: { type: "array", items: schema("Job") },
-        leaseMs: integer,
-        waitedMs: integer,
-        turn: text,
-      }),
-    ),
-  },
+  responses: { 200: answerOf("The jobs; none if the wait is over", taken) },
   ...withLists,
   async answer(exchange, given, log = "", name = "") {
     const { jobs, ...rest } = await exchange.call("takeJobs", { ...given, log, name });
     return [200, await withJobs(exchange, jobs, rest)];
   },
 });
+
+const settled = objectOf({ lost: leases, leaseMs: integer });
 
 const settle = jsonRoute({
   method: "POST",
@@ -191,12 +186,7 @@ const settle = jsonRoute({
     },
   },
   bodyBytesMax: 4 * 1024 * 1024,
-  responses: {
-    200: answerOf(
-      "Durable, except for the lost leases",
-      objectOf({ lost: leases, leaseMs: integer }),
-    ),
-  },
+  responses: { 200: answerOf("Durable, except for the lost leases", settled) },
   problems,
   async answer(exchange, given, log = "", name = "") {
     return [200, await exchange.call("settleJobs", { ...given, log, name })];

@@ -129,10 +129,8 @@ export class QueueTable {
   #add({ floor, ...row }: QueueRow): void {
     const queue = { ...row, jobs: new JobPages(row.queue, floor), workers: new Map() };
     this.#queues.set(row.queue, queue);
-    this.#named.set(
-      row.log,
-      (this.#named.get(row.log) ?? new Map<string, Queue>()).set(row.name, queue),
-    );
+    const ofLog = this.#named.get(row.log) ?? new Map<string, Queue>();
+    this.#named.set(row.log, ofLog.set(row.name, queue));
   }
 
   apply(change: QueueChange, timestampMs: number): QueueAnswer {

@@ -3,7 +3,7 @@
  * throws a ProglogError `invalid-request` that names the field.
  */
 import type * as api from "../../common/api/queues.js";
-import { checkRange, checkHolder, queueDefaults } from "../../common/api/queues.js";
+import { checkHolder, checkRange, queueDefaults } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { isCount } from "../../storage/checkpoint/rows.js";
 

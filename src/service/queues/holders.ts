@@ -82,10 +82,8 @@ export class Holders {
     worker.joined ??= change({ type: "join", queue: queue.queue, worker: worker.id, name }, 1).then(
       (count) => {
         if (count > 0) return;
-        throw new ProglogError(
-          "overloaded",
-          `The queue has reached its limit of ${workerCountMax} workers.`,
-        );
+        const detail = `The queue has reached its limit of ${workerCountMax} workers.`;
+        throw new ProglogError("overloaded", detail);
       },
     );
     try {

@@ -39,9 +39,8 @@ export async function* readRecords(
     const batches = await commitLog.read(next, isAlone ? 1 : readBytes).catch((cause: unknown) => {
       if (isTrimmedError(cause) || !logs.has(log)) return [];
       if (!(cause instanceof DamageError)) throw cause;
-      throw new ProglogError("data-damaged", "A job's record is damaged on the leader. Retry.", {
-        cause,
-      });
+      const detail = "A job's record is damaged on the leader. Retry.";
+      throw new ProglogError("data-damaged", detail, { cause });
     });
     let records: LogRecord[] = [];
     for (const slice of batches.flatMap((batch) => [...slicesOf(batch, 1000)])) {

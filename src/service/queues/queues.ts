@@ -146,13 +146,8 @@ export class Queues {
         throw new ProglogError("invalid-request", "from is beyond the end of the log.");
       await replica.formats.raise();
       const settings = { ...queueDefaults, ...given };
-      const made = await replica.change("queues", {
-        type: "create",
-        log,
-        name,
-        settings,
-        from: first,
-      });
+      const change = { type: "create", log, name, settings, from: first } as const;
+      const made = await replica.change("queues", change);
       if (made.queue === undefined)
         throw replica.logs.has(log) ? tooMany() : unknownLog("The log was deleted.");
       isNew = made.count > 0;
@@ -162,11 +157,8 @@ export class Queues {
       throw isNew ? afterChange(cause) : cause;
     });
     if (isChange) {
-      const { queue } = await replica.change("queues", {
-        type: "set",
-        queue: dispatcher.queue.queue,
-        settings: given,
-      });
+      const change = { type: "set", queue: dispatcher.queue.queue, settings: given } as const;
+      const { queue } = await replica.change("queues", change);
       if (queue === undefined) throw jobError("unknown-queue");
     }
     await this.#scan([dispatcher]);
@@ -307,9 +299,8 @@ export class Queues {
     let bytes = 0;
     for await (const some of this.#select(dispatcher, request, from)) {
       const byOffset = new Map(some.map((job) => [job.offset, job]));
-      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, [
-        ...byOffset.keys(),
-      ])) {
+      const offsets = [...byOffset.keys()];
+      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, offsets)) {
         if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
         const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
         jobs.push({ record, attempt: attempts, atMs, error });
@@ -322,18 +313,14 @@ export class Queues {
   /** @returns The number of jobs that were changed. */
   async changeJobs(request: api.ChangeJobsRequest): Promise<{ readonly count: number }> {
     const dispatcher = await this.#selecting(request);
+    const isDead = request.state === "dead";
     let count = 0;
     try {
       for await (const some of this.#select(dispatcher, request, 0)) {
         // A job may have changed while its key was read.
-        const offsets = some
-          .filter((job) => isIn(dispatcher, request, job))
-          .map(({ offset }) => offset);
-        count += await dispatcher.backlog.changeParked(
-          request.action,
-          request.state === "dead",
-          offsets,
-        );
+        const jobs = some.filter((job) => isIn(dispatcher, request, job));
+        const offsets = jobs.map(({ offset }) => offset);
+        count += await dispatcher.backlog.changeParked(request.action, isDead, offsets);
       }
     } catch (error) {
       throw count > 0 ? afterChange(error) : error;
@@ -369,11 +356,8 @@ export class Queues {
     const withKey = async (jobs: ParkedJob[]): Promise<ParkedJob[]> => {
       if (key === undefined) return jobs;
       const found = new Set<number>();
-      for await (const record of recordsAt(
-        this.#parts.replica,
-        dispatcher.queue.log,
-        jobs.map(({ offset }) => offset),
-      )) {
+      const wanted = jobs.map(({ offset }) => offset);
+      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, wanted)) {
         if (record.key === key) found.add(record.offset);
       }
       return jobs.filter(({ offset }) => found.has(offset));
@@ -403,11 +387,8 @@ export class Queues {
   }
 }
 
-function isIn(
-  { queue, backlog, holders }: Dispatcher,
-  { state }: api.JobSelection,
-  job: ParkedJob,
-): boolean {
+function isIn(dispatcher: Dispatcher, { state }: api.JobSelection, job: ParkedJob): boolean {
+  const { queue, backlog, holders } = dispatcher;
   if (queue.jobs.parked(job.offset) !== job) return false;
   return state === "dead"
     ? job.state === "dead"

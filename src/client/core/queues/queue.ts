@@ -45,6 +45,8 @@ export type ParkedJob<Item> = Omit<Item, "data"> &
     readonly error: string | null;
   };
 
+type State = JobSelection["state"];
+
 const settingNames = Object.keys(queueDefaults);
 
 /**
@@ -148,10 +150,7 @@ export class Queue<Item> {
     return this.#changeJobs("delayed", "drop", filter);
   }
 
-  async *#list(
-    state: JobSelection["state"],
-    filter: JobFilter,
-  ): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+  async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     const { calls } = this.#log;
     const selection = { state, ...selectionOf(filter) };
     let next = selection.offsets?.length === 0 ? null : 0;
@@ -173,11 +172,7 @@ export class Queue<Item> {
     }
   }
 
-  async #changeJobs(
-    state: JobSelection["state"],
-    action: "run" | "drop",
-    filter: JobFilter,
-  ): Promise<number> {
+  async #changeJobs(state: State, action: "run" | "drop", filter: JobFilter): Promise<number> {
     const selection = { state, action, ...selectionOf(filter) };
     return this.#change(filter, ["offsets", "key"], async (place, limits) => {
       if (selection.offsets?.length === 0) return 0;

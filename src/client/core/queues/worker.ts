@@ -5,7 +5,7 @@
  * other answer, because the next call doesn't list them. No handler starts after its lease's time.
  */
 import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
-import { checkRange, checkHolder } from "../../../common/api/queues.js";
+import { checkHolder, checkRange } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
