@@ -1,9 +1,9 @@
 /**
  * How the tests run. Their folder says what they test, and a suite says when and how they run.
  *
- * `npm test` runs what guards the log: `unit`, `simulation` and `core` (real processes under load
- * and kills). `npm run test:all` goes on with `e2e` (each feature on real processes), `timed` (files
- * that measure, one at a time), `soak` (a minute of faults) and, as root, `hosts`, `compose`,
+ * `npm test` runs `unit` and `simulation`. `npm run test:all` goes on with `core` (real processes
+ * under load and kills), `e2e` (each feature on real processes), `timed` (files that measure, one at
+ * a time), `soak` (a minute of faults) and, as root, `hosts`, `compose`,
  * `k8s` and `windows` (under Wine).
  */
 import { defineConfig } from "vitest/config";

@@ -163,7 +163,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   if (action === "show" && before !== undefined) {
     return print(JSON.stringify(before), statusLines(before));
   }
-  const queue = log.queue(name, { ...settings, from });
+  const queue = log.queue(name, { ...settings, from, create: action === "set" });
   if (action === "delete") {
     await queue.delete(limits);
     return print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);

@@ -309,6 +309,7 @@ test("wrong options are refused, and change nothing", async () => {
       { delayMs: -1 },
       { delayMs: "5" },
       { runAt: "2026-02-01 12:00" },
+      { runAt: "2026-02-30T12:00:00Z" },
       { runAt: new Date(NaN) },
       { runAt: 1e14 },
       { runAt: 1, delayMs: 1 },

@@ -3,6 +3,7 @@
  * A queue would make a job with a wrong header dead, so wrong values are refused here.
  */
 import { delayHeaders, queueRanges } from "../../../common/api/queues.js";
+import { parseTimestamp } from "../../../common/api/time-text.js";
 import type { Clock } from "../../../common/clock.js";
 import { invalid } from "../errors.js";
 
@@ -42,9 +43,9 @@ function delayHeader(delayMs: unknown): [string, string] {
 
 function timeHeader(runAt: Date | number | string, clock: Clock): [string, string] {
   // A text without a zone would mean another time on each machine.
-  const hasZone = typeof runAt === "string" && /^\d{4}-.+T.+(Z|[+-]\d\d:\d\d)$/i.test(runAt);
-  const isTime = hasZone || typeof runAt === "number" || "getTime" in Object(runAt);
-  const atMs = isTime ? new Date(runAt).getTime() : Number.NaN;
+  const time = typeof runAt === "string" ? parseTimestamp(runAt) : runAt;
+  const isTime = typeof time === "number" || "getTime" in Object(time);
+  const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;
   if (atMs >= 0 && atMs <= clock.wallNow() + maximum) {
     return [delayHeaders.runAt, new Date(atMs).toISOString()];
   }
