@@ -218,7 +218,7 @@ describe("a named log", () => {
   test("is created, changed, listed and deleted", async () => {
     expect((await run(1, ["produce", "--log", "orders", "x"])).err).toContain("(unknown-log)");
     expect((await run(0, ["logs", "create", "orders"])).out).toBe("created orders (1)\n");
-    expect((await run(0, ["logs", "create", "orders"])).out).toBe("changed orders (1)\n");
+    expect((await run(0, ["logs", "create", "orders"])).out).toBe("kept orders (1)\n");
     const set = ["logs", "set", "orders", "--retention-bytes", "1GiB", "--json"];
     const changed = JSON.parse((await run(0, set)).out);
     expect(changed).toMatchObject({ name: "orders", id: 1, retentionBytes: 2 ** 30 });

@@ -16,10 +16,7 @@ import type { Answer, Problem } from "./http-client.js";
 import { detailsOf, ownProto, StubClient } from "./rpc-client.js";
 import type { Details, Message } from "./rpc-client.js";
 
-const clusterProto = join(
-  import.meta.dirname,
-  ...["..", "..", "proto", "cluster", "v1", "cluster.proto"],
-);
+const clusterProto = join(import.meta.dirname, "../../../proto/cluster/v1/cluster.proto");
 
 /** The fields in which an answer differs from its error code's row. */
 export interface Differs {
