@@ -50,7 +50,7 @@ export class Holders {
   heard(id: string): Worker {
     const heardMs = this.#parts.clock.now();
     const fresh = { id, joined: undefined, heardMs };
-    const worker = this.#workers.get(id) ?? { ...fresh, leases: new Set(), turn: this.#nextTurn() };
+    const worker = this.#workers.get(id) ?? { ...fresh, leases: new Map(), turn: this.#nextTurn() };
     worker.heardMs = heardMs;
     this.#workers.set(id, worker);
     return worker;
@@ -110,7 +110,7 @@ export class Holders {
   /** Takes over the listed leases of earlier terms, and releases the worker's other leases. */
   report(worker: Worker, holding: readonly string[]): void {
     const texts = new Set(holding);
-    for (const lease of worker.leases) if (!texts.has(lease.text)) this.release(lease);
+    for (const lease of worker.leases.values()) if (!texts.has(lease.text)) this.release(lease);
     if (!this.#awaited.has(worker.id)) return;
     for (const text of holding) this.held(worker, text);
     this.#stopAwaiting(worker.id);
@@ -136,20 +136,20 @@ export class Holders {
     const text = leaseText(name);
     const lease = { queue, offset, attempt, hash, term, serial, text, worker, untilMs };
     this.leases.set(offset, lease);
-    worker.leases.add(lease);
+    worker.leases.set(text, lease);
     onLease(lease, 1);
     return lease;
   }
 
   /** The lease with this text, if this worker still holds it. */
   held(worker: Worker | undefined, text: string): Lease | undefined {
+    if (worker === undefined) return undefined;
+    const own = worker.leases.get(text);
+    if (own !== undefined) return this.#lasts(own) ? own : undefined;
     const name = parseLease(text);
-    if (name === undefined || worker === undefined) return undefined;
-    const known = this.leases.get(name.offset);
-    if (known?.text === text)
-      return known.worker === worker && this.#lasts(known) ? known : undefined;
     const isAwaited = (this.#awaited.get(worker.id) ?? -Infinity) > this.#parts.clock.now();
-    if (!isAwaited || !this.#mayBeUnknown(name)) return undefined;
+    if (name === undefined || !isAwaited || !this.#mayBeUnknown(name)) return undefined;
+    const known = this.leases.get(name.offset);
     if (known !== undefined) this.end(known);
     return this.#begin(worker, name);
   }
@@ -189,7 +189,7 @@ export class Holders {
   end(lease: Lease): void {
     if (this.leases.get(lease.offset) !== lease) return;
     this.leases.delete(lease.offset);
-    lease.worker.leases.delete(lease);
+    lease.worker.leases.delete(lease.text);
     this.#parts.onLease(lease, -1);
   }
 

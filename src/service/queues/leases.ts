@@ -45,7 +45,8 @@ export interface Lease extends LeaseName {
 /** A worker, as the leader knows it. */
 export interface Worker {
   readonly id: string;
-  readonly leases: Set<Lease>;
+  /** By their text. */
+  readonly leases: Map<string, Lease>;
   /** Resolves when the worker's row is committed, so that every later leader waits for it. */
   joined: Promise<void> | undefined;
   heardMs: number;
