@@ -53,6 +53,7 @@ export interface LogRecord extends RecordContent {
 
 /** Returns a job's record with its value as a `Buffer`, which shares the memory. */
 export function logRecordOf(record: JobRecord): LogRecord {
+  if (Buffer.isBuffer(record.value)) return record as LogRecord;
   const { buffer, byteOffset, length } = record.value;
   return { ...record, value: Buffer.from(buffer, byteOffset, length) };
 }

@@ -33,11 +33,9 @@ export function contentFromWire({ value, key, headers, json }: WireRecord): Reco
 
 /** @throws ProglogError `invalid-request` if a number is above 2^53-1. */
 export function recordFromWire(record: WireRecord): LogRecord {
-  return {
-    ...contentFromWire(record),
-    offset: offsetFrom(record.offset, "record.offset"),
-    timestampMs: offsetFrom(record.timestampMs, "record.timestamp_ms"),
-  };
+  const offset = offsetFrom(record.offset, "record.offset");
+  const timestampMs = offsetFrom(record.timestampMs, "record.timestamp_ms");
+  return { offset, timestampMs, ...contentFromWire(record) };
 }
 
 export function recordToWire(record: LogRecord): WireRecord {

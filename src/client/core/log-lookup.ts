@@ -84,12 +84,15 @@ export class LogLookup {
     const isLocal = consistency === "local";
     if (this.#id === 0 || this.#isConfirmed || (isLocal && this.#id !== undefined)) return this.id;
     const { name, calls } = this;
+    const wasFound = this.#id !== undefined;
     try {
       const found = await calls.parts.transport
         .idOf(name, consistency, limits)
         .catch(async (error: unknown) => {
-          const mayCreate = this.mayCreate && use !== undefined && this.#id === undefined;
-          if (!mayCreate || !hasCode(error, "unknown-log")) throw error;
+          if (wasFound || !hasCode(error, "unknown-log")) throw error;
+          // Another call may have created the log since this one asked.
+          if (this.#id !== undefined) return this.#id;
+          if (!this.mayCreate || use === undefined) throw error;
           return (await calls.ask("putLog", { log: name, settings: {} }, limits)).log.id;
         });
       // Another call may have found the log first.

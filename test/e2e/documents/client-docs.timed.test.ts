@@ -230,8 +230,11 @@ describe("what each call does without a quorum", () => {
     "`consume({ follow: true })`": [async () => countOf(http.consume({ follow: true }))],
     "`consume()`": [async () => countOf(http.consume())],
     "`consume` from `latest`, `-n` or a `Date`": [
-      async () => countOf(http.consume({ from: "latest", follow: true })),
+      async () => countOf(http.consume({ from: "latest" })),
       async () => countOf(http.consume({ from: -5 })),
+    ],
+    "the same with `follow: true`": [
+      async () => countOf(http.consume({ from: "latest", follow: true })),
     ],
     "`read` of a record that is there": [async () => http.read(3)],
     "`read` of a record that isn't there": [async () => http.read(1_000)],
