@@ -16,6 +16,7 @@ const same = (wire: Buffer): Buffer => wire;
 
 /** Adds all operations to a server. */
 export function addOperations(server: Server, gate: CallGate, call: Call<Context>): void {
+  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- one row's types
   const add = <N extends Name>(name: N): void => {
     const { path, decodeRequest, encodeAnswer } = bindings[name];
     const handle = async (

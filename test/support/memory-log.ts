@@ -386,11 +386,7 @@ export class MemoryLog implements LogService {
   }
 
   /** Waits until `holds` returns true. Returns false after `timeoutMs`. */
-  async until(
-    holds: () => boolean,
-    timeoutMs?: number,
-    signal?: AbortSignal,
-  ): Promise<boolean> {
+  async until(holds: () => boolean, timeoutMs?: number, signal?: AbortSignal): Promise<boolean> {
     if (holds()) return true;
     signal?.throwIfAborted();
     return await new Promise<boolean>((resolve, reject) => {

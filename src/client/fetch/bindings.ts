@@ -44,11 +44,11 @@ function toQueue(method: string, suffix: string, { log, name, ...fields }: InQue
 }
 
 /** The jobs of an answer. Each `record` is an `HttpRecord`, unlike in the table of operations. */
-function jobsIn<Job>(json: object): Job[] {
+function jobsIn(json: object): never[] {
   return listIn<Readonly<Record<string, unknown>>>(json, "jobs").map((job) => {
     const { attempt, lease, error, diedAt, dueAt = diedAt } = job;
     const rest = typeof dueAt === "string" ? { error, atMs: Date.parse(dueAt) } : { lease };
-    return { record: recordOf(job), attempt, ...rest } as Job;
+    return { record: recordOf(job), attempt, ...rest } as never;
   });
 }
 

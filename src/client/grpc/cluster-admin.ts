@@ -8,7 +8,6 @@ export type {
   Explanation,
   Finding,
   MemberStatus,
-  NamedMember,
 } from "../../common/api/cluster-status.js";
 export type { CallOptions as AdminOptions } from "../core/calls.js";
 export type { ClusterAdmin } from "../core/cluster-admin.js";

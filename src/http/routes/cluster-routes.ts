@@ -132,7 +132,10 @@ const removeMember = jsonRoute({
   summary: "Remove a member",
   responses: { 204: { description: "Removed" } },
   problems: changeProblems,
-  answer: async (exchange, _, id = "") => [204, await exchange.call("removeMember", { id })],
+  async answer(exchange, _, id = "") {
+    await exchange.call("removeMember", { id });
+    return [204];
+  },
 });
 
 const transferLeader = jsonRoute({

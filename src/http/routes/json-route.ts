@@ -82,6 +82,7 @@ interface JsonRoute<Fields extends Schemas, Required, P extends Parameter> exten
 
 /** Returns a route that checks the origin, the query and the body before it calls `answer`. */
 export function jsonRoute<
+  // eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type -- no fields
   const Fields extends Schemas = Readonly<Record<never, never>>,
   const Required extends string = never,
   const P extends Parameter = never,

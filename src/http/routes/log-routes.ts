@@ -85,10 +85,10 @@ const remove = jsonRoute({
   parameters: [idParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
-  answer: async (exchange, { id }, log = "") => [
-    204,
-    await exchange.call("deleteLog", { log, logId: id }),
-  ],
+  async answer(exchange, { id }, log = "") {
+    await exchange.call("deleteLog", { log, logId: id });
+    return [204];
+  },
 });
 
 export const logRoutes: readonly Route[] = [

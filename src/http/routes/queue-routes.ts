@@ -127,7 +127,8 @@ const remove = jsonRoute({
   responses: { 204: { description: "Deleted" } },
   problems,
   async answer(exchange, given, log = "", name = "") {
-    return [204, await exchange.call("deleteQueue", { ...given, log, name })];
+    await exchange.call("deleteQueue", { ...given, log, name });
+    return [204];
   },
 });
 

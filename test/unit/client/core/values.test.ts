@@ -63,7 +63,7 @@ test("a schema of zod or valibot gives appends and records their types", () => {
   expectTypeOf<Awaited<ReturnType<typeof valibot.read>>["data"]>().toEqualTypeOf<{ n: number }>();
   const unchecked = node.client.log<boolean>("a", { json: true });
   expectTypeOf<Parameters<typeof unchecked.produce>[0]>().toEqualTypeOf<boolean>();
-  expect(unchecked).not.toBe(node.client.log("a"));
+  for (const view of [zod, valibot, unchecked]) expect(view).not.toBe(node.client.log("a"));
 });
 
 test("a Client that is given the HTTP port says so", async () => {

@@ -14,7 +14,10 @@ function append(at: number): string {
 
 test("requests beyond a turn's share wait for the next turn, and keep their order", async () => {
   let held: (() => void)[] | undefined = [];
-  const defer = (run: () => void): void => void (held?.push(run) ?? setImmediate(run));
+  const defer = (run: () => void): void => {
+    if (held === undefined) setImmediate(run);
+    else held.push(run);
+  };
   const gateway = await startGateway({}, undefined, undefined, { ...systemClock, defer });
   const requests = Array.from({ length: count }, (_, at) => append(at));
   const client = new RawClient(gateway.port).send(requests.join(""));

@@ -20,7 +20,7 @@ async function start(options: LoopbackSettings["options"] = {}) {
     records: () => named,
     find: async (name) => Promise.resolve<LogDescription>({ name, id: 1, ...places }),
   };
-  const node = await startLoopback({ logs: logs as LogsService, options });
+  const node = await startLoopback({ logs, options });
   const client = new Client({ servers: [node.address], discovery: false });
   const peers = new GrpcPeerCalls({ clock: systemClock });
   onTestFinished(async () => {

@@ -204,7 +204,7 @@ test("close ends the wait of a claim that stands in line for a cursor", async ()
     });
   const node = await startLoopback({
     options: { closeTimeoutMs: 600_000 },
-    cursors: { change } as CursorsService,
+    cursors: { change },
   });
   const claim = { holder: "standby", epoch: 0, waitMs: 300_000 };
   const request = { log: "default", name: "till", cursorId: 0 };
