@@ -291,7 +291,7 @@ export class NodeCore {
       nodeName: self.name,
       retention: { retentionBytes: options.retentionBytes, retentionMs: options.retentionMs },
       logsMax: options.logsMax,
-      stepOfJob: (job) => this.queues.stepOf(job),
+      jobs: () => this.queues,
       options: {
         recordBytesMax: options.maxRecordBytes,
         appendBytesMax: appendBytesMax(options),

@@ -58,8 +58,8 @@ export class Backlog {
   readonly #open = new Set<number>();
   /** Retries that are in the lines, but aren't due. */
   readonly #early = new Set<number>();
-  /** Jobs that an entry is about to change. */
-  readonly #changing = new Set<number>();
+  /** For each job that entries are about to change: how many. */
+  readonly #changing = new Map<number, number>();
   readonly #delayed: Heap<ParkedJob>;
   readonly #dead: Heap<ParkedJob>;
   #reading: Promise<void> | undefined;
@@ -164,15 +164,23 @@ export class Backlog {
     isDead: boolean,
     offsets: readonly number[],
   ): Promise<number> {
-    const { queue, change, onChange } = this.#parts;
+    const { queue, change } = this.#parts;
     if (offsets.length === 0) return 0;
-    for (const offset of offsets) this.#changing.add(offset);
-    try {
-      return await change({ type, queue: queue.queue, isDead, offsets }, offsets.length);
-    } finally {
-      for (const offset of offsets) if (this.#changing.delete(offset)) this.lines.offer(offset);
-      onChange();
-    }
+    const free = this.keep(offsets);
+    return change({ type, queue: queue.queue, isDead, offsets }, offsets.length).finally(free);
+  }
+
+  /** Keeps jobs from starting, until the returned function is called. */
+  keep(offsets: readonly number[]): () => void {
+    const count = (offset: number): number => this.#changing.get(offset) ?? 0;
+    for (const offset of offsets) this.#changing.set(offset, count(offset) + 1);
+    return () => {
+      for (const offset of offsets) {
+        if (count(offset) > 1) this.#changing.set(offset, count(offset) - 1);
+        else if (this.#changing.delete(offset)) this.lines.offer(offset);
+      }
+      this.#parts.onChange();
+    };
   }
 
   /** The job to start next. If there is none, `read` may find one. */

@@ -385,6 +385,26 @@ export class Queues {
       queues.faultOf(step) ?? (dispatcher.holders.isInForce(lease) ? undefined : "lease-lost");
     return fault === undefined ? step : jobError(fault);
   }
+
+  /**
+   * Keeps a job from starting again while an append may still finish it, even if its lease ends.
+   *
+   * @returns A function to call when the append has its answer.
+   */
+  keep({ queue, offset }: JobStep): (isOpen: boolean) => void {
+    const { replica } = this.#parts;
+    const free = this.#dispatchers.get(queue)?.backlog.keep([offset]);
+    return (isOpen) => {
+      const index = isOpen ? replica.status().lastIndex : 0;
+      const look = (): void => {
+        if (replica.appliedIndex < index) return;
+        end();
+        free?.();
+      };
+      const end = replica.onApplied(look);
+      look();
+    };
+  }
 }
 
 function isIn(dispatcher: Dispatcher, { state }: api.JobSelection, job: ParkedJob): boolean {

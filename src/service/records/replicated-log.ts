@@ -82,8 +82,11 @@ export interface ReplicatedLogParts {
   readonly options: ReplicatedLogOptions;
   /** Shared by all logs of a node. */
   readonly guard?: KeyGuard;
-  /** What an entry needs to finish a job, or why it can't. */
-  readonly stepOfJob?: (job: JobFinish) => JobStep | ProglogError;
+  /** The queues, whose jobs an append can finish. */
+  readonly jobs?: () => {
+    stepOf(job: JobFinish): JobStep | ProglogError;
+    keep(step: JobStep): (isOpen: boolean) => void;
+  };
   /** Called when a read finds damaged data. */
   readonly onDamage: (error: DamageError) => void;
   /** Called on the leader when an append ends, with "applied" or the error's code. */
@@ -100,7 +103,7 @@ export class ReplicatedLog implements LogService {
   readonly #nodeName: string;
   readonly #options: ReplicatedLogOptions;
   readonly #guard: KeyGuard;
-  readonly #stepOfJob: NonNullable<ReplicatedLogParts["stepOfJob"]>;
+  readonly #jobs: ReplicatedLogParts["jobs"];
   readonly #onDamage: (error: DamageError) => void;
   readonly #onAppend: (seconds: number, outcome: string, count: number) => void;
 
@@ -113,7 +116,7 @@ export class ReplicatedLog implements LogService {
     this.#nodeName = parts.nodeName;
     this.#options = parts.options;
     this.#guard = parts.guard ?? new KeyGuard(parts.replica, parts.clock);
-    this.#stepOfJob = parts.stepOfJob ?? (() => jobError("unknown-queue"));
+    this.#jobs = parts.jobs;
     this.#onDamage = parts.onDamage;
     this.#onAppend = parts.onAppend ?? (() => undefined);
   }
@@ -127,15 +130,12 @@ export class ReplicatedLog implements LogService {
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#meantName }, options);
     }
-    const { records, expectedOffset, cursor: move, ifUnchanged } = request;
+    const { records, expectedOffset, producer, cursor: move, ifUnchanged } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#clock.now();
     // A repeat gets the answer of its first try, whatever has changed since.
     let repeat = this.#repeatOf(request);
-    const isDoubtful =
-      repeat === undefined &&
-      (this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request));
-    if (isDoubtful) {
+    if (repeat === undefined && this.#isDoubtful(request)) {
       await this.#settle(request, options);
       repeat = this.#repeatOf(request);
       const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
@@ -145,11 +145,12 @@ export class ReplicatedLog implements LogService {
     const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
-    const { producer } = request;
     return new Promise((resolve, reject) => {
       const append = { log, records, count, expectedOffset, producer, cursor, job };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
+      const free = job && this.#jobs?.().keep(job);
       const done: AppendDone = (result, times) => {
+        free?.(result instanceof ProglogError && result.outcome === "unknown");
         const nowMs = this.#clock.now();
         const seconds = (nowMs - startMs) / 1000;
         if (request.span !== undefined) addStages(request.span, startMs, times, nowMs);
@@ -197,6 +198,10 @@ export class ReplicatedLog implements LogService {
     return repeat === undefined ? undefined : repeatAnswer(repeat);
   }
 
+  #isDoubtful(request: AppendRequest): boolean {
+    return this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request);
+  }
+
   /** Why the applied entries rule out this append. They may be outdated. */
   #refusalOf(request: AppendRequest): ProglogError | undefined {
     const { ifUnchanged, cursor } = request;
@@ -209,7 +214,7 @@ export class ReplicatedLog implements LogService {
   }
 
   #jobStepOf({ job }: AppendRequest): JobStep | ProglogError | undefined {
-    return job === undefined ? undefined : this.#stepOfJob(job);
+    return job && (this.#jobs?.().stepOf(job) ?? jobError("unknown-queue"));
   }
 
   /** The name of the log, if this node knows it. */

@@ -295,6 +295,17 @@ describe("a worker", () => {
   });
 });
 
+test("after a worker has found its log deleted, the client finds the new log", async () => {
+  const { cluster, client, queue, onError } = await start();
+  const other = cluster.client();
+  await other.deleteLog("jobs");
+  await other.log("jobs", { create: true }).produce("new");
+  const ending = queue.work(never, { onError }).closed.catch((error: unknown) => error);
+  await cluster.advance(1000);
+  expect(await ending).toMatchObject({ code: "unknown-log" });
+  expect(await client.log("jobs").queue("q").status()).toMatchObject({ waiting: 1 });
+});
+
 test("wrong options are refused, and change nothing", async () => {
   const { log, queue } = await start();
   const wrong = (options: unknown): never => options as never;

@@ -80,7 +80,9 @@ export class Queue<Item> {
    */
   work(handler: (job: Job<Item>) => unknown, options: WorkOptions<Job<Item>> = {}): QueueWorker {
     const place = async (limits: Deadline): Promise<InQueue> => this.#place(limits);
-    return new Worker({ calls: this.#log.calls, records: this.#records, place }, handler, options);
+    const onFailure = (error: unknown): void => this.#log.note(error);
+    const parts = { calls: this.#log.calls, records: this.#records, place, onFailure };
+    return new Worker(parts, handler, options);
   }
 
   /** Returns the settings, the number of jobs in each state, and the workers. */

@@ -62,6 +62,8 @@ export interface WorkerParts {
   readonly records: JobRecords;
   /** Finds the queue, or creates it. */
   readonly place: (limits: Deadline) => Promise<InQueue>;
+  /** Hears first of the error that ends the worker. */
+  readonly onFailure: (error: unknown) => void;
 }
 
 const times = {
@@ -147,6 +149,7 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
   #fail(error: unknown): void {
     if (this.#ended.signal.aborted) return;
     this.#failure = { error };
+    this.#parts.onFailure(error);
     this.#state = "leaving";
     this.#abandon(error as Error);
     this.#ended.abort();

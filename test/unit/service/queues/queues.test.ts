@@ -308,6 +308,18 @@ test("a result is appended once, with the lease in force, also after an election
   expect(await status()).toMatchObject({ done: 2, active: 0 });
 });
 
+test("a job that is released while its result is on the way doesn't start again", async () => {
+  const { cluster, add, take, settle, lease, result } = await start({}, 3);
+  await add("k", "k");
+  await take();
+  await take("b");
+  for (const node of cluster.followers()) node.slowDisk({ ms: 100 });
+  const appending = result(lease(0));
+  void settle({ release: [lease(0)] });
+  const taking = take("b", { waitMs: 5000 });
+  expect([await appending, await taking]).toEqual([0, ["1/1"]]);
+});
+
 describe("retention", () => {
   test("by age stops at the first unfinished job, even if the entry says more", async () => {
     const { cluster, core, run, add, take, done, change } = await start();
