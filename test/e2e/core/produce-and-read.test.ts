@@ -176,7 +176,11 @@ describe("with --follower-writes forward", () => {
     const [follower] = await nodes.followers();
     if (follower === undefined) throw new Error("there is no follower");
     const before = await nodes.untilLevel();
-    // Each write needs a new connection, and so a TLS handshake.
+    // A node allows ten seconds for a TLS handshake, and 500 at once can take longer on a busy
+    // machine. So the connections are opened first, 50 more in each round.
+    for (let length = 50; length <= 500; length += 50) {
+      await Promise.all(Array.from({ length }, async () => ask(`${follower.httpUrl}/livez`)));
+    }
     const results = await Promise.all(
       Array.from({ length: 500 }, async (_, at) =>
         produce(follower.httpUrl, `relayed ${at}`, deadlineMs),

@@ -40,7 +40,11 @@ export function useTls(parts?: TlsParts): void {
   client = parts;
   agent.destroy();
   // Without a shared context, each connection would parse the certificates and the key again.
-  agent = new Agent({ keepAlive: true, secureContext: createSecureContext(parts) });
+  agent = new Agent({
+    keepAlive: true,
+    maxFreeSockets: 512,
+    secureContext: createSecureContext(parts),
+  });
 }
 
 export function httpScheme(): "http" | "https" {
