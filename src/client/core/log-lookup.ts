@@ -97,6 +97,8 @@ export class LogLookup {
         });
       // Another call may have found the log first.
       this.#id ??= found;
+      // Ids only rise, so a lower one is a late answer about an earlier log of this name.
+      if (!wasFound && found < this.#id) return this.#id;
       if (found !== this.#id) throw this.#replaced();
       if (!isLocal) this.#isConfirmed = true;
       return found;

@@ -1,4 +1,4 @@
-/** Lookups of a log that overlap: a late "unknown" doesn't undo what another one has found. */
+/** Lookups of a log that overlap: a late answer doesn't undo what another one has found. */
 import { expect, test } from "vitest";
 
 import type { Calls } from "../../../../src/client/core/calls.js";
@@ -18,4 +18,17 @@ test.each(["append", undefined] as const)("a late answer for %s finds the new lo
   expect(await first).toBe(7);
   refusals[1]?.(new ProglogError("unknown-log", "There is no such log."));
   expect(await late).toBe(7);
+});
+
+test("a late answer about an earlier log of the name leaves the live log alone", async () => {
+  const answers: ((id: number) => void)[] = [];
+  const idOf = async (): Promise<number> => new Promise((resolve) => answers.push(resolve));
+  const log = new LogLookup("mails", { parts: { transport: { idOf } } } as unknown as Calls);
+  log.onMissing(() => expect.unreachable("the log counts as deleted"));
+  const limits = { signal: new AbortController().signal, deadlineMs: Infinity };
+  const [late, first] = [log.find(limits), log.find(limits)];
+  answers[1]?.(3);
+  expect(await first).toBe(3);
+  answers[0]?.(2);
+  expect(await late).toBe(3);
 });
