@@ -45,7 +45,7 @@ function toQueue(method: string, suffix: string, { log, name, ...fields }: InQue
 
 /** The jobs of an answer. Each `record` is an `HttpRecord`, unlike in the table of operations. */
 function jobsIn(json: object): never[] {
-  return listIn<Readonly<Record<string, unknown>>>(json, "jobs").map((job) => {
+  return listIn(json, "jobs").map((job: Readonly<Record<string, unknown>>) => {
     const { attempt, lease, error, diedAt, dueAt = diedAt } = job;
     const rest = typeof dueAt === "string" ? { error, atMs: Date.parse(dueAt) } : { lease };
     return { record: recordOf(job), attempt, ...rest } as never;
@@ -154,8 +154,8 @@ function segment(name: string): string {
   throw invalid("A name has 1 to 249 characters: letters, digits, dots, hyphens and _.");
 }
 
-function listIn<Item>(json: object, field: string): readonly Item[] {
+function listIn(json: object, field: string): readonly never[] {
   const list: unknown = Reflect.get(json, field);
-  if (Array.isArray(list)) return list as Item[];
+  if (Array.isArray(list)) return list as never[];
   throw notOfNode();
 }
