@@ -48,6 +48,7 @@ function jobsIn(json: object): never[] {
   return listIn(json, "jobs").map((job: Readonly<Record<string, unknown>>) => {
     const { attempt, lease, error, diedAt, dueAt = diedAt } = job;
     const rest = typeof dueAt === "string" ? { error, atMs: Date.parse(dueAt) } : { lease };
+    // The table's type of a job has gRPC's record. Only this transport's `itemOf` reads it.
     return { record: recordOf(job), attempt, ...rest } as never;
   });
 }
@@ -154,6 +155,7 @@ function segment(name: string): string {
   throw invalid("A name has 1 to 249 characters: letters, digits, dots, hyphens and _.");
 }
 
+/** Checks only that the field is a list. `never` lets each row of the table type the items. */
 function listIn(json: object, field: string): readonly never[] {
   const list: unknown = Reflect.get(json, field);
   if (Array.isArray(list)) return list as never[];

@@ -122,6 +122,7 @@ export class Table<Row> {
   #take(record: Keyed): void {
     const { key } = record;
     if (key === undefined) return;
+    // The records and `rowOf` come from one transport, and only it knows their type.
     const row = this.#parts.rowOf(record as never);
     if (row !== undefined) this.#rows.set(key, row);
     else if (!this.#rows.delete(key)) return;

@@ -164,6 +164,7 @@ export class Queue<Item> {
       for (const { record, attempt, atMs, error } of page.jobs) {
         const job = Object.assign(this.#records.itemOf(record), { attempt, atMs, error });
         try {
+          // `itemOf` made this item, and only its transport knows the type.
           this.#records.addData?.(job as never);
         } catch {
           // A job whose value doesn't fit is dead for that reason, and must still be listed.

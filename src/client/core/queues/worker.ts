@@ -312,6 +312,7 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
 
   #addData(job: Job): void {
     try {
+      // A job is an item of this transport, and only the transport knows that type.
       this.#parts.records.addData?.(job as never);
     } catch (cause) {
       throw hasCode(cause, "invalid-value") ? new GiveUp(cause.message, { cause }) : cause;

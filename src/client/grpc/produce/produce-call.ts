@@ -120,6 +120,7 @@ export class ProduceCall implements Encoded {
   /** Ends the call. Must be called only once. */
   settle(result: BatchReceipt | ProglogError): void {
     this.isSettled = true;
+    // `#resolve` and `#toResult` were stored together, and agree on a type that the class omits.
     if (result instanceof ProglogError) this.#reject?.(result);
     else this.#resolve?.(this.#toResult?.(result) as never);
     if (this.onSettled !== undefined) for (const tell of this.onSettled) tell();
