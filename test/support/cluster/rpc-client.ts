@@ -22,7 +22,7 @@ import { rpcSecrets } from "./secrets.js";
 
 const root = join(import.meta.dirname, "../../..");
 
-export const bookProto = join(root, "test/e2e/clients/book/log.proto");
+export const bookProto = join(root, "test/support/book/log.proto");
 export const ownProto = join(root, "proto", "log", "v1", "log.proto");
 const healthProto = join(root, "proto", "grpc", "health", "v1", "health.proto");
 const reflectionProto = join(root, "proto", "grpc", "reflection", "v1", "reflection.proto");

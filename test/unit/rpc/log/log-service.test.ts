@@ -630,7 +630,7 @@ interface BookClient extends Client {
 }
 
 function bookClient(address: string): BookClient {
-  const path = new URL("../book/log.proto", import.meta.url).pathname;
+  const path = new URL("../../../support/book/log.proto", import.meta.url).pathname;
   const loaded = loadPackageDefinition(
     loadSync(path, { keepCase: true, longs: Number, defaults: true }),
   );
