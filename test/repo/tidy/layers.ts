@@ -26,6 +26,7 @@ export const layers: Readonly<Record<string, number>> = {
   gateway: 5,
   membership: 5,
   http: 5,
+  kafka: 5,
   rpc: 5,
   agent: 6,
   cli: 7,
@@ -78,6 +79,7 @@ const restrictions: readonly Restriction[] = [
     allowedIn: within(
       "src/wire/",
       "src/http/",
+      "src/kafka/",
       "src/rpc/",
       "src/client/",
       "src/agent/",

@@ -1,0 +1,98 @@
+/**
+ * What an API of Kafka's protocol is made of: the tables of its messages, and a handler. A handler
+ * knows nothing about sockets, and a connection knows nothing about single APIs.
+ */
+import type { Clock } from "../common/clock.js";
+import type { Random } from "../common/random.js";
+import type { Logger } from "../observability/logger.js";
+import type { Right } from "../security/access.js";
+import type { Type } from "./wire/types.js";
+
+/** A member of the cluster, as Kafka's clients know it. */
+export interface Broker {
+  readonly nodeId: number;
+  readonly host: string;
+  readonly port: number;
+  /** The member's tag `zone`. */
+  readonly rack: string | null;
+}
+
+/** Who leads, as far as this node knows. The leader leads every partition and every group. */
+export interface Leadership {
+  isLeader(): boolean;
+  /** The Raft term, which is the leader epoch of every partition. */
+  term(): number;
+  /** Undefined if there is no leader, or if its Kafka address isn't known. */
+  leader(): Broker | undefined;
+}
+
+/** The limits of the node that handlers must keep to. */
+export interface KafkaLimits {
+  readonly recordBytesMax: number;
+  /** The most bytes of encoded records in one append. */
+  readonly appendBytesMax: number;
+}
+
+/** What a list of APIs is made from, once for each listener. */
+export interface ApiParts<Services> {
+  readonly services: Services;
+  readonly brokers: Leadership;
+  readonly limits: KafkaLimits;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  /** Aborts when the listener closes. Timers and other background work must end then. */
+  readonly stopping: AbortSignal;
+}
+
+/** One request on its way. Its caller is known, and has at least the right `read`. */
+export interface KafkaCall {
+  readonly version: number;
+  readonly clientId: string;
+  readonly clientHost: string;
+  /**
+   * Aborts when the connection ends or the node stops. A handler that waits must answer then. All
+   * calls of a connection share the signal, so remove listeners after use.
+   */
+  readonly signal: AbortSignal;
+  /** True if the caller has this right for the topic, or without a topic, for all topics. */
+  may(right: Right, topic?: string): boolean;
+  /**
+   * Lets the connection start its next request. Otherwise that request waits until this handler
+   * has returned. Answers always go out in the order of their requests.
+   */
+  proceed(): void;
+  /**
+   * Waits until the node has memory for a large answer or for decompressed records. The memory
+   * counts as used until the answer has been sent. A second call replaces the first, so `reserve(0)`
+   * gives the memory back before a long wait. Never call it with more than 0 after `proceed`.
+   *
+   * @throws The signal's reason.
+   */
+  reserve(bytes: number): Promise<void>;
+}
+
+/** `silence` sends no answer. `close` ends the connection after the earlier answers. */
+export type Answer<Response> = Response | "silence" | "close";
+
+export interface Api<Request = unknown, Response = unknown> {
+  readonly key: number;
+  /** Kafka's name, such as `Produce`. */
+  readonly name: string;
+  /** The first and the last version that are offered. */
+  readonly versions: readonly [number, number];
+  /** The first flexible version; undefined if there is none. */
+  readonly flexibleFrom?: number;
+  readonly request: Type<Request>;
+  readonly response: Type<Response>;
+  /** Errors belong into the answer. If the handler throws, the connection is closed. */
+  handle(
+    request: NoInfer<Request>,
+    call: KafkaCall,
+  ): Answer<NoInfer<Response>> | Promise<Answer<NoInfer<Response>>>;
+}
+
+/** Checks a handler against its tables. */
+export function api<Request, Response>(declared: Api<Request, Response>): Api {
+  return declared;
+}
