@@ -82,6 +82,7 @@ export type {
   Receipt,
 } from "./client/grpc/produce/producer.js";
 export { ConsumedRecord, JsonValue, json } from "./client/grpc/record.js";
+export type { RecordDetails, RecordHeader } from "./common/api/record-details.js";
 export type { RecordInput, RecordValue } from "./client/grpc/record.js";
 export type { ServerInfo } from "./client/grpc/servers.js";
 export type { MembershipEvent, MembershipEventType } from "./service/api.js";

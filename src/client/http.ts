@@ -60,6 +60,7 @@ export type {
 } from "./core/logs.js";
 export type { ConsumeOptions as HttpConsumeOptions } from "./core/options/read-options.js";
 export type { HttpLog, HttpRecordStream, HttpTypedLog } from "./fetch/log.js";
+export type { RecordDetails, RecordHeader } from "../common/api/record-details.js";
 export type { HttpConsumedRecord, HttpCursorRecord, HttpRecord } from "./fetch/record.js";
 export type { IfUnchanged, KeyOptions } from "./core/options/key-options.js";
 export type {

@@ -7,25 +7,50 @@
  *
  *     Record, big-endian
  *      0  u32  bytes that follow this field
- *      4  u8   attributes: bit 0 key, bit 1 headers, bit 2 the value is JSON text; others are 0
+ *      4  u8   attributes: bit 0 key, bit 1 headers, bit 2 the value is JSON text, bit 3 the key
+ *              isn't UTF-8, bit 4 the headers are a list, bit 5 the value is null, bit 6 time;
+ *              bit 7 is 0
  *      5  if key:     u16 bytes, UTF-8
  *         if headers: u16 count, then per header u16 bytes, UTF-8 name, u16 bytes, UTF-8 value
+ *         if time:    i64 the producer's time
  *         value: the rest
+ *
+ * Bits 3 to 6 are a record's details, which only kafka/records/ writes. In a list of headers, names
+ * may repeat, and a value is any bytes, or null if its length is 65 535.
  *
  * Invariants: decode(encode(x)) equals x. A batch that `countRecords` accepts can be decoded to its
  * end.
  */
+import { isUtf8 } from "node:buffer";
+
 import type { JobRecord } from "./api/queues.js";
+import type { RecordDetails, RecordHeader } from "./api/record-details.js";
 import { ProglogError } from "./errors.js";
 
 /** Bytes before the key, headers and value of each record. */
 export const recordHeaderBytes = 5;
 
-const hasKey = 1;
-const hasHeaders = 2;
-const isJson = 4;
-const knownAttributes = hasKey | hasHeaders | isJson;
+/** The bits of a record's attributes. */
+export const recordAttributes = {
+  hasKey: 1,
+  hasHeaders: 2,
+  isJson: 4,
+  hasKeyBytes: 8,
+  hasHeaderList: 16,
+  isNull: 32,
+  hasTime: 64,
+} as const;
+const { hasKey, hasHeaders, isJson, hasKeyBytes, hasHeaderList, isNull, hasTime } =
+  recordAttributes;
+const plainAttributes = hasKey | hasHeaders | isJson;
+/** The attributes that disk format 3 adds. */
+export const detailAttributes = hasKeyBytes | hasHeaderList | isNull | hasTime;
+const knownAttributes = plainAttributes | detailAttributes;
 const u16Max = 0xffff;
+/** In a list of headers, the length of a value that is null. */
+export const nullHeaderBytes = u16Max;
+/** Size of the producer's time. */
+export const recordTimeBytes = 8;
 /** Maximum number of headers in a record. */
 export const headerCountMax = u16Max;
 
@@ -45,7 +70,7 @@ export interface NewContent extends Omit<RecordContent<Uint8Array>, "headers"> {
 }
 
 /** A record with its place in the log. */
-export interface LogRecord extends RecordContent {
+export interface LogRecord extends RecordContent, RecordDetails {
   readonly offset: number;
   /** Milliseconds since 1970. Never lower than the timestamp of an earlier record. */
   readonly timestampMs: number;
@@ -200,10 +225,12 @@ function overLimit(what: string, unit: string): ProglogError {
  * Checks that a batch is well-formed, including keys and headers, and counts its records.
  *
  * @param bytesMax Largest size of a record's key, headers and value together.
+ * @param mayHaveDetails False for what a native writer sends.
  * @throws ProglogError `invalid-request` if lengths or flags are wrong; `record-too-large` if a
  *   record exceeds `bytesMax`.
  */
-export function countRecords(records: Buffer, bytesMax: number): number {
+export function countRecords(records: Buffer, bytesMax: number, mayHaveDetails = false): number {
+  const refused = ~(mayHaveDetails ? knownAttributes : plainAttributes);
   let count = 0;
   let at = 0;
   while (at < records.length) {
@@ -218,14 +245,17 @@ export function countRecords(records: Buffer, bytesMax: number): number {
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
     }
     const attributes = records[at + 4] ?? 0;
-    if ((attributes & ~knownAttributes) !== 0) throw malformed(count);
-    if ((attributes & (hasKey | hasHeaders)) !== 0 && valuePosition(records, at, end) < 0) {
-      throw malformed(count);
-    }
+    if ((attributes & refused) !== 0) throw malformed(count);
+    if ((attributes & ~isJson) !== 0 && !isSound(records, at, end)) throw malformed(count);
     at = end;
     count += 1;
   }
   return count;
+}
+
+/** Like `countRecords`, for records that a log has or had. */
+export function countStoredRecords(records: Buffer): number {
+  return countRecords(records, Number.MAX_SAFE_INTEGER, true);
 }
 
 function malformed(ordinal: number): ProglogError {
@@ -236,27 +266,35 @@ function malformed(ordinal: number): ProglogError {
 }
 
 /** Like `readUInt16BE`, whose checks take most of the time in a batch with a million keys. */
-function textBytesAt(records: Buffer, at: number): number {
+export function textBytesAt(records: Buffer, at: number): number {
   return ((records[at] ?? 0) << 8) | (records[at + 1] ?? 0);
 }
 
-/** The position of the value, or -1 if the key or headers run past the record's end. */
-function valuePosition(records: Buffer, position: number, end: number): number {
+/** True if a record's attributes agree, and its parts end within it. */
+function isSound(records: Buffer, position: number, end: number): boolean {
+  const attributes = records[position + 4] ?? 0;
+  const start = valuePosition(records, position, end);
+  if ((attributes & (hasKeyBytes | hasHeaderList | isNull)) === 0) return start <= end;
+  if ((attributes & (hasKey | hasKeyBytes)) === hasKeyBytes) return false;
+  if ((attributes & (hasHeaders | hasHeaderList)) === hasHeaderList) return false;
+  return (attributes & isNull) === 0 ? start <= end : start === end && (attributes & isJson) === 0;
+}
+
+/** Where the value of a record starts. In a malformed record, that is after its `end`. */
+export function valuePosition(records: Buffer, position: number, end: number): number {
   const attributes = records[position + 4] ?? 0;
   let at = position + recordHeaderBytes;
-  let texts = (attributes & hasKey) !== 0 ? 1 : 0;
-  for (let pass = 0; pass < 2; pass += 1) {
-    for (; texts > 0; texts -= 1) {
-      if (at + 2 > end) return -1;
+  if ((attributes & hasKey) !== 0) at += 2 + textBytesAt(records, at);
+  if ((attributes & hasHeaders) !== 0) {
+    const absent = (attributes & hasHeaderList) === 0 ? -1 : nullHeaderBytes;
+    let left = textBytesAt(records, at);
+    for (at += 2; left > 0 && at <= end; left -= 1) {
       at += 2 + textBytesAt(records, at);
-    }
-    if (pass === 0 && (attributes & hasHeaders) !== 0) {
-      if (at + 2 > end) return -1;
-      texts = 2 * records.readUInt16BE(at);
-      at += 2;
+      const bytes = textBytesAt(records, at);
+      at += bytes === absent ? 2 : 2 + bytes;
     }
   }
-  return at <= end ? at : -1;
+  return (attributes & hasTime) === 0 ? at : at + recordTimeBytes;
 }
 
 /** The position of the record after the one at `position`. */
@@ -348,14 +386,23 @@ export function batchWork({ count, records }: Pick<RecordBatch, "count" | "recor
 
 /** Like `batchWork`, for a decoded record. */
 export function recordWork(
-  record: Pick<RecordContent, "value" | "headers"> & { readonly key?: string | undefined },
+  record: Pick<LogRecord, "value" | "headers" | "keyBytes" | "headerList"> & {
+    readonly key?: string | undefined;
+  },
 ): number {
-  const { value, key = "", headers } = record;
+  const { value, key = "", headers, keyBytes, headerList } = record;
   const headerCount = headers === undefined ? 0 : (headerCounts.get(headers) ?? fewHeaders / 2);
-  return 1 + (value.length + key.length) / 1024 + headerCount * headerWork;
+  const work = 1 + (value.length + (keyBytes ?? key).length) / 1024 + headerCount * headerWork;
+  return headerList?.reduce((sum, header) => sum + listedWork(header), work) ?? work;
+}
+
+/** The share of one header of a list in `recordWork`. */
+export function listedWork({ name, value }: RecordHeader): number {
+  return 2 * headerWork + (name.length + (value?.length ?? 0)) / 1024;
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+type Decoded = Mutable<RecordContent & RecordDetails>;
 
 /**
  * Decodes the record at `position` of a well-formed batch. The value is a view, not a copy.
@@ -363,7 +410,7 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
  * @throws ProglogError if a newer release has written the record in a format that this release
  *   doesn't know.
  */
-export function decodeRecord(records: Buffer, position: number): RecordContent {
+export function decodeRecord(records: Buffer, position: number): RecordContent & RecordDetails {
   const record = { value: records };
   decodeInto(record, records, position);
   return record;
@@ -383,14 +430,14 @@ export function decodeFrom(batch: RecordBatch, ordinal: number, position: number
 }
 
 /** Sets the record's value, and its key, headers and `json` if it has them. */
-function decodeInto(record: Mutable<RecordContent>, records: Buffer, position: number): void {
+function decodeInto(record: Decoded, records: Buffer, position: number): void {
   const isPlain = records[position + 4] === 0;
   const start = isPlain ? position + recordHeaderBytes : decodeTexts(record, records, position);
   record.value = records.subarray(start, nextRecordPosition(records, position));
 }
 
 /** Sets everything but the record's value. @returns The position of the value. */
-function decodeTexts(record: Mutable<RecordContent>, records: Buffer, position: number): number {
+function decodeTexts(record: Decoded, records: Buffer, position: number): number {
   const attributes = records[position + 4] ?? 0;
   if ((attributes & ~knownAttributes) !== 0) {
     const detail = "A newer release has written this record. Upgrade the program that reads it.";
@@ -403,8 +450,12 @@ function decodeTexts(record: Mutable<RecordContent>, records: Buffer, position: 
     at += 2 + bytes;
     return text;
   };
-  if ((attributes & hasKey) !== 0) record.key = readText();
-  if ((attributes & hasHeaders) !== 0) {
+  if ((attributes & hasKeyBytes) !== 0) {
+    record.keyBytes = Buffer.from(records.subarray(at + 2, at + 2 + textBytesAt(records, at)));
+    at += 2 + record.keyBytes.length;
+  } else if ((attributes & hasKey) !== 0) record.key = readText();
+  if ((attributes & hasHeaderList) !== 0) at = decodeHeaderList(record, records, at);
+  else if ((attributes & hasHeaders) !== 0) {
     const count = records.readUInt16BE(at);
     at += 2;
     const headers: Record<string, string> = Object.create(null) as Record<string, string>;
@@ -416,7 +467,40 @@ function decodeTexts(record: Mutable<RecordContent>, records: Buffer, position: 
     if (count > fewHeaders) headerCounts.set(headers, count);
   }
   if ((attributes & isJson) !== 0) record.json = true;
+  if ((attributes & isNull) !== 0) record.isNull = true;
+  if ((attributes & hasTime) === 0) return at;
+  record.producedAtMs = timeAt(records, at);
+  return at + recordTimeBytes;
+}
+
+/** Sets the record's headers in both forms. @returns The position after them. */
+function decodeHeaderList(record: Decoded, records: Buffer, position: number): number {
+  const list: RecordHeader[] = [];
+  const headers = Object.create(null) as Record<string, string>;
+  let at = position + 2;
+  for (let left = textBytesAt(records, position); left > 0; left -= 1) {
+    const nameEnd = at + 2 + textBytesAt(records, at);
+    const name = records.toString("utf8", at + 2, nameEnd);
+    const bytes = textBytesAt(records, nameEnd);
+    const isAbsent = bytes === nullHeaderBytes;
+    at = nameEnd + 2 + (isAbsent ? 0 : bytes);
+    const value = isAbsent ? null : headerValueOf(records.subarray(nameEnd + 2, at));
+    if (typeof value === "string") headers[name] = value;
+    list.push({ name, value });
+  }
+  record.headerList = list;
+  if (list.some(({ value }) => typeof value === "string")) record.headers = headers;
   return at;
+}
+
+/** The value of a header in a list: its text, or a copy of its bytes if they aren't UTF-8. */
+export function headerValueOf(bytes: Buffer): string | Buffer {
+  return isUtf8(bytes) ? bytes.toString() : Buffer.from(bytes);
+}
+
+/** Reads a producer's time, which is a safe integer. */
+export function timeAt(records: Buffer, at: number): number {
+  return (lengthAt(records, at) | 0) * 2 ** 32 + lengthAt(records, at + 4);
 }
 
 /** A key in the form that `eachKey` gives. It sorts like the key's UTF-8 bytes. */

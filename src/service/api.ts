@@ -45,6 +45,8 @@ export interface AppendRequest {
   readonly logName?: string | undefined;
   /** Encoded records (common/record.ts), at least one. The service checks them. */
   readonly records: Buffer;
+  /** True if the records may have details. Only the leader takes them, and only in disk format 3. */
+  readonly hasDetails?: boolean;
   /** Append only if the first record would get exactly this offset. */
   readonly expectedOffset?: number;
   /** Makes a retry safe: appends with the same producer and sequence are applied at most once. */

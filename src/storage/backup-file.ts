@@ -45,7 +45,7 @@ import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import { randomInteger } from "../common/random.js";
 import type { Random } from "../common/random.js";
-import { countRecords } from "../common/record.js";
+import { countStoredRecords } from "../common/record.js";
 import type { RecordBatch } from "../common/record.js";
 import { ByteQueue } from "./byte-queue.js";
 import { formatVersionMax } from "./checkpoint/checkpoint.js";
@@ -159,8 +159,7 @@ export function encodeBackupDescription(contents: BackupContents): Buffer {
   const text = isLog ? Buffer.from(JSON.stringify(contents.log ?? null)) : contents.checkpoint;
   const head = Buffer.alloc(backupDescriptionBytes);
   head.writeUInt16BE(kinds[contents.kind], 0);
-  // The records of one log are the same in all disk formats.
-  head.writeUInt16BE(isLog ? 1 : formatVersionMax, 2);
+  head.writeUInt16BE(formatVersionMax, 2);
   head.writeUInt32BE(text.length, 4);
   head.writeUInt32BE(crc32(text), 8);
   head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);
@@ -457,7 +456,7 @@ export async function looksLikeBackup(file: DiskFile): Promise<boolean> {
  */
 function checkRecords(path: string, position: number, { header, frame }: BackupFrame): void {
   try {
-    const count = countRecords(frameBody(frame, 0, header), Number.MAX_SAFE_INTEGER);
+    const count = countStoredRecords(frameBody(frame, 0, header));
     if (count === header.count) return;
   } catch (error) {
     if (!(error instanceof ProglogError)) throw error;

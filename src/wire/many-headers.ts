@@ -53,8 +53,12 @@ function without(wire: Buffer, number: number, take: (reader: FieldReader) => un
   return from === 0 ? wire : Buffer.concat([...kept, wire.subarray(from)]);
 }
 
+function workOf({ value, key, headers }: WireRecord): number {
+  return recordWork({ value, key, headers });
+}
+
 export function encodeConsumeResponse({ record }: ConsumeResponse): Buffer {
-  if (record === undefined || recordWork(record) <= quickWorkMax) {
+  if (record === undefined || workOf(record) <= quickWorkMax) {
     return Buffer.from(ConsumeResponse.encode({ record }).finish());
   }
   const bare = WireRecord.encode({ ...record, headers: {} }).finish();

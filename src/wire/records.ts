@@ -3,7 +3,9 @@
  *
  * This is where bigints become numbers. An offset above 2^53-1 is refused, not rounded.
  */
+import { withDetails } from "../common/api/record-details.js";
 import { ProglogError } from "../common/errors.js";
+import { headerValueOf } from "../common/record.js";
 import type { LogRecord, RecordContent } from "../common/record.js";
 import { Consistency as WireConsistency } from "../gen/log/v1/log.js";
 import type { Record as WireRecord } from "../gen/log/v1/log.js";
@@ -35,10 +37,25 @@ export function contentFromWire({ value, key, headers, json }: WireRecord): Reco
 export function recordFromWire(record: WireRecord): LogRecord {
   const offset = offsetFrom(record.offset, "record.offset");
   const timestampMs = offsetFrom(record.timestampMs, "record.timestamp_ms");
-  return { offset, timestampMs, ...contentFromWire(record) };
+  const { keyBytes, headerList, isNull, producedAtMs } = record;
+  return withDetails(
+    { offset, timestampMs, ...contentFromWire(record) },
+    {
+      keyBytes,
+      headerList: headerList?.items.map(({ name, value }) => {
+        return { name, value: value === undefined ? null : headerValueOf(value) };
+      }),
+      isNull: isNull === true || undefined,
+      producedAtMs: producedAtMs === undefined ? undefined : Number(producedAtMs),
+    },
+  );
 }
 
 export function recordToWire(record: LogRecord): WireRecord {
+  const { keyBytes, headerList, isNull, producedAtMs } = record;
+  const items = headerList?.map(({ name, value }) => {
+    return { name, value: value === null ? undefined : Buffer.from(value) };
+  });
   return {
     value: record.value,
     offset: BigInt(record.offset),
@@ -46,6 +63,10 @@ export function recordToWire(record: LogRecord): WireRecord {
     headers: record.headers ?? {},
     timestampMs: BigInt(record.timestampMs),
     json: record.json === true,
+    keyBytes: keyBytes && Buffer.from(keyBytes),
+    headerList: items && { items },
+    isNull,
+    producedAtMs: producedAtMs === undefined ? undefined : BigInt(producedAtMs),
   };
 }
 

@@ -3,6 +3,8 @@
  *
  * Values that aren't UTF-8 text come as base64, and are decoded to bytes.
  */
+import { withDetails } from "../../common/api/record-details.js";
+import type { RecordDetails, RecordHeader } from "../../common/api/record-details.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
 import type { AfterLoop } from "../core/options/append-options.js";
@@ -10,7 +12,7 @@ import { heldOf } from "../core/queues/job.js";
 import { notOfNode } from "./errors.js";
 
 /** A record that was read from the log. */
-export interface HttpRecord {
+export interface HttpRecord extends RecordDetails {
   /** The record's place in the log. */
   readonly offset: number;
   /** When the leader accepted the record, in milliseconds since 1970. */
@@ -60,6 +62,7 @@ function textOf({ message, isJson }: HttpConsumedRecord): string {
 }
 
 function jsonOf(record: HttpConsumedRecord): unknown {
+  if (record.isNull === true) return null;
   return record.isJson ? record.message : JSON.parse(textOf(record));
 }
 
@@ -108,14 +111,32 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
     readonly encoding?: string;
     readonly unparsed?: boolean;
     readonly json?: boolean;
-  };
+  } & ShownDetails;
   if (typeof offset !== "number") throw notOfNode();
   const decode =
     marks.encoding === "base64" ? bytesOf : marks.unparsed === true ? parsed : undefined;
   const value = typeof message === "string" && decode !== undefined ? decode(message) : message;
   const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
-  return withMethods(record, isJson);
+  return withMethods(withDetails(record, detailsOf(marks)), isJson);
+}
+
+/** A record's details in its JSON. */
+interface ShownDetails extends Pick<RecordDetails, "isNull" | "producedAtMs"> {
+  readonly keyBytes?: string;
+  readonly headerList?: readonly { name: string; value: string | null; encoding?: string }[];
+}
+
+function detailsOf(shown: ShownDetails): Parameters<typeof withDetails>[1] {
+  const { keyBytes, headerList, isNull, producedAtMs } = shown;
+  return {
+    keyBytes: keyBytes === undefined ? undefined : bytesOf(keyBytes),
+    headerList: headerList?.map(({ name, value, encoding }) => {
+      return { name, value: encoding === "base64" && value !== null ? bytesOf(value) : value };
+    }),
+    isNull,
+    producedAtMs,
+  };
 }
 
 /** Parses JSON that nests too deep for a server. Returns the text if it isn't JSON after all. */
@@ -141,6 +162,14 @@ export class HttpCursorRecord implements HttpConsumedRecord {
   readonly message: unknown;
   readonly key: string | undefined;
   readonly headers: Readonly<Record<string, string>>;
+  /** From a Kafka producer: its key, if that isn't UTF-8. */
+  declare readonly keyBytes?: Uint8Array;
+  /** From a Kafka producer: all its headers in order, if a name repeats or a value isn't text. */
+  declare readonly headerList?: readonly RecordHeader[];
+  /** From a Kafka producer: true if its value is null, which reads as empty. */
+  declare readonly isNull?: true;
+  /** From a Kafka producer: the time that it gave the record, in milliseconds since 1970. */
+  declare readonly producedAtMs?: number;
   readonly #isJson: boolean;
   readonly #loop: CursorLoop;
 
@@ -152,6 +181,7 @@ export class HttpCursorRecord implements HttpConsumedRecord {
     this.headers = record.headers;
     this.#isJson = record.isJson;
     this.#loop = loop;
+    withDetails(this, record);
   }
 
   get isJson(): boolean {

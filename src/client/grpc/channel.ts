@@ -5,6 +5,7 @@
  */
 import type { Call } from "../../common/api/operations.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatWithDetails } from "../../common/older-records.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
@@ -72,6 +73,7 @@ class NodeChannel implements NodeCalls {
       follow,
       log,
       logName,
+      format: formatWithDetails,
       ...match,
     };
     const call = this.#readers.start((client, metadata) => {

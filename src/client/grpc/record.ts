@@ -5,6 +5,8 @@
  * string that was appended. The exception is a string that UTF-8 can't represent: it is stored as
  * JSON, so `json()` returns it.
  */
+import { withDetails } from "../../common/api/record-details.js";
+import type { RecordHeader } from "../../common/api/record-details.js";
 import type { LogRecord, NewContent } from "../../common/record.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
@@ -64,6 +66,14 @@ export class ConsumedRecord {
   readonly value: Buffer;
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
+  /** From a Kafka producer: its key, if that isn't UTF-8. */
+  declare readonly keyBytes?: Uint8Array;
+  /** From a Kafka producer: all its headers in order, if a name repeats or a value isn't text. */
+  declare readonly headerList?: readonly RecordHeader[];
+  /** From a Kafka producer: true if its value is null, which reads as empty. */
+  declare readonly isNull?: true;
+  /** From a Kafka producer: the time that it gave the record, in milliseconds since 1970. */
+  declare readonly producedAtMs?: number;
 
   constructor(record: LogRecord) {
     this.offset = record.offset;
@@ -72,6 +82,7 @@ export class ConsumedRecord {
     this.headers = record.headers ?? {};
     this.value = record.value;
     this.isJson = record.json === true;
+    withDetails(this, record);
   }
 
   /** Returns the value as UTF-8 text. */
@@ -81,7 +92,7 @@ export class ConsumedRecord {
 
   /** Parses the value as JSON, even if it was appended as text. @throws SyntaxError */
   json(): unknown {
-    return JSON.parse(this.text()) as unknown;
+    return this.isNull === true ? null : (JSON.parse(this.text()) as unknown);
   }
 }
 
@@ -91,6 +102,6 @@ export function rowOf(record: ConsumedRecord): (() => ConsumedRecord) | undefine
   if (value.length === 0 || (isJson && /^\s*null\s*$/.test(value.toString("latin1", 0, 64))))
     return undefined;
   const own = { value: Buffer.from(value), ...(isJson && { json: true as const }) };
-  const copy = new ConsumedRecord({ offset, timestampMs, key, headers, ...own });
+  const copy = withDetails(new ConsumedRecord({ offset, timestampMs, key, headers, ...own }), record);
   return () => copy;
 }

@@ -3,6 +3,7 @@
  * counts, and the jobs that workers take and settle.
  */
 import { ProglogError } from "../errors.js";
+import type { RecordDetails } from "./record-details.js";
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -155,7 +156,7 @@ export interface TakeRequest extends InQueue {
 }
 
 /** A `LogRecord`, without the types of Node.js, which programs for browsers don't have. */
-export interface JobRecord {
+export interface JobRecord extends RecordDetails {
   readonly offset: number;
   readonly timestampMs: number;
   readonly value: Uint8Array;

@@ -190,6 +190,22 @@ export const schemas = {
       encoding: { const: "base64" },
       json: { const: true, description: "The message is a string that was stored as JSON" },
       unparsed: { const: true, description: "The message is the text of JSON that nests too deep" },
+      keyBytes: { ...text, description: "From Kafka: the key in base64, if it isn't UTF-8" },
+      headerList: {
+        type: "array",
+        description: "From Kafka: all headers, if a name repeats or a value isn't text",
+        items: {
+          type: "object",
+          required: ["name", "value"],
+          properties: {
+            name: text,
+            value: { type: ["string", "null"] },
+            encoding: { const: "base64" },
+          },
+        },
+      },
+      isNull: { const: true, description: "From Kafka: the value is null" },
+      producedAtMs: { type: "integer", description: "From Kafka: the producer's time" },
     },
   },
   Progress: {

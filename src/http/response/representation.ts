@@ -7,9 +7,10 @@
  */
 import { isUtf8 } from "node:buffer";
 
+import type { RecordHeader } from "../../common/api/record-details.js";
 import { finish } from "../../common/read-budget.js";
 import type { Steps } from "../../common/read-budget.js";
-import { recordWork } from "../../common/record.js";
+import { listedWork, recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import { scanJson } from "../request/json-scan.js";
 import type { JsonFault } from "../request/json-scan.js";
@@ -37,7 +38,8 @@ export function recordJson(record: LogRecord): string {
   const json = isText && record.json === true ? finish(scanJson(value)) : undefined;
   const message = Buffer.isBuffer(json) ? json.toString() : quoted(value, isText);
   const headers = record.headers === undefined ? "{}" : JSON.stringify(record.headers);
-  return `${beforeMessage(record)}${message}${otherFields(record, headers)}${endOf(isText, json)}`;
+  const fields = otherFields(record, headers, record.headerList?.map(listedJson));
+  return `${beforeMessage(record)}${message}${fields}${endOf(isText, json)}`;
 }
 
 /** Returns the same as `recordJson`, as bytes in several parts. */
@@ -48,7 +50,8 @@ export function* recordJsonInSteps(record: LogRecord): Steps<Buffer[]> {
   const message = Buffer.isBuffer(json) ? [json] : yield* quotedInSteps(value, isText);
   yield recordWork({ ...record, value: value.subarray(0, 0) });
   const headers = yield* headersInSteps(record.headers ?? {});
-  const after = `${otherFields(record, headers)}${endOf(isText, json)}`;
+  const listed = record.headerList && (yield* listInSteps(record.headerList));
+  const after = `${otherFields(record, headers, listed)}${endOf(isText, json)}`;
   return [Buffer.from(beforeMessage(record)), ...message, Buffer.from(after)];
 }
 
@@ -94,14 +97,39 @@ function* headersInSteps(headers: Readonly<Record<string, string>>): Steps<strin
   return `{${pieces.join(",")}}`;
 }
 
+function* listInSteps(list: readonly RecordHeader[]): Steps<string[]> {
+  const listed: string[] = [];
+  for (const header of list) {
+    yield listedWork(header);
+    listed.push(listedJson(header));
+  }
+  return listed;
+}
+
+function listedJson({ name, value }: RecordHeader): string {
+  if (value === null || typeof value === "string") return JSON.stringify({ name, value });
+  return JSON.stringify({ name, value: base64Of(value), encoding: "base64" });
+}
+
+function base64Of(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("base64");
+}
+
 function beforeMessage({ offset }: LogRecord): string {
   return `{"offset":${String(offset)},"message":`;
 }
 
-/** @param headers The record's headers as JSON. */
-function otherFields(record: LogRecord, headers: string): string {
+/**
+ * @param headers The record's headers as JSON.
+ * @param listed Each header of its list as JSON.
+ */
+function otherFields(record: LogRecord, headers: string, listed: string[] | undefined): string {
   let text = `,"timestamp":"${timestampText(record.timestampMs)}"`;
   if (record.key !== undefined) text += `,"key":${JSON.stringify(record.key)}`;
+  if (record.keyBytes !== undefined) text += `,"keyBytes":"${base64Of(record.keyBytes)}"`;
+  if (record.producedAtMs !== undefined) text += `,"producedAtMs":${String(record.producedAtMs)}`;
+  if (record.isNull === true) text += ',"isNull":true';
+  if (listed !== undefined) text += `,"headerList":[${listed.join(",")}]`;
   // Empty headers are left out, so that nodes and gateways give the same answer. A gateway reads
   // over gRPC, which can't tell empty headers from missing ones.
   return headers === "{}" ? text : `${text},"headers":${headers}`;
@@ -135,11 +163,26 @@ export function recordHeaders(record: LogRecord): Record<string, string> {
     const pairs = names.map((name) => [name, record.headers?.[name] ?? ""].map(encodeURIComponent));
     headers = pairs.map((pair) => pair.join("=")).join("&");
   }
-  if ((key?.length ?? 0) + (headers?.length ?? 0) > shownHeaderBytesMax) {
-    shown["X-Proglog-Headers-Omitted"] = "true";
-    return shown;
+  if (record.isNull === true) shown["X-Proglog-Null"] = "true";
+  if (record.producedAtMs !== undefined) shown["X-Proglog-Produced-At-Ms"] = String(record.producedAtMs);
+  const long = Object.entries({
+    "X-Proglog-Key": key,
+    "X-Proglog-Key-Bytes": record.keyBytes && base64Of(record.keyBytes),
+    "X-Proglog-Headers": headers,
+    "X-Proglog-Header-List": record.headerList && listText(record.headerList),
+  }).filter((entry): entry is [string, string] => entry[1] !== undefined);
+  const bytes = long.reduce((sum, [, text]) => sum + text.length, 0);
+  if (bytes > shownHeaderBytesMax) return { ...shown, "X-Proglog-Headers-Omitted": "true" };
+  return { ...shown, ...Object.fromEntries(long) };
+}
+
+/** `name=value&…` with each value in base64url. Stops once the text is too long to be sent. */
+function listText(list: readonly RecordHeader[]): string {
+  let text = "";
+  for (const { name, value } of list) {
+    if (text.length > shownHeaderBytesMax + 1) break;
+    text += `&${encodeURIComponent(name)}`;
+    if (value !== null) text += `=${Buffer.from(value).toString("base64url")}`;
   }
-  if (key !== undefined) shown["X-Proglog-Key"] = key;
-  if (headers !== undefined) shown["X-Proglog-Headers"] = headers;
-  return shown;
+  return text.slice(1);
 }

@@ -101,6 +101,13 @@ const read: Route = {
           description: "Bare bytes: the headers as name=value&..., percent-encoded",
           schema: text,
         },
+        "X-Proglog-Key-Bytes": { description: "Bare bytes: keyBytes, in base64", schema: text },
+        "X-Proglog-Header-List": {
+          description: "Bare bytes: headerList as name=value&..., with values in base64url",
+          schema: text,
+        },
+        "X-Proglog-Null": { description: "Bare bytes: true if the value is null", schema: text },
+        "X-Proglog-Produced-At-Ms": { description: "Bare bytes: producedAtMs", schema: text },
         "X-Proglog-Headers-Omitted": {
           description: "Bare bytes: true if key and headers are too long for HTTP headers",
           schema: text,

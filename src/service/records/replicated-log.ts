@@ -9,6 +9,7 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import type { JobFinish } from "../../common/api/queues.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatWithDetails } from "../../common/older-records.js";
 import { batchWork, countRecords, decodeRecord, nextRecordPosition } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
@@ -130,6 +131,7 @@ export class ReplicatedLog implements LogService {
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#meantName }, options);
     }
+    if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
     const { records, expectedOffset, producer, cursor: move, ifUnchanged } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#clock.now();
@@ -283,7 +285,7 @@ export class ReplicatedLog implements LogService {
       const detail = `The append has ${String(records.length)} bytes; the limit is ${limit}.`;
       throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
     }
-    const count = countRecords(records, recordBytesMax + framingBytesMax);
+    const count = countRecords(records, recordBytesMax + framingBytesMax, request.hasDetails);
     if (count === 0) throw invalid("An append needs at least one record.");
     if (expectedOffset !== undefined && !isOffset(expectedOffset)) {
       throw invalid("expectedOffset must be an integer from 0 to 2^53-1.");
@@ -309,7 +311,7 @@ export class ReplicatedLog implements LogService {
     const leader = leaderHint(this.#replica);
     if (leader === undefined) throw noLeaderError(this.#replica);
     const mayRelay = relay || this.#options.forwardsWrites;
-    if (!mayRelay || request.forwarded === true) throw notLeaderError(leader);
+    if (!mayRelay || request.forwarded === true || request.hasDetails === true) throw notLeaderError(leader);
     const timeoutMs = this.#timeoutMs(request);
     return this.#peers.produce(leader, { ...request, timeoutMs, forwarded: true }, signal);
   }

@@ -5,7 +5,7 @@
  * and then in steps. Invariant: an append is either in `#byKey` or in `#large` until it's settled.
  */
 import type { Steps, Turns } from "../../common/read-budget.js";
-import { countRecords, eachKey, slicesOf } from "../../common/record.js";
+import { countStoredRecords, eachKey, slicesOf } from "../../common/record.js";
 
 /** Something to wait for: a function that subscribes a listener, or a promise. */
 export type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
@@ -85,7 +85,7 @@ export class UnderwayKeys {
     for (const [append, known] of this.#large) {
       if (append.log !== log || known !== undefined) continue;
       const { records } = append;
-      const batch = { offset: 0, timestampMs: 0, count: countRecords(records, Infinity), records };
+      const batch = { offset: 0, timestampMs: 0, count: countStoredRecords(records), records };
       const parts: Set<string>[] = [];
       for (const slice of slicesOf(batch, sliceCount)) {
         yield slice.count * keyWork;

@@ -5,6 +5,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import {
   checkEncodable,
   countRecords,
+  countStoredRecords,
   cutOut,
   decodeBatch,
   encodeRecords,
@@ -139,11 +140,10 @@ test("keys and headers are limited to 65 535 bytes each, not characters", () => 
 });
 
 test("a record from a newer release is refused, not misread", () => {
-  for (const attribute of [8, 16, 32, 64, 128]) {
-    const records = encodeRecords([{ value: Buffer.from("a") }]);
-    records[4] = attribute;
-    expect(() => countRecords(records, 100)).toThrow(ProglogError);
-    const batch = { offset: 0, timestampMs: 1, count: 1, records };
-    expect(() => [...decodeBatch(batch)]).toThrow(expect.objectContaining({ code: "internal" }));
-  }
+  const records = encodeRecords([{ value: Buffer.from("a") }]);
+  records[4] = 128;
+  expect(() => countRecords(records, 100)).toThrow(ProglogError);
+  expect(() => countStoredRecords(records)).toThrow(ProglogError);
+  const batch = { offset: 0, timestampMs: 1, count: 1, records };
+  expect(() => [...decodeBatch(batch)]).toThrow(expect.objectContaining({ code: "internal" }));
 });

@@ -21,6 +21,7 @@ import type { KeyOptions } from "../../../client/core/options/key-options.js";
 import type { Consistency, From } from "../../../client/core/options/read-options.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
+import { withDetails } from "../../../common/api/record-details.js";
 import type { Clock, Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
@@ -249,15 +250,10 @@ function bytesOf(record: ConsumedRecord, form: ConsumePlan["form"]): Buffer {
 }
 
 /** The record in the form that `recordJson` takes. */
-export function logRecordOf({
-  offset,
-  timestampMs,
-  value,
-  key,
-  headers,
-  isJson,
-}: Omit<ConsumedRecord, "text" | "json">): LogRecord {
+export function logRecordOf(record: Omit<ConsumedRecord, "text" | "json">): LogRecord {
+  const { offset, timestampMs, value, key, headers, isJson } = record;
   return {
+    ...withDetails({}, record),
     offset,
     timestampMs,
     value,

@@ -5,7 +5,7 @@
  * the connection's window fills up and the node stops reading the log.
  */
 import { ProglogError } from "../../../common/errors.js";
-import { countRecords } from "../../../common/record.js";
+import { countStoredRecords } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
 import type { BatchesRequest, ConsumeBatchesCall, RecordCalls } from "../node-calls.js";
@@ -87,7 +87,7 @@ const malformed = "The node sent a malformed batch.";
 
 function isSound({ records, count }: RecordBatch, countMin: number): boolean {
   try {
-    return count >= countMin && countRecords(records, Number.MAX_SAFE_INTEGER) === count;
+    return count >= countMin && countStoredRecords(records) === count;
   } catch {
     return false;
   }

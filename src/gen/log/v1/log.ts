@@ -271,11 +271,42 @@ export interface Record {
   timestampMs: bigint;
   /** True if value is the text of a JSON value. */
   json: boolean;
+  /**
+   * Only Kafka's producers write the following fields. An append ignores them.
+   *
+   * The key, if it isn't UTF-8. The record then has no `key`.
+   */
+  keyBytes?:
+    | Buffer
+    | undefined;
+  /**
+   * All headers in order, if a name repeats or a value isn't text. `headers` then has the last text
+   * of each name.
+   */
+  headerList?:
+    | HeaderList
+    | undefined;
+  /** True if the value is null. */
+  isNull?:
+    | boolean
+    | undefined;
+  /** The time that the producer gave the record, in milliseconds since 1970. */
+  producedAtMs?: bigint | undefined;
 }
 
 export interface Record_HeadersEntry {
   key: string;
   value: string;
+}
+
+export interface HeaderList {
+  items: Header[];
+}
+
+export interface Header {
+  name: string;
+  /** Missing if the value is null. */
+  value?: Buffer | undefined;
 }
 
 export interface ProduceRequest {
@@ -591,7 +622,14 @@ export interface ConsumeBatchesRequest {
     | string
     | undefined;
   /** With `key`: start at its newest this many records, from 1 to 1000. Release 0.2.0 ignores this. */
-  last?: number | undefined;
+  last?:
+    | number
+    | undefined;
+  /**
+   * The newest disk format whose records the caller can decode. Below 3, records are converted to
+   * the encoding of formats 1 and 2.
+   */
+  format?: number | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -2350,7 +2388,18 @@ export const ListLogsResponse: MessageFns<ListLogsResponse> = {
 };
 
 function createBaseRecord(): Record {
-  return { value: Buffer.alloc(0), offset: 0n, key: undefined, headers: {}, timestampMs: 0n, json: false };
+  return {
+    value: Buffer.alloc(0),
+    offset: 0n,
+    key: undefined,
+    headers: {},
+    timestampMs: 0n,
+    json: false,
+    keyBytes: undefined,
+    headerList: undefined,
+    isNull: undefined,
+    producedAtMs: undefined,
+  };
 }
 
 export const Record: MessageFns<Record> = {
@@ -2378,6 +2427,21 @@ export const Record: MessageFns<Record> = {
     }
     if (message.json !== false) {
       writer.uint32(64).bool(message.json);
+    }
+    if (message.keyBytes !== undefined) {
+      writer.uint32(74).bytes(message.keyBytes);
+    }
+    if (message.headerList !== undefined) {
+      HeaderList.encode(message.headerList, writer.uint32(82).fork()).join();
+    }
+    if (message.isNull !== undefined) {
+      writer.uint32(88).bool(message.isNull);
+    }
+    if (message.producedAtMs !== undefined) {
+      if (BigInt.asIntN(64, message.producedAtMs) !== message.producedAtMs) {
+        throw new globalThis.Error("value provided for field message.producedAtMs of type int64 too large");
+      }
+      writer.uint32(96).int64(message.producedAtMs);
     }
     return writer;
   },
@@ -2446,6 +2510,38 @@ export const Record: MessageFns<Record> = {
             message.json = reader.bool();
             continue;
           }
+          case 9: {
+            if (tag !== 74) {
+              break;
+            }
+
+            message.keyBytes = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 10: {
+            if (tag !== 82) {
+              break;
+            }
+
+            message.headerList = HeaderList.decode(reader, reader.uint32());
+            continue;
+          }
+          case 11: {
+            if (tag !== 88) {
+              break;
+            }
+
+            message.isNull = reader.bool();
+            continue;
+          }
+          case 12: {
+            if (tag !== 96) {
+              break;
+            }
+
+            message.producedAtMs = reader.int64() as bigint;
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -2501,6 +2597,109 @@ export const Record_HeadersEntry: MessageFns<Record_HeadersEntry> = {
             }
 
             message.value = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseHeaderList(): HeaderList {
+  return { items: [] };
+}
+
+export const HeaderList: MessageFns<HeaderList> = {
+  encode(message: HeaderList, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.items) {
+      Header.encode(v!, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): HeaderList {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseHeaderList();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.items.push(Header.decode(reader, reader.uint32()));
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseHeader(): Header {
+  return { name: "", value: undefined };
+}
+
+export const Header: MessageFns<Header> = {
+  encode(message: Header, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.name !== "") {
+      writer.uint32(10).string(message.name);
+    }
+    if (message.value !== undefined) {
+      writer.uint32(18).bytes(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Header {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseHeader();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.value = Buffer.from(reader.bytes());
             continue;
           }
         }
@@ -4097,6 +4296,7 @@ function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
     keyPrefix: undefined,
     logName: undefined,
     last: undefined,
+    format: undefined,
   };
 }
 
@@ -4128,6 +4328,9 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.last !== undefined) {
       writer.uint32(64).uint32(message.last);
+    }
+    if (message.format !== undefined) {
+      writer.uint32(72).uint32(message.format);
     }
     return writer;
   },
@@ -4207,6 +4410,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             }
 
             message.last = reader.uint32();
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.format = reader.uint32();
             continue;
           }
         }
