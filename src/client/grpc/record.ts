@@ -102,6 +102,9 @@ export function rowOf(record: ConsumedRecord): (() => ConsumedRecord) | undefine
   if (value.length === 0 || (isJson && /^\s*null\s*$/.test(value.toString("latin1", 0, 64))))
     return undefined;
   const own = { value: Buffer.from(value), ...(isJson && { json: true as const }) };
-  const copy = withDetails(new ConsumedRecord({ offset, timestampMs, key, headers, ...own }), record);
+  const copy = withDetails(
+    new ConsumedRecord({ offset, timestampMs, key, headers, ...own }),
+    record,
+  );
   return () => copy;
 }

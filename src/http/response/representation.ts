@@ -164,7 +164,8 @@ export function recordHeaders(record: LogRecord): Record<string, string> {
     headers = pairs.map((pair) => pair.join("=")).join("&");
   }
   if (record.isNull === true) shown["X-Proglog-Null"] = "true";
-  if (record.producedAtMs !== undefined) shown["X-Proglog-Produced-At-Ms"] = String(record.producedAtMs);
+  if (record.producedAtMs !== undefined)
+    shown["X-Proglog-Produced-At-Ms"] = String(record.producedAtMs);
   const long = Object.entries({
     "X-Proglog-Key": key,
     "X-Proglog-Key-Bytes": record.keyBytes && base64Of(record.keyBytes),

@@ -311,7 +311,8 @@ export class ReplicatedLog implements LogService {
     const leader = leaderHint(this.#replica);
     if (leader === undefined) throw noLeaderError(this.#replica);
     const mayRelay = relay || this.#options.forwardsWrites;
-    if (!mayRelay || request.forwarded === true || request.hasDetails === true) throw notLeaderError(leader);
+    if (!mayRelay || request.forwarded === true || request.hasDetails === true)
+      throw notLeaderError(leader);
     const timeoutMs = this.#timeoutMs(request);
     return this.#peers.produce(leader, { ...request, timeoutMs, forwarded: true }, signal);
   }
