@@ -42,6 +42,7 @@ import { nodeCall } from "../service/handlers.js";
 import type { Context } from "../service/handlers.js";
 import { leaderHint } from "../service/leader.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
+import { Topics } from "../service/logs/topics.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { BacklogLimits } from "../service/queues/backlog.js";
 import { Queues } from "../service/queues/queues.js";
@@ -156,6 +157,7 @@ export class NodeCore {
   /** The default log. */
   readonly log: ReplicatedLog;
   readonly logs: ReplicatedLogs;
+  readonly topics: Topics;
   readonly cursors: Cursors;
   readonly queues: Queues;
   readonly cluster: Cluster;
@@ -207,6 +209,7 @@ export class NodeCore {
     this.replica = replica;
     this.logs = this.#openLogs();
     this.log = this.logs.default;
+    this.topics = new Topics(replica, this.logs, parts.options);
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     this.cursors = new Cursors({

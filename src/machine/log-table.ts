@@ -1,17 +1,25 @@
 /**
  * The logs of a cluster: their names, numbers and retention.
  *
+ * A topic is a log together with its further partitions (`partitionName`). They always have the
+ * same retention, and are deleted together.
+ *
  * All members apply the same changes in the same order. So the table is the same on every node, and
  * nothing here may depend on a clock or on chance. Changing a row must create a new object, because
  * a checkpoint compares the objects to find out what has changed.
  */
-import { assert } from "../common/assert.js";
+import { partitionName, topicOf } from "../common/api/log-description.js";
+import { assert, present } from "../common/assert.js";
 import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 
 /** Name of log 0, which always exists. */
 export const defaultLogName = "default";
 
 export type Retention = Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">;
+export type TopicFields = Pick<LogRow, "partitions" | "config">;
+export type NewLog = Omit<LogRow, "log">;
+/** A change of a whole topic, named by its first log. `partitions` can only rise. */
+export type LogChange = Partial<Retention> & TopicFields & { readonly log: number };
 
 /**
  * Changes of logs, in one entry. They are applied in the order of these fields. A change of a log
@@ -19,8 +27,8 @@ export type Retention = Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">;
  */
 export interface LogChanges {
   /** If a log already has the name, no log is created. */
-  readonly create?: readonly (Retention & { readonly name: string })[];
-  readonly change?: readonly (Partial<Retention> & { readonly log: number })[];
+  readonly create?: readonly NewLog[];
+  readonly change?: readonly LogChange[];
   readonly delete?: readonly number[];
   readonly trim?: readonly LogTrim[];
 }
@@ -78,7 +86,7 @@ export class LogTable {
    * The settings that entries have given to a log. The nodes' options stand in for missing ones.
    * The object is replaced when they change.
    */
-  settingsOf(log: number): Partial<Retention> | undefined {
+  settingsOf(log: number): (Partial<Retention> & TopicFields) | undefined {
     return log === 0 ? this.#defaultRetention : this.#rows.get(log);
   }
 
@@ -92,28 +100,59 @@ export class LogTable {
     this.#numbers.set(row.name, row.log);
   }
 
-  /** @returns The number of the new log, or undefined if there already is one with this name. */
-  create({ name, ...settings }: Retention & { name: string }): number | undefined {
-    assert(name !== defaultLogName, "the default log always exists");
-    if (this.#numbers.has(name)) return undefined;
-    const log = this.#nextLog;
-    this.#nextLog += 1;
-    this.#set({ log, name, ...settings });
-    return log;
+  /** The numbers of a topic's logs, by partition. Empty if the log isn't the first of a topic. */
+  partitionsOf(log: number): number[] {
+    if (log === 0) return [0];
+    const row = this.#rows.get(log);
+    if (row === undefined || topicOf(row.name) !== row.name) return [];
+    return Array.from({ length: row.partitions ?? 1 }, (_, partition) =>
+      present(this.find(partitionName(row.name, partition)), "a topic has all its partitions"),
+    );
   }
 
-  change({ log, ...retention }: Partial<Retention> & { readonly log: number }): void {
+  /** @returns The numbers of the new logs; none if there already is one with this name. */
+  create(wanted: NewLog): number[] {
+    assert(wanted.name !== defaultLogName, "the default log always exists");
+    return this.#numbers.has(wanted.name) ? [] : this.#add(wanted, 0);
+  }
+
+  /** Adds the partitions of a topic from this one on. */
+  #add(topic: NewLog, from: number): number[] {
+    const { name, partitions = 1, config: _config, ...retention } = topic;
+    const added: number[] = [];
+    for (let partition = from; partition < partitions; partition += 1) {
+      const log = this.#nextLog;
+      this.#nextLog += 1;
+      const row = partition === 0 ? topic : { name: partitionName(name, partition), ...retention };
+      this.#set({ log, ...row });
+      added.push(log);
+    }
+    return added;
+  }
+
+  /** @returns The numbers of the new partitions. */
+  change({ log, partitions = 1, config, ...retention }: LogChange): number[] {
     if (log === 0) this.#defaultRetention = { ...this.#defaultRetention, ...retention };
-    const row = this.#rows.get(log);
-    if (row !== undefined) this.#set({ ...row, ...retention });
+    const rows = this.partitionsOf(log).flatMap((part) => this.#rows.get(part) ?? []);
+    for (const row of rows) this.#set({ ...row, ...retention });
+    if (rows[0] === undefined) return [];
+    const { log: _log, ...topic } = {
+      ...rows[0],
+      ...retention,
+      ...(config !== undefined && { config }),
+      ...(partitions > rows.length && { partitions }),
+    };
+    this.#set({ log, ...topic });
+    return this.#add(topic, rows.length);
   }
 
-  /** @returns False if there is no such log. */
-  delete(log: number): boolean {
-    const row = this.#rows.get(log);
-    if (row === undefined) return false;
-    this.#rows.delete(log);
-    this.#numbers.delete(row.name);
-    return true;
+  /** Deletes the topic that starts with this log. @returns The numbers of the deleted logs. */
+  delete(log: number): number[] {
+    const rows = this.partitionsOf(log).flatMap((part) => this.#rows.get(part) ?? []);
+    for (const row of rows) {
+      this.#rows.delete(row.log);
+      this.#numbers.delete(row.name);
+    }
+    return rows.map((row) => row.log);
   }
 }

@@ -13,7 +13,7 @@
  *
  * - Producers are ordered by the position of their newest append among the records of all logs, and
  *   then by id. Idempotency keys have a list of their own. From format 3 on, so do the ids that
- *   clients make up. A node that starts from a checkpoint sorts all lists again, so nothing else
+ *   clients make up, and Kafka's producers. A node that starts from a checkpoint sorts all lists again, so nothing else
  *   may affect the order.
  * - All logs share one table. An id starts with a one-letter prefix. In a named log, the log's
  *   number follows that letter (`idIn`).
@@ -29,7 +29,7 @@ import type { ProducerRow } from "../storage/checkpoint/rows.js";
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {
   readonly id: string;
-  /** From 0 to 2^53-1. It rises with each append, and gaps are allowed. */
+  /** From 0 to 2^53-1. It rises with each append, and gaps are allowed unless `isGapless`. */
   readonly sequence: number;
   /**
    * A position that the cluster had reached before the append was first sent, or 0. With it, the
@@ -50,6 +50,18 @@ export const keyPrefix = "k/";
 const keyPattern = /^k\d*\//;
 /** Matches an id that a client has made up. */
 const clientPattern = /^p\d*\/~/;
+
+/**
+ * Prefix of Kafka's producers (format 3). Their sequences count records and have no gaps, because
+ * several appends may be under way, and none may overtake a lost one.
+ */
+export const gaplessPrefix = "q/";
+/** Each epoch of such a producer starts at a multiple of this. */
+export const epochSequences = 2 ** 32;
+
+export function isGapless(id: string): boolean {
+  return id.startsWith("q");
+}
 
 /** The id of a log's producer in the table: `k7/order` for `k/order` in log 7. */
 export function idIn(log: number, id: string): string {
@@ -72,6 +84,7 @@ export const clientCountMax = 32_768;
 /** The length of each list. Only the simulator uses other limits than `producerLimits`. */
 export interface ProducerLimits {
   readonly named: number;
+  /** Also the length of the list of Kafka's producers. */
   readonly clients: number;
   readonly keys: number;
 }
@@ -111,6 +124,9 @@ export class Producers {
   #named: Kind;
   /** undefined before format 3. */
   #clients: Kind | undefined;
+  readonly #gapless: Kind;
+  /** The logs of each gapless producer. Only used and kept up until their list is full. */
+  readonly #logsOf = new Map<string, number[]>();
   #floor: number;
 
   /**
@@ -127,14 +143,18 @@ export class Producers {
     const keys: ProducerRow[] = [];
     const clients: ProducerRow[] = [];
     const named: ProducerRow[] = [];
+    const gapless: ProducerRow[] = [];
     for (const row of states) {
       if (keyPattern.test(row.id)) keys.push(row);
+      else if (isGapless(row.id)) gapless.push(row);
       else (floor !== undefined && clientPattern.test(row.id) ? clients : named).push(row);
     }
     this.#limits = limits;
     this.#floor = floor ?? 0;
     const mayHaveForgotten = this.#floor > 0;
     this.#keys = new Kind(keys, limits.keys, clock);
+    this.#gapless = new Kind(gapless, limits.clients, clock);
+    for (const { id } of gapless) this.#noteLog(id);
     this.#named = new Kind(named, limits.named, clock, mayHaveForgotten);
     if (floor !== undefined) {
       this.#clients = new Kind(clients, limits.clients, clock, mayHaveForgotten);
@@ -157,12 +177,14 @@ export class Producers {
 
   #kindOf(id: string): Kind {
     if (keyPattern.test(id)) return this.#keys;
+    if (isGapless(id)) return this.#gapless;
     return this.#clients !== undefined && clientPattern.test(id) ? this.#clients : this.#named;
   }
 
   /** All lists, each in the order of the newest appends. */
   states(): readonly ProducerRow[] {
-    return this.#named.states().concat(this.#clients?.states() ?? [], this.#keys.states());
+    const kinds = [this.#named, this.#clients, this.#keys, this.#gapless];
+    return ([] as ProducerRow[]).concat(...kinds.map((kind) => kind?.states() ?? []));
   }
 
   /** The length of the shortest list: this many appends can make a producer be forgotten. */
@@ -195,6 +217,33 @@ export class Producers {
     return Math.max(kind === this.#keys ? 0 : this.#floor, kind.forgottenBelow);
   }
 
+  /** The sequence that follows the newest append of a gapless producer; 0 if it has none. */
+  nextSequence(id: string): number {
+    const last = this.#gapless.appendsOf(id).at(-1);
+    return last === undefined ? 0 : last.sequence + last.count;
+  }
+
+  /**
+   * True if a new append of a gapless producer neither follows its last one nor starts an epoch.
+   *
+   * An unknown producer may start anywhere if it has a reason to be unknown: it may have been
+   * forgotten, or it counts on from a deleted log that had the same name.
+   */
+  leavesGap({ id, sequence }: ProducerSequence, isDeleted: (log: number) => boolean): boolean {
+    if (!isGapless(id) || sequence % epochSequences === 0) return false;
+    if (this.#gapless.has(id)) return sequence !== this.nextSequence(id);
+    if (this.#gapless.forgottenBelow > 0) return false;
+    return this.#logsOf.get(id.slice(id.indexOf("/")))?.some(isDeleted) !== true;
+  }
+
+  #noteLog(id: string): void {
+    if (this.#gapless.forgottenBelow > 0) return;
+    const name = id.slice(id.indexOf("/"));
+    const logs = this.#logsOf.get(name) ?? [];
+    logs.push(Number(id.slice(1, -name.length)));
+    this.#logsOf.set(name, logs);
+  }
+
   /** Looks up an append. */
   find(producer: ProducerSequence): Verdict {
     return this.#kindOf(producer.id).find(producer);
@@ -215,6 +264,7 @@ export class Producers {
    *   equals the offset.
    */
   note(id: string, append: Remembered, position?: number): void {
+    if (isGapless(id) && !this.#gapless.has(id)) this.#noteLog(id);
     this.#kindOf(id).note(id, append, position);
   }
 }

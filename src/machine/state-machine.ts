@@ -24,7 +24,7 @@ import { CursorTable } from "./cursor-table.js";
 import type { CursorAnswer } from "./cursor-table.js";
 import { LogTable } from "./log-table.js";
 import type { LogChanges } from "./log-table.js";
-import { Producers, idIn } from "./producers.js";
+import { Producers, idIn, isGapless } from "./producers.js";
 import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
 import { QueueTable } from "./queues/queue-table.js";
 import type { JobFault } from "./queues/queue-table.js";
@@ -65,8 +65,15 @@ export interface Dropped {
     | Repeat;
 }
 
-/** Why an append with a producer isn't new. */
+/** The append's producer allows no gaps, and must go on with another sequence. */
+interface OutOfTurn {
+  readonly type: "out-of-turn";
+  readonly nextSequence: number;
+}
+
+/** Why an append with a producer isn't its next one. */
 export type Repeat =
+  | OutOfTurn
   /** It is already in the log. */
   | { readonly type: "duplicate"; readonly original: Remembered }
   /**
@@ -219,6 +226,9 @@ export class StateMachine {
         : undefined;
     }
     if (verdict === "too-old") {
+      if (isGapless(producer.id)) {
+        return { type: "out-of-turn", nextSequence: producers.nextSequence(producer.id) };
+      }
       return { type: "too-old", mayBeApplied: producers.mayHaveApplied(producer) };
     }
     return verdict.count === 0 && !isVoid
@@ -382,13 +392,12 @@ export class StateMachine {
 
   #changeLogs(changes: LogChanges): Applied {
     const changed: number[] = [];
-    for (const wanted of changes.create ?? []) {
-      const log = this.#table.create(wanted);
-      if (log !== undefined) this.#logs.create(log);
-    }
-    for (const change of changes.change ?? []) this.#table.change(change);
-    for (const log of changes.delete ?? []) {
-      if (!this.#table.delete(log)) continue;
+    const created = [
+      ...(changes.create ?? []).flatMap((wanted) => this.#table.create(wanted)),
+      ...(changes.change ?? []).flatMap((change) => this.#table.change(change)),
+    ];
+    for (const log of created) this.#logs.create(log);
+    for (const log of (changes.delete ?? []).flatMap((first) => this.#table.delete(first))) {
       this.#logs.delete(log);
       for (const table of Object.values(this.#tables)) table.dropLog(log);
       changed.push(log);
@@ -447,6 +456,9 @@ export class StateMachine {
     const terms = { position: position ?? offset, isVoid: count === 0 };
     const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
     if (repeat !== undefined) return repeat;
+    if (producer && this.#producers.leavesGap(producer, (other) => !this.#logs.has(other))) {
+      return { type: "out-of-turn", nextSequence: this.#producers.nextSequence(producer.id) };
+    }
     if (expectedOffset !== undefined && expectedOffset !== offset) {
       return { type: "mismatch", actualOffset: offset };
     }

@@ -433,6 +433,11 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
       const { offset, count, timestampMs } = repeat.original;
       return { offset, count, timestampMs, isDuplicate: true };
     }
+    case "out-of-turn":
+      return new ProglogError("sequence-too-old", "The producer's next sequence is another one.", {
+        outcome: "not_applied",
+        fields: { nextSequence: repeat.nextSequence },
+      });
     case "void":
       return new ProglogError(
         "sequence-too-old",

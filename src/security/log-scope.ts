@@ -4,6 +4,7 @@
  * A caller with such a limit may not change the cluster, because whoever adds a node gets all
  * records.
  */
+import { topicOf } from "../common/api/log-description.js";
 import { ProglogError } from "../common/errors.js";
 
 /** The owner of a token or a certificate, and the logs that the owner may use. */
@@ -61,7 +62,7 @@ export class LogScope {
 /** The scope of callers without limits. */
 export const everyLog = new LogScope([{ shown: "The caller" }]);
 
-/** True if the log has this name, or if it starts with this prefix followed by `*`. */
+/** True if the log or its topic has this name, or starts with this prefix followed by `*`. */
 export function fits(log: string, pattern: string): boolean {
-  return pattern.endsWith("*") ? log.startsWith(pattern.slice(0, -1)) : log === pattern;
+  return pattern.endsWith("*") ? log.startsWith(pattern.slice(0, -1)) : topicOf(log) === pattern;
 }

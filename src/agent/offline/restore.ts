@@ -15,6 +15,7 @@
  * - The new cluster has its own id and never merges with the old one. It doesn't give out the old
  *   one's numbers again (new-numbers.ts).
  */
+import { topicOf } from "../../common/api/log-description.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import { defaultLogName } from "../../machine/log-table.js";
@@ -114,6 +115,9 @@ function wantedLog({ backup, logName, keepsRetention }: RestoreParts): SavedLog 
   }
   const saved = backup.contents.log ?? { name: defaultLogName, ...keepAll };
   const name = logName ?? saved.name;
+  if (topicOf(name) !== name) {
+    throw new UsageError(`${name} is a partition of a topic; choose a name without ~ with --log.`);
+  }
   checkName(name);
   return { ...saved, name, ...(keepsRetention === false && keepAll) };
 }

@@ -3,6 +3,16 @@
  * holds and keeps, and how far readers have got.
  */
 
+/** The name of the log that is a partition of a topic. The first has the topic's own name. */
+export function partitionName(topic: string, partition: number): string {
+  return partition === 0 ? topic : `${topic}~${String(partition)}`;
+}
+
+/** The topic that a log belongs to: `orders` for `orders` and for `orders~2`. */
+export function topicOf(log: string): string {
+  return log.includes("~") ? log.replace(/~[1-9]\d{0,3}$/, "") : log;
+}
+
 /** What a log keeps. For retention, 0 keeps everything. */
 export interface LogSettings {
   /** Minimum bytes of records to keep. */

@@ -5,9 +5,10 @@
  * Only the leader makes changes. It may answer from its own state without an entry, for example if
  * a log already has the wanted settings. Then it first confirms that it still leads.
  */
+import { topicOf } from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
-import type { Retention } from "../../machine/log-table.js";
+import type { Retention, TopicFields } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type {
   LogChanges,
@@ -38,6 +39,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   readonly #default: ReplicatedLog;
   /** Creations that are proposed but not answered, by the log's name. */
   readonly #creating = new Map<string, Promise<void>>();
+  /** The number of logs that they add. */
+  #creatingCount = 0;
 
   constructor(parts: ReplicatedLogsParts) {
     this.#parts = { guard: new KeyGuard(parts.replica, parts.clock), ...parts };
@@ -99,13 +102,14 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   async put(name: string, settings: LogSettings): Promise<PutLog> {
     checkName(name);
     checkSettings(settings);
+    if (topicOf(name) !== name) return this.#putPartition(name, settings);
     const { replica } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
-    const isNew = this.#describe(name) === undefined && (await this.#create(name, settings));
+    const isNew = this.#describe(name) === undefined && (await this.create(name, settings));
     const log = this.#describe(name);
     if (log === undefined) {
       const detail = "The log was deleted right after it was created.";
@@ -118,6 +122,14 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     }
     const changed = this.#describe(name);
     return { log: changed?.id === log.id ? changed : log, isNew };
+  }
+
+  /** A further partition is created and changed only with its topic. */
+  async #putPartition(name: string, settings: LogSettings): Promise<PutLog> {
+    await this.confirmLead();
+    const log = this.#describe(name);
+    if (log !== undefined && this.#has(name, settings)) return { log, isNew: false };
+    throw onlyWithTopic(name);
   }
 
   /**
@@ -133,35 +145,51 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     return retentionBytes === stored.retentionBytes && retentionMs === stored.retentionMs;
   }
 
-  /** @returns False if another call has created the log. */
-  async #create(name: string, settings: LogSettings): Promise<boolean> {
-    const { replica, retention, logsMax } = this.#parts;
-    const other = this.#creating.get(name);
-    if (other !== undefined) {
-      await other;
-      return false;
-    }
-    if (replica.logTable.size + this.#creating.size >= logsMax)
-      return this.#createLast(name, settings);
-    const creating = replica.changeLogs({ create: [{ name, ...retention, ...given(settings) }] });
-    this.#creating.set(name, creating);
-    try {
-      await creating;
-      return true;
-    } finally {
-      this.#creating.delete(name);
-    }
+  /**
+   * Creates a log, or a topic with all its partitions. The leader must have caught up.
+   *
+   * @returns False if another call has created the log.
+   */
+  async create(name: string, settings: LogSettings, topic: TopicFields = {}): Promise<boolean> {
+    const { replica, retention } = this.#parts;
+    const create = [{ name, ...retention, ...given(settings), ...topic }];
+    return this.add(name, {
+      count: () => (replica.logTable.find(name) === undefined ? (topic.partitions ?? 1) : 0),
+      make: async () => replica.changeLogs({ create }),
+    });
   }
 
-  /** Creations that are under way may or may not fill the cluster, so wait for them. */
-  async #createLast(name: string, settings: LogSettings): Promise<boolean> {
-    if (this.#creating.size === 0) {
-      const { logsMax } = this.#parts;
-      const full = `The cluster has reached its limit of ${String(logsMax)} named logs.`;
-      throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
+  /**
+   * Adds logs to a topic once they are certain to fit, and no other call is adding to it.
+   *
+   * @param count Says how many logs are still missing.
+   * @returns False if none were missing.
+   * @throws ProglogError `too-many-logs`; what `make` throws.
+   */
+  async add(
+    name: string,
+    { count, make }: { readonly count: () => number; readonly make: () => Promise<void> },
+  ): Promise<boolean> {
+    const { replica, logsMax } = this.#parts;
+    const fits = (): boolean => replica.logTable.size + this.#creatingCount + count() <= logsMax;
+    while (count() > 0 && (this.#creating.has(name) || !fits())) {
+      if (this.#creating.size === 0) {
+        const full = `The cluster would exceed its limit of ${String(logsMax)} named logs.`;
+        throw new ProglogError("too-many-logs", `${full} Delete one, or raise --logs-max.`);
+      }
+      // Creations that are under way may or may not fill the cluster, so wait for them.
+      await (this.#creating.get(name) ?? Promise.allSettled(this.#creating.values()));
     }
-    await Promise.allSettled(this.#creating.values());
-    return this.#describe(name) === undefined && this.#create(name, settings);
+    const added = count();
+    if (added <= 0) return false;
+    const creating = make().finally(() => {
+      this.#creating.delete(name);
+      this.#creatingCount -= added;
+    });
+    this.#creating.set(name, creating);
+    this.#creatingCount += added;
+    await creating;
+    return true;
   }
 
   /** Waits until this node has everything that was acknowledged before the call. */
@@ -174,6 +202,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     if (name === defaultLogName) {
       throw new ProglogError("invalid-request", "The default log can't be deleted.");
     }
+    if (topicOf(name) !== name) throw onlyWithTopic(name);
     const { replica } = this.#parts;
     if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
@@ -200,8 +229,13 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   }
 }
 
+function onlyWithTopic(name: string): ProglogError {
+  const what = `A name with ~ stands for a partition of the topic ${JSON.stringify(topicOf(name))}`;
+  return new ProglogError("invalid-request", `${what}. Create, change or delete that instead.`);
+}
+
 /** The settings that have a value. */
-function given({ retentionBytes, retentionMs, keys }: LogSettings): Partial<Retention> {
+export function given({ retentionBytes, retentionMs, keys }: LogSettings): Partial<Retention> {
   return {
     ...(retentionBytes === undefined ? {} : { retentionBytes }),
     ...(retentionMs === undefined ? {} : { retentionMs }),
@@ -209,14 +243,19 @@ function given({ retentionBytes, retentionMs, keys }: LogSettings): Partial<Rete
   };
 }
 
-/** Checks the name of a log or a cursor. @throws ProglogError `invalid-request` */
-export function checkName(name: string, what = "log"): void {
+/**
+ * Checks the name of a log, or of something else. Only a log can be a partition.
+ *
+ * @throws ProglogError `invalid-request`
+ */
+export function checkName(whole: string, what = "log"): void {
+  const name = what === "log" ? topicOf(whole) : whole;
   if (namePattern.test(name) && name !== "." && name !== "..") return;
   const detail = `A ${what}'s name has 1 to 249 characters: letters, digits, dots, hyphens and _.`;
   throw new ProglogError("invalid-request", detail);
 }
 
-function checkSettings(settings: LogSettings): void {
+export function checkSettings(settings: LogSettings): void {
   const { keys, ...retention } = settings;
   if (keys !== undefined && typeof keys !== "boolean") {
     throw new ProglogError("invalid-request", "keys must be true or false.");

@@ -5,7 +5,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { producerIdBytesMax } from "../../machine/command.js";
-import { keyPrefix } from "../../machine/producers.js";
+import { epochSequences, gaplessPrefix, keyPrefix } from "../../machine/producers.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 
 export type { ProducerSequence } from "../../machine/producers.js";
@@ -35,6 +35,39 @@ export function namedProducer(id: string, sequence: number): ProducerSequence {
 export function keyedProducer(key: string): ProducerSequence {
   checkName("Idempotency-Key", key);
   return { id: keyPrefix + key, sequence: 0 };
+}
+
+/**
+ * An idempotent producer of Kafka. The cluster must have format 3.
+ *
+ * @throws ProglogError invalid-request
+ */
+export function gaplessProducer(
+  id: number | bigint,
+  epoch: number,
+  firstSequence: number,
+): ProducerSequence {
+  if (epoch < 0 || firstSequence < 0) {
+    throw new ProglogError("invalid-request", "A producer's epoch and sequence start at 0.");
+  }
+  const sequence = epoch * epochSequences + firstSequence;
+  checkSequence(sequence);
+  return { id: gaplessPrefix + String(id), sequence };
+}
+
+/**
+ * Why an append of a gapless producer was refused; undefined if it failed for another reason.
+ * Kafka's sequences start again at 2^31. Ours must rise, so the producer then needs a new epoch.
+ */
+export function gaplessFault(
+  error: ProglogError,
+  { sequence }: ProducerSequence,
+): "gap" | "old-epoch" | "wrapped" | undefined {
+  const next = error.fields["nextSequence"];
+  if (error.code !== "sequence-too-old" || typeof next !== "number") return undefined;
+  const epochsBehind = Math.floor(next / epochSequences) - Math.floor(sequence / epochSequences);
+  if (epochsBehind > 0) return "old-epoch";
+  return epochsBehind === 0 && next % epochSequences >= 2 ** 31 ? "wrapped" : "gap";
 }
 
 /**

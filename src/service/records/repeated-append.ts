@@ -10,7 +10,7 @@
 import { ProglogError } from "../../common/errors.js";
 import { recordPosition } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
-import { keyPrefix } from "../../machine/producers.js";
+import { isGapless, keyPrefix } from "../../machine/producers.js";
 import type { Appended } from "../../replica/proposals.js";
 import type { CommitLog } from "../../storage/commit-log/commit-log.js";
 
@@ -20,7 +20,8 @@ export async function checkRepeated(
   { records, producer }: Append,
   { offset, count, isDuplicate }: Appended,
 ): Promise<void> {
-  if (isDuplicate !== true || producer === undefined) return;
+  // Kafka's clients may give a retry new timestamps.
+  if (isDuplicate !== true || producer === undefined || isGapless(producer.id)) return;
   const known = await recordsAt(commitLog, offset, count).catch(() => undefined);
   if (known === undefined || known.equals(records)) return;
   const { id, sequence } = producer;

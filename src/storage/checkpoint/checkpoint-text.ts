@@ -171,7 +171,8 @@ function areFloors({ epoch, position, queue }: Floors): boolean {
 
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {
   const isLog = ({ row, state }: NamedLogs["logs"][number]): boolean =>
-    isText(row.name) &&
+    [row.name, ...Object.values(row.config ?? {})].every(isText) &&
+    isCount(row.partitions ?? 1) &&
     [row.log, row.retentionBytes, row.retentionMs, state.startOffset, state.endOffset].every(
       isCount,
     ) &&

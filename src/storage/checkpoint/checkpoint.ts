@@ -25,6 +25,10 @@ export interface LogRow {
   readonly retentionMs: number;
   /** True if the log keeps an index by key. */
   readonly keys?: boolean;
+  /** Format 3, only in the first partition of a topic: the number of partitions. By default, 1. */
+  readonly partitions?: number;
+  /** Format 3, only in the first partition of a topic: its settings, as Kafka's clients sent them. */
+  readonly config?: Readonly<Record<string, string>>;
 }
 
 /** Those settings of the default log that an entry has set. */

@@ -64,6 +64,25 @@ describe.each([false, true])("with restarts: %s", (restarts) => {
     expect(claimAndDelete()).toBe(3);
   });
 
+  test("an unknown producer of Kafka starts at 0, until one may have been forgotten", async () => {
+    const { append } = await start(3, restarts);
+    expect([append("p/own"), append("q/1"), append("q/2")]).toEqual(Array(3).fill(undefined));
+    expect(append("q/3", 5)).toEqual({ type: "out-of-turn", nextSequence: 0 });
+    expect([append("q/3"), append("q/4", 5), append("q/1", 1)]).toEqual(Array(3).fill(undefined));
+    expect(append("q/4", 7)).toEqual({ type: "out-of-turn", nextSequence: 6 });
+    expect(append("p/own")).toMatchObject({ type: "duplicate" });
+  });
+
+  test("a topic keeps its partitions and settings", async () => {
+    const { apply, machine } = await start(3, restarts);
+    const topic = { name: "shop", retentionBytes: 0, retentionMs: 0, config: { a: "1" } };
+    apply(encodeLogChanges({ create: [{ ...topic, partitions: 2 }] }, 1));
+    apply(encodeLogChanges({ change: [{ log: 1, partitions: 3 }] }, 1));
+    apply(encodeLogChanges({ change: [{ log: 1, partitions: 2 }], delete: [2] }, 1));
+    expect(machine().table.settingsOf(1)).toEqual({ ...topic, log: 1, partitions: 3 });
+    expect(apply(encodeLogChanges({ delete: [1] }, 1)).changed).toEqual([1, 2, 3]);
+  });
+
   test("an epoch doesn't fall if the cursor's log is deleted", async () => {
     const { apply, change } = await start(3, restarts);
     const create = [{ name: "shop", retentionBytes: 0, retentionMs: 0 }];

@@ -1,0 +1,218 @@
+/**
+ * Topics: logs as Kafka's clients see them. Every log is a topic with one partition, or a further
+ * partition of another log (machine/log-table.ts).
+ *
+ * Lookups use what this node has applied. Only the leader makes changes, and it confirms that it
+ * still leads before it judges one.
+ */
+import { partitionName, topicOf } from "../../common/api/log-description.js";
+import { ProglogError } from "../../common/errors.js";
+import { defaultLogName } from "../../machine/log-table.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import { noLeaderError } from "../leader.js";
+import { checkName, checkSettings, given } from "./replicated-logs.js";
+import type { ReplicatedLogs } from "./replicated-logs.js";
+
+/** 0 keeps everything. */
+interface Kept {
+  readonly retentionBytes: number;
+  readonly retentionMs: number;
+}
+
+export interface Topic extends Kept {
+  readonly name: string;
+  /** The ids of its logs, by partition. */
+  readonly partitions: readonly number[];
+  /** Its settings, as Kafka's clients sent them. */
+  readonly config: Readonly<Record<string, string>>;
+}
+
+/** If a retention is missing, a new topic gets the node's default, and an existing one keeps it. */
+export interface TopicSettings {
+  readonly config: Readonly<Record<string, string>>;
+  readonly retentionBytes?: number | undefined;
+  readonly retentionMs?: number | undefined;
+}
+
+interface Trial {
+  /** True: check the change, but don't make it. */
+  readonly isTrial?: boolean | undefined;
+}
+
+/** The first disk format with topics, and with everything else that Kafka's clients store. */
+const formatWithTopics = 3;
+const configBytesMax = 4096;
+
+export class Topics {
+  /** The retention of new topics. */
+  readonly defaults: Kept;
+  readonly #replica: Replica;
+  readonly #logs: ReplicatedLogs;
+  /** The changes of settings that are under way, by the topic's name. */
+  readonly #changing = new Map<string, Promise<void>>();
+
+  constructor(replica: Replica, logs: ReplicatedLogs, { retentionBytes, retentionMs }: Kept) {
+    this.#replica = replica;
+    this.#logs = logs;
+    this.defaults = { retentionBytes, retentionMs };
+  }
+
+  all(): Topic[] {
+    const { logTable } = this.#replica;
+    return logTable.all().flatMap((log) => this.get(logTable.nameOf(log) ?? "") ?? []);
+  }
+
+  get(name: string): Topic | undefined {
+    const { logTable } = this.#replica;
+    const log = this.logOf(name, 0);
+    if (log === undefined) return undefined;
+    const stored = { ...this.defaults, ...logTable.settingsOf(log) };
+    const { retentionBytes, retentionMs, config = {} } = stored;
+    return { name, partitions: logTable.partitionsOf(log), config, retentionBytes, retentionMs };
+  }
+
+  /** The id of a partition's log. */
+  logOf(topic: string, partition: number): number | undefined {
+    if (topic.includes("~")) return undefined;
+    return this.#replica.logTable.find(partitionName(topic, partition));
+  }
+
+  partitionOf(log: number): { readonly topic: string; readonly partition: number } | undefined {
+    const name = this.#replica.logTable.nameOf(log);
+    if (name === undefined) return undefined;
+    const topic = topicOf(name);
+    return { topic, partition: Number(name.slice(topic.length + 1)) };
+  }
+
+  /** True if the cluster can store what Kafka's clients send. */
+  get isReady(): boolean {
+    return this.#replica.formats.applied >= formatWithTopics;
+  }
+
+  /** Raises the disk format. @throws ProglogError `unsafe-change` if a member may be too old. */
+  async ready(): Promise<void> {
+    if (this.isReady) return;
+    await this.#lead();
+    await this.#replica.formats.raise();
+    this.#replica.formats.require(formatWithTopics);
+  }
+
+  async #lead(): Promise<void> {
+    if (!this.#replica.isLeader) throw noLeaderError(this.#replica);
+    await this.#logs.confirmLead();
+  }
+
+  /**
+   * @returns False if the topic exists.
+   * @throws ProglogError invalid-request, too-many-logs, unsafe-change, no-leader, outcome-unknown
+   */
+  async create(
+    name: string,
+    partitions: number,
+    settings: TopicSettings,
+    { isTrial = false }: Trial = {},
+  ): Promise<boolean> {
+    checkName(name, "topic");
+    checkCount(partitions, 0);
+    const { config, ...retention } = checked(settings);
+    await this.#lead();
+    if (this.get(name) !== undefined) return false;
+    if (isTrial) return this.#logs.add(name, { count: () => partitions, make: nothing });
+    await this.ready();
+    return this.#logs.create(name, retention, { partitions, config });
+  }
+
+  /** Adds partitions. @throws ProglogError unknown-log, and the errors of `create`. */
+  async grow(name: string, partitions: number, { isTrial = false }: Trial = {}): Promise<void> {
+    await this.#lead();
+    checkCount(partitions, this.#changeable(name).partitions.length);
+    if (!isTrial) await this.ready();
+    const grow = async (): Promise<void> =>
+      this.#replica.changeLogs({ change: [{ log: this.#changeable(name).log, partitions }] });
+    await this.#logs.add(name, {
+      count: () => partitions - this.#changeable(name).partitions.length,
+      make: isTrial ? nothing : grow,
+    });
+  }
+
+  /**
+   * Replaces a topic's settings. The changes of one topic take turns, so none undoes another.
+   *
+   * @throws ProglogError unknown-log, and the errors of `create`; what `edit` throws.
+   */
+  async change(
+    name: string,
+    edit: (topic: Topic) => TopicSettings,
+    { isTrial = false }: Trial = {},
+  ): Promise<void> {
+    await this.#lead();
+    if (!isTrial) await this.ready();
+    while (this.#changing.has(name)) await this.#changing.get(name)?.catch(nothing);
+    const { log, ...topic } = this.#changeable(name);
+    const { config, ...retention } = checked(edit(topic));
+    if (isTrial) return;
+    const changing = this.#replica
+      .changeLogs({ change: [{ log, config, ...given(retention) }] })
+      .finally(() => this.#changing.delete(name));
+    this.#changing.set(name, changing);
+    await changing;
+  }
+
+  #changeable(name: string): Topic & { readonly log: number } {
+    const topic = this.get(name);
+    const [log] = topic?.partitions ?? [];
+    if (topic === undefined || log === undefined) {
+      throw unknownLog(`There is no topic ${JSON.stringify(name)}.`);
+    }
+    if (name === defaultLogName) throw readOnly();
+    return { ...topic, log };
+  }
+
+  /**
+   * Deletes the records of a partition below an offset, or all of them. Unfinished jobs among them
+   * count as skipped.
+   *
+   * @returns The first offset in the log.
+   * @throws ProglogError unknown-log, offset-out-of-range, no-leader, outcome-unknown
+   */
+  async trim(log: number, offset?: number): Promise<number> {
+    if (log === 0) throw readOnly();
+    await this.#lead();
+    const { startOffset, endOffset } = this.#boundsOf(log);
+    const wanted = offset ?? endOffset;
+    if (!Number.isSafeInteger(wanted) || wanted < 0 || wanted > endOffset) {
+      const detail = `The offset must be from 0 to ${String(endOffset)}, the end of the log.`;
+      throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset } });
+    }
+    if (wanted > startOffset) await this.#replica.trim([[log, wanted]]);
+    return this.#boundsOf(log).startOffset;
+  }
+
+  #boundsOf(log: number): { readonly startOffset: number; readonly endOffset: number } {
+    if (!this.#replica.logs.has(log)) throw unknownLog("The log was deleted, or never existed.");
+    return this.#replica.logs.stateOf(log);
+  }
+}
+
+async function nothing(): Promise<void> {
+  return Promise.resolve();
+}
+
+function readOnly(): ProglogError {
+  return new ProglogError("invalid-request", "The log default can't be changed as a topic.");
+}
+
+function checkCount(partitions: number, current: number): void {
+  if (Number.isSafeInteger(partitions) && partitions > current) return;
+  const detail = `The number of partitions must be above ${String(current)}.`;
+  throw new ProglogError("invalid-request", detail);
+}
+
+function checked(settings: TopicSettings): TopicSettings {
+  const { config, retentionBytes, retentionMs } = settings;
+  checkSettings({ retentionBytes, retentionMs });
+  if (Buffer.byteLength(JSON.stringify(config)) <= configBytesMax) return settings;
+  const detail = `The settings of a topic may have ${String(configBytesMax)} bytes.`;
+  throw new ProglogError("invalid-request", detail);
+}
