@@ -7,6 +7,9 @@
  * its clock, and releases the claim with an entry. Nothing here uses a clock, because the table
  * must be the same on all members.
  *
+ * The offsets of consumer groups are cursors too. A cursor that a group has created belongs to that
+ * group, and expires if it isn't used. Other cursors never expire, even if a group commits them.
+ *
  * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
  * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
  */
@@ -37,7 +40,26 @@ export type CursorChange =
       readonly leaseMs?: number | undefined;
     })
   | (OfCursor & { readonly type: "release" })
-  | { readonly type: "delete"; readonly cursor: number };
+  | { readonly type: "delete"; readonly cursor: number }
+  | Commit
+  /** Notes that the cursor's group has members (format 3). */
+  | { readonly type: "keep"; readonly cursor: number }
+  /** Deletes a group's cursor, unless it has been used since that time (format 3). */
+  | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number };
+
+/** Creates or sets the cursors of a consumer group, forward or back (format 3). */
+export interface Commit {
+  readonly type: "commit";
+  readonly name: string;
+  readonly offsets: readonly (readonly [log: number, offset: number, note: string])[];
+  /** False if it may only move cursors that a group has created. */
+  readonly canMoveAny: boolean;
+  /** No cursor is created while there are this many. */
+  readonly cursorsMax: number;
+}
+
+/** Why one offset of a commit had no effect. */
+export type CommitFault = "unknown" | "taken" | "foreign" | "full";
 
 interface OfCursor {
   readonly cursor: number;
@@ -53,6 +75,8 @@ export interface CursorAnswer {
   /** undefined if there is no such cursor. */
   readonly row: CursorRow | undefined;
   readonly fault?: CursorFault | undefined;
+  /** Only for a commit: an item for each of its offsets. */
+  readonly faults?: readonly (CommitFault | undefined)[];
 }
 
 /** Moves a cursor together with an append. */
@@ -111,10 +135,15 @@ export class CursorTable {
 
   apply(change: CursorChange, movedMs: number): CursorAnswer {
     if (change.type === "create") return this.#create(change, movedMs);
+    if (change.type === "commit") {
+      const faults = change.offsets.map((one) => this.#commit(change, one, movedMs));
+      return { row: undefined, faults };
+    }
     const row = this.#rows.get(change.cursor);
     if (row === undefined) return { row, fault: "unknown" };
-    if (change.type === "delete") {
-      this.#delete(row);
+    if (change.type === "keep") return this.#changed(used(row, movedMs));
+    if (change.type === "delete" || change.type === "expire") {
+      if (change.type === "delete" || isUnused(row, change.beforeMs)) this.#delete(row);
       return { row };
     }
     const { epoch } = change;
@@ -136,7 +165,28 @@ export class CursorTable {
     if (change.type === "move" && row.offset < (change.from ?? 0)) return { row, fault: "moved" };
     if (offset > (this.#endOf(row.log) ?? 0)) return { row, fault: "beyond-end" };
     if (change.type === "move" && offset <= row.offset) return { row };
-    return this.#changed({ ...row, offset, movedMs });
+    return this.#changed(moved(row, offset, movedMs));
+  }
+
+  #commit(
+    { name, canMoveAny, cursorsMax }: Commit,
+    [log, sent, note]: Commit["offsets"][number],
+    nowMs: number,
+  ): CommitFault | undefined {
+    const end = this.#endOf(log);
+    if (end === undefined) return "unknown";
+    const offset = Math.max(0, Math.min(sent, end));
+    let row = this.find(log, name);
+    if (row === undefined) {
+      if (this.size >= cursorsMax) return "full";
+      row = { ...this.#newRow({ log, name, offset }, nowMs), usedMs: nowMs };
+    }
+    if (row.usedMs === undefined && !canMoveAny) return "foreign";
+    if (row.holder !== "") return "taken";
+    // Groups also commit offsets that haven't changed, and a stuck reader must look stuck.
+    const movedMs = offset === row.offset ? row.movedMs : nowMs;
+    this.#set({ ...used(row, nowMs), offset, movedMs, commit: { offset: sent, note } });
+    return undefined;
   }
 
   #create(
@@ -148,9 +198,13 @@ export class CursorTable {
     const end = this.#endOf(log);
     if (end === undefined) return { row: undefined, fault: "unknown" };
     if (offset > end) return { row: undefined, fault: "beyond-end" };
+    return this.#changed(this.#newRow({ log, name, offset }, movedMs));
+  }
+
+  #newRow(place: Pick<CursorRow, "log" | "name" | "offset">, movedMs: number): CursorRow {
     const cursor = this.#nextCursor;
     this.#nextCursor += 1;
-    return this.#changed({ cursor, log, name, offset, epoch: 0, holder: "", movedMs });
+    return { cursor, ...place, epoch: 0, holder: "", movedMs };
   }
 
   #changed(row: CursorRow): CursorAnswer {
@@ -184,7 +238,7 @@ export class CursorTable {
   /** Moves a cursor. Call this only if `faultOf` has returned undefined. */
   step({ cursor, to }: CursorStep, movedMs: number): void {
     const row = this.#rows.get(cursor);
-    if (row !== undefined) this.#set({ ...row, offset: to, movedMs });
+    if (row !== undefined) this.#set(moved(row, to, movedMs));
   }
 
   /**
@@ -195,6 +249,21 @@ export class CursorTable {
     if (holder !== "") return epoch === current;
     return epoch === 0 || (epoch === current && this.epochFloor !== undefined);
   }
+}
+
+/** True if the cursor belongs to a group, and nobody has used it since that time. */
+export function isUnused({ usedMs, holder }: CursorRow, beforeMs: number): boolean {
+  return usedMs !== undefined && usedMs < beforeMs && holder === "";
+}
+
+function used(row: CursorRow, usedMs: number): CursorRow {
+  return row.usedMs === undefined ? row : { ...row, usedMs };
+}
+
+/** The cursor after a move that isn't a commit. Its group goes on from there too. */
+function moved(row: CursorRow, offset: number, movedMs: number): CursorRow {
+  if (row.commit === undefined) return { ...row, offset, movedMs };
+  return { ...used(row, movedMs), offset, movedMs, commit: { offset, note: "" } };
 }
 
 function keyOf(log: number, name: string): string {

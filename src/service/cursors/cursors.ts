@@ -22,6 +22,8 @@ import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
 import { waitForCall } from "../waiting.js";
+import { groupOf } from "./group-names.js";
+import { GroupOffsets } from "./group-offsets.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
 export const claimMs = claimLeaseMs.maximum;
@@ -43,6 +45,8 @@ export interface CursorsParts {
 }
 
 export class Cursors implements CursorsService {
+  /** The cursors as consumer groups use them. */
+  readonly groups: GroupOffsets;
   readonly #parts: CursorsParts;
   /**
    * By the number of a cursor: when its claim ends, and the epoch of the claim. Only the leader
@@ -59,6 +63,7 @@ export class Cursors implements CursorsService {
 
   constructor(parts: CursorsParts) {
     this.#parts = parts;
+    this.groups = new GroupOffsets({ ...parts, cursorsMax: parts.cursorsMax ?? cursorCountMax });
     this.#unsubscribe = parts.replica.onChange(() => this.#watch());
   }
 
@@ -214,10 +219,11 @@ export class Cursors implements CursorsService {
 
   async #create(change: CursorChange & { readonly type: "create" }): Promise<CursorRow> {
     const { replica, cursorsMax = cursorCountMax } = this.#parts;
-    checkName(change.name, "cursor");
+    if (groupOf(change.name) === undefined) checkName(change.name, "cursor");
     const key = `${String(change.log)}/${change.name}`;
     const other = this.#creating.get(key);
-    if (other === undefined && replica.cursors.size + this.#creating.size >= cursorsMax) {
+    const creatingCount = this.#creating.size + this.groups.creatingCount;
+    if (other === undefined && replica.cursors.size + creatingCount >= cursorsMax) {
       const detail = `The cluster has reached its limit of ${String(cursorsMax)} cursors.`;
       const retryable = replica.cursors.size < cursorsMax;
       throw new ProglogError("overloaded", `${detail} Delete some first.`, { retryable });

@@ -22,6 +22,13 @@ export interface CursorRow {
   readonly leaseMs?: number | undefined;
   /** When the cursor was last moved. */
   readonly movedMs: number;
+  /**
+   * What a consumer group gets if it asks for its offset (format 3). The offset may be outside the
+   * log. Missing if no group has committed the cursor.
+   */
+  readonly commit?: { readonly offset: number; readonly note: string } | undefined;
+  /** Only if a group has created the cursor (format 3): when the group last used it. */
+  readonly usedMs?: number | undefined;
 }
 
 /** What the state machine remembers about a producer (machine/producers.ts). */
@@ -143,7 +150,9 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     prefix: "cursor/",
     key: ({ cursor }) => digits(cursor),
     isRow: (row) =>
-      [row.name, row.holder].every(isText) &&
+      [row.name, row.holder, row.commit?.note ?? ""].every(isText) &&
+      Number.isInteger(row.commit?.offset ?? 0) &&
+      isCount(row.usedMs ?? 0) &&
       [row.cursor, row.log, row.offset, row.epoch, row.movedMs, row.leaseMs ?? 0].every(isCount),
   },
   queues: {

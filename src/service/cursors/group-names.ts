@@ -1,0 +1,30 @@
+/**
+ * The names of the cursors of consumer groups. A group's name is any text, so each byte that a
+ * cursor's name can't have is written as `~` and two hexadecimal digits.
+ *
+ * Invariant: each group has exactly one such name, and no two groups have the same.
+ */
+
+const groupBytesMax = 249;
+
+/** True if the text isn't empty, and has at most 249 bytes. */
+export function isGroupName(group: string): boolean {
+  return group !== "" && Buffer.byteLength(group) <= groupBytesMax;
+}
+
+/** The name of a group's cursors. */
+export function cursorNameOf(group: string): string {
+  // In a URL, these two names would be steps of the path.
+  const others = group === "." || group === ".." ? /\./g : /[^A-Za-z0-9._-]+/g;
+  return group.replace(others, (text) =>
+    Buffer.from(text).toString("hex").toUpperCase().replace(/../g, "~$&"),
+  );
+}
+
+/** The group whose cursors have this name; undefined if there can't be such a group. */
+export function groupOf(name: string): string | undefined {
+  const group = name.replace(/(?:~[0-9A-F]{2})+/g, (text) =>
+    Buffer.from(text.replaceAll("~", ""), "hex").toString(),
+  );
+  return isGroupName(group) && cursorNameOf(group) === name ? group : undefined;
+}

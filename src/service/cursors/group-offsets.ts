@@ -1,0 +1,192 @@
+/**
+ * The offsets of consumer groups, which are cursors with the group's name. Only the leader serves
+ * them. Who is a member of a group is decided elsewhere.
+ *
+ * Invariants: a change is proposed in the same step in which its caller allows it, so the order of
+ * the entries is the order of those decisions. It is proposed in that term or never.
+ */
+import { present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
+import { isUnused } from "../../machine/cursor-table.js";
+import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
+import type { Replica } from "../../replica/replica.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { noLeaderError } from "../leader.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { cursorNameOf, groupOf } from "./group-names.js";
+
+const noteBytesMax = 4096;
+/** All offsets of a commit go into one entry. */
+const commitBytesMax = 2 * 1024 * 1024;
+/** This many bytes of notes weigh as much in an entry as one more row. */
+const bytesPerWeight = 512;
+
+/** Where a group goes on in a log. */
+export interface GroupOffset {
+  readonly log: string;
+  /** As the group has sent it, so it may be outside the log. */
+  readonly offset: number;
+  readonly note: string;
+}
+
+/** An offset that the cluster has. */
+export interface StoredOffset extends GroupOffset {
+  readonly cursor: number;
+  /** False if only other readers have used the cursor. */
+  readonly isCommitted: boolean;
+  readonly isClaimed: boolean;
+}
+
+/** Why an offset wasn't committed. */
+export type OffsetFault = CommitFault | "note-too-large" | "commit-too-large";
+
+export interface CommitTerms {
+  /** False if the caller may only move cursors that a group has created. */
+  readonly canMoveAny: boolean;
+  /** Called right before the entry is proposed. It throws to refuse the commit. */
+  readonly allow: () => void;
+}
+
+interface GroupOffsetsParts {
+  readonly replica: Replica;
+  readonly logs: ReplicatedLogs;
+  readonly clock: Clock;
+  readonly cursorsMax: number;
+}
+
+export class GroupOffsets {
+  readonly #parts: GroupOffsetsParts;
+  /** Commits that are proposed but not answered. */
+  readonly #underWay = new Map<Commit, Promise<unknown>>();
+
+  constructor(parts: GroupOffsetsParts) {
+    this.#parts = parts;
+  }
+
+  /** The term in which this node leads; undefined if it doesn't. */
+  get leadingTerm(): number | undefined {
+    const { replica } = this.#parts;
+    return replica.isLeader ? replica.term : undefined;
+  }
+
+  /** Calls back when `leadingTerm` may have changed. @returns A function that ends this. */
+  onChange(listener: () => void): () => void {
+    return this.#parts.replica.onChange(listener);
+  }
+
+  /** How many cursors the commits that are under way may create. */
+  get creatingCount(): number {
+    const { cursors } = this.#parts.replica;
+    return [...this.#underWay.keys()].flatMap(({ name, offsets }) =>
+      offsets.filter(([log]) => cursors.find(log, name) === undefined),
+    ).length;
+  }
+
+  /**
+   * Commits offsets in one entry.
+   *
+   * @returns For each offset, why it wasn't committed.
+   * @throws ProglogError no-leader, no-quorum, unavailable, outcome-unknown, and unsafe-change
+   *   while a member is too old.
+   */
+  async commit(
+    group: string,
+    offsets: readonly GroupOffset[],
+    { canMoveAny, allow }: CommitTerms,
+  ): Promise<(OffsetFault | undefined)[]> {
+    const { replica, logs, cursorsMax } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    await logs.catchUp();
+    await replica.formats.raise();
+    replica.formats.require(3);
+    const faultOf = ({ log, note }: GroupOffset): OffsetFault | undefined => {
+      if (Buffer.byteLength(note) > noteBytesMax) return "note-too-large";
+      return replica.logTable.find(log) === undefined ? "unknown" : undefined;
+    };
+    if (offsets.some((one) => faultOf(one) === "unknown")) await logs.confirmLead();
+    allow();
+    const faults = offsets.map(faultOf);
+    const rows = offsets
+      .filter((_, at) => faults[at] === undefined)
+      .map(({ log, offset, note }) => [replica.logTable.find(log) ?? 0, offset, note] as const);
+    if (rows.length === 0) return faults;
+    const bytes = Buffer.byteLength(JSON.stringify(rows));
+    if (bytes > commitBytesMax) return faults.map((fault) => fault ?? "commit-too-large");
+    const name = cursorNameOf(group);
+    const commit: Commit = { type: "commit", name, offsets: rows, canMoveAny, cursorsMax };
+    const applying = replica.change("cursors", commit, rows.length + bytes / bytesPerWeight);
+    this.#underWay.set(commit, applying);
+    const answer = await applying.finally(() => this.#underWay.delete(commit));
+    const applied = present(answer.faults, "a commit has an answer for each offset").values();
+    return faults.map((fault) => fault ?? applied.next().value);
+  }
+
+  /**
+   * Call this before `find` or `all`. Afterwards, they show all commits that any leader has accepted
+   * before, unless their outcome was unknown.
+   *
+   * @throws ProglogError no-leader, no-quorum, unavailable.
+   */
+  async confirm(): Promise<void> {
+    const { replica, logs } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    // The last commit of a partition's former reader may still be under way.
+    await Promise.allSettled(this.#underWay.values());
+    await logs.confirmLead();
+  }
+
+  /** The offset of a group in a log, if it has one. */
+  find({ group, log }: { readonly group: string; readonly log: string }): StoredOffset | undefined {
+    const { cursors, logTable } = this.#parts.replica;
+    const row = cursors.find(logTable.find(log) ?? -1, cursorNameOf(group));
+    return row && this.#stored(row);
+  }
+
+  /** All cursors, by the group that would use them. */
+  all(): Map<string, StoredOffset[]> {
+    const byName = new Map<string, StoredOffset[]>();
+    for (const row of this.#parts.replica.cursors.rows()) {
+      const offsets = byName.get(row.name) ?? [];
+      offsets.push(this.#stored(row));
+      byName.set(row.name, offsets);
+    }
+    return new Map(Array.from(byName, ([name, offsets]) => [groupOf(name) ?? name, offsets]));
+  }
+
+  #stored({ cursor, log, offset, commit, holder }: CursorRow): StoredOffset {
+    return {
+      cursor,
+      log: this.#parts.replica.logTable.nameOf(log) ?? "",
+      ...(commit ?? { offset, note: "" }),
+      isCommitted: commit !== undefined,
+      isClaimed: holder !== "",
+    };
+  }
+
+  /** Deletes offsets. @throws ProglogError as `commit` does. */
+  async delete(offsets: readonly StoredOffset[]): Promise<void> {
+    await this.#change(offsets.map(({ cursor }) => ({ type: "delete", cursor })));
+  }
+
+  /**
+   * Notes that some groups are in use, so that later leaders know it too. Deletes the cursors of
+   * other groups if they haven't been used for `unusedMs`.
+   *
+   * @throws ProglogError as `commit` does.
+   */
+  async expire(inUse: Iterable<string>, unusedMs: number): Promise<void> {
+    const { replica, clock } = this.#parts;
+    const names = new Set(Array.from(inUse, cursorNameOf));
+    const beforeMs = clock.wallNow() - unusedMs;
+    const changeOf = (row: CursorRow): CursorChange[] => {
+      const { cursor, name, usedMs } = row;
+      if (usedMs !== undefined && names.has(name)) return [{ type: "keep", cursor }];
+      return isUnused(row, beforeMs) ? [{ type: "expire", cursor, beforeMs }] : [];
+    };
+    await this.#change(replica.cursors.rows().flatMap(changeOf));
+  }
+
+  async #change(changes: readonly CursorChange[]): Promise<void> {
+    await Promise.all(changes.map(async (change) => this.#parts.replica.change("cursors", change)));
+  }
+}
