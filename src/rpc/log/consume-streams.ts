@@ -13,6 +13,7 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { formatWithDetails, olderBatches } from "../../common/older-records.js";
 import type { Turns } from "../../common/read-budget.js";
 import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -207,14 +208,18 @@ export function consumeBatches(parts: ConsumeParts) {
     const reader = new Reader(call, signal, parts.readerBytesMax);
     const log = parts.recordsIn(request, scope);
     const from = { log, offset, consistency, match: matchFrom(request), signal, span };
+    const isOlder = (request.format ?? 0) < formatWithDetails;
     try {
-      for await (const batch of batchesFrom(parts, from, request.follow)) {
-        const turn = parts.turns.take(messageWork + batch.records.length / bytesPerWork);
-        if (turn !== undefined) await turn;
-        signal.throwIfAborted();
-        const taken = reader.write(batch, batch.records.length, batch.count);
-        if (taken !== undefined) await taken;
-        signal.throwIfAborted();
+      for await (const stored of batchesFrom(parts, from, request.follow)) {
+        for (const batch of isOlder ? olderBatches(stored) : [stored]) {
+          const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
+          const turn = parts.turns.take(messageWork + work);
+          if (turn !== undefined) await turn;
+          signal.throwIfAborted();
+          const taken = reader.write(batch, batch.records.length, batch.count);
+          if (taken !== undefined) await taken;
+          signal.throwIfAborted();
+        }
       }
       signal.throwIfAborted();
     } finally {

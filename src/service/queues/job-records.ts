@@ -79,13 +79,14 @@ export async function* recordsAt(
 }
 
 /** 0 stands for no key. Keys with the same hash take turns as if they were one key. */
-export function hashOf(key: string | undefined): number {
+export function hashOf(key: string | Uint8Array | undefined): number {
   return key === undefined ? 0 : crc32(key) | 0 || 1;
 }
 
 /** The job of a record that nobody has tried yet. */
-export function jobOf({ offset, timestampMs, key, headers }: LogRecord, nowMs: number): ParkedJob {
-  const hash = hashOf(key);
+export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
+  const { offset, timestampMs, headers } = record;
+  const hash = hashOf(record.key ?? record.keyBytes);
   const delay = headers?.[delayHeaders.delayMs];
   const runAt = headers?.[delayHeaders.runAt];
   const delayMs = delay === undefined ? 0 : /^\d{1,16}$/.test(delay) ? Number(delay) : Number.NaN;
