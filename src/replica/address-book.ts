@@ -58,6 +58,7 @@ export class AddressBook {
       ...member,
       tags: member.tags ?? known?.tags,
       format: member.format ?? known?.format,
+      kafkaAddr: member.kafkaAddr ?? known?.kafkaAddr,
     });
     const isSame = known?.rpcAddr === member.rpcAddr && known.httpAddr === member.httpAddr;
     return wasDismissed || !isSame;

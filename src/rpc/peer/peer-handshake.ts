@@ -58,6 +58,7 @@ const keys = {
   fromName: "proglog-from-name",
   fromRpcAddr: "proglog-from-rpc-addr",
   fromHttpAddr: "proglog-from-http-addr",
+  fromKafkaAddr: "proglog-from-kafka-addr",
   fromTags: "proglog-from-tags",
   fromFormat: "proglog-from-format",
   to: "proglog-to",
@@ -75,6 +76,7 @@ export function handshakeMetadata(handshake: Handshake): Metadata {
   metadata.set(keys.fromName, from.name);
   metadata.set(keys.fromRpcAddr, from.rpcAddr);
   metadata.set(keys.fromHttpAddr, from.httpAddr);
+  if (from.kafkaAddr !== undefined) metadata.set(keys.fromKafkaAddr, from.kafkaAddr);
   metadata.set(keys.fromTags, tagsText(from.tags ?? {}));
   if (from.format !== undefined) metadata.set(keys.fromFormat, String(from.format));
   metadata.set(keys.to, to);
@@ -102,6 +104,7 @@ export function readHandshake(metadata: Metadata, local: Local): Handshake | Ref
     name: textOf(metadata, keys.fromName),
     rpcAddr: textOf(metadata, keys.fromRpcAddr),
     httpAddr: textOf(metadata, keys.fromHttpAddr),
+    kafkaAddr: textOf(metadata, keys.fromKafkaAddr),
     // Release 0.1.0 sends no tags, and a later release may send some that this release doesn't
     // allow. In both cases, the caller counts as having no tags.
     tags: parseTags(textOf(metadata, keys.fromTags)) ?? {},

@@ -42,6 +42,8 @@ export interface Since {
   readonly roleMs: number;
   /** undefined until a check finds out whether the member is alive. */
   readonly aliveMs: number | undefined;
+  /** What that check found out. */
+  readonly alive: boolean | undefined;
 }
 
 interface Known {

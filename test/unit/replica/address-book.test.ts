@@ -131,6 +131,15 @@ test("a member keeps its disk format until it announces another", () => {
   expect(book.heard("a")?.format).toBe(1);
 });
 
+test("a member keeps its Kafka address until it announces another, or none", () => {
+  const book = new AddressBook(silent);
+  book.hear({ ...at("a", "one"), kafkaAddr: "one:9092" });
+  book.hear(at("a", "two"));
+  expect(book.heard("a")?.kafkaAddr).toBe("one:9092");
+  book.hear({ ...at("a", "two"), kafkaAddr: "" });
+  expect(book.heard("a")?.kafkaAddr).toBe("");
+});
+
 test("the first configuration that lists a node doesn't overrule the address that it announced", () => {
   const book = new AddressBook(silent);
   book.hear(at("a", "new"));

@@ -133,7 +133,15 @@ test("a handshake reports the caller's disk format", () => {
   const heard: Introduction[] = [];
   transport.onPeerAddress((member) => heard.push(member));
   open({ ...peer, format: 3 });
-  expect(heard).toEqual([{ ...peer, format: 3 }]);
+  expect(heard).toEqual([{ ...peer, format: 3, kafkaAddr: "" }]);
+});
+
+test("a handshake reports the caller's Kafka address", () => {
+  const { transport, open } = world();
+  const heard: Introduction[] = [];
+  transport.onPeerAddress((member) => heard.push(member));
+  open({ ...peer, kafkaAddr: "broker.test:9092" });
+  expect(heard.map(({ kafkaAddr }) => kafkaAddr)).toEqual(["broker.test:9092"]);
 });
 
 test("a handshake with an invalid HTTP address is refused", () => {
