@@ -12,12 +12,12 @@
  * could match another producer's id.
  */
 import { togetherMax } from "../common/api/append-terms.js";
+import type { GappedBatch } from "../common/api/gapped-batch.js";
 import type { KeyCondition } from "../common/api/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
 import type { JobFinish } from "../common/api/queues.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
-import type { RecordBatch } from "../common/record.js";
 import { tracesMax } from "../common/traceparent.js";
 import { JobFinish as WireJob, LogService, ProduceError } from "../gen/log/v1/log.js";
 import { decodeSplitRequest } from "./many-headers.js";
@@ -424,25 +424,27 @@ export function encodeBatchResponse(response: BatchResponse | Together<BatchResp
 }
 
 /** Encodes a batch as a `ConsumeBatchesResponse`. */
-export function encodeConsumedBatch(batch: RecordBatch): Buffer {
-  const { offset, count, timestampMs, records } = batch;
+export function encodeConsumedBatch(batch: GappedBatch): Buffer {
+  const { offset, count, timestampMs, records, offsetDeltas = noBytes } = batch;
   const writer = new FieldWriter(
     fieldBytes(offset) +
       fieldBytes(count) +
       fieldBytes(timestampMs) +
-      lengthFieldBytes(records.length),
+      lengthFieldBytes(records.length) +
+      lengthFieldBytes(offsetDeltas.length),
   );
   writer.varintField(1, offset);
   writer.varintField(2, count);
   writer.varintField(3, timestampMs);
   writer.bytesField(4, records);
+  writer.bytesField(5, offsetDeltas);
   return writer.finish();
 }
 
 /** Reads a `ConsumeBatchesResponse`. The records are a view of `wire`. @throws ProglogError */
-export function decodeConsumedBatch(wire: Buffer): RecordBatch {
+export function decodeConsumedBatch(wire: Buffer): GappedBatch {
   const reader = new FieldReader(wire);
-  const batch: { -readonly [K in keyof RecordBatch]: RecordBatch[K] } = {
+  const batch: { -readonly [K in keyof GappedBatch]: GappedBatch[K] } = {
     offset: 0,
     count: 0,
     timestampMs: 0,
@@ -453,6 +455,7 @@ export function decodeConsumedBatch(wire: Buffer): RecordBatch {
     else if (field === 2) batch.count = reader.uint32("count");
     else if (field === 3) batch.timestampMs = reader.safeInteger("timestamp_ms");
     else if (field === 4) batch.records = reader.bytes();
+    else if (field === 5) batch.offsetDeltas = reader.bytes();
     else reader.skip();
   }
   return batch;

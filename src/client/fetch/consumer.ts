@@ -217,7 +217,7 @@ export class HttpConsumer {
     const { match } = this.#range;
     return match === undefined
       ? ""
-      : `&${new URLSearchParams(match as Record<string, string>).toString()}`;
+      : `&${new URLSearchParams(match as object as Record<string, string>).toString()}`;
   }
 
   /** @throws ProglogError `unavailable` if the stream breaks or doesn't consist of records. */

@@ -264,7 +264,8 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
     const make = (record: LogRecord): ConsumedRecord =>
       loop === undefined ? new ConsumedRecord(record) : new CursorRecord(record, loop);
     if (range.match !== undefined) await this.#parts.keys?.pass(range);
-    for await (const batch of new RangeReader(this.#reads, range).batches()) {
+    const match = range.match && ({ ...range.match, gaps: true } as const);
+    for await (const batch of new RangeReader(this.#reads, { ...range, match }).batches()) {
       yield batch.count === 0 ? batch.offset : ownRecords(batch, make, range.signal);
     }
   }

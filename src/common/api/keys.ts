@@ -5,20 +5,26 @@
  */
 
 /** The records to return: those with one key, or those whose keys start with a prefix. */
-export type KeyMatch =
+export type KeyMatch = (
   | {
       readonly key: string;
       /** Start at the newest this many records of the key, and leave out earlier ones. */
       readonly last?: number;
     }
-  | { readonly keyPrefix: string };
+  | { readonly keyPrefix: string }
+) & {
+  /** The reader accepts batches that leave out records (gapped-batch.ts). */
+  readonly gaps?: true;
+};
 
 /** The largest value of `last`. */
 export const lastMax = 1000;
 
 /** The match for a read that continues an earlier one, and so must not skip records again. */
 export function resumed(match: KeyMatch | undefined): KeyMatch | undefined {
-  return match !== undefined && "key" in match ? { key: match.key } : match;
+  if (match === undefined || !("key" in match)) return match;
+  const { last: _last, ...rest } = match;
+  return rest;
 }
 
 /** A condition of an append: the newest record with this key is still at this offset. */

@@ -187,12 +187,15 @@ export function consumeStream(parts: ConsumeParts) {
 }
 
 /** @throws ProglogError `invalid-request` */
-function matchFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | undefined {
+function matchFrom(request: ConsumeBatchesRequest): KeyMatch | undefined {
+  const { key, keyPrefix, last, gaps, format = 0 } = request;
   if (last !== undefined && (key === undefined || last < 1 || last > lastMax)) {
     throw new ProglogError("invalid-request", `last needs a key, and is from 1 to ${lastMax}.`);
   }
-  if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
-  if (keyPrefix === undefined) return last === undefined ? { key } : { key, last };
+  // The conversion for older readers needs consecutive offsets.
+  const form = gaps === true && format >= formatWithDetails ? { gaps } : {};
+  if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix, ...form };
+  if (keyPrefix === undefined) return { key, ...(last === undefined ? {} : { last }), ...form };
   throw new ProglogError("invalid-request", "Give either key or key_prefix, not both.");
 }
 

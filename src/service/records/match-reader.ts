@@ -7,6 +7,8 @@
  * Invariant: the reader passes an offset only if it has seen the record, or if the index covers the
  * offset and doesn't name it. So it never passes a matching record that has been trimmed.
  */
+import { deltaBytes } from "../../common/api/gapped-batch.js";
+import type { GappedBatch } from "../../common/api/gapped-batch.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { Turns } from "../../common/read-budget.js";
 import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
@@ -70,7 +72,8 @@ export class MatchReader {
     await this.#parts.turns.take(1 + count * recordWork);
     const rest = batches.slice(taken);
     this.#rest = { batches: rest, to };
-    const matches = batches.slice(0, taken).flatMap((batch) => matchesIn(batch, this.#isWanted));
+    const pick = this.#parts.match.gaps === true ? gappedMatchesIn : matchesIn;
+    const matches = batches.slice(0, taken).flatMap((batch) => pick(batch, this.#isWanted));
     return [...matches, progressTo(rest[0]?.offset ?? to)];
   }
 
@@ -121,12 +124,11 @@ function endOf(batches: readonly RecordBatch[]): number {
   return last === undefined ? 0 : last.offset + last.count;
 }
 
-/** The matching records of a batch, in as few batches as possible. */
-export function matchesIn(
-  { offset, timestampMs, records }: RecordBatch,
-  isWanted: (rawKey: string) => boolean,
-): RecordBatch[] {
-  const spans: { ordinal: number; count: number; start: number; end: number }[] = [];
+/** Consecutive matches in a batch, and where their bytes are. */
+type Span = Record<"ordinal" | "count" | "start" | "end", number>;
+
+function spansIn(records: Buffer, isWanted: (rawKey: string) => boolean): Span[] {
+  const spans: Span[] = [];
   eachKey(records, (key, ordinal, start) => {
     if (!isWanted(key)) return;
     const end = nextRecordPosition(records, start);
@@ -134,9 +136,39 @@ export function matchesIn(
     if (last?.end === start) [last.count, last.end] = [last.count + 1, end];
     else spans.push({ ordinal, count: 1, start, end });
   });
-  return spans.map(({ ordinal, count, start, end }) => {
-    return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
-  });
+  return spans;
+}
+
+function batchOf({ offset, timestampMs, records }: RecordBatch, span: Span): RecordBatch {
+  const { ordinal, count, start, end } = span;
+  return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
+}
+
+/** The matching records of a batch, in as few batches without gaps as possible. */
+export function matchesIn(
+  batch: RecordBatch,
+  isWanted: (rawKey: string) => boolean,
+): RecordBatch[] {
+  return spansIn(batch.records, isWanted).map((span) => batchOf(batch, span));
+}
+
+/** The matching records of at most `scanCount` records, in at most one batch. */
+function gappedMatchesIn(batch: RecordBatch, isWanted: (rawKey: string) => boolean): GappedBatch[] {
+  const spans = spansIn(batch.records, isWanted);
+  const first = spans[0]?.ordinal;
+  if (first === undefined || spans.length === 1) return spans.map((span) => batchOf(batch, span));
+  const count = spans.reduce((sum, span) => sum + span.count, 0);
+  const records = Buffer.allocUnsafe(spans.reduce((sum, { start, end }) => sum + end - start, 0));
+  const offsetDeltas = Buffer.allocUnsafe(count * deltaBytes);
+  let [at, deltaAt] = [0, 0];
+  for (const span of spans) {
+    at += batch.records.copy(records, at, span.start, span.end);
+    for (let nth = 0; nth < span.count; nth += 1) {
+      deltaAt = offsetDeltas.writeUInt16BE(span.ordinal - first + nth, deltaAt);
+    }
+  }
+  const { offset, timestampMs } = batch;
+  return [{ offset: offset + first, count, timestampMs, records, offsetDeltas }];
 }
 
 /** Returns a function that says whether a raw key is wanted. */

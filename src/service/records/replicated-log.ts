@@ -5,6 +5,7 @@
  * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
  * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
  */
+import { endOffsetOf } from "../../common/api/gapped-batch.js";
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { JobFinish } from "../../common/api/queues.js";
 import type { Clock } from "../../common/clock.js";
@@ -552,7 +553,7 @@ export class ReplicatedLog implements LogService {
       for (const batch of batches) {
         if (isOver()) return;
         hasBegun = true;
-        offset = batch.offset + batch.count;
+        offset = endOffsetOf(batch);
         if (batch.count === 0 && progress.putsOff(offset)) continue;
         yield batch;
         progress.report(offset);

@@ -4,6 +4,7 @@
  * The stream flows only while the caller is waiting for the next batch. While the stream is paused,
  * the connection's window fills up and the node stops reading the log.
  */
+import { hasSoundDeltas } from "../../../common/api/gapped-batch.js";
 import { ProglogError } from "../../../common/errors.js";
 import { countStoredRecords } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
@@ -85,7 +86,9 @@ export class BatchReader {
 
 const malformed = "The node sent a malformed batch.";
 
-function isSound({ records, count }: RecordBatch, countMin: number): boolean {
+function isSound(batch: RecordBatch, countMin: number): boolean {
+  const { records, count } = batch;
+  if (!hasSoundDeltas(batch)) return false;
   try {
     return count >= countMin && countStoredRecords(records) === count;
   } catch {

@@ -9,6 +9,7 @@
  */
 import { markAsUntransferable } from "node:worker_threads";
 
+import { deltaOf } from "../../../common/api/gapped-batch.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 
@@ -30,7 +31,7 @@ export function* ownRecords<T>(
   if (isShared) markAsUntransferable(batch.records.buffer);
   let at = 0;
   for (let ordinal = 0; ordinal < batch.count && !signal.aborted; ordinal += 1) {
-    const record = decodeFrom(batch, ordinal, at);
+    const record = decodeFrom(batch, deltaOf(batch, ordinal), at);
     const isOwn = isShared && record.value.length >= ownBytesMin;
     yield make(isOwn ? { ...record, value: Buffer.from(record.value) } : record);
     at = nextRecordPosition(batch.records, at);

@@ -11,6 +11,8 @@
  *
  * Invariant: the batches cover the range exactly, without a gap or a repeat.
  */
+import { endOffsetOf } from "../../../common/api/gapped-batch.js";
+import type { GappedBatch } from "../../../common/api/gapped-batch.js";
 import { resumed } from "../../../common/api/keys.js";
 import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -109,7 +111,7 @@ export class RangeReader {
           this.#checkPlace(batch, address);
           const part = this.#partOf(batch);
           if (part === undefined) continue;
-          this.#next = part.offset + part.count;
+          this.#next = endOffsetOf(part);
           this.#isUntouched = false;
           yield part;
           if (this.#next >= this.#to) return;
@@ -255,7 +257,11 @@ export class RangeReader {
     });
   }
 
-  #checkPlace(batch: RecordBatch, address: string): void {
+  #checkPlace(batch: GappedBatch, address: string): void {
+    if (batch.offsetDeltas !== undefined && batch.offset < this.#next) {
+      const detail = `The node at ${address} sent records before ${String(this.#next)} again.`;
+      throw new ProglogError("internal", detail, { outcome: null });
+    }
     if (batch.offset > this.#next && this.#request.match === undefined) {
       const detail = `The node at ${address} left out records before ${String(batch.offset)}.`;
       throw new ProglogError("internal", detail, { outcome: null });

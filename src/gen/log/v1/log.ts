@@ -629,7 +629,14 @@ export interface ConsumeBatchesRequest {
    * The newest disk format whose records the caller can decode. Below 3, records are converted to
    * the encoding of formats 1 and 2.
    */
-  format?: number | undefined;
+  format?:
+    | number
+    | undefined;
+  /**
+   * With `key` or `key_prefix`, and a `format` from 3 on: messages may have `offset_deltas`, so that
+   * far fewer are needed. Release 0.2.0 ignores this.
+   */
+  gaps?: boolean | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -639,6 +646,11 @@ export interface ConsumeBatchesResponse {
   timestampMs: bigint;
   /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */
   records: Buffer;
+  /**
+   * Only if the request has `gaps`: for each record, its offset minus `offset`, as 2 bytes,
+   * big-endian. Without this field, the offsets are consecutive.
+   */
+  offsetDeltas?: Buffer | undefined;
 }
 
 /** Finishes a job together with an append. Both happen, or neither. */
@@ -4297,6 +4309,7 @@ function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
     logName: undefined,
     last: undefined,
     format: undefined,
+    gaps: undefined,
   };
 }
 
@@ -4331,6 +4344,9 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.format !== undefined) {
       writer.uint32(72).uint32(message.format);
+    }
+    if (message.gaps !== undefined) {
+      writer.uint32(80).bool(message.gaps);
     }
     return writer;
   },
@@ -4420,6 +4436,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             message.format = reader.uint32();
             continue;
           }
+          case 10: {
+            if (tag !== 80) {
+              break;
+            }
+
+            message.gaps = reader.bool();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -4434,7 +4458,7 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
 };
 
 function createBaseConsumeBatchesResponse(): ConsumeBatchesResponse {
-  return { offset: 0n, count: 0, timestampMs: 0n, records: Buffer.alloc(0) };
+  return { offset: 0n, count: 0, timestampMs: 0n, records: Buffer.alloc(0), offsetDeltas: undefined };
 }
 
 export const ConsumeBatchesResponse: MessageFns<ConsumeBatchesResponse> = {
@@ -4456,6 +4480,9 @@ export const ConsumeBatchesResponse: MessageFns<ConsumeBatchesResponse> = {
     }
     if (message.records.length !== 0) {
       writer.uint32(34).bytes(message.records);
+    }
+    if (message.offsetDeltas !== undefined) {
+      writer.uint32(42).bytes(message.offsetDeltas);
     }
     return writer;
   },
@@ -4503,6 +4530,14 @@ export const ConsumeBatchesResponse: MessageFns<ConsumeBatchesResponse> = {
             }
 
             message.records = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.offsetDeltas = Buffer.from(reader.bytes());
             continue;
           }
         }
