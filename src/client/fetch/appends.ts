@@ -316,12 +316,13 @@ export class HttpAppends {
     const call = linkedAbort(closing, sending.givenUp.signal);
     const { deadlineMs } = sending;
     const limits = { timeoutMs: tryMsMax, deadlineMs, signal: call.signal };
+    const failed = new Set<string>();
     for (let tries = 0; !call.signal.aborted; tries += 1) {
       if (clock.now() >= deadlineMs) break;
       let server: string | undefined;
       try {
         const step = await this.#prepare(sending, limits);
-        server = servers.current;
+        server = servers.untried(failed);
         await this.#try(server, sending, step, limits);
         break;
       } catch (thrown) {
@@ -333,7 +334,7 @@ export class HttpAppends {
         sending.last = last;
         if (last.outcome === "unknown") sending.mayBeApplied = true;
         if (!last.retryable && last.code !== "outcome-unknown") break;
-        if (server !== undefined) servers.failed(server);
+        if (server !== undefined) servers.failed(server, failed);
         const pause = pauseBeforeTry(clock, backoffMs(random, tries, backoff), limits);
         if (!(await pause.catch(() => false))) break;
       }

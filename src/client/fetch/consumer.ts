@@ -127,11 +127,12 @@ export class HttpConsumer {
     const { servers, clock, random } = this.#parts;
     const { signal, limit } = this.#range;
     let better: string | undefined;
+    const failed = new Set<string>();
     for (;;) {
       limit.start(this.#next);
       const isConfirmed = this.#failures === 0 || this.#range.follow;
       const consistency = isConfirmed ? this.#range.consistency : "local";
-      const stream = this.#open(better ?? servers.current, consistency);
+      const stream = this.#open(better ?? servers.untried(failed), consistency);
       better = undefined;
       this.#isInDoubt = this.#next > this.#start;
       try {
@@ -167,7 +168,8 @@ export class HttpConsumer {
         servers.leave(stream.server, better);
         continue;
       }
-      servers.failed(stream.server);
+      if (this.#failures === 0) failed.clear();
+      servers.failed(stream.server, failed);
       this.#failures += 1;
       await sleep(clock, backoffMs(random, this.#failures, backoff), signal);
     }

@@ -61,14 +61,33 @@ export class HttpServers {
     return this.#urls[this.#at] ?? "";
   }
 
+  /**
+   * The server for the next try of a call: the current one, unless the call has failed there in
+   * this round. Other calls move the current server too, and could keep this call away from the only
+   * server that can answer it.
+   *
+   * @param failed Where the call has failed. It's emptied once it has all servers.
+   */
+  untried(failed: Set<string>): string {
+    const { current } = this;
+    if (failed.size >= this.#urls.length) failed.clear();
+    if (!failed.has(current)) return current;
+    return this.othersThan(current).find((server) => !failed.has(server)) ?? current;
+  }
+
   /** Returns the other servers, starting after this one. */
   othersThan(server: string): readonly string[] {
     const at = this.#urls.indexOf(server);
     return [...this.#urls.slice(at + 1), ...this.#urls.slice(0, at)];
   }
 
-  /** Moves on from a server that failed, unless another call has already done that. */
-  failed(server: string): void {
+  /**
+   * Moves on from a server that failed, unless another call has already done that.
+   *
+   * @param failed The call's set for `untried`.
+   */
+  failed(server: string, failed?: Set<string>): void {
+    failed?.add(server);
     const [next] = this.othersThan(server);
     if (next !== undefined) this.leave(server, next);
   }

@@ -35,11 +35,13 @@ export class FetchTransport implements Transport {
 
   route(): Route {
     const { servers, random } = this.#parts;
+    const failed = new Set<string>();
     return {
       isPatient: true,
-      next: () => servers.current,
+      next: () => servers.untried(failed),
       note: (server, error) => {
-        if (error?.retryable === true || error?.outcome === "unknown") servers.failed(server);
+        if (error?.retryable !== true && error?.outcome !== "unknown") return;
+        servers.failed(server, failed);
       },
       pauseMs: (attempt) => backoffMs(random, attempt, backoff),
     };

@@ -38,6 +38,22 @@ test.each([
   expect(loop).toMatchObject({ offsets: [0], isDone: false });
 });
 
+test.each([
+  ["a loop", (client: HttpClient) => watchLoop(client.consume({ from: 0 }))],
+  ["a read", (client: HttpClient) => watch(client.read(0))],
+  ["an append", (client: HttpClient) => watch(client.produce("a"))],
+])("%s tries the other server, even if another call has just left it", async (_, start) => {
+  const { client, clock, next, requests } = openDesk();
+  start(client);
+  const first = await next();
+  await first.breakOff();
+  watch(client.status());
+  await (await next()).breakOff();
+  await clock.advance(100);
+  const tries = requests.filter(({ url }) => url.pathname === first.url.pathname);
+  expect(tries.slice(0, 2).map(({ url }) => url.hostname)).toEqual(["a.test", "b.test"]);
+});
+
 test("a record may take longer than the loop's time limit while parts of it arrive", async () => {
   const { client, clock, next } = openDesk();
   const loop = watchLoop(client.consume({ from: 0, timeoutMs: 4000 }));
