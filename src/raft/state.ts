@@ -59,7 +59,7 @@ export const raftDefaults: RaftOptions = Object.freeze({
   appendBytesMax: 256 * 1024,
   inflight: Object.freeze({ countMax: 16, bytesMax: 4 * 1024 * 1024 }),
   uncommittedBytesMax: 64 * 1024 * 1024,
-  cacheBytesMax: 32 * 1024 * 1024,
+  cacheBytesMax: 8 * 1024 * 1024,
   cacheCountMax: 16_384,
   promotionLagMax: 128,
   readCountMax: 16_384,

@@ -194,7 +194,7 @@ const limits = {
   tailCacheBytes: {
     kind: "bytes",
     help: "Bytes of the newest records to keep in memory.",
-    default: 64 * mebibyte,
+    default: 8 * mebibyte,
     range: [0, 4 * gibibyte],
   },
   pendingBytesMax: {

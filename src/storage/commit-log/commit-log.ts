@@ -56,7 +56,7 @@ export const commitLogDefaults: Omit<CommitLogOptions, "tailCacheBytes"> = Objec
   directory: logDirectory(0),
   writeBytesMax: 1024 * 1024,
   writeBytesMin: 256 * 1024,
-  writeDelayMs: 10,
+  writeDelayMs: 1000,
   syncBytes: 1024 * 1024,
   unwrittenBytesMax: 32 * 1024 * 1024,
   fullRetryMs: 500,
