@@ -169,7 +169,9 @@ function logPlan(plan: Plan): Plan {
   const keyed = new SeededRandom(plan.seed, "keys");
   const clerks = keyed.pick([0, 2, 4]);
   const replica = { ...plan.limits.replica, recentKeysMax: keyed.pick([3, 30, 1000]) };
-  const limits = { ...plan.limits, replica, claimMs: random.pick([500, 3000]) };
+  // With the real delay, few faults would meet a write of the commit log.
+  const commitLog = { ...plan.limits.commitLog, ...(plan.seed % 8 !== 0 && { writeDelayMs: 10 }) };
+  const limits = { ...plan.limits, replica, commitLog, claimMs: random.pick([500, 3000]) };
   const whole = { ...plan, logs: { ...logs, clerks }, limits };
   return random.chance(0.3) ? damagePlan(whole) : whole;
 }
