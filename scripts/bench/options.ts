@@ -2,15 +2,19 @@
 import { tmpdir } from "node:os";
 import { parseArgs } from "node:util";
 
+import type { Timing } from "./points/measure.js";
 import { roundCount } from "./points/rounds.js";
 
 const help = `npm run bench -- [options]
   --json           print one JSON document instead of tables
   --peer etcd      also measure etcd, in turn with proglog
+  --peer nats      instead, compare produce() and consume() with NATS JetStream
+  --peer redis     instead, compare them with Redis streams
   --peer bullmq    instead, compare work queues with BullMQ on Redis
   --against WHAT   instead, take turns with a commit, or with the built checkout in a directory
-  --rounds N       with --against or --peer bullmq: the turns of each side (default 5)
-  --quick          measure fewer points, 2 s each
+  --set costs      other points: idling, memory, tokens, 100 readers, one key, 1000 logs
+  --rounds N       the turns of each side of a comparison (default 5)
+  --quick          measure fewer points, in rounds of 1 s
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
   --logs N         instead, compare N named logs with one
   --growth         instead, compare the usual sizes with ten times as much
@@ -19,18 +23,23 @@ const help = `npm run bench -- [options]
   --jobs N         jobs for each measurement (default 100000, with --peer bullmq 20000)
   --workers N      with --queues: worker processes, with 25 keys for each (default 20)
   --delayed N      with --queues: jobs that are due next month (default 1000000)
-  --seconds N      measure each point for N seconds (default 5)
+  --seconds N      measure each round for N seconds (default 2.5)
+  --warm-up N      run each round for N seconds before it is measured (default 1.5)
+  --run-in N       put the nodes under load for N seconds before the first point (default 25)
   --window N       divide the records in flight into N batches (default 2)
-  --only TEXT      measure only points or limits whose names contain TEXT ("128 B", "http")
+  --only TEXT      measure only points or limits whose names contain TEXT ("128 B", "http,sse")
   --within DIR     directory for the nodes' data (default: the temporary one; --limits: /dev/shm)
   --no-build       use the existing dist directory
 `;
+
+const peers = ["etcd", "nats", "redis", "bullmq"] as const;
 
 export interface BenchOptions {
   readonly isJson: boolean;
   readonly isQuick: boolean;
   readonly isBuilt: boolean;
-  readonly hasPeer: boolean;
+  readonly peer: (typeof peers)[number] | undefined;
+  readonly set: "usual" | "costs";
   readonly against: string | undefined;
   readonly rounds: number;
   readonly records: number | undefined;
@@ -38,12 +47,16 @@ export interface BenchOptions {
   readonly isGrowth: boolean;
   readonly isLimits: boolean;
   readonly isQueues: boolean;
-  readonly isBullmq: boolean;
   readonly jobs: number | undefined;
   readonly workers: number | undefined;
   readonly delayed: number | undefined;
   readonly window: number | undefined;
-  readonly measureMs: number;
+  readonly timing: Timing;
+  /**
+   * V8 needs about 25 s of load on two processors to compile the code of the nodes. In this time,
+   * the Raft logs also start to recycle their files.
+   */
+  readonly runInMs: number;
   /** In lower case. */
   readonly only: string | undefined;
   readonly within: string;
@@ -68,6 +81,9 @@ export function readOptions(): BenchOptions | string {
       workers: { type: "string" },
       delayed: { type: "string" },
       seconds: { type: "string" },
+      "warm-up": { type: "string" },
+      "run-in": { type: "string" },
+      set: { type: "string", default: "usual" },
       window: { type: "string" },
       only: { type: "string" },
       within: { type: "string" },
@@ -75,14 +91,16 @@ export function readOptions(): BenchOptions | string {
     },
   });
   if (values.help) return help;
-  if (values.peer !== undefined && values.peer !== "etcd" && values.peer !== "bullmq") {
-    throw new Error(`--peer must be etcd or bullmq, not ${values.peer}`);
-  }
+  const peer = peers.find((name) => name === values.peer);
+  if (peer !== values.peer) throw new Error(`--peer must be one of ${peers.join(", ")}`);
+  const { set } = values;
+  if (set !== "usual" && set !== "costs") throw new Error("--set must be usual or costs");
   return {
     isJson: values.json,
     isQuick: values.quick,
     isBuilt: values["no-build"],
-    hasPeer: values.peer === "etcd",
+    peer,
+    set,
     against: values.against,
     rounds: numberOf(values.rounds) ?? roundCount,
     records: numberOf(values.records),
@@ -90,12 +108,15 @@ export function readOptions(): BenchOptions | string {
     isGrowth: values.growth,
     isLimits: values.limits,
     isQueues: values.queues,
-    isBullmq: values.peer === "bullmq",
     jobs: numberOf(values.jobs),
     workers: numberOf(values.workers),
     delayed: numberOf(values.delayed),
     window: numberOf(values.window),
-    measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 2 : 5)),
+    timing: {
+      warmUpMs: 1000 * (numberOf(values["warm-up"]) ?? 1.5),
+      measureMs: 1000 * (numberOf(values.seconds) ?? (values.quick ? 1 : 2.5)),
+    },
+    runInMs: 1000 * (numberOf(values["run-in"]) ?? 25),
     only: values.only?.toLowerCase(),
     // The limits are measured in processor time, so they needn't wait for a disk.
     within: values.within ?? (values.limits ? "/dev/shm" : tmpdir()),

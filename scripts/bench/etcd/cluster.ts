@@ -2,7 +2,7 @@
  * Three etcd servers on 127.0.0.1, with etcd's default settings apart from names, addresses and
  * directories. Every process started here is ended here.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -19,12 +19,6 @@ interface Member {
   readonly address: string;
   readonly logPath: string;
   readonly process: ChildProcess;
-}
-
-/** The version of the installed etcd, or undefined if there is none. */
-export function etcdVersion(): string | undefined {
-  const { error, stdout } = spawnSync("etcd", ["--version"], { encoding: "utf8" });
-  return error === undefined ? /^etcd Version: (\S+)$/m.exec(stdout)?.[1] : undefined;
 }
 
 export class EtcdCluster {

@@ -1,6 +1,6 @@
 /** Measures how fast etcd takes a number of puts in flight. */
 import { measureLoad } from "../points/measure.js";
-import type { Measured } from "../points/measure.js";
+import type { Measured, Timing } from "../points/measure.js";
 import { bySpeed } from "../points/rounds.js";
 import type { EtcdCluster } from "./cluster.js";
 import { EtcdLoad } from "./load.js";
@@ -15,11 +15,11 @@ const connectionCounts = [1, 8, 64];
 export async function findConnections(
   etcd: EtcdCluster,
   inFlight: number,
-  measureMs: number,
+  timing: Timing,
 ): Promise<number> {
   const tries: EtcdMeasured[] = [];
   for (const connections of connectionCounts.filter((count) => count <= inFlight)) {
-    tries.push(await measureEtcd(etcd, { inFlight, connections }, measureMs));
+    tries.push(await measureEtcd(etcd, { inFlight, connections }, timing));
   }
   return tries.sort(bySpeed).at(-1)?.connections ?? 1;
 }
@@ -27,9 +27,9 @@ export async function findConnections(
 export async function measureEtcd(
   etcd: EtcdCluster,
   { inFlight, connections }: { readonly inFlight: number; readonly connections: number },
-  measureMs: number,
+  timing: Timing,
 ): Promise<EtcdMeasured> {
   const { address, pids } = await etcd.leader();
   const load = new EtcdLoad({ address, inFlight, connections, valueBytes: 128 });
-  return { ...(await measureLoad(load, pids, measureMs)), connections };
+  return { ...(await measureLoad(load, pids, timing)), connections };
 }

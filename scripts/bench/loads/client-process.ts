@@ -1,22 +1,30 @@
-/** Runs client-program.mjs in a process of its own, and receives its figures. */
+/** Runs client-program.mjs in a process of its own, gives it tasks, and receives its figures. */
 import { fork } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import { on, once } from "node:events";
 import { join } from "node:path";
 
-const program = join(import.meta.dirname, "client-program.mjs");
+/** What the program does with the client. Other systems than proglog have only the first three. */
+export type ClientUse =
+  | "await produce"
+  | "produce"
+  | "consume"
+  | "produce to one log"
+  | "produce to many logs"
+  | "consume one key"
+  | "consume all keys";
 
-/** What the program does with the client. */
-export type ClientUse = "await produce" | "produce" | "consume";
+/** Whom the program talks to. */
+export interface ClientTarget {
+  readonly system: "proglog" | "nats" | "redis";
+  /** `host:port` of the servers. */
+  readonly servers: readonly string[];
+  /** The built checkout whose client is used, if it isn't this one. */
+  readonly checkout?: string | undefined;
+}
 
 export interface ClientTask {
   readonly use: ClientUse;
-  /** The built checkout whose client is used, if it isn't this one. */
-  readonly checkout: string | undefined;
-  /** RPC addresses of the nodes. */
-  readonly servers: readonly string[];
-  /** Size of each appended record's value. */
-  readonly valueBytes: number;
-  /** How many records `consume` reads before it starts again from the first. */
-  readonly recordsMax: number;
   readonly warmUpMs: number;
   readonly measureMs: number;
 }
@@ -33,32 +41,60 @@ export interface ClientFigures {
   readonly residentBytesMax: number;
 }
 
-type Message = { readonly kind: "begun" } | ({ readonly kind: "figures" } & ClientFigures);
+/** A program of this folder. It gets its settings as JSON, and talks through messages. */
+export class Program {
+  readonly #child: ChildProcess;
+  readonly #messages: AsyncIterator<unknown[]>;
+  readonly #exit: Promise<unknown>;
 
-/** Called when the warm-up is over, and when the measurement is. */
-export interface ClientWatch {
-  begun(): void;
-  ended(): void;
+  constructor(file: string, settings: object) {
+    // The options of this process would load the TypeScript compiler into the program.
+    this.#child = fork(join(import.meta.dirname, file), [JSON.stringify(settings)], {
+      execArgv: [],
+    });
+    const ended = new AbortController();
+    this.#messages = on(this.#child, "message", { signal: ended.signal });
+    this.#exit = once(this.#child, "exit").then(([code]) => {
+      ended.abort(new Error(`${file} ended with ${String(code)}`));
+    });
+  }
+
+  send(message: object): void {
+    this.#child.send(message);
+  }
+
+  /** @throws Error if the program ends instead. */
+  async nextMessage(): Promise<unknown> {
+    return (await this.#messages.next()).value[0];
+  }
+
+  async close(): Promise<void> {
+    if (this.#child.connected) this.#child.disconnect();
+    await this.#exit;
+  }
 }
 
-/** @returns The figures, once the process has ended. */
-export async function runClient(task: ClientTask, watch: ClientWatch): Promise<ClientFigures> {
-  // The options of this process would load the TypeScript compiler into the program.
-  const child = fork(program, [JSON.stringify(task)], { execArgv: [] });
-  return new Promise((resolve, reject) => {
-    let figures: ClientFigures | undefined;
-    child.on("message", (message: Message) => {
-      if (message.kind === "begun") {
-        watch.begun();
-        return;
-      }
-      watch.ended();
-      figures = message;
-    });
-    child.once("error", reject);
-    child.once("exit", (code) => {
-      if (code === 0 && figures !== undefined) resolve(figures);
-      else reject(new Error(`the client's program ended with ${String(code)}`));
-    });
-  });
+/** The process starts with the first task, and stays for the next, so that its code is compiled. */
+export class ClientProcess {
+  readonly #target: ClientTarget;
+  #program: Program | undefined;
+
+  constructor(target: ClientTarget) {
+    this.#target = target;
+  }
+
+  /** @param begun Called when the warm-up is over. */
+  async run(task: ClientTask, begun: () => void): Promise<ClientFigures> {
+    const program = (this.#program ??= new Program("client-program.mjs", this.#target));
+    program.send(task);
+    await program.nextMessage();
+    begun();
+    return (await program.nextMessage()) as ClientFigures;
+  }
+
+  /** Ends the process. The next task starts a new one. */
+  async close(): Promise<void> {
+    await this.#program?.close();
+    this.#program = undefined;
+  }
 }

@@ -1,63 +1,145 @@
 /**
- * Uses the client as an application does, and measures how fast it is and what it costs. It runs on
+ * Uses a client as an application does, and measures how fast it is and what it costs. It runs on
  * plain Node.js in a process of its own, so its memory is that of an application.
  *
- * The only argument is a task as JSON (client-process.ts). The program does it once to warm up, and
- * once to measure it. It sends its parent a message in between, and the figures at the end.
+ * The only argument is a target as JSON, and each message is a task (client-process.ts). The program
+ * does a task once to warm up, and once to measure it. It sends its parent a message in between,
+ * and the figures at the end.
  */
 import { performance } from "node:perf_hooks";
 import { pathToFileURL } from "node:url";
 
-const task = JSON.parse(process.argv[2]);
-const { use, checkout, servers, valueBytes, recordsMax, warmUpMs, measureMs } = task;
-const { Client } = await import(checkout ? pathToFileURL(`${checkout}/dist/index.js`) : "proglog");
-const client = await Client.connect({ servers });
-const value = new Uint8Array(valueBytes).fill(0x61);
+const { system, checkout, servers } = JSON.parse(process.argv[2]);
+const value = Buffer.alloc(128, 0x61);
+/** `consume` finds at least this many records. */
+const consumedMin = 200_000;
+/** `consume` reads this many records from the start of the log, and then starts again. */
+const consumedMax = 3_000_000;
+const logCount = 1000;
+const keyedRecords = 20_000;
 
-/** Each appends or reads records until the time is over, and returns their number. */
+async function connect() {
+  if (system !== "proglog") return (await import("../peers/clients.mjs")).clients[system](servers);
+  const { Client } = await import(
+    checkout ? pathToFileURL(`${checkout}/dist/index.js`) : "proglog"
+  );
+  return Client.connect({ servers });
+}
+
+const connected = connect();
+let client;
+
+/** Each prepares a use, and returns a function that works until the time is over. */
 const uses = {
-  /** One append at a time. */
-  async "await produce"(isOver, waits) {
-    while (!isOver()) {
-      const startMs = performance.now();
-      await client.produce(value);
-      waits.push(performance.now() - startMs);
-    }
-    return waits.length;
+  "await produce": async () => produceSingly,
+  produce: async () => produceTo([client]),
+  async consume() {
+    await produceTo([client])((count) => count >= consumedMin);
+    return consumeAgain;
   },
+  "produce to one log": async () => produceTo(await openLogs(1)),
+  "produce to many logs": async () => produceTo(await openLogs(logCount)),
+  "consume one key": async () => consumeKeyed({ key: "k1" }, keyedRecords / 2),
+  "consume all keys": async () => consumeKeyed({}, keyedRecords),
+};
 
-  /** The loop that docs/guide/client-records.md shows for many records. */
-  async produce(isOver) {
-    let count = 0;
-    let failure;
+async function produceSingly(isOver, waits) {
+  while (!isOver()) {
+    const startMs = performance.now();
+    await client.produce(value);
+    waits.push(performance.now() - startMs);
+  }
+  return waits.length;
+}
+
+/** The loop that docs/guide/client-records.md shows for many records, over the logs in turn. */
+function produceTo(logs) {
+  /** Each log has a buffer of its own, so `ready()` alone would let millions of calls wait. */
+  const waitingMax = logs.length === 1 ? Infinity : 16_384;
+  return async (isOver) => {
+    let [count, waiting] = [0, 0];
+    let failure, wake;
+    const answered = () => {
+      waiting -= 1;
+      wake?.();
+      wake = undefined;
+    };
     const failed = (error) => {
       failure ??= error;
+      answered();
     };
-    for (; !isOver() && failure === undefined; count += 1) {
-      await client.ready();
-      client.produce(value).catch(failed);
+    for (; !isOver(count) && failure === undefined; count += 1) {
+      const log = logs[count % logs.length];
+      if (waiting >= waitingMax) await new Promise((resolve) => (wake = resolve));
+      await log.ready();
+      waiting += 1;
+      log.produce(value).then(answered, failed);
     }
     await client.flush();
     if (failure !== undefined) throw failure;
     return count;
-  },
+  };
+}
 
-  /** Reads the log from its start, again and again. */
-  async consume(isOver) {
-    let count = 0;
-    while (!isOver()) {
-      let rest = recordsMax;
-      for await (const record of client.consume()) {
-        if (record.value.length === 0) throw new Error(`record ${record.offset} is empty`);
-        count += 1;
-        rest -= 1;
-        // Looking at the clock for each record would take longer than reading it.
-        if (rest === 0 || (rest % 1024 === 0 && isOver())) break;
-      }
+/** Creates logs, and gives each its first record, which costs more than the others. */
+async function openLogs(count) {
+  const logs = [];
+  while (logs.length < count) {
+    const names = Array.from(
+      { length: Math.min(100, count - logs.length) },
+      (_, at) => `log-${logs.length + at}-of-${count}`,
+    );
+    await Promise.all(names.map(async (name) => client.createLog(name)));
+    await Promise.all(names.map(async (name) => client.log(name).produce(value)));
+    logs.push(...names.map((name) => client.log(name)));
+  }
+  return logs;
+}
+
+/** Reads the log from its start, again and again. */
+async function consumeAgain(isOver) {
+  let count = 0;
+  while (!isOver()) {
+    let rest = consumedMax;
+    for await (const record of client.consume()) {
+      if (record.value.length === 0) throw new Error(`record ${record.offset} is empty`);
+      count += 1;
+      rest -= 1;
+      // Looking at the clock for each record would take longer than reading it.
+      if (rest === 0 || (rest % 1024 === 0 && isOver())) break;
     }
+  }
+  return count;
+}
+
+let keyedLog;
+
+/** Reads a log with two keys. All its records count, so that the rates compare whole reads. */
+async function consumeKeyed(options, expected) {
+  keyedLog ??= await fillKeyed();
+  return async (isOver) => {
+    let count = 0;
+    do {
+      let found = 0;
+      for await (const _record of keyedLog.consume(options)) found += 1;
+      if (found !== expected) throw new Error(`read ${found} records instead of ${expected}`);
+      count += keyedRecords;
+    } while (!isOver());
     return count;
-  },
-};
+  };
+}
+
+async function fillKeyed() {
+  const name = `keyed-${process.pid}`;
+  await client.createLog(name, { keys: true });
+  const batch = Array.from({ length: 1000 }, (_, nth) => ({
+    value: JSON.stringify({ nth }),
+    key: `k${nth % 2}`,
+  }));
+  for (let at = 0; at < keyedRecords; at += batch.length)
+    await client.log(name).produceBatch(batch);
+  return client.log(name);
+}
 
 /** Returns a function that returns true once this time has passed. */
 function after(ms) {
@@ -70,18 +152,25 @@ function cpuMicroseconds() {
   return user + system;
 }
 
-await uses[use](after(warmUpMs), []);
-process.send({ kind: "begun" });
-const begin = { ms: performance.now(), cpuMicroseconds: cpuMicroseconds() };
-const waits = [];
-const count = await uses[use](after(measureMs), waits);
-process.send({
-  kind: "figures",
-  count,
-  seconds: (performance.now() - begin.ms) / 1000,
-  waits,
-  cpuMicroseconds: cpuMicroseconds() - begin.cpuMicroseconds,
-  residentBytesMax: process.resourceUsage().maxRSS * 1024,
-});
-await client.close();
-process.disconnect();
+const prepared = new Map();
+
+async function run({ use, warmUpMs, measureMs }) {
+  client = await connected;
+  if (!prepared.has(use)) prepared.set(use, await uses[use]());
+  const work = prepared.get(use);
+  await work(after(warmUpMs), []);
+  process.send("begun");
+  const begin = { ms: performance.now(), cpuMicroseconds: cpuMicroseconds() };
+  const waits = [];
+  const count = await work(after(measureMs), waits);
+  process.send({
+    count,
+    seconds: (performance.now() - begin.ms) / 1000,
+    waits,
+    cpuMicroseconds: cpuMicroseconds() - begin.cpuMicroseconds,
+    residentBytesMax: process.resourceUsage().maxRSS * 1024,
+  });
+}
+
+process.on("message", run);
+process.once("disconnect", () => process.exit());

@@ -4,6 +4,7 @@
  * It uses plain sockets and minimal HTTP parsing, because the client shares the processors with the
  * nodes.
  */
+import { randomUUID } from "node:crypto";
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
@@ -14,13 +15,18 @@ export interface HttpLoadOptions {
   readonly httpAddr: string;
   readonly connections: number;
   readonly valueBytes: number;
+  /** The default is `/Data`. */
+  readonly path?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Whether each request has a new Idempotency-Key. */
+  readonly hasKeys?: boolean;
 }
 
 const headEnd = "\r\n\r\n";
 
 export class HttpLoad implements Load {
   readonly #options: HttpLoadOptions;
-  readonly #request: Buffer;
+  readonly #request: () => Buffer | string;
   readonly #sockets: Socket[] = [];
   #isOver = false;
   #inFlight = 0;
@@ -29,10 +35,20 @@ export class HttpLoad implements Load {
   constructor(options: HttpLoadOptions) {
     this.#options = options;
     const body = JSON.stringify({ message: "a".repeat(options.valueBytes) });
-    this.#request = Buffer.from(
-      `POST /Data HTTP/1.1\r\nHost: ${options.httpAddr}\r\nContent-Type: application/json\r\n` +
-        `Content-Length: ${body.length}${headEnd}${body}`,
-    );
+    const headers = {
+      Host: options.httpAddr,
+      "Content-Type": "application/json",
+      ...options.headers,
+    };
+    const head = [
+      `POST ${options.path ?? "/Data"} HTTP/1.1`,
+      ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+      `Content-Length: ${body.length}`,
+    ].join("\r\n");
+    const plain = Buffer.from(`${head}${headEnd}${body}`);
+    this.#request = options.hasKeys
+      ? () => `${head}\r\nIdempotency-Key: ${randomUUID()}${headEnd}${body}`
+      : () => plain;
   }
 
   async start(meter: Meter): Promise<void> {
@@ -67,7 +83,7 @@ export class HttpLoad implements Load {
     const issue = (): void => {
       issuedMs = performance.now();
       this.#inFlight += 1;
-      socket.write(this.#request);
+      socket.write(this.#request());
     };
     const give = (): void => {
       this.#inFlight -= 1;

@@ -1,12 +1,11 @@
 /** CPU time and memory of a node's process, from Linux's /proc. Other systems give NaN. */
-import { readFileSync } from "node:fs";
-
-/** Linux always reports CPU time to programs in ticks of 10 ms, whatever tick the kernel uses. */
-const tickMicroseconds = 10_000;
+import { readdirSync, readFileSync } from "node:fs";
 
 export interface Usage {
-  /** User and system time since the process started. NaN without /proc. */
+  /** User and system time of the threads that the process has now. NaN without /proc. */
   readonly cpuMicroseconds: number;
+  /** How often these threads have gone to sleep. */
+  readonly wakeUps: number;
   readonly residentBytes: number;
   /** The highest value so far. */
   readonly residentBytesMax: number;
@@ -14,19 +13,22 @@ export interface Usage {
 
 export function usageOf(pid: number): Usage {
   try {
-    const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    // The name may contain spaces and brackets. The numbers start after its last bracket.
-    const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    const ticks = Number(fields[11]) + Number(fields[12]);
+    const threads = readdirSync(`/proc/${pid}/task`);
+    const sum = (file: string, figure: RegExp): number =>
+      threads
+        .map((thread) => readFileSync(`/proc/${pid}/task/${thread}/${file}`, "utf8"))
+        .reduce((total, text) => total + Number(figure.exec(text)?.[1]), 0);
     const status = readFileSync(`/proc/${pid}/status`, "utf8");
     return {
-      cpuMicroseconds: ticks * tickMicroseconds,
+      cpuMicroseconds: sum("schedstat", /^(\d+)/) / 1000,
+      wakeUps: sum("status", /^voluntary_ctxt_switches:\s+(\d+)/m),
       residentBytes: kibibytes(status, "VmRSS") * 1024,
       residentBytesMax: kibibytes(status, "VmHWM") * 1024,
     };
   } catch {
     return {
       cpuMicroseconds: Number.NaN,
+      wakeUps: Number.NaN,
       residentBytes: Number.NaN,
       residentBytesMax: Number.NaN,
     };

@@ -6,25 +6,13 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
-import { median } from "../../../test/support/cluster/poll.js";
-import { markdownTable } from "../markdown-table.js";
-import type { Column } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
-import type { Measured } from "./measure.js";
+import { compare, comparisonTable } from "./compare.js";
+import type { Comparison } from "./compare.js";
 import { pointGroups } from "./points.js";
-
-/** A built checkout, and the nodes that run it. */
-export interface Side {
-  readonly checkout: string;
-  readonly cluster: TestCluster;
-}
-
-interface Comparison {
-  readonly name: string;
-  readonly own: readonly Measured[];
-  readonly other: readonly Measured[];
-}
+import type { Point } from "./points.js";
+import { runIn, withStage } from "./stage.js";
+import type { Stage, StageOptions } from "./stage.js";
 
 /**
  * Calls `use` with a built checkout. A commit is built in a temporary directory.
@@ -51,52 +39,43 @@ export async function withCheckout<T>(
   }
 }
 
-export async function compare(
-  sides: Readonly<Record<"own" | "other", Side>>,
+/** @param checkouts This one, and the other one if there is one. */
+export async function compareCheckouts(
+  checkouts: readonly string[],
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
+  const groups = pointGroups(options);
+  if (groups.length === 0) throw new Error(`No point of the set ${options.set} matches --only.`);
   const rows: Comparison[] = [];
-  for (const point of pointGroups(options).flat()) {
-    const row = { name: point.name, own: [] as Measured[], other: [] as Measured[] };
-    const order: (keyof typeof sides)[] = ["own", "other"];
-    for (let round = 0; round < options.rounds; round += 1) {
-      // The sides also take turns at going first.
-      for (const side of order.reverse()) {
-        const { cluster, checkout } = sides[side];
-        row[side].push(await point.measure(cluster, options.measureMs / 2, checkout));
-      }
-    }
-    const speeds = (all: Measured[]): string =>
-      all.map(({ recordsPerSecond }) => recordsPerSecond.toFixed(0)).join(" ");
-    say(`${row.name}: this ${speeds(row.own)}; other ${speeds(row.other)}`);
-    rows.push(row);
+  const needing = (needs: Point["needs"]): Point[][] =>
+    groups.filter(([point]) => point?.needs === needs);
+  const measure = async (needs: Point["needs"], stages: readonly Stage[]): Promise<void> => {
+    for (const group of needing(needs)) rows.push(...(await compare(group, stages, options, say)));
+  };
+  const places = checkouts.map((checkout) => ({ checkout, within: options.within }));
+  if (needing("guarded").length < groups.length) {
+    await withStages(places, async (stages) => {
+      await measure("fresh", stages);
+      if (needing(undefined).length === 0) return;
+      await Promise.all(stages.map(async ({ cluster }) => runIn(cluster, options.runInMs)));
+      await measure(undefined, stages);
+    });
   }
-  say(["", "Medians. A ratio is this ÷ other.", ...markdownTable(columns, rows)].join("\n"));
+  if (needing("guarded").length > 0) {
+    const guarded = places.map((place) => ({ ...place, isGuarded: true }));
+    await withStages(guarded, async (stages) => measure("guarded", stages));
+  }
+  say(comparisonTable(rows).join("\n"));
   return { against: rows };
 }
 
-type Figure = keyof Measured;
-
-function medianOf(rounds: readonly Measured[], figure: Figure): number {
-  return median(rounds.map((round) => round[figure] ?? Number.NaN));
+async function withStages(
+  [first, ...rest]: readonly StageOptions[],
+  run: (stages: readonly Stage[]) => Promise<void>,
+): Promise<void> {
+  if (first === undefined) return run([]);
+  return withStage(first, async (stage) =>
+    withStages(rest, async (others) => run([stage, ...others])),
+  );
 }
-
-function ratio(title: string, figure: Figure): Column<Comparison> {
-  const of = ({ own, other }: Comparison): string => {
-    const value = medianOf(own, figure) / medianOf(other, figure);
-    return Number.isFinite(value) ? value.toFixed(2) : "–";
-  };
-  return { title, of };
-}
-
-const columns: readonly Column<Comparison>[] = [
-  { title: "point", of: ({ name }) => name, isText: true },
-  { title: "this, records/s", of: ({ own }) => medianOf(own, "recordsPerSecond").toFixed(0) },
-  { title: "other", of: ({ other }) => medianOf(other, "recordsPerSecond").toFixed(0) },
-  ratio("ratio", "recordsPerSecond"),
-  ratio("p50 ratio", "p50Ms"),
-  ratio("leader µs ratio", "leaderCpuMicrosecondsPerRecord"),
-  ratio("follower µs ratio", "followerCpuMicrosecondsPerRecord"),
-  ratio("client µs ratio", "clientCpuMicrosecondsPerRecord"),
-];

@@ -1,28 +1,29 @@
 /** Measures the points of a run, each together with the disk, and with etcd if that is wanted. */
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
 import { EtcdCluster } from "../etcd/cluster.js";
 import { findConnections, measureEtcd } from "../etcd/point.js";
 import type { EtcdMeasured } from "../etcd/point.js";
 import { timeFdatasync, timeRoundTrip } from "../machine/yardsticks.js";
 import type { BenchOptions } from "../options.js";
+import type { Timing } from "./measure.js";
 import { pointGroups } from "./points.js";
 import type { Point } from "./points.js";
 import { pointLine } from "./results.js";
 import type { PointResult } from "./results.js";
 import { Rounds, takeTurns } from "./rounds.js";
+import type { Stage } from "./stage.js";
 
 /** Number of syncs that are timed before each measured point, and again after it. */
 const syncCount = 300;
 
 interface Surroundings {
-  readonly cluster: TestCluster;
+  readonly stage: Stage;
   readonly etcd: EtcdCluster | undefined;
   readonly roundTripMs: number;
-  readonly measureMs: number;
+  readonly timing: Timing;
 }
 
 export async function measurePoints(
-  cluster: TestCluster,
+  stage: Stage,
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<{ readonly roundTrip: object; readonly points: readonly PointResult[] }> {
@@ -30,9 +31,9 @@ export async function measurePoints(
   const roundTrip = { p50Ms: trip.percentile(0.5), p99Ms: trip.percentile(0.99) };
   const times = `p50 ${roundTrip.p50Ms.toFixed(3)} ms, p99 ${roundTrip.p99Ms.toFixed(3)} ms`;
   say(`round trip of 128 B, no disk: ${times}`);
-  const { measureMs, hasPeer, within } = options;
-  const etcd = hasPeer ? await EtcdCluster.start(within) : undefined;
-  const surroundings = { cluster, etcd, roundTripMs: roundTrip.p50Ms, measureMs };
+  const { timing, peer, within } = options;
+  const etcd = peer === "etcd" ? await EtcdCluster.start(within) : undefined;
+  const surroundings = { stage, etcd, roundTripMs: roundTrip.p50Ms, timing };
   try {
     const points: PointResult[] = [];
     for (const group of pointGroups(options)) {
@@ -52,25 +53,23 @@ export async function measurePoints(
 /** Measures points in several rounds, in turn with each other and with etcd. */
 async function measureGroup(
   group: readonly Point[],
-  { measureMs, ...surroundings }: Surroundings,
+  surroundings: Surroundings,
 ): Promise<PointResult[]> {
-  const { etcd } = surroundings;
-  const roundMs = measureMs / 2;
+  const { etcd, timing } = surroundings;
   const all: { readonly own: Rounds<PointResult>; readonly puts?: Rounds<EtcdMeasured> }[] = [];
   for (const point of group) {
-    const own = new Rounds(async () =>
-      measurePoint(point, { ...surroundings, measureMs: roundMs }),
-    );
+    const own = new Rounds(async () => measurePoint(point, surroundings));
     const inFlight = point.putsInFlight;
     if (etcd === undefined || inFlight === undefined) {
       all.push({ own });
       continue;
     }
-    const connections = await findConnections(etcd, inFlight, roundMs);
+    const connections = await findConnections(etcd, inFlight, timing);
     const shape = { inFlight, connections };
-    all.push({ own, puts: new Rounds(async () => measureEtcd(etcd, shape, roundMs)) });
+    all.push({ own, puts: new Rounds(async () => measureEtcd(etcd, shape, timing)) });
   }
   await takeTurns(all.flatMap(({ own, puts }) => (puts === undefined ? [own] : [own, puts])));
+  await surroundings.stage.client.close();
   return all.map(({ own, puts }) =>
     puts === undefined ? own.median : { ...own.median, etcd: puts.median },
   );
@@ -79,11 +78,11 @@ async function measureGroup(
 /** Measures a point once, and the disk just before and after it. */
 async function measurePoint(
   { name, measure }: Point,
-  { cluster, roundTripMs, measureMs }: Omit<Surroundings, "etcd">,
+  { stage, roundTripMs, timing }: Surroundings,
 ): Promise<PointResult> {
-  const syncs = await timeFdatasync(cluster.directory, syncCount);
-  const measured = await measure(cluster, measureMs);
-  await timeFdatasync(cluster.directory, syncCount, syncs);
+  const syncs = await timeFdatasync(stage.cluster.directory, syncCount);
+  const measured = await measure(stage, timing);
+  await timeFdatasync(stage.cluster.directory, syncCount, syncs);
   const fdatasyncMs = syncs.percentile(0.5);
   const { p50Ms } = measured;
   return {

@@ -5,14 +5,17 @@
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { runClient } from "../loads/client-process.js";
-import type { ClientTask } from "../loads/client-process.js";
+import type { ClientProcess, ClientTask } from "../loads/client-process.js";
 import { Meter } from "../loads/load.js";
 import type { Load } from "../loads/load.js";
 import { Samples } from "../loads/samples.js";
 import { usageOf } from "../machine/usage.js";
 
-const warmUpMs = 1_500;
+/** How long a round warms up, and how long it is then measured. */
+export interface Timing {
+  readonly warmUpMs: number;
+  readonly measureMs: number;
+}
 
 /** The ids of a cluster's processes. */
 export interface ClusterPids {
@@ -30,6 +33,7 @@ export interface Measured {
   readonly followerCpuMicrosecondsPerRecord: number;
   readonly clientCpuMicrosecondsPerRecord: number;
   readonly leaderResidentBytes: number;
+  readonly leaderWakeUpsPerSecond: number;
   /** The most memory that the client has used, if it runs in a process of its own. */
   readonly clientResidentBytesMax: number | undefined;
 }
@@ -38,7 +42,7 @@ export interface Measured {
 export async function measureLoad(
   load: Load,
   pids: ClusterPids,
-  measureMs: number,
+  { warmUpMs, measureMs }: Timing,
 ): Promise<Measured> {
   const meter = new Meter();
   await load.start(meter);
@@ -66,20 +70,15 @@ export async function measureLoad(
 
 /** Measures a program that uses the client. */
 export async function measureClient(
-  task: Omit<ClientTask, "warmUpMs">,
+  client: ClientProcess,
+  task: ClientTask,
   pids: ClusterPids,
 ): Promise<Measured> {
   let before = costsOf(pids);
-  let after = before;
-  const watch = {
-    begun: (): void => {
-      before = costsOf(pids);
-    },
-    ended: (): void => {
-      after = costsOf(pids);
-    },
-  };
-  const figures = await runClient({ ...task, warmUpMs }, watch);
+  const figures = await client.run(task, () => {
+    before = costsOf(pids);
+  });
+  const after = costsOf(pids);
   const { count, seconds, waits, cpuMicroseconds, residentBytesMax } = figures;
   const samples = new Samples();
   for (const wait of waits) samples.add(wait);
@@ -97,15 +96,19 @@ interface Costs {
   readonly leaderCpuMicroseconds: number;
   readonly followerCpuMicroseconds: number;
   readonly leaderResidentBytes: number;
+  readonly leaderWakeUps: number;
+  readonly atMs: number;
 }
 
 function costsOf({ leader, followers }: ClusterPids): Costs {
-  const { cpuMicroseconds, residentBytes } = usageOf(leader);
+  const { cpuMicroseconds, residentBytes, wakeUps } = usageOf(leader);
   const all = followers.reduce((sum, pid) => sum + usageOf(pid).cpuMicroseconds, 0);
   return {
     leaderCpuMicroseconds: cpuMicroseconds,
     followerCpuMicroseconds: all / followers.length,
     leaderResidentBytes: residentBytes,
+    leaderWakeUps: wakeUps,
+    atMs: performance.now(),
   };
 }
 
@@ -115,7 +118,10 @@ function perRecord(
   count: number,
 ): Pick<
   Measured,
-  "leaderCpuMicrosecondsPerRecord" | "followerCpuMicrosecondsPerRecord" | "leaderResidentBytes"
+  | "leaderCpuMicrosecondsPerRecord"
+  | "followerCpuMicrosecondsPerRecord"
+  | "leaderResidentBytes"
+  | "leaderWakeUpsPerSecond"
 > {
   const leader = after.leaderCpuMicroseconds - before.leaderCpuMicroseconds;
   const follower = after.followerCpuMicroseconds - before.followerCpuMicroseconds;
@@ -123,6 +129,8 @@ function perRecord(
     leaderCpuMicrosecondsPerRecord: leader / count,
     followerCpuMicrosecondsPerRecord: follower / count,
     leaderResidentBytes: after.leaderResidentBytes,
+    leaderWakeUpsPerSecond:
+      (1000 * (after.leaderWakeUps - before.leaderWakeUps)) / (after.atMs - before.atMs),
   };
 }
 

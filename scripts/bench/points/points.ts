@@ -1,97 +1,158 @@
 /** The points that the benchmark measures on a cluster of three nodes. */
-import type { TestCluster } from "../../../test/support/cluster/harness.js";
+import { ask } from "../../../test/support/cluster/http-client.js";
+import { bearer } from "../../../test/support/security/tokens.js";
 import type { ClientUse } from "../loads/client-process.js";
+import { FollowedLoad } from "../loads/followed-load.js";
+import type { Readers } from "../loads/followed-load.js";
 import { HttpLoad } from "../loads/http-load.js";
 import { RpcLoad } from "../loads/rpc-load.js";
 import type { BenchOptions } from "../options.js";
 import { measureClient, measureLoad } from "./measure.js";
-import type { ClusterPids, Measured } from "./measure.js";
+import type { Measured, Timing } from "./measure.js";
+import type { ClientStage, Stage } from "./stage.js";
 
-export interface Point {
+export interface Point<On = Stage> {
   readonly name: string;
   /** How many puts into etcd are comparable with the point. */
   readonly putsInFlight?: number;
-  /** @param checkout Whose client is used. By default, that of this checkout. */
-  measure(cluster: TestCluster, measureMs: number, checkout?: string): Promise<Measured>;
+  /** Nodes that have had no load yet, or nodes with an access file. */
+  readonly needs?: "fresh" | "guarded";
+  /** What a comparison shows. The default is the speed. */
+  readonly figures?: readonly (keyof Measured)[];
+  /** The point that this one is divided by. */
+  readonly yardstick?: string;
+  readonly measure: (stage: On, timing: Timing) => Promise<Measured>;
 }
 
-const httpConnections = 64;
-/** `consume` reads this many records from the start of the log, and then starts again. */
-const consumedMax = 3_000_000;
+const httpShape = { connections: 64, valueBytes: 128 };
+
+/** The points that other systems have too. */
+export const clientPoints = [
+  clientPoint("await produce() 128 B", "await produce"),
+  clientPoint("produce() 128 B", "produce"),
+  clientPoint("consume() 128 B", "consume"),
+] as const;
 
 /**
- * All points, or those that the options ask for. The points of a group are compared with each
- * other.
+ * The points that the options ask for. The points of a group are compared with each other.
  */
-export function pointGroups({ isQuick, window, only }: BenchOptions): Point[][] {
+export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point[][] {
+  const rpc = (inFlight: number, valueBytes = 128): Point => rpcPoint(inFlight, valueBytes, window);
+  const [single, many, reads] = clientPoints;
   const depths = isQuick ? [1024] : [64, 1024, 16_384];
-  const groups = [
-    [
-      rpcPoint({ inFlight: 1, valueBytes: 128, window }),
-      clientPoint("await produce() 128 B", "await produce"),
-    ],
-    ...depths.map((inFlight) => [rpcPoint({ inFlight, valueBytes: 128, window })]),
-    ...(isQuick ? [] : [1, ...depths]).map((inFlight) => [
-      rpcPoint({ inFlight, valueBytes: 1024, window }),
-    ]),
-    [httpPoint()],
-    [clientPoint("produce() 128 B", "produce")],
-    [clientPoint("consume() 128 B", "consume")],
+  const usual = [
+    [rpc(1), single],
+    ...depths.map((inFlight) => [rpc(inFlight)]),
+    ...(isQuick ? [] : [1, ...depths]).map((inFlight) => [rpc(inFlight, 1024)]),
+    [httpPoint],
+    [many],
+    [reads],
   ];
-  if (only === undefined) return groups;
-  const names = groups.flat().map(({ name }) => name.toLowerCase());
-  // A name that is given in full selects only its point.
-  const wanted = names.includes(only) ? [only] : names.filter((name) => name.includes(only));
+  // Memory comes before other loads can raise it, and many logs come last because they stay.
+  const costs: Point[][] = [
+    [idlePoint],
+    [{ ...rpc(1024), figures: ["recordsPerSecond", "leaderResidentBytes"] }],
+    [{ ...rpc(1), figures: ["recordsPerSecond", "leaderCpuMicrosecondsPerRecord"] }],
+    [httpPoint],
+    [guardedPoint],
+    ...(["gRPC", "SSE", "NDJSON"] as const).map((protocol) => [followedPoint(protocol)]),
+    [
+      clientPoint("keys: consume() all", "consume all keys"),
+      {
+        ...clientPoint("keys: consume() one", "consume one key"),
+        yardstick: "keys: consume() all",
+      },
+    ],
+    [
+      clientPoint("logs: produce() to 1", "produce to one log"),
+      {
+        ...clientPoint("logs: produce() to 1000", "produce to many logs"),
+        yardstick: "logs: produce() to 1",
+      },
+    ],
+  ];
+  const groups: Point[][] = set === "costs" ? costs : usual;
+  const wanted = selected(groups.flat(), only);
   return groups
-    .map((group) => group.filter(({ name }) => wanted.includes(name.toLowerCase())))
+    .map((group) => group.filter((point) => wanted.includes(point)))
     .filter(({ length }) => length > 0);
 }
 
-function httpPoint(): Point {
+/** @param only Parts of names, separated by commas. A full name selects only its point. */
+export function selected<Named extends { readonly name: string }>(
+  points: readonly Named[],
+  only: string | undefined,
+): Named[] {
+  const wanted = (only ?? "").split(",").flatMap((text) => {
+    const whole = points.filter(({ name }) => name.toLowerCase() === text.trim());
+    if (whole.length > 0) return whole;
+    return points.filter(({ name }) => name.toLowerCase().includes(text.trim()));
+  });
+  return points.filter((point) => wanted.includes(point));
+}
+
+const idlePoint: Point = {
+  name: "idle",
+  needs: "fresh",
+  figures: ["leaderWakeUpsPerSecond", "leaderResidentBytes"],
+  measure: async (stage, timing) => {
+    const nothing = { start: async () => {}, end: async () => {} };
+    return measureLoad(nothing, await stage.pids(), timing);
+  },
+};
+
+const httpPoint: Point = {
+  name: "HTTP 128 B × 64 connections",
+  measure: async (stage, timing) => {
+    const { httpAddr } = await stage.cluster.leader();
+    return measureLoad(new HttpLoad({ httpAddr, ...httpShape }), await stage.pids(), timing);
+  },
+};
+
+const guardedPoint: Point = {
+  name: "HTTP with a log, a token and an Idempotency-Key",
+  needs: "guarded",
+  measure: async (stage, timing) => {
+    const { httpAddr, httpUrl } = await stage.cluster.leader();
+    const created = await ask(`${httpUrl}/logs/orders`, {
+      method: "PUT",
+      headers: { ...bearer("admin"), "content-type": "application/json" },
+      body: "{}",
+    });
+    if (created.status >= 300) throw new Error(created.text);
+    const request = { path: "/logs/orders/data", headers: bearer("write"), hasKeys: true };
+    const load = new HttpLoad({ httpAddr, ...httpShape, ...request });
+    return measureLoad(load, await stage.pids(), timing);
+  },
+};
+
+function followedPoint(protocol: Readers["protocol"]): Point {
   return {
-    name: "HTTP 128 B × 64 connections",
-    measure: async (cluster, measureMs) => {
-      const { httpAddr } = await cluster.leader();
-      const load = new HttpLoad({ httpAddr, connections: httpConnections, valueBytes: 128 });
-      return measureLoad(load, await pidsOf(cluster), measureMs);
+    name: `100 readers over ${protocol}`,
+    measure: async (stage, timing) => {
+      const load = new FollowedLoad(await stage.cluster.leader(), { protocol, count: 100 });
+      return measureLoad(load, await stage.pids(), timing);
     },
   };
 }
 
-function rpcPoint({
-  inFlight,
-  valueBytes,
-  window,
-}: {
-  readonly inFlight: number;
-  readonly valueBytes: number;
-  readonly window: number | undefined;
-}): Point {
+function rpcPoint(inFlight: number, valueBytes: number, window: number | undefined): Point {
   const batches = window === undefined ? {} : { window };
   return {
     name: `gRPC ${valueBytes === 1024 ? "1 KiB" : `${valueBytes} B`} × ${inFlight}`,
     ...(valueBytes === 128 ? { putsInFlight: inFlight } : {}),
-    measure: async (cluster, measureMs) => {
-      const { rpcAddr } = await cluster.leader();
+    measure: async (stage, timing) => {
+      const { rpcAddr } = await stage.cluster.leader();
       const load = new RpcLoad({ rpcAddr, inFlight, valueBytes, ...batches });
-      return measureLoad(load, await pidsOf(cluster), measureMs);
+      return measureLoad(load, await stage.pids(), timing);
     },
   };
 }
 
-function clientPoint(name: string, use: ClientUse): Point {
+function clientPoint(name: string, use: ClientUse): Point<ClientStage> {
   return {
     name,
-    measure: async (cluster, measureMs, checkout) => {
-      const servers = cluster.nodes.map(({ rpcAddr }) => rpcAddr);
-      const task = { use, servers, valueBytes: 128, recordsMax: consumedMax, measureMs };
-      return measureClient({ ...task, checkout }, await pidsOf(cluster));
-    },
+    measure: async (stage, timing) =>
+      measureClient(stage.client, { use, ...timing }, await stage.pids()),
   };
-}
-
-export async function pidsOf(cluster: TestCluster): Promise<ClusterPids> {
-  const leader = await cluster.leader();
-  const followers = cluster.nodes.filter((node) => node !== leader);
-  return { leader: leader.pid, followers: followers.map(({ pid }) => pid) };
 }

@@ -10,15 +10,16 @@ import type {
   NodeProcess,
   TestCluster,
 } from "../../../test/support/cluster/harness.js";
+import { FollowedLoad } from "../loads/followed-load.js";
 import { HttpLoad } from "../loads/http-load.js";
 import type { Load } from "../loads/load.js";
 import { RpcLoad } from "../loads/rpc-load.js";
 import { Samples } from "../loads/samples.js";
 import { markdownTable } from "../markdown-table.js";
 import { measureLoad } from "../points/measure.js";
-import type { Measured } from "../points/measure.js";
-import { pidsOf } from "../points/points.js";
+import type { Measured, Timing } from "../points/measure.js";
 import { Rounds, takeTurns } from "../points/rounds.js";
+import { pidsOf } from "../points/stage.js";
 import { startOne, startRecords } from "../points/starts.js";
 
 const factor = 10;
@@ -55,45 +56,14 @@ const sizedLoads: readonly Sized[] = [
   {
     what: "readers that wait for each record",
     size: 10,
-    open: ({ rpcAddr }, readers) => new FollowedLoad(rpcAddr, readers),
+    open: (node, count) => new FollowedLoad(node, { protocol: "gRPC", count }),
   },
 ];
-
-/** Appends one record at a time while readers follow the log on the same node. */
-class FollowedLoad extends RpcLoad {
-  readonly #clients: readonly Client[];
-  #hasEnded = false;
-
-  constructor(rpcAddr: string, readers: number) {
-    super({ rpcAddr, inFlight: 1, valueBytes });
-    this.#clients = Array.from(
-      { length: readers },
-      () => new Client({ servers: [rpcAddr], discovery: false }),
-    );
-  }
-
-  override async start(meter: Parameters<RpcLoad["start"]>[0]): Promise<void> {
-    for (const client of this.#clients) {
-      void (async () => {
-        for await (const _record of client.consume({ from: "latest", follow: true }));
-      })().catch((error: unknown) => {
-        if (!this.#hasEnded) meter.failed(error as Error);
-      });
-    }
-    await super.start(meter);
-  }
-
-  override async end(): Promise<void> {
-    await super.end();
-    this.#hasEnded = true;
-    await Promise.all(this.#clients.map(async (client) => client.close()));
-  }
-}
 
 /** Measures loads on a cluster. */
 export async function growLoads(
   cluster: TestCluster,
-  measureMs: number,
+  timing: Timing,
   say: (line: string) => void,
 ): Promise<Growth[]> {
   const rows: Growth[] = [];
@@ -101,7 +71,7 @@ export async function growLoads(
     const sizes = [size, factor * size].map(
       (wanted) =>
         new Rounds(async () =>
-          measureLoad(open(await cluster.leader(), wanted), await pidsOf(cluster), measureMs),
+          measureLoad(open(await cluster.leader(), wanted), await pidsOf(cluster), timing),
         ),
     );
     await takeTurns(sizes);

@@ -1,0 +1,99 @@
+/** What points are measured on: three nodes of a built checkout, and a process with its client. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+
+import { TestCluster } from "../../../test/support/cluster/harness.js";
+import type { ClusterOptions, NodeProcess } from "../../../test/support/cluster/harness.js";
+import { ask } from "../../../test/support/cluster/http-client.js";
+import type { Status } from "../../../test/support/cluster/http-client.js";
+import { until } from "../../../test/support/cluster/poll.js";
+import { accessContent, bearer } from "../../../test/support/security/tokens.js";
+import { ClientProcess } from "../loads/client-process.js";
+import { Meter } from "../loads/load.js";
+import { RpcLoad } from "../loads/rpc-load.js";
+import type { ClusterPids } from "./measure.js";
+
+export const nodeFlags = ["--log-level", "warn", "--logs-max", "10000"];
+
+/** Other systems have this part too. */
+export interface ClientStage {
+  readonly client: ClientProcess;
+  pids(): Promise<ClusterPids>;
+}
+
+export interface Stage extends ClientStage {
+  readonly cluster: TestCluster;
+}
+
+export interface StageOptions extends Pick<ClusterOptions, "within" | "checkout"> {
+  /** Whether the nodes have an access file. */
+  readonly isGuarded?: boolean;
+}
+
+/** Runs a part of the benchmark on three nodes. */
+export async function withStage<T>(
+  { isGuarded = false, ...place }: StageOptions,
+  run: (stage: Stage) => Promise<T>,
+): Promise<T> {
+  const cluster = await (isGuarded ? GuardedCluster : TestCluster).start({
+    ...place,
+    flags: nodeFlags,
+  });
+  const servers = cluster.nodes.map(({ rpcAddr }) => rpcAddr);
+  const client = new ClientProcess({ system: "proglog", servers, checkout: place.checkout });
+  try {
+    return await run({ cluster, client, pids: async () => pidsOf(cluster) });
+  } catch (error) {
+    process.stderr.write(`${cluster.logs()}\n`);
+    throw error;
+  } finally {
+    await client.close();
+    // Stop the nodes instead of killing them, so that a profile requested with NODE_OPTIONS is
+    // written.
+    const late = pause(5_000, undefined, { ref: false });
+    const running = cluster.nodes.filter((node) => node.isRunning);
+    await Promise.all(running.map(async (node) => Promise.race([node.terminate(), late])));
+    await cluster.close();
+  }
+}
+
+/** Warms up the cluster with a load that isn't measured. */
+export async function runIn(cluster: TestCluster, runInMs: number): Promise<void> {
+  const leader = await cluster.leader();
+  const load = new RpcLoad({ rpcAddr: leader.rpcAddr, inFlight: 1024, valueBytes: 128 });
+  const meter = new Meter();
+  await load.start(meter);
+  await pause(runInMs);
+  await load.end();
+  if (meter.failure !== undefined) throw meter.failure;
+}
+
+export async function pidsOf(cluster: TestCluster): Promise<ClusterPids> {
+  const leader = await cluster.leader();
+  const followers = cluster.nodes.filter((node) => node !== leader);
+  return { leader: leader.pid, followers: followers.map(({ pid }) => pid) };
+}
+
+class GuardedCluster extends TestCluster {
+  static override async start(options: ClusterOptions): Promise<GuardedCluster> {
+    const cluster = new GuardedCluster(options);
+    const file = join(cluster.directory, "access.json");
+    writeFileSync(file, JSON.stringify(accessContent), { mode: 0o600 });
+    const flags = [...(options.flags ?? []), "--access-file", file];
+    const launch = { checkout: options.checkout };
+    for (let at = 0; at < 3; at += 1) (await cluster.prepare(flags, { launch })).start();
+    await cluster.leader();
+    return cluster;
+  }
+
+  /** Also waits until all nodes vote. */
+  override async leader(): Promise<NodeProcess> {
+    return until("a leader of three voters", async () => {
+      const { body } = await ask(`${this.node(0).httpUrl}/cluster`, { headers: bearer("read") });
+      const { leader, members } = body as Status;
+      if (members.filter(({ voter }) => voter).length < this.nodes.length) return undefined;
+      return this.nodes.find(({ name }) => name === leader?.name);
+    });
+  }
+}
