@@ -122,7 +122,7 @@ const sourceRules = {
 export default tseslint.config(
   { ignores: ["dist/", "coverage/", "src/gen/", "**/proglog-data/"] },
   {
-    files: ["**/*.{ts,js,mjs}"],
+    files: ["**/*.{ts,tsx,js,mjs}"],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: {
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
@@ -130,7 +130,7 @@ export default tseslint.config(
     linterOptions: { reportUnusedDisableDirectives: "error" },
     rules: commonRules,
   },
-  { files: ["src/**/*.ts"], rules: sourceRules },
+  { files: ["src/**/*.{ts,tsx}"], rules: sourceRules },
   {
     // Uses the real clock and the real random source. Only src/client/core/web-system.ts does so, too.
     files: ["src/common/system.ts"],

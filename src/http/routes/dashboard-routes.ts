@@ -1,5 +1,5 @@
 /**
- * The dashboard: a page that every node serves, and its files.
+ * The dashboard: a page that every node serves, its files, and the rights of its user.
  *
  * The page must never reach anything except its own node, or run a script from elsewhere: anyone
  * may have written the records and names that it shows. The files don't change while the node runs.
@@ -7,11 +7,13 @@
  */
 import { createHash } from "node:crypto";
 import { extname } from "node:path";
+import { gzipSync } from "node:zlib";
 
 import { ProglogError } from "../../common/errors.js";
 import { dashboardAssets } from "../../gen/dashboard-assets.js";
 import type { Exchange } from "../exchange.js";
-import { text } from "../openapi/description.js";
+import { json, text } from "../openapi/description.js";
+import { objectOf } from "../openapi/schemas.js";
 import type { Route } from "./route-table.js";
 
 const pageName = "index.html";
@@ -45,9 +47,8 @@ interface Asset {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-const assets: ReadonlyMap<string, Asset> = new Map(
-  Object.entries(dashboardAssets).map(([name, content]) => [name, assetOf(name, content)]),
-);
+/** The files that somebody has asked for, by encoding and name. */
+const assets = new Map<string, Asset>();
 
 const describedHeaders = {
   ETag: { description: "The file's strong tag", schema: text },
@@ -96,25 +97,66 @@ const file: Route = {
   serve: (exchange, name) => sendAsset(exchange, name === pageName ? "" : name),
 };
 
-export const dashboardRoutes: readonly Route[] = [page, file];
+const rights: Route = {
+  method: "GET",
+  path: "/logs/{name}/rights",
+  needs: "read",
+  log: "named",
+  operationId: "showRights",
+  summary: "Say whether the caller may write to a log, its cursors and its queues",
+  responses: {
+    200: {
+      description: "The answer. The log needn't exist",
+      content: json(
+        objectOf({
+          canWrite: { type: "boolean" },
+          reason: { type: ["string", "null"], description: "Why the caller may not write" },
+        }),
+      ),
+    },
+  },
+  serve(exchange, log) {
+    const reason = whyNoWrites(exchange, log);
+    exchange.sendJson(200, JSON.stringify({ canWrite: reason === null, reason }));
+  },
+};
 
-function sendAsset(exchange: Exchange, name: string): void {
-  const asset = assets.get(name);
-  if (asset === undefined) {
-    throw new ProglogError("not-found", "The dashboard has no such file.", { outcome: null });
+export const dashboardRoutes: readonly Route[] = [page, file, rights];
+
+function whyNoWrites(exchange: Exchange, log: string): string | null {
+  try {
+    const scope = exchange.scopeOf("write");
+    return scope.has(log) ? null : scope.denied("may not write to this log").message;
+  } catch (error) {
+    if (error instanceof ProglogError && error.code === "permission-denied") return error.message;
+    throw error;
   }
-  const { body, type, tag, headers } = asset;
-  // The headers are copied because the exchange adds its own to them.
-  if (exchange.isHeld(tag)) exchange.send(304, { ...headers }, "");
-  else exchange.send(200, { ...headers, "Content-Type": type }, body);
 }
 
-function assetOf(name: string, content: string): Asset {
-  const body = Buffer.from(content);
+function sendAsset(exchange: Exchange, name: string): void {
+  if (!Object.hasOwn(dashboardAssets, name)) {
+    throw new ProglogError("not-found", "The dashboard has no such file.", { outcome: null });
+  }
+  const accepted = exchange.request.headers["accept-encoding"] ?? "";
+  const isPacked = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/i.test(accepted);
+  const key = `${isPacked} ${name}`;
+  const asset = assets.get(key) ?? assetOf(name, isPacked);
+  assets.set(key, asset);
+  const { body, type, tag, headers } = asset;
+  const encoding = isPacked ? { "Content-Encoding": "gzip" } : {};
+  // The headers are copied because the exchange adds its own to them.
+  if (exchange.isHeld(tag)) exchange.send(304, { ...headers }, "");
+  else exchange.send(200, { ...headers, "Content-Type": type, ...encoding }, body);
+}
+
+function assetOf(name: string, isPacked: boolean): Asset {
+  const content = Buffer.from(dashboardAssets[name] ?? "");
+  const body = isPacked ? gzipSync(content) : content;
   const tag = `"${createHash("sha256").update(body).digest("base64url")}"`;
   const headers = {
     "Cache-Control": "no-cache",
     ETag: tag,
+    Vary: "Accept-Encoding",
     "Content-Security-Policy": contentSecurityPolicy,
     "Referrer-Policy": "no-referrer",
     "Cross-Origin-Resource-Policy": "same-origin",

@@ -11,8 +11,8 @@ import { describe, expect, test } from "vitest";
 import { filesUnder, read, root, sourceFiles } from "./tree.js";
 
 const columnsMax = 100;
-const textFile = /(\.(ts|js|mjs|cjs|json|md|ya?ml|proto|sh|txt|tpl|html|css)|Dockerfile|\/run)$/;
-const lineCommentOrString = /\.(ts|js|mjs)$/;
+const textFile = /(\.(tsx?|js|mjs|cjs|json|md|ya?ml|proto|sh|txt|tpl|html|css)|Dockerfile|\/run)$/;
+const lineCommentOrString = /\.(tsx?|js|mjs)$/;
 
 /** Returns every line of the files that the check rejects, as `path:line: text`. */
 function linesThat(files: readonly string[], refuses: (line: string) => boolean): string[] {

@@ -33,5 +33,5 @@ export function read(path: string): string {
 
 /** Returns the TypeScript files under src, except generated ones. */
 export function sourceFiles(): string[] {
-  return filesUnder("src").filter((path) => path.endsWith(".ts") && !path.startsWith("src/gen/"));
+  return filesUnder("src").filter((path) => /\.tsx?$/.test(path) && !path.startsWith("src/gen/"));
 }

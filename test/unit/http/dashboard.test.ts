@@ -12,7 +12,9 @@ import { describe, expect, test, vi } from "vitest";
 
 import { assetsModule } from "../../../scripts/dashboard.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
+import { Access } from "../../../src/security/access.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
+import { accessContent, bearer } from "../../support/security/tokens.js";
 import { call, expectProblem, jsonOf, post, startGateway } from "./harness.js";
 
 const sources = filesUnder("src/http/dashboard").filter((path) => !path.endsWith(".json"));
@@ -112,9 +114,23 @@ describe("GET /", () => {
       const other = await call(gateway, path, { headers: { "if-none-match": '"x"' } });
       expect(other.status).toBe(200);
       const head = await call(gateway, path, { method: "HEAD" });
-      expect(Number(head.headers.get("content-length"))).toBeGreaterThan(1000);
+      expect(Number(head.headers.get("content-length"))).toBeGreaterThan(300);
       expect(await head.text()).toBe("");
     }
+  });
+
+  test("compresses a file only for a client that accepts gzip", async () => {
+    const gateway = await startGateway();
+    const tags = new Set<string | null>();
+    for (const accepted of ["br, gzip;q=0.5", "identity", "gzip;q=0, br"]) {
+      const headers = { "accept-encoding": accepted };
+      const answer = await call(gateway, "/dashboard/main.js", { headers });
+      expect(answer.headers.get("content-encoding")).toBe(accepted.includes("0.5") ? "gzip" : null);
+      expect(answer.headers.get("vary")).toContain("Accept-Encoding");
+      expect(await answer.text()).toBe(dashboardAssets["main.js"]);
+      tags.add(answer.headers.get("etag"));
+    }
+    expect(tags.size).toBe(2);
   });
 
   test("returns 404 for other files", async () => {
@@ -127,6 +143,24 @@ describe("GET /", () => {
     const asked = await call(gateway, "/dashboard/append");
     expect(asked.headers.get("allow")).toBe("POST");
   });
+});
+
+test("GET /logs/{name}/rights says why a caller may not write", async () => {
+  const limited = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop*"] };
+  const access = new Access({ tokens: [...accessContent.tokens, limited] });
+  const gateway = await startGateway({}, undefined, access);
+  const ask = async (log: string, headers: Record<string, string>): Promise<Response> =>
+    call(gateway, `/logs/${log}/rights`, { headers });
+  const allowed = { canWrite: true, reason: null };
+  expect(await jsonOf(await ask("default", bearer("write")))).toEqual(allowed);
+  expect(await jsonOf(await ask("default", bearer("read")))).toEqual({
+    canWrite: false,
+    reason: "The token of reads may read, but not append.",
+  });
+  const shop = { authorization: `Bearer ${limited.token}` };
+  expect(await jsonOf(await ask("shop-1", shop))).toEqual(allowed);
+  await expectProblem(await ask("default", shop), 403, "permission-denied");
+  expect(await jsonOf(await call(await startGateway(), "/logs/any/rights"))).toEqual(allowed);
 });
 
 describe("POST /dashboard/append", () => {

@@ -51,6 +51,7 @@ const needs: Readonly<Record<string, Right>> = {
   "delete /logs/{name}/queues/{queue}/delayed": "write",
   "post /logs/{name}/queues/{queue}/delayed/run": "write",
   "get /logs/{name}": "read",
+  "get /logs/{name}/rights": "read",
   "put /logs/{name}": "admin",
   "delete /logs/{name}": "admin",
   "get /logs/{name}/data": "read",
