@@ -13,7 +13,7 @@ import type { Replica } from "../../replica/replica.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
-import { cursorNameOf, groupOf } from "./group-names.js";
+import { cursorNameOf, groupOf, isGroupName } from "./group-names.js";
 
 const noteBytesMax = 4096;
 /** All offsets of a commit go into one entry. */
@@ -122,7 +122,7 @@ export class GroupOffsets {
   }
 
   /**
-   * Call this before `find` or `all`. Afterwards, they show all commits that any leader has accepted
+   * Call this before `finder` or `all`. Afterwards, they show all commits that any leader has accepted
    * before, unless their outcome was unknown.
    *
    * @throws ProglogError no-leader, no-quorum, unavailable.
@@ -135,11 +135,14 @@ export class GroupOffsets {
     await logs.confirmLead();
   }
 
-  /** The offset of a group in a log, if it has one. */
-  find({ group, log }: { readonly group: string; readonly log: string }): StoredOffset | undefined {
+  /** Returns a function that looks up the group's offset in a log. */
+  finder(group: string): (log: string) => StoredOffset | undefined {
     const { cursors, logTable } = this.#parts.replica;
-    const row = cursors.find(logTable.find(log) ?? -1, cursorNameOf(group));
-    return row && this.#stored(row);
+    const name = isGroupName(group) ? cursorNameOf(group) : "";
+    return (log) => {
+      const row = cursors.find(logTable.find(log) ?? -1, name);
+      return row && this.#stored(row);
+    };
   }
 
   /** All cursors, by the group that would use them. */

@@ -1,0 +1,175 @@
+/**
+ * The APIs with which tools list, describe and delete groups.
+ *
+ * A group exists while the coordinator remembers members, or while it has committed offsets. A
+ * caller that may only use some logs sees only groups that work on those logs.
+ */
+import { topicOf } from "../../common/api/log-description.js";
+import type { StoredOffset } from "../../service/cursors/group-offsets.js";
+import { api } from "../api.js";
+import type { Api, KafkaCall } from "../api.js";
+import { KafkaError, codes } from "../wire/codes.js";
+import {
+  boolean,
+  bytes,
+  fixed,
+  int16,
+  int32,
+  list,
+  nullableString,
+  since,
+  string,
+  struct,
+} from "../wire/types.js";
+import { codeAfter, codeOf, reserveFor } from "./answers.js";
+import type { GroupsParts } from "./answers.js";
+import type { Group } from "./group.js";
+
+/** The offsets of all groups; empty if the leader couldn't confirm them. */
+interface Survey {
+  readonly errorCode: number;
+  readonly stored: ReadonlyMap<string, readonly StoredOffset[]>;
+}
+
+async function survey({ coordinator, offsets }: GroupsParts): Promise<Survey> {
+  const errorCode = await codeAfter(async () => {
+    coordinator.groups();
+    await offsets.confirm();
+    coordinator.groups();
+  });
+  return { errorCode, stored: errorCode === codes.none ? offsets.all() : new Map() };
+}
+
+/** Undefined if there is no such group, as far as this caller can see. */
+function summaryOf(
+  call: KafkaCall,
+  group: Group | undefined,
+  stored: readonly StoredOffset[] = [],
+): { readonly state: string; readonly protocolType: string } | undefined {
+  const isLive = group !== undefined && group.state !== "Empty";
+  const isVisible = isLive
+    ? group.isOpenTo(call)
+    : (group !== undefined && call.may("read")) ||
+      stored.some(({ log, isCommitted }) => isCommitted && call.may("read", topicOf(log)));
+  if (!isVisible) return undefined;
+  return { state: group?.state ?? "Empty", protocolType: group?.protocolType ?? "consumer" };
+}
+
+export function listGroups(parts: GroupsParts): Api {
+  return api({
+    key: 16,
+    name: "ListGroups",
+    versions: [0, 4],
+    flexibleFrom: 3,
+    request: struct({ states: since(4, list(string)) }),
+    response: struct({
+      throttleTimeMs: fixed(since(1, int32)),
+      errorCode: int16,
+      groups: list(struct({ groupId: string, protocolType: string, state: since(4, string) })),
+    }),
+    async handle({ states }, call) {
+      // Clients add up the lists of all brokers.
+      if (parts.offsets.leadingTerm === undefined) return { errorCode: codes.none, groups: [] };
+      const { errorCode, stored } = await survey(parts);
+      if (errorCode !== codes.none) return { errorCode: codes.coordinatorNotAvailable, groups: [] };
+      const live = parts.coordinator.groups();
+      const wanted = new Set(states.map((state) => state.toLowerCase()));
+      const groups = [...new Set([...live.keys(), ...stored.keys()])].flatMap((groupId) => {
+        const summary = summaryOf(call, live.get(groupId), stored.get(groupId));
+        if (summary === undefined) return [];
+        const isWanted = wanted.size === 0 || wanted.has(summary.state.toLowerCase());
+        return isWanted ? [{ groupId, ...summary }] : [];
+      });
+      return { errorCode, groups };
+    },
+  });
+}
+
+const described = struct({
+  errorCode: int16,
+  groupId: string,
+  state: string,
+  protocolType: string,
+  protocol: string,
+  members: list(
+    struct({
+      memberId: string,
+      instanceId: since(4, nullableString),
+      clientId: string,
+      clientHost: string,
+      metadata: bytes,
+      assignment: bytes,
+    }),
+  ),
+  // This value says that the rights weren't looked up.
+  allowedOperations: fixed(since(3, int32), -(2 ** 31)),
+});
+
+export function describeGroups(parts: GroupsParts): Api {
+  const blank = { state: "", protocolType: "", protocol: "", members: [] };
+  return api({
+    key: 15,
+    name: "DescribeGroups",
+    versions: [0, 5],
+    flexibleFrom: 5,
+    request: struct({ groupIds: list(string), hasOperations: fixed(since(3, boolean)) }),
+    response: struct({ throttleTimeMs: fixed(since(1, int32)), groups: list(described) }),
+    async handle({ groupIds }, call) {
+      const { errorCode, stored } = await survey(parts);
+      const groups = Array.from(new Set(groupIds), (groupId) => {
+        if (errorCode !== codes.none) return { ...blank, groupId, errorCode };
+        try {
+          const group = parts.coordinator.findFor(call, groupId);
+          const summary = summaryOf(call, group, stored.get(groupId)) ?? { state: "Dead" };
+          const work = { protocol: group?.protocol ?? "", members: group?.members() ?? [] };
+          return { ...blank, ...summary, ...work, groupId, errorCode };
+        } catch (error) {
+          return { ...blank, groupId, errorCode: codeOf(error) };
+        }
+      });
+      const members = groups.flatMap((group) => group.members);
+      await reserveFor(
+        call,
+        members.map((one) => one.metadata.length + one.assignment.length + one.clientId.length),
+      );
+      return { groups };
+    },
+  });
+}
+
+export function deleteGroups(parts: GroupsParts): Api {
+  const { coordinator, offsets } = parts;
+  const remove = async (call: KafkaCall, groupId: string, all: Survey): Promise<void> => {
+    const group = coordinator.findFor(call, groupId);
+    const stored = all.stored.get(groupId) ?? [];
+    if (summaryOf(call, group, stored) === undefined) throw new KafkaError("groupIdNotFound");
+    const topics = stored.length === 0 ? [undefined] : stored.map(({ log }) => topicOf(log));
+    if (!topics.every((topic) => call.may("write", topic))) {
+      throw new KafkaError("groupAuthorizationFailed");
+    }
+    if ((group?.state ?? "Empty") !== "Empty" || stored.some(({ isClaimed }) => isClaimed)) {
+      throw new KafkaError("nonEmptyGroup");
+    }
+    await offsets.delete(stored);
+    coordinator.drop(groupId);
+  };
+  return api({
+    key: 42,
+    name: "DeleteGroups",
+    versions: [0, 2],
+    flexibleFrom: 2,
+    request: struct({ groupIds: list(string) }),
+    response: struct({
+      throttleTimeMs: fixed(int32),
+      groups: list(struct({ groupId: string, errorCode: int16 })),
+    }),
+    async handle({ groupIds }, call) {
+      const all = await survey(parts);
+      const answers = Array.from(new Set(groupIds), async (groupId) => {
+        if (all.errorCode !== codes.none) return { groupId, errorCode: all.errorCode };
+        return { groupId, errorCode: await codeAfter(async () => remove(call, groupId, all)) };
+      });
+      return { groups: await Promise.all(answers) };
+    },
+  });
+}

@@ -1,0 +1,42 @@
+/** What the handlers of all APIs of groups share. */
+import { ProglogError } from "../../common/errors.js";
+import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
+import type { KafkaCall } from "../api.js";
+import { codes, failureOf } from "../wire/codes.js";
+import type { Coordinator } from "./coordinator.js";
+
+export interface GroupsParts {
+  readonly coordinator: Coordinator;
+  readonly offsets: GroupOffsets;
+}
+
+const reserveBytesMax = 16 * 1024 * 1024;
+
+/** Kafka's code for an error. @throws The error if it's a bug. */
+export function codeOf(error: unknown): number {
+  // The format of a cluster is raised as soon as the leader has heard from all members.
+  const isEarly = error instanceof ProglogError && error.code === "unsafe-change";
+  if (isEarly && error.retryable) return codes.coordinatorNotAvailable;
+  return failureOf(error, "coordinator").errorCode;
+}
+
+/** Runs a step, and returns the code of its error, or 0. */
+export async function codeAfter(step: () => unknown): Promise<number> {
+  try {
+    await step();
+    return codes.none;
+  } catch (error) {
+    return codeOf(error);
+  }
+}
+
+/** Waits until the node has memory for an answer with this many bytes of notes or assignments. */
+export async function reserveFor(call: KafkaCall, sizes: readonly number[]): Promise<void> {
+  const bytes = sizes.reduce((sum, size) => sum + size, 0);
+  if (bytes > 64 * 1024) await call.reserve(Math.min(bytes, reserveBytesMax));
+}
+
+/** Drops repeats, so that a small request can't ask for a huge answer. */
+export function distinct<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[] {
+  return [...new Map(items.map((item) => [keyOf(item), item])).values()];
+}

@@ -1,0 +1,38 @@
+/** The APIs of consumer groups. */
+import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
+import type { Topics } from "../../service/logs/topics.js";
+import type { Api, ApiParts } from "../api.js";
+import { deleteGroups, describeGroups, listGroups } from "./admin-apis.js";
+import { Coordinator } from "./coordinator.js";
+import type { GroupLimits } from "./coordinator.js";
+import { findCoordinator, heartbeat, joinGroup, leaveGroup, syncGroup } from "./member-apis.js";
+import { offsetCommit, offsetDelete, offsetFetch } from "./offset-apis.js";
+
+export interface GroupServices {
+  readonly cursors: { readonly groups: GroupOffsets };
+  readonly topics: Pick<Topics, "logOf">;
+}
+
+/** @param limits Tests make the limits small. */
+export function groupApis(
+  parts: Omit<ApiParts<GroupServices>, "limits" | "logger">,
+  limits?: Partial<GroupLimits>,
+): readonly Api[] {
+  const { cursors, topics } = parts.services;
+  const offsets = cursors.groups;
+  const coordinator = new Coordinator({ ...parts, offsets, limits });
+  const groups = { coordinator, offsets };
+  return [
+    offsetCommit(groups),
+    offsetFetch(groups),
+    findCoordinator(parts.brokers),
+    joinGroup(coordinator),
+    heartbeat(coordinator),
+    leaveGroup(coordinator),
+    syncGroup(coordinator),
+    describeGroups(groups),
+    listGroups(groups),
+    deleteGroups(groups),
+    offsetDelete(groups, topics),
+  ];
+}
