@@ -1,0 +1,204 @@
+/**
+ * Checks a batch from a Kafka producer, and converts its records to ours (common/record.ts).
+ *
+ * Invariants: the result is well-formed, and a record has the attributes for a binary key or a list
+ * of headers only if it needs them. Bad input throws a KafkaError and nothing else.
+ */
+import { isUtf8 } from "node:buffer";
+
+import type { Steps, Turns } from "../../common/read-budget.js";
+import {
+  nullHeaderBytes,
+  recordAttributes,
+  recordHeaderBytes,
+  recordTimeBytes,
+} from "../../common/record.js";
+import { KafkaError } from "../wire/codes.js";
+import { batchAt, batchAttributes, batchVersion, convertWork } from "./batch-layout.js";
+import { malformed, Sink, Source } from "./bytes.js";
+import { decompress } from "./codecs/decompress.js";
+import { crc32c } from "./crc32c.js";
+
+const { hasKey, hasKeyBytes, hasHeaders, hasHeaderList, isNull, hasTime } = recordAttributes;
+/** More would take too long to convert for readers over gRPC. */
+const headerCountMax = 1024;
+const textBytesMax = nullHeaderBytes - 1;
+const kafkaRecordBytesMin = 7;
+/** How much longer a record without headers can get. */
+const growthBytes = 8;
+const stepBytes = 64 * 1024;
+
+/** What a batch says about itself. */
+export interface BatchHeader {
+  readonly codec: number;
+  readonly count: number;
+  /** Undefined unless the producer is idempotent. */
+  readonly producer:
+    | { readonly id: bigint; readonly epoch: number; readonly sequence: number }
+    | undefined;
+}
+
+export interface Conversion {
+  /** False: the records get no time of their own. */
+  readonly keepsTime: boolean;
+  /** The limit of the decompressed records, and of the converted ones. */
+  readonly bytesMax: number;
+  readonly turns: Turns;
+}
+
+export function refusedTransaction(): KafkaError {
+  return new KafkaError("transactionalIdAuthorizationFailed", "Transactions aren't supported.");
+}
+
+/** Reads the header of the one batch that a producer may send for a partition. @throws KafkaError */
+export function readBatchHeader(batch: Buffer): BatchHeader {
+  if (batch[batchAt.version] !== batchVersion) throw malformed("only version 2 is supported");
+  if (batch.length < batchAt.records) throw malformed("it ends within its header");
+  if (batchAt.leaderEpoch + batch.readInt32BE(batchAt.length) !== batch.length) {
+    throw malformed("a partition must have exactly one batch");
+  }
+  const attributes = batch.readInt16BE(batchAt.attributes);
+  if ((attributes & batchAttributes.transactional) !== 0) throw refusedTransaction();
+  if ((attributes & batchAttributes.control) !== 0) throw malformed("it is a control batch");
+  const id = batch.readBigInt64BE(batchAt.producerId);
+  const epoch = batch.readInt16BE(batchAt.epoch);
+  return {
+    codec: attributes & batchAttributes.codec,
+    count: batch.readInt32BE(batchAt.count),
+    producer: id < 0 ? undefined : { id, epoch, sequence: batch.readInt32BE(batchAt.sequence) },
+  };
+}
+
+/** Returns the records of a batch in our encoding. @throws KafkaError */
+export async function decodeRecords(
+  batch: Buffer,
+  { codec, count }: BatchHeader,
+  { keepsTime, bytesMax, turns }: Conversion,
+): Promise<Buffer> {
+  await turns.run(checkCrc(batch));
+  const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, turns });
+  if (count < 1 || count * kafkaRecordBytesMin > plain.length) throw malformed("its count is wrong");
+  const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
+  const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
+  await turns.run(convertAll(new Source(plain), sink, { count, firstMs }));
+  return sink.written;
+}
+
+function* checkCrc(batch: Buffer): Steps<void> {
+  let crc = 0;
+  for (let at = batchAt.attributes; at < batch.length; at += stepBytes) {
+    const part = batch.subarray(at, at + stepBytes);
+    yield part.length / 8192;
+    crc = crc32c(part, crc);
+  }
+  if (crc === batch.readUInt32BE(batchAt.crc)) return;
+  throw new KafkaError("corruptMessage", "The batch's checksum is wrong.");
+}
+
+function* convertAll(
+  source: Source,
+  sink: Sink,
+  { count, firstMs }: { readonly count: number; readonly firstMs: number },
+): Steps<void> {
+  let left = count;
+  while (source.left > 0) {
+    const start = source.at;
+    const converted = convertSome(source, sink, firstMs);
+    left -= converted;
+    yield convertWork(converted, source.at - start);
+  }
+  if (left !== 0) throw malformed("its count is wrong");
+}
+
+/** Converts the records of one step. @returns Their count. */
+function convertSome(source: Source, sink: Sink, firstMs: number): number {
+  const { end } = source;
+  const until = Math.min(end, source.at + stepBytes);
+  let count = 0;
+  for (; source.at < until; count += 1) {
+    // Checks the record's length, and confines reading to the record.
+    const start = source.skip(source.signed());
+    source.end = source.at;
+    source.at = start;
+    convert(source, sink, firstMs);
+    source.end = end;
+  }
+  return count;
+}
+
+function convert(source: Source, sink: Sink, firstMs: number): void {
+  source.skip(1);
+  const timeMs = firstMs + source.signed();
+  // Records get their offsets in the order of the batch.
+  source.signed();
+  const start = sink.length;
+  sink.room(recordHeaderBytes);
+  sink.length += recordHeaderBytes;
+  let attributes = 0;
+  const keyBytes = source.signed();
+  if (keyBytes !== -1) attributes = moveText(source, sink, keyBytes) ? hasKey : hasKey | hasKeyBytes;
+  // Kafka has the value before the headers.
+  const valueBytes = source.signed();
+  const valueAt = source.skip(valueBytes === -1 ? 0 : valueBytes);
+  const headerCount = source.signed();
+  if (headerCount !== 0) attributes |= moveHeaders(source, sink, headerCount);
+  if (source.left > 0) throw malformed("a record has bytes after its end");
+  // A negative time means that the producer gave none.
+  if (timeMs >= 0) attributes |= writeTime(sink, timeMs);
+  if (valueBytes === -1) attributes |= isNull;
+  else {
+    source.at = valueAt;
+    sink.take(source, valueBytes);
+    source.at = source.end;
+  }
+  sink.view.setUint32(start, sink.length - start - 4);
+  sink.bytes[start + 4] = attributes;
+}
+
+function writeTime(sink: Sink, timeMs: number): number {
+  if (timeMs > Number.MAX_SAFE_INTEGER) {
+    throw new KafkaError("invalidTimestamp", "A record's time must be in milliseconds since 1970.");
+  }
+  sink.room(recordTimeBytes);
+  sink.int64At(sink.length, timeMs);
+  sink.length += recordTimeBytes;
+  return hasTime;
+}
+
+/** Moves a key, or a header's name or value. @returns True if it is UTF-8. */
+function moveText(source: Source, sink: Sink, count: number): boolean {
+  if (count > textBytesMax) throw malformed(`a key or a header has over ${textBytesMax} bytes`);
+  sink.room(2);
+  sink.uint16(count);
+  sink.take(source, count);
+  const { bytes, at: end } = source;
+  for (let at = end - count; at < end; at += 1) {
+    if ((bytes[at] ?? 0) > 0x7f) return isUtf8(bytes.subarray(at, end));
+  }
+  return true;
+}
+
+/** @returns The attributes that the headers need. */
+function moveHeaders(source: Source, sink: Sink, count: number): number {
+  if (count < 0 || count > headerCountMax) {
+    throw malformed(`a record may have at most ${headerCountMax} headers`);
+  }
+  sink.room(2);
+  sink.uint16(count);
+  const names = count > 1 ? new Set<string>() : undefined;
+  let isMap = true;
+  for (let header = 0; header < count; header += 1) {
+    const nameBytes = source.signed();
+    if (!moveText(source, sink, nameBytes)) throw malformed("a header's name isn't UTF-8");
+    if (isMap && names !== undefined) {
+      isMap = names.add(source.bytes.toString("latin1", source.at - nameBytes, source.at)).size > header;
+    }
+    const valueBytes = source.signed();
+    if (valueBytes === -1) {
+      sink.room(2);
+      sink.uint16(nullHeaderBytes);
+    }
+    if (valueBytes === -1 || !moveText(source, sink, valueBytes)) isMap = false;
+  }
+  return isMap ? hasHeaders : hasHeaders | hasHeaderList;
+}

@@ -1,0 +1,169 @@
+/**
+ * Converts our records to Kafka's batches, for one partition of a Fetch.
+ *
+ * The batches aren't compressed, and name no producer and no leader epoch. A record's time is its
+ * producer's, or else that of its append. Invariant: no batch is empty or cut short.
+ */
+import {
+  nextRecordPosition,
+  nullHeaderBytes,
+  recordAttributes,
+  recordHeaderBytes,
+  recordTimeBytes,
+  textBytesAt,
+  timeAt,
+  valuePosition,
+} from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import { batchAt, batchAttributes, batchVersion } from "./batch-layout.js";
+import { signedBytes, Sink, Source } from "./bytes.js";
+import { crc32c } from "./crc32c.js";
+
+const { hasKey, hasHeaders, hasHeaderList, isNull, hasTime } = recordAttributes;
+
+/** The time of the record at a position, as Kafka's clients see it. */
+export function recordTime({ records, timestampMs }: RecordBatch, position: number): number {
+  if (((records[position + 4] ?? 0) & hasTime) === 0) return timestampMs;
+  const valueAt = valuePosition(records, position, records.length);
+  return timeAt(records, valueAt - recordTimeBytes);
+}
+
+export interface Room {
+  readonly bytesMax: number;
+  /** True: the first record is written even if it exceeds `bytesMax`, or its reader would be stuck. */
+  readonly takesFirst: boolean;
+}
+
+export class BatchEncoder {
+  /** Number of records so far. */
+  count = 0;
+  readonly #room: Room;
+  readonly #sink: Sink;
+
+  /** @param expectedBytes How much memory to start with. */
+  constructor(room: Room, expectedBytes: number) {
+    this.#room = room;
+    this.#sink = new Sink({ expected: Math.min(expectedBytes, room.bytesMax), max: Infinity });
+  }
+
+  /** The batches so far. */
+  get written(): Buffer {
+    return this.#sink.written;
+  }
+
+  /** Writes as many records as fit, as one batch. @returns False if some didn't fit. */
+  add(batch: RecordBatch): boolean {
+    const sink = this.#sink;
+    const source = new Source(batch.records);
+    const start = sink.length;
+    sink.room(batchAt.records);
+    sink.length += batchAt.records;
+    const firstMs = recordTime(batch, 0);
+    let [count, highestMs, attributes] = [0, firstMs, 0];
+    for (; count < batch.count; count += 1) {
+      const timeMs = recordTime(batch, source.at);
+      const own = batch.records[source.at + 4] ?? 0;
+      if (!this.#write(source, timeMs - firstMs, count)) break;
+      highestMs = Math.max(highestMs, timeMs);
+      attributes |= own;
+      this.count += 1;
+    }
+    if (count === 0) sink.length = start;
+    else {
+      const isAppendTime = (attributes & hasTime) === 0;
+      this.#seal(start, { offset: batch.offset, count, firstMs, highestMs, isAppendTime });
+    }
+    return count === batch.count;
+  }
+
+  /** Writes the source's next record. @returns False if it doesn't fit. */
+  #write(source: Source, laterMs: number, ordinal: number): boolean {
+    const sink = this.#sink;
+    const { bytes: records, at: position } = source;
+    const attributes = records[position + 4] ?? 0;
+    const end = nextRecordPosition(records, position);
+    const keyAt = position + recordHeaderBytes;
+    const keyBytes = (attributes & hasKey) === 0 ? -1 : textBytesAt(records, keyAt);
+    const headersAt = keyBytes < 0 ? keyAt : keyAt + 2 + keyBytes;
+    const valueAt = valuePosition(records, position, end);
+    const valueBytes = (attributes & isNull) === 0 ? end - valueAt : -1;
+    const headerBytes = (attributes & hasHeaders) === 0 ? 1 : headersSize(records, headersAt, attributes);
+    const placeBytes = 1 + signedBytes(laterMs) + signedBytes(ordinal);
+    const bytes = placeBytes + fieldSize(keyBytes) + fieldSize(valueBytes) + headerBytes;
+    const isOwed = this.count === 0 && this.#room.takesFirst;
+    if (sink.length + fieldSize(bytes) > this.#room.bytesMax && !isOwed) return false;
+    sink.room(fieldSize(bytes));
+    sink.signed(bytes);
+    sink.byte(0);
+    sink.signed(laterMs);
+    sink.signed(ordinal);
+    source.at = keyAt + 2;
+    writeField(sink, source, keyBytes);
+    source.at = valueAt;
+    writeField(sink, source, valueBytes);
+    source.at = headersAt;
+    if ((attributes & hasHeaders) === 0) sink.byte(0);
+    else writeHeaders(sink, source, attributes);
+    source.at = end;
+    return true;
+  }
+
+  #seal(start: number, batch: Sealed): void {
+    const sink = this.#sink;
+    const { view, bytes, length: end } = sink;
+    // Every field that isn't set is -1.
+    bytes.fill(0xff, start, start + batchAt.records);
+    sink.int64At(start + batchAt.offset, batch.offset);
+    view.setInt32(start + batchAt.length, end - start - batchAt.leaderEpoch);
+    view.setInt8(start + batchAt.version, batchVersion);
+    view.setInt16(start + batchAt.attributes, batch.isAppendTime ? batchAttributes.appendTime : 0);
+    view.setInt32(start + batchAt.lastOffset, batch.count - 1);
+    sink.int64At(start + batchAt.firstTime, batch.firstMs);
+    sink.int64At(start + batchAt.highestTime, batch.highestMs);
+    view.setInt32(start + batchAt.count, batch.count);
+    view.setUint32(start + batchAt.crc, crc32c(bytes.subarray(start + batchAt.attributes, end)));
+  }
+}
+
+interface Sealed {
+  readonly offset: number;
+  readonly count: number;
+  readonly firstMs: number;
+  readonly highestMs: number;
+  readonly isAppendTime: boolean;
+}
+
+/** The size of some bytes with their length. -1 stands for null. */
+function fieldSize(bytes: number): number {
+  return bytes < 0 ? 1 : signedBytes(bytes) + bytes;
+}
+
+function writeField(sink: Sink, source: Source, bytes: number): void {
+  sink.signed(bytes);
+  if (bytes > 0) sink.take(source, bytes);
+}
+
+/** The length of a header's name or value. A list has no name that is as long as null. */
+function lengthAt(records: Buffer, at: number, attributes: number): number {
+  const bytes = textBytesAt(records, at);
+  return bytes === nullHeaderBytes && (attributes & hasHeaderList) !== 0 ? -1 : bytes;
+}
+
+function headersSize(records: Buffer, position: number, attributes: number): number {
+  const count = textBytesAt(records, position);
+  let [size, at] = [signedBytes(count), position + 2];
+  for (let left = 2 * count; left > 0; left -= 1) {
+    const bytes = lengthAt(records, at, attributes);
+    size += fieldSize(bytes);
+    at += 2 + Math.max(0, bytes);
+  }
+  return size;
+}
+
+function writeHeaders(sink: Sink, source: Source, attributes: number): void {
+  const count = textBytesAt(source.bytes, source.skip(2));
+  sink.signed(count);
+  for (let left = 2 * count; left > 0; left -= 1) {
+    writeField(sink, source, lengthAt(source.bytes, source.skip(2), attributes));
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Decompresses the records of a batch, with any of Kafka's four codecs (ADR-0040).
+ *
+ * Invariant: whatever the input, the output stays within its limit, and the event loop gets its
+ * turns.
+ */
+import { promisify } from "node:util";
+import { gunzip, gunzipSync } from "node:zlib";
+
+import type { Turns } from "../../../common/read-budget.js";
+import { KafkaError } from "../../wire/codes.js";
+import { malformed, Sink, Source, tooLarge } from "../bytes.js";
+import { unlz4 } from "./lz4.js";
+import { unsnappy } from "./snappy.js";
+import { unzstd } from "./zstd.js";
+
+/** The numbers in a batch's attributes. */
+export const codecs = { none: 0, gzip: 1, snappy: 2, lz4: 3, zstd: 4 } as const;
+
+const decoders = new Map<number, typeof unlz4>([
+  [codecs.snappy, unsnappy],
+  [codecs.lz4, unlz4],
+  [codecs.zstd, unzstd],
+]);
+
+/** Larger input for gzip goes to another thread, because zlib can't pause. */
+const inlineBytesMax = 64 * 1024;
+const gzipBytesPerWork = 2048;
+
+export interface Decompression {
+  readonly codec: number;
+  readonly bytesMax: number;
+  readonly turns: Turns;
+}
+
+/** @throws KafkaError `invalidRecord`, `messageTooLarge`, `unsupportedCompressionType` */
+export async function decompress(input: Buffer, terms: Decompression): Promise<Buffer> {
+  const { codec, bytesMax, turns } = terms;
+  if (codec === codecs.none) return input;
+  if (codec === codecs.gzip) return ungzip(input, terms);
+  const decode = decoders.get(codec);
+  if (decode === undefined) {
+    throw new KafkaError("unsupportedCompressionType", `The codec ${codec} is unknown.`);
+  }
+  const sink = new Sink({ expected: 4 * input.length, max: bytesMax });
+  await turns.run(decode(new Source(input), sink));
+  return sink.written;
+}
+
+async function ungzip(input: Buffer, { bytesMax, turns }: Decompression): Promise<Buffer> {
+  const options = { maxOutputLength: bytesMax };
+  let bytes = bytesMax;
+  try {
+    if (input.length > inlineBytesMax) return await promisify(gunzip)(input, options);
+    const output = gunzipSync(input, options);
+    bytes = output.length;
+    return output;
+  } catch (error) {
+    const isLarge = Reflect.get(Object(error), "code") === "ERR_BUFFER_TOO_LARGE";
+    throw isLarge ? tooLarge(bytesMax) : malformed("it isn't valid gzip");
+  } finally {
+    // Only now is it known how much work this was.
+    await turns.take(bytes / gzipBytesPerWork);
+  }
+}
