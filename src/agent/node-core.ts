@@ -46,6 +46,7 @@ import { Topics } from "../service/logs/topics.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { BacklogLimits } from "../service/queues/backlog.js";
 import { Queues } from "../service/queues/queues.js";
+import { LogWaits } from "../service/records/log-waits.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
@@ -158,6 +159,7 @@ export class NodeCore {
   readonly log: ReplicatedLog;
   readonly logs: ReplicatedLogs;
   readonly topics: Topics;
+  readonly waits: LogWaits;
   readonly cursors: Cursors;
   readonly queues: Queues;
   readonly cluster: Cluster;
@@ -210,6 +212,7 @@ export class NodeCore {
     this.logs = this.#openLogs();
     this.log = this.logs.default;
     this.topics = new Topics(replica, this.logs, parts.options);
+    this.waits = new LogWaits(replica, parts.clock, parts.options);
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     this.cursors = new Cursors({

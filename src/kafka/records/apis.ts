@@ -1,9 +1,12 @@
 /** The APIs that write and read records. */
 import type { Api, ApiParts } from "../api.js";
+import { fetchApi } from "./fetch.js";
+import { listOffsetsApi } from "./list-offsets.js";
+import type { RecordServices } from "./partitions.js";
+import { initProducerIdApi, produceApi } from "./produce.js";
 
-/** What these APIs need of a node. */
-export type RecordServices = object;
+export type { RecordServices } from "./partitions.js";
 
-export function recordApis(_parts: ApiParts<RecordServices>): readonly Api[] {
-  return [];
+export function recordApis(parts: ApiParts<RecordServices>): readonly Api[] {
+  return [produceApi(parts), initProducerIdApi(parts), fetchApi(parts), listOffsetsApi(parts)];
 }

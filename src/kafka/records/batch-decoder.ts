@@ -34,8 +34,7 @@ export interface BatchHeader {
   readonly count: number;
   /** Undefined unless the producer is idempotent. */
   readonly producer:
-    | { readonly id: bigint; readonly epoch: number; readonly sequence: number }
-    | undefined;
+    { readonly id: bigint; readonly epoch: number; readonly sequence: number } | undefined;
 }
 
 export interface Conversion {
@@ -77,7 +76,8 @@ export async function decodeRecords(
 ): Promise<Buffer> {
   await turns.run(checkCrc(batch));
   const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, turns });
-  if (count < 1 || count * kafkaRecordBytesMin > plain.length) throw malformed("its count is wrong");
+  if (count < 1 || count * kafkaRecordBytesMin > plain.length)
+    throw malformed("its count is wrong");
   const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
   const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
   await turns.run(convertAll(new Source(plain), sink, { count, firstMs }));
@@ -136,7 +136,8 @@ function convert(source: Source, sink: Sink, firstMs: number): void {
   sink.length += recordHeaderBytes;
   let attributes = 0;
   const keyBytes = source.signed();
-  if (keyBytes !== -1) attributes = moveText(source, sink, keyBytes) ? hasKey : hasKey | hasKeyBytes;
+  if (keyBytes !== -1)
+    attributes = moveText(source, sink, keyBytes) ? hasKey : hasKey | hasKeyBytes;
   // Kafka has the value before the headers.
   const valueBytes = source.signed();
   const valueAt = source.skip(valueBytes === -1 ? 0 : valueBytes);
@@ -191,7 +192,8 @@ function moveHeaders(source: Source, sink: Sink, count: number): number {
     const nameBytes = source.signed();
     if (!moveText(source, sink, nameBytes)) throw malformed("a header's name isn't UTF-8");
     if (isMap && names !== undefined) {
-      isMap = names.add(source.bytes.toString("latin1", source.at - nameBytes, source.at)).size > header;
+      isMap =
+        names.add(source.bytes.toString("latin1", source.at - nameBytes, source.at)).size > header;
     }
     const valueBytes = source.signed();
     if (valueBytes === -1) {

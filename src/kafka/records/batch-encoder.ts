@@ -38,12 +38,10 @@ export class BatchEncoder {
   /** Number of records so far. */
   count = 0;
   readonly #room: Room;
-  readonly #sink: Sink;
+  readonly #sink = new Sink({ expected: 0, max: Infinity });
 
-  /** @param expectedBytes How much memory to start with. */
-  constructor(room: Room, expectedBytes: number) {
+  constructor(room: Room) {
     this.#room = room;
-    this.#sink = new Sink({ expected: Math.min(expectedBytes, room.bytesMax), max: Infinity });
   }
 
   /** The batches so far. */
@@ -56,7 +54,8 @@ export class BatchEncoder {
     const sink = this.#sink;
     const source = new Source(batch.records);
     const start = sink.length;
-    sink.room(batchAt.records);
+    const expected = batch.records.length + 4 * batch.count;
+    sink.room(batchAt.records + Math.max(0, Math.min(expected, this.#room.bytesMax - start)));
     sink.length += batchAt.records;
     const firstMs = recordTime(batch, 0);
     let [count, highestMs, attributes] = [0, firstMs, 0];
@@ -87,7 +86,8 @@ export class BatchEncoder {
     const headersAt = keyBytes < 0 ? keyAt : keyAt + 2 + keyBytes;
     const valueAt = valuePosition(records, position, end);
     const valueBytes = (attributes & isNull) === 0 ? end - valueAt : -1;
-    const headerBytes = (attributes & hasHeaders) === 0 ? 1 : headersSize(records, headersAt, attributes);
+    const headerBytes =
+      (attributes & hasHeaders) === 0 ? 1 : headersSize(records, headersAt, attributes);
     const placeBytes = 1 + signedBytes(laterMs) + signedBytes(ordinal);
     const bytes = placeBytes + fieldSize(keyBytes) + fieldSize(valueBytes) + headerBytes;
     const isOwed = this.count === 0 && this.#room.takesFirst;

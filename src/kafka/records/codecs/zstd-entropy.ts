@@ -25,7 +25,9 @@ function bitsAt({ bytes, view }: Source, position: number, count: number): numbe
   const at = position >> 3;
   let word = 0;
   if (at + 4 <= bytes.length) word = view.getInt32(at, true);
-  else for (let last = bytes.length - 1; last >= at; last -= 1) word = (word << 8) | view.getUint8(last);
+  else
+    for (let last = bytes.length - 1; last >= at; last -= 1)
+      word = (word << 8) | view.getUint8(last);
   return (word >>> (position & 7)) & ((1 << count) - 1);
 }
 
@@ -116,7 +118,7 @@ export function readFseTable(
     if (value >= shortCount && read(1) === 1) value += (1 << width) - shortCount;
     shares.push(value - 1);
     left -= Math.abs(value - 1);
-    for (let zeros = value === 1 ? 3 : 0; zeros === 3 && shares.length <= limits.symbolCount; ) {
+    for (let zeros = value === 1 ? 3 : 0; zeros === 3 && shares.length <= limits.symbolCount;) {
       zeros = read(2);
       for (let zero = 0; zero < zeros; zero += 1) shares.push(0);
     }

@@ -100,10 +100,11 @@ class Frame {
     const flags = source.byte();
     const hasWindow = (flags & 0x20) === 0;
     if (hasWindow) source.skip(1);
-    if (source.littleEndian((1 << (flags & 3)) >> 1) !== 0) throw malformed("it needs a dictionary");
+    if (source.littleEndian((1 << (flags & 3)) >> 1) !== 0)
+      throw malformed("it needs a dictionary");
     // The size of the content.
     source.skip(flags >> 6 === 0 && hasWindow ? 0 : 1 << (flags >> 6));
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       const header = source.littleEndian(3);
       const [kind, size, start] = [(header >> 1) & 3, header >> 3, sink.length];
       isLast = (header & 1) === 1;

@@ -1,0 +1,260 @@
+/**
+ * Fetch: the records of many partitions, after a wait until there are enough of them.
+ *
+ * There are no sessions, so each request names all its partitions. Invariants: a waiting request
+ * holds no records. An offset counts as out of range only after the leader has confirmed its lead.
+ */
+import { Turns } from "../../common/read-budget.js";
+import type { LogService } from "../../service/api.js";
+import { api } from "../api.js";
+import type { Api, KafkaCall } from "../api.js";
+import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import {
+  bytes,
+  fixed,
+  int8,
+  int16,
+  int32,
+  int64,
+  list,
+  since,
+  string,
+  struct,
+} from "../wire/types.js";
+import type { ValueOf } from "../wire/types.js";
+import { BatchEncoder } from "./batch-encoder.js";
+import { convertWork } from "./batch-layout.js";
+import { logOf, onLeader, slicesFrom, traced } from "./partitions.js";
+import type { Partition, RecordParts } from "./partitions.js";
+
+const wanted = struct({
+  index: int32,
+  leaderEpoch: fixed(since(9, int32)),
+  offset: int64,
+  lastFetchedEpoch: fixed(since(12, int32)),
+  startOffset: fixed(since(5, int64)),
+  bytesMax: int32,
+});
+
+const request = struct({
+  replicaId: fixed(int32),
+  waitMs: int32,
+  bytesMin: int32,
+  bytesMax: int32,
+  // Nothing is ever aborted, so both levels read the same.
+  isolation: fixed(int8),
+  sessionId: since(7, int32),
+  sessionEpoch: fixed(since(7, int32)),
+  topics: list(struct({ name: string, partitions: list(wanted) })),
+  forgotten: fixed(since(7, list(struct({ name: string, partitions: list(int32) })))),
+  rack: fixed(since(11, string)),
+});
+
+const result = struct({
+  index: int32,
+  errorCode: int16,
+  endOffset: int64,
+  stableOffset: int64,
+  startOffset: since(5, int64),
+  aborted: fixed(list(struct({ producerId: int64, offset: int64 }))),
+  preferredReplica: fixed(since(11, int32), -1),
+  records: bytes,
+});
+
+const response = struct({
+  throttleTimeMs: fixed(int32),
+  errorCode: since(7, int16),
+  sessionId: fixed(since(7, int32)),
+  topics: list(struct({ name: string, partitions: list(result) })),
+});
+
+type Request = ValueOf<typeof request>;
+type Result = ValueOf<typeof result>;
+
+/** The limit of an answer's records, whatever the request allows. Only a single record exceeds it. */
+const answerBytesMax = 8 * 1024 * 1024;
+const waitMsMax = 300_000;
+/** The work of looking at a partition, and of starting to read it, in the units of `Turns`. */
+const [lookWork, readWork] = [0.5, 4];
+const nothing = Buffer.alloc(0);
+
+export function fetchApi(parts: RecordParts): Api {
+  const turns = new Turns(parts.clock);
+  return api({
+    key: 1,
+    name: "Fetch",
+    versions: [4, 12],
+    flexibleFrom: 12,
+    request,
+    response,
+    async handle(asked, call) {
+      if (asked.sessionId !== 0) return { errorCode: codes.fetchSessionIdNotFound, topics: [] };
+      const topics = await new FetchCall(parts, turns, asked, call).answer();
+      return { errorCode: codes.none, topics };
+    },
+  });
+}
+
+/** A partition of a request. */
+interface Place extends Partition {
+  readonly offset: number;
+  readonly bytesMax: number;
+  /** Undefined if the partition has an error. */
+  found: { readonly log: number; readonly service: LogService } | undefined;
+  errorCode: number;
+  /** The records before this offset have been counted towards `bytesMin`. */
+  countedTo: number;
+  records: Buffer;
+}
+
+class FetchCall {
+  readonly #parts: RecordParts;
+  readonly #turns: Turns;
+  readonly #request: Request;
+  readonly #call: KafkaCall;
+  readonly #topics: readonly { readonly name: string; readonly places: readonly Place[] }[];
+  readonly #places: readonly Place[];
+  #countedBytes = 0;
+
+  constructor(parts: RecordParts, turns: Turns, asked: Request, call: KafkaCall) {
+    this.#parts = parts;
+    this.#turns = turns;
+    this.#request = asked;
+    this.#call = call;
+    this.#topics = asked.topics.map(({ name, partitions }) => ({
+      name,
+      places: partitions.map(({ index, offset, bytesMax }): Place => {
+        const state = { found: undefined, errorCode: 0, countedTo: offset, records: nothing };
+        return { topic: name, index, offset, bytesMax: Math.max(0, bytesMax), ...state };
+      }),
+    }));
+    this.#places = this.#topics.flatMap(({ places }) => places);
+  }
+
+  async answer(): Promise<ValueOf<typeof response>["topics"]> {
+    const { logs } = this.#parts.services;
+    // A new leader's logs may end before what its predecessor has shown.
+    const isSound = await this.#look(async () => logs.catchUp());
+    if (isSound) await this.#wait();
+    else await this.#look(async () => logs.confirmLead());
+    await this.#fill();
+    return this.#topics.map(({ name, places }) => ({ name, partitions: places.map(resultOf) }));
+  }
+
+  /** Finds the logs and checks the offsets, after a step. @returns True if nothing is wrong. */
+  async #look(step: () => Promise<void>): Promise<boolean> {
+    const checkLeader = await onLeader(this.#parts, step);
+    for (const place of this.#places) {
+      const turn = this.#turns.take(lookWork);
+      if (turn !== undefined) await turn;
+      try {
+        checkLeader();
+        const log = logOf(this.#parts, this.#call, "read", place);
+        const service = this.#parts.services.logs.records(log);
+        const { startOffset, endOffset } = service.bounds();
+        const isInside = place.offset >= startOffset && place.offset <= endOffset;
+        if (!isInside) throw new KafkaError("offsetOutOfRange");
+        place.found = { log, service };
+        place.errorCode = codes.none;
+      } catch (error) {
+        fail(place, error);
+        await this.#turns.take(readWork);
+      }
+    }
+    return this.#places.every(({ found }) => found !== undefined);
+  }
+
+  /** Waits until there are enough bytes, the time is up, or a partition has an error. */
+  async #wait(): Promise<void> {
+    const { clock, services, brokers } = this.#parts;
+    const { signal } = this.#call;
+    const deadlineMs = clock.now() + Math.min(this.#request.waitMs, waitMsMax);
+    const bytesMin = Math.min(this.#request.bytesMin, this.#request.bytesMax, answerBytesMax);
+    const logs = this.#places.flatMap(({ found }) => found?.log ?? []);
+    while (this.#countedBytes < bytesMin && clock.now() < deadlineMs) {
+      const isGone = logs.some((log) => services.topics.partitionOf(log) === undefined);
+      if (isGone || !brokers.isLeader()) {
+        await this.#look(async () => services.logs.catchUp());
+        return;
+      }
+      // No record can arrive between this check and the start of the wait.
+      const grown = this.#places.filter((place) => place.countedTo < endOf(place));
+      const limits = { timeoutMs: deadlineMs - clock.now(), signal };
+      if (grown.length === 0 && (await services.waits.forChange(logs, limits)) !== "done") return;
+      await this.#turns.take(lookWork * logs.length);
+      // Any record is enough for most requests.
+      if (grown.length > 0 && bytesMin === 1) return;
+      for (const place of grown) if (!(await this.#count(place, bytesMin))) return;
+    }
+  }
+
+  /** Counts a partition's new bytes, up to what is needed. @returns False if it has an error. */
+  async #count(place: Place, bytesMin: number): Promise<boolean> {
+    if (place.found === undefined || this.#countedBytes >= bytesMin) return true;
+    try {
+      for await (const slice of slicesFrom(place.found.service, place.countedTo)) {
+        await this.#turns.take(readWork + slice.count / 256);
+        place.countedTo = slice.offset + slice.count;
+        this.#countedBytes += slice.records.length;
+        if (this.#countedBytes >= bytesMin) break;
+      }
+      return true;
+    } catch (error) {
+      fail(place, error);
+      return false;
+    }
+  }
+
+  /** Reads the records of the partitions in their order, until the answer is full. */
+  async #fill(): Promise<void> {
+    const places = this.#places.filter((place) => place.offset < endOf(place));
+    if (places.length === 0) return;
+    const allowed = places.reduce((sum, { bytesMax }) => sum + bytesMax, 0);
+    const bytesMax = Math.max(0, Math.min(allowed, this.#request.bytesMax, answerBytesMax));
+    await this.#call.reserve(bytesMax);
+    let filled = 0;
+    for (const place of places) {
+      if (filled > 0 && filled >= bytesMax) break;
+      const room = {
+        bytesMax: Math.min(place.bytesMax, bytesMax - filled),
+        takesFirst: filled === 0,
+      };
+      await this.#read(place, new BatchEncoder(room));
+      filled += place.records.length;
+    }
+  }
+
+  async #read(place: Place, encoder: BatchEncoder): Promise<void> {
+    const { found, offset } = place;
+    if (found === undefined) return;
+    try {
+      await traced(this.#parts, "Fetch", async (span) => {
+        await this.#turns.take(readWork);
+        for await (const slice of slicesFrom(found.service, offset, span)) {
+          const turn = this.#turns.take(convertWork(slice.count, slice.records.length));
+          if (turn !== undefined) await turn;
+          if (!encoder.add(slice) || this.#call.signal.aborted) break;
+        }
+        span?.set({ "messaging.batch.message_count": encoder.count });
+      });
+    } catch (error) {
+      // After some records, the next request finds the error.
+      if (encoder.count === 0) fail(place, error);
+    }
+    place.records = encoder.written;
+  }
+}
+
+function fail(place: Place, error: unknown): void {
+  place.found = undefined;
+  place.errorCode = failureOf(error, "partition").errorCode;
+}
+
+function endOf({ found }: Place): number {
+  return found === undefined ? -Infinity : found.service.bounds().endOffset;
+}
+
+function resultOf({ index, errorCode, found, records }: Place): Result {
+  const { startOffset, endOffset } = found?.service.bounds() ?? { startOffset: -1, endOffset: -1 };
+  return { index, errorCode, endOffset, stableOffset: endOffset, startOffset, records };
+}

@@ -1,0 +1,126 @@
+/**
+ * ListOffsets: the start of a partition, its end, or its first record from a time on.
+ *
+ * The leader confirms its lead first. With an outdated end, clients would skip or repeat records.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { Turns } from "../../common/read-budget.js";
+import { api } from "../api.js";
+import type { Api, KafkaCall } from "../api.js";
+import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import { fixed, int8, int16, int32, int64, list, since, string, struct } from "../wire/types.js";
+import type { ValueOf } from "../wire/types.js";
+import { logOf, onLeader } from "./partitions.js";
+import type { RecordParts } from "./partitions.js";
+import { TimeIndex } from "./time-index.js";
+import type { TimedOffset } from "./time-index.js";
+
+const wanted = struct({ index: int32, leaderEpoch: fixed(since(4, int32)), timeMs: int64 });
+
+const request = struct({
+  replicaId: fixed(int32),
+  isolation: fixed(since(2, int8)),
+  topics: list(struct({ name: string, partitions: list(wanted) })),
+});
+
+const result = struct({
+  index: int32,
+  errorCode: int16,
+  timeMs: int64,
+  offset: int64,
+  leaderEpoch: fixed(since(4, int32), -1),
+});
+
+const response = struct({
+  throttleTimeMs: fixed(since(2, int32)),
+  topics: list(struct({ name: string, partitions: list(result) })),
+});
+
+/** The times that stand for the two ends. */
+const [latest, earliest] = [-1, -2];
+const none: TimedOffset = { offset: -1, timeMs: -1 };
+/** How long a request may search. Most clients wait 30 seconds for an answer. */
+const searchMs = 20_000;
+
+export function listOffsetsApi(parts: RecordParts): Api {
+  const offsets = new Offsets(parts);
+  return api({
+    key: 2,
+    name: "ListOffsets",
+    versions: [1, 5],
+    request,
+    response,
+    handle: async (asked, call) => offsets.list(asked, call),
+  });
+}
+
+class Offsets {
+  readonly #parts: RecordParts;
+  readonly #turns: Turns;
+  /** By the number of their log. */
+  readonly #indexes = new Map<number, TimeIndex>();
+
+  constructor(parts: RecordParts) {
+    this.#parts = parts;
+    this.#turns = new Turns(parts.clock);
+  }
+
+  async list(asked: ValueOf<typeof request>, call: KafkaCall): Promise<ValueOf<typeof response>> {
+    const { clock, services } = this.#parts;
+    const deadlineMs = clock.now() + searchMs;
+    const mayGoOn = (): boolean => clock.now() < deadlineMs && !call.signal.aborted;
+    const checkLeader = await onLeader(this.#parts, async () => services.logs.confirmLead());
+    const topics = [];
+    for (const { name, partitions } of asked.topics) {
+      const results: ValueOf<typeof result>[] = [];
+      topics.push({ name, partitions: results });
+      for (const { index, timeMs } of partitions) {
+        await this.#turns.take(2);
+        try {
+          checkLeader();
+          const log = logOf(this.#parts, call, "read", { topic: name, index });
+          results.push({
+            index,
+            errorCode: codes.none,
+            ...(await this.#find(log, timeMs, mayGoOn)),
+          });
+        } catch (error) {
+          results.push({ index, errorCode: failureOf(error, "partition").errorCode, ...none });
+        }
+      }
+    }
+    return { topics };
+  }
+
+  async #find(log: number, timeMs: number, mayGoOn: () => boolean): Promise<TimedOffset> {
+    const { startOffset, endOffset } = this.#parts.services.logs.records(log).bounds();
+    if (timeMs === latest) return { ...none, offset: endOffset };
+    if (timeMs === earliest) return { ...none, offset: startOffset };
+    if (timeMs < 0) throw new KafkaError("unsupportedVersion");
+    const index = this.#indexOf(log);
+    for (;;) {
+      try {
+        const found = await index.find(timeMs, mayGoOn);
+        if (found !== "unfinished") return found ?? none;
+        index.complete(this.#parts.stopping);
+        // Every client asks again after this error.
+        throw new KafkaError("leaderNotAvailable");
+      } catch (error) {
+        // After a trim, the search starts again with what is left.
+        if (!(error instanceof ProglogError) || error.code !== "offset-trimmed") throw error;
+      }
+    }
+  }
+
+  #indexOf(log: number): TimeIndex {
+    const { logs, topics } = this.#parts.services;
+    const known = this.#indexes.get(log);
+    if (known !== undefined) return known;
+    for (const other of this.#indexes.keys()) {
+      if (topics.partitionOf(other) === undefined) this.#indexes.delete(other);
+    }
+    const index = new TimeIndex(logs.records(log), this.#turns);
+    this.#indexes.set(log, index);
+    return index;
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * What Produce, Fetch and ListOffsets share: finding a partition's log for a caller, and tracing
+ * what is done with it.
+ */
+import { ProglogError } from "../../common/errors.js";
+import type { RecordBatch } from "../../common/record.js";
+import { slicesOf } from "../../common/record.js";
+import type { Span, Tracer } from "../../observability/tracing.js";
+import type { LogService } from "../../service/api.js";
+import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
+import type { Topics } from "../../service/logs/topics.js";
+import type { LogWaits } from "../../service/records/log-waits.js";
+import type { ApiParts, KafkaCall } from "../api.js";
+import { KafkaError } from "../wire/codes.js";
+
+/** What these APIs need of a node. */
+export interface RecordServices {
+  readonly logs: Pick<ReplicatedLogs, "records" | "confirmLead" | "catchUp">;
+  readonly topics: Pick<Topics, "get" | "logOf" | "partitionOf" | "isReady" | "ready">;
+  readonly waits: LogWaits;
+}
+
+export type RecordParts = ApiParts<RecordServices> & { readonly tracer?: Tracer | undefined };
+
+export interface Partition {
+  readonly topic: string;
+  readonly index: number;
+}
+
+/** The most records that are converted in one step. */
+const sliceCount = 4096;
+
+/**
+ * The number of a partition's log, as far as this node knows.
+ *
+ * @throws KafkaError if the caller lacks the right, the node doesn't lead, or there is no such log.
+ */
+export function logOf(
+  { services, brokers }: RecordParts,
+  call: KafkaCall,
+  right: "read" | "write",
+  { topic, index }: Partition,
+): number {
+  if (!call.may(right, topic)) throw new KafkaError("topicAuthorizationFailed");
+  if (!brokers.isLeader()) throw new KafkaError("notLeaderOrFollower");
+  const log = services.topics.logOf(topic, index);
+  if (log === undefined) throw new KafkaError("unknownTopicOrPartition");
+  return log;
+}
+
+/**
+ * Runs a step that all partitions of a request depend on, if this node leads.
+ *
+ * @returns A function that throws the step's error, if it had one.
+ */
+export async function onLeader(
+  { brokers }: RecordParts,
+  step: () => Promise<void>,
+): Promise<() => void> {
+  try {
+    if (!brokers.isLeader()) throw new KafkaError("notLeaderOrFollower");
+    await step();
+    return () => undefined;
+  } catch (error) {
+    // A lost leadership has this code too, and clients then ask for the new leader at once.
+    const isLost = error instanceof ProglogError && error.code === "no-leader";
+    return () => {
+      throw isLost ? new KafkaError("notLeaderOrFollower") : error;
+    };
+  }
+}
+
+/** Reads what this node has from an offset on, in parts that are quick to work through. */
+export async function* slicesFrom(
+  records: LogService,
+  offset: number,
+  span?: Span,
+): AsyncGenerator<RecordBatch, void> {
+  const from = { kind: "offset", offset } as const;
+  for await (const batch of records.stream({ from, follow: false, consistency: "local", span })) {
+    yield* slicesOf(batch, sliceCount);
+  }
+}
+
+/** Runs the work for one partition in a span. A request can't name a trace, so each starts one. */
+export async function traced<Result>(
+  { tracer }: RecordParts,
+  method: "Produce" | "Fetch",
+  work: (span: Span | undefined) => Promise<Result>,
+): Promise<Result> {
+  const span = tracer?.begin({
+    name: `kafka/${method}`,
+    attributes: { "rpc.system.name": "kafka", "rpc.method": method },
+    traceparents: [],
+    mayStart: true,
+  });
+  try {
+    const result = await work(span);
+    span?.end();
+    return result;
+  } catch (error) {
+    span?.end(ProglogError.from(error).code);
+    throw error;
+  }
+}

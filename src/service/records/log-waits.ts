@@ -1,0 +1,60 @@
+/**
+ * Waits of a leader for callers that use many logs in one request. None of them polls, and each
+ * ends when the node stops leading.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { Replica } from "../../replica/replica.js";
+import { waitForCall } from "../waiting.js";
+import type { WaitEnd, WaitLimits } from "../waiting.js";
+
+/** More than what an append adds to the pending bytes besides its records. */
+const overheadBytes = 1024;
+
+export class LogWaits {
+  readonly #replica: Replica;
+  readonly #clock: Clock;
+  readonly #pendingBytesMax: number;
+
+  constructor(replica: Replica, clock: Clock, options: { readonly pendingBytesMax: number }) {
+    this.#replica = replica;
+    this.#clock = clock;
+    this.#pendingBytesMax = options.pendingBytesMax;
+  }
+
+  /** Waits until one of the logs has changed. */
+  async forChange(logs: Iterable<number>, limits: WaitLimits): Promise<WaitEnd> {
+    return this.#wait([...new Set(logs)], () => true, limits);
+  }
+
+  /** True unless an append of this size would be refused as `overloaded` now. */
+  hasRoom(bytes: number): boolean {
+    const { pendingAppendBytes: pending, isLeader } = this.#replica;
+    return pending === 0 || !isLeader || pending + bytes + overheadBytes <= this.#pendingBytesMax;
+  }
+
+  /** Waits until `hasRoom` is true. Another caller may take the room first. */
+  async forRoom(bytes: number, limits: WaitLimits): Promise<WaitEnd> {
+    return this.#wait([undefined], () => this.hasRoom(bytes), limits);
+  }
+
+  /** @param logs Undefined stands for every entry. */
+  async #wait(
+    logs: readonly (number | undefined)[],
+    isOver: () => boolean,
+    limits: WaitLimits,
+  ): Promise<WaitEnd> {
+    const replica = this.#replica;
+    if (!replica.isLeader) return "done";
+    const subscribe = (listener: () => void): (() => void) => {
+      const onApplied = (): void => {
+        if (isOver()) listener();
+      };
+      const ends = logs.map((log) => replica.onApplied(onApplied, log));
+      ends.push(replica.onChange(listener));
+      return () => {
+        for (const end of ends) end();
+      };
+    };
+    return waitForCall(this.#clock, subscribe, limits);
+  }
+}
