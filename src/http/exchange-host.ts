@@ -10,6 +10,7 @@ import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
+import { Tails } from "../service/records/tails.js";
 import { ConcurrencyLimit } from "./concurrency-limit.js";
 import type { HttpOptions } from "./options.js";
 import { AppendSlots } from "./request/append-slots.js";
@@ -83,6 +84,7 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     confirmedPages: new ConcurrencyLimit(reads),
     /** Operations that wait on purpose. They leave half of the connections to other requests. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
+    tails: new Tails(services.clock),
     /** Open streams; aborting one ends it. */
     streams: new Set<AbortController>(),
   };

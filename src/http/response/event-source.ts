@@ -9,8 +9,8 @@
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import type { RecordBatch } from "../../common/record.js";
 import type { LogService, RangeStart, StreamRequest } from "../../service/api.js";
+import type { Delivery } from "../../service/records/tails.js";
 import { waitFor } from "../../service/waiting.js";
 
 /** The pause before the log is read again after a temporary error. */
@@ -20,6 +20,8 @@ const pauseMs = 500;
 export interface StreamStart {
   readonly log: LogService;
   readonly from: RangeStart;
+  /** Like `log.stream`, but shares the end of the log with other readers. */
+  readonly stream: (request: StreamRequest) => AsyncGenerator<Delivery, void, undefined>;
 }
 
 export interface EventSourceRequest extends Omit<StreamRequest, "from"> {
@@ -40,22 +42,21 @@ export async function* eventBatches(
   find: () => Promise<StreamStart>,
   clock: Clock,
   request: EventSourceRequest,
-): AsyncGenerator<RecordBatch, void, undefined> {
+): AsyncGenerator<Delivery, void, undefined> {
   const { signal } = request;
   let start: StreamStart | undefined;
   let hasRecords = false;
   for (;;) {
     try {
       start ??= await found(find(), clock, signal);
-      const { log } = start;
-      const offset = await emptyStart(log, { ...request, from: start.from });
+      const offset = await emptyStart(start.log, { ...request, from: start.from });
       if (offset !== undefined) {
-        start = { log, from: { kind: "offset", offset } };
+        start = { ...start, from: { kind: "offset", offset } };
         yield { offset, count: 0, timestampMs: 0, records: Buffer.alloc(0) };
       }
-      for await (const batch of log.stream({ ...request, from: start.from })) {
+      for await (const delivery of start.stream({ ...request, from: start.from })) {
         hasRecords = true;
-        yield batch;
+        yield delivery;
       }
       return;
     } catch (thrown) {

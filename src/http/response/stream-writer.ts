@@ -10,11 +10,12 @@
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { Timer } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
-import { batchWork } from "../../common/record.js";
+import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
+import type { Encoder, Round } from "../../service/records/tails.js";
 import type { Exchange } from "../exchange.js";
 import { problemAnswer } from "./problem.js";
-import { joinInSteps, recordJson, recordJsonInSteps } from "./representation.js";
+import { isLarge, joinInSteps, recordJson, recordJsonInSteps } from "./representation.js";
 
 export type StreamType = "application/x-ndjson" | "text/event-stream";
 
@@ -22,6 +23,30 @@ export type StreamType = "application/x-ndjson" | "text/event-stream";
 const chunkLengthMin = 32 * 1024;
 /** How much work a write is in addition to its records, in the units of `Turns`. */
 const writeWork = 4;
+const bytesPerWork = 8 * 1024;
+/** The most records that are converted at once. */
+export const sliceCount = 512;
+
+function lineOf({ offset }: LogRecord, json: string, isEvents: boolean): string {
+  return isEvents ? `id: ${String(offset)}\ndata: ${json}\n\n` : `${json}\n`;
+}
+
+function encoderOf(isEvents: boolean): Encoder {
+  return function* (batches) {
+    let text = "";
+    for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
+      yield batchWork(slice);
+      for (const record of decodeBatch(slice)) {
+        const parts = isLarge(record) ? yield* recordJsonInSteps(record) : undefined;
+        const json = parts === undefined ? recordJson(record) : Buffer.concat(parts).toString();
+        text += lineOf(record, json, isEvents);
+      }
+    }
+    return Buffer.from(text);
+  };
+}
+
+const [asEvents, asLines] = [encoderOf(true), encoderOf(false)];
 
 export class StreamWriter {
   readonly #exchange: Exchange;
@@ -64,8 +89,7 @@ export class StreamWriter {
 
   /** Adds a record. Returns false if the reader is behind. The caller must then await `flushed`. */
   add(record: LogRecord): boolean {
-    const json = recordJson(record);
-    this.#chunk += this.#isEvents ? `id: ${String(record.offset)}\ndata: ${json}\n\n` : `${json}\n`;
+    this.#chunk += lineOf(record, recordJson(record), this.#isEvents);
     return this.#chunk.length < chunkLengthMin || this.flush();
   }
 
@@ -79,6 +103,18 @@ export class StreamWriter {
     response.write(json);
     this.#chunk = this.#isEvents ? "\n\n" : "\n";
     return this.flush();
+  }
+
+  /** Writes records that other readers get too. If the reader is behind, waits for it. */
+  async addRound(round: Round, signal: AbortSignal): Promise<void> {
+    const { host, response } = this.#exchange;
+    const bytes = await round.encoded(this.#isEvents ? asEvents : asLines, host.turns);
+    const turn = host.turns.take(writeWork + bytes.length / bytesPerWork);
+    if (turn !== undefined) await turn;
+    signal.throwIfAborted();
+    this.flush();
+    this.#isLineOpen = false;
+    if (!response.write(bytes)) await this.flushed(signal);
   }
 
   /**

@@ -9,8 +9,9 @@ import { resumed as resumedMatch } from "../../common/api/keys.js";
 import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { decodeBatch, slicesOf } from "../../common/record.js";
-import type { RecordBatch } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
+import { batchesOf, Round } from "../../service/records/tails.js";
+import type { Delivery } from "../../service/records/tails.js";
 import { ClientGoneError, stopping } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer } from "../openapi/description.js";
@@ -20,7 +21,7 @@ import { rangeStart } from "../routes/range-start.js";
 import { eventBatches } from "./event-source.js";
 import type { EventSourceRequest, StreamStart } from "./event-source.js";
 import { isLarge } from "./representation.js";
-import { problemEvent, StreamWriter } from "./stream-writer.js";
+import { problemEvent, sliceCount, StreamWriter } from "./stream-writer.js";
 import type { StreamType } from "./stream-writer.js";
 
 const streamNames: ReadonlySet<string> = new Set([
@@ -33,8 +34,6 @@ const streamNames: ReadonlySet<string> = new Set([
 const firstBatchMs = 100;
 /** How much work it is to open a stream, in the units of `Turns`. */
 const openWork = 20;
-/** The most records that are written at once. */
-const sliceCount = 512;
 
 interface StreamPlan {
   readonly type: StreamType;
@@ -48,9 +47,9 @@ interface StreamPlan {
 }
 
 interface StreamSource {
-  readonly batches: AsyncGenerator<RecordBatch, void>;
+  readonly batches: AsyncGenerator<Delivery, void>;
   /** The first batch, which has already been requested from the log. */
-  readonly pending: Promise<IteratorResult<RecordBatch, void>>;
+  readonly pending: Promise<IteratorResult<Delivery, void>>;
   readonly signal: AbortSignal;
 }
 
@@ -78,7 +77,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   const batches =
     start === undefined
       ? eventBatches(plan.find, clock, request)
-      : start.log.stream({ ...request, from: start.from });
+      : start.stream({ ...request, from: start.from });
   try {
     const pending = batches.next();
     await firstBatch(exchange, pending, plan.request.follow);
@@ -127,7 +126,12 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
     type,
     find: async () => {
       await exchange.findLog();
-      return { log: exchange.log, from: resumed ?? (await rangeStart(exchange, given)) };
+      const { host, log, logId, logName } = exchange;
+      return {
+        log,
+        from: resumed ?? (await rangeStart(exchange, given)),
+        stream: (request) => host.tails.stream({ log: logId, logName }, log, request),
+      };
     },
     isEventSource: isEvents && follow,
     request: {
@@ -206,22 +210,28 @@ function streamHeaders(type: StreamType): Record<string, string> {
 async function pump(writer: StreamWriter, plan: StreamPlan, source: StreamSource): Promise<void> {
   const { batches, pending, signal } = source;
   let left = plan.limit ?? Infinity;
-  let result = await pending;
-  while (result.done !== true) {
-    if (result.value.count === 0) writer.progress(result.value.offset, plan.request.match);
-    for (const slice of slicesOf(result.value, sliceCount)) {
-      await writer.turn(slice, signal);
-      for (const record of decodeBatch(slice)) {
-        const keepsUp = isLarge(record)
-          ? await writer.addLarge(record, signal)
-          : writer.add(record);
-        if (!keepsUp) await writer.flushed(signal);
-        left -= 1;
-        if (left === 0) return;
+  for (let result = await pending; result.done !== true; result = await batches.next()) {
+    const delivery = result.value;
+    if (delivery instanceof Round && delivery.count < left) {
+      await writer.addRound(delivery, signal);
+      left -= delivery.count;
+      continue;
+    }
+    for (const batch of batchesOf(delivery)) {
+      if (batch.count === 0) writer.progress(batch.offset, plan.request.match);
+      for (const slice of slicesOf(batch, sliceCount)) {
+        await writer.turn(slice, signal);
+        for (const record of decodeBatch(slice)) {
+          const keepsUp = isLarge(record)
+            ? await writer.addLarge(record, signal)
+            : writer.add(record);
+          if (!keepsUp) await writer.flushed(signal);
+          left -= 1;
+          if (left === 0) return;
+        }
       }
     }
     await writer.settled(signal);
-    result = await batches.next();
   }
   // If the signal aborts, the generator may simply end. That doesn't mean that the range is
   // complete.

@@ -14,7 +14,7 @@ import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatWithDetails, olderBatches } from "../../common/older-records.js";
-import type { Turns } from "../../common/read-budget.js";
+import type { Steps, Turns } from "../../common/read-budget.js";
 import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type {
@@ -26,9 +26,14 @@ import type { Span } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
 import type { LogService, StreamRequest } from "../../service/api.js";
 import type { LogFields } from "../../service/log-sources.js";
+import { batchesOf, Round } from "../../service/records/tails.js";
+import type { Delivery, Encoder, Tails } from "../../service/records/tails.js";
+import { encodeConsumedBatch } from "../../wire/log-codec.js";
+import { encodeConsumeResponse } from "../../wire/many-headers.js";
 import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js";
 import { requireDecoded } from "../server/call-gate.js";
 import type { CallContext, Decoded } from "../server/call-gate.js";
+import { allowFramed, Framed } from "../server/grpc-internals.js";
 
 /** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
 const waitMs = 60_000;
@@ -47,31 +52,89 @@ export interface ConsumeParts {
   readonly clock: Clock;
   /** Shared by all streams of the node. */
   readonly turns: Turns;
+  readonly tails: Tails;
   /** Maximum bytes that may be buffered for one reader. */
   readonly readerBytesMax: number;
 }
 
+/** Joins messages. Each gets gRPC's prefix: a zero for "not compressed", and its length. */
+function frame(messages: readonly Buffer[]): Buffer {
+  const whole = Buffer.allocUnsafe(messages.reduce((sum, { length }) => sum + 5 + length, 0));
+  let at = 0;
+  for (const message of messages) {
+    at = whole.writeUInt32BE(message.length, whole.writeUInt8(0, at));
+    at += message.copy(whole, at);
+  }
+  return whole;
+}
+
+/** Encodes a round for ConsumeStream. */
+function* asRecords(batches: readonly RecordBatch[]): Steps<Buffer> {
+  const messages: Buffer[] = [];
+  for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
+    yield batchWork(slice);
+    for (const record of decodeBatch(slice)) {
+      if (record.headers !== undefined) yield recordWork(record);
+      messages.push(encodeConsumeResponse({ record: recordToWire(record) }));
+    }
+  }
+  return frame(messages);
+}
+
+/** Encodes a round for ConsumeBatches. */
+function* asBatches(batches: readonly RecordBatch[]): Steps<Buffer> {
+  yield batches.reduce((work, { records }) => work + 1 + records.length / bytesPerWork, 0);
+  return frame(batches.map(encodeConsumedBatch));
+}
+
+/** Like `asBatches`, for callers that don't know the details of records. */
+function* asOlderBatches(batches: readonly RecordBatch[]): Steps<Buffer> {
+  const older: RecordBatch[] = [];
+  for (const stored of batches) {
+    for (const batch of olderBatches(stored)) {
+      if (batch !== stored) yield batchWork(batch);
+      older.push(batch);
+    }
+  }
+  return yield* asBatches(older);
+}
+
 /** Writes to one reader, no faster than its connection takes the data. */
 class Reader<Response> {
-  readonly #call: ServerWritableStream<unknown, Response>;
+  readonly #call: ServerWritableStream<unknown, Response | Framed>;
   readonly #signal: AbortSignal;
   readonly #bytesMax: number;
+  readonly #turns: Turns;
+  readonly #takesFramed: boolean;
   #bytes = 0;
   /** The number of records so far. */
   count = 0;
 
   constructor(
-    call: ServerWritableStream<unknown, Response>,
+    call: ServerWritableStream<unknown, Response | Framed>,
     signal: AbortSignal,
-    bytesMax: number,
+    { readerBytesMax, turns }: ConsumeParts,
   ) {
     this.#call = call;
     this.#signal = signal;
-    this.#bytesMax = bytesMax;
+    this.#bytesMax = readerBytesMax;
+    this.#turns = turns;
+    this.#takesFramed = allowFramed(call);
+  }
+
+  /** Writes a round at once, as all its readers do. @returns The batches that are left to write. */
+  async writeShared(delivery: Delivery, encode: Encoder): Promise<readonly RecordBatch[]> {
+    if (!(delivery instanceof Round && this.#takesFramed)) return batchesOf(delivery);
+    const bytes = await delivery.encoded(encode, this.#turns);
+    const turn = this.#turns.take(messageWork + bytes.length / bytesPerWork);
+    if (turn !== undefined) await turn;
+    this.#signal.throwIfAborted();
+    await this.write(new Framed(bytes), bytes.length, delivery.count);
+    return [];
   }
 
   /** @returns A promise to await before the next write, or undefined if no wait is needed. */
-  write(response: Response, bytes: number, count = 1): Promise<void> | undefined {
+  write(response: Response | Framed, bytes: number, count = 1): Promise<void> | undefined {
     this.#bytes += bytes;
     this.count += count;
     if (this.#bytes < this.#bytesMax) {
@@ -127,6 +190,7 @@ async function waitForRecord(parts: ConsumeParts, request: FromOffset): Promise<
 }
 
 interface FromOffset {
+  readonly which: LogFields;
   readonly log: LogService;
   readonly offset: number;
   readonly consistency: NonNullable<StreamRequest["consistency"]>;
@@ -140,13 +204,13 @@ async function* batchesFrom(
   parts: ConsumeParts,
   request: FromOffset,
   follow: boolean,
-): AsyncGenerator<RecordBatch, void, undefined> {
-  const { log, offset, consistency, match, signal, span } = request;
+): AsyncGenerator<Delivery, void, undefined> {
+  const { which, log, offset, consistency, match, signal, span } = request;
   const turn = parts.turns.take(openWork);
   if (turn !== undefined) await turn;
   if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
   const from = { kind: "offset", offset } as const;
-  yield* log.stream({ from, follow, consistency, match, signal, span });
+  yield* parts.tails.stream(which, log, { from, follow, consistency, match, signal, span });
 }
 
 /**
@@ -155,17 +219,19 @@ async function* batchesFrom(
  */
 export function consumeStream(parts: ConsumeParts) {
   return async (
-    call: ServerWritableStream<Decoded<ConsumeRequest>, ConsumeResponse>,
+    call: ServerWritableStream<Decoded<ConsumeRequest>, ConsumeResponse | Framed>,
     { signal, scope, span }: CallContext,
   ): Promise<void> => {
     const request = requireDecoded(call.request);
     const offset = offsetFrom(request.offset, "offset");
     const consistency = consistencyFrom(request.consistency);
-    const reader = new Reader(call, signal, parts.readerBytesMax);
-    const from = { log: parts.recordsIn(request, scope), offset, consistency, signal, span };
+    const reader = new Reader<ConsumeResponse>(call, signal, parts);
+    const log = parts.recordsIn(request, scope);
+    const from = { which: request, log, offset, consistency, signal, span };
     try {
-      for await (const batch of batchesFrom(parts, from, true)) {
-        for (const slice of slicesOf(batch, sliceCount)) {
+      for await (const delivery of batchesFrom(parts, from, true)) {
+        const batches = await reader.writeShared(delivery, asRecords);
+        for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
           const turn = parts.turns.take(messageWork * slice.count + batchWork(slice));
           if (turn !== undefined) await turn;
           signal.throwIfAborted();
@@ -202,26 +268,32 @@ function matchFrom(request: ConsumeBatchesRequest): KeyMatch | undefined {
 /** Handles ConsumeBatches: the batches as they are stored in the log. */
 export function consumeBatches(parts: ConsumeParts) {
   return async (
-    call: ServerWritableStream<Decoded<ConsumeBatchesRequest>, RecordBatch>,
+    call: ServerWritableStream<Decoded<ConsumeBatchesRequest>, RecordBatch | Framed>,
     { signal, scope, span }: CallContext,
   ): Promise<void> => {
     const request = requireDecoded(call.request);
     const offset = offsetFrom(request.offset, "offset");
     const consistency = consistencyFrom(request.consistency);
-    const reader = new Reader(call, signal, parts.readerBytesMax);
+    const reader = new Reader<RecordBatch>(call, signal, parts);
     const log = parts.recordsIn(request, scope);
-    const from = { log, offset, consistency, match: matchFrom(request), signal, span };
+    const match = matchFrom(request);
+    const from = { which: request, log, offset, consistency, match, signal, span };
     const isOlder = (request.format ?? 0) < formatWithDetails;
     try {
-      for await (const stored of batchesFrom(parts, from, request.follow)) {
-        for (const batch of isOlder ? olderBatches(stored) : [stored]) {
-          const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
-          const turn = parts.turns.take(messageWork + work);
-          if (turn !== undefined) await turn;
-          signal.throwIfAborted();
-          const taken = reader.write(batch, batch.records.length, batch.count);
-          if (taken !== undefined) await taken;
-          signal.throwIfAborted();
+      for await (const delivery of batchesFrom(parts, from, request.follow)) {
+        for (const stored of await reader.writeShared(
+          delivery,
+          isOlder ? asOlderBatches : asBatches,
+        )) {
+          for (const batch of isOlder ? olderBatches(stored) : [stored]) {
+            const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
+            const turn = parts.turns.take(messageWork + work);
+            if (turn !== undefined) await turn;
+            signal.throwIfAborted();
+            const taken = reader.write(batch, batch.records.length, batch.count);
+            if (taken !== undefined) await taken;
+            signal.throwIfAborted();
+          }
         }
       }
       signal.throwIfAborted();

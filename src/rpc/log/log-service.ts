@@ -21,6 +21,7 @@ import { isPatient } from "../../service/api.js";
 import type { ClusterService, LogService } from "../../service/api.js";
 import { recordsOf } from "../../service/log-sources.js";
 import type { LogFields } from "../../service/log-sources.js";
+import { Tails } from "../../service/records/tails.js";
 import {
   decodeProduceRequest,
   encodeBatchResponse,
@@ -110,7 +111,8 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const { readerBytesMax } = options;
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
   const turns = new Turns(clock);
-  const consumeParts: ConsumeParts = { recordsIn, clock, turns, readerBytesMax };
+  const tails = new Tails(clock);
+  const consumeParts: ConsumeParts = { recordsIn, clock, turns, tails, readerBytesMax };
   addMethods(server, serverDefinition, {
     produce: gate.unary("Produce", (request: ProduceRequest, context) =>
       produce(parts, request, context),

@@ -29,6 +29,31 @@ export function boundMessages(call: Call, bytesMax: number): void {
   Reflect.set(call, "maxReceiveMessageSize", bytesMax);
 }
 
+/** Several messages, each with gRPC's 5-byte prefix. */
+export class Framed {
+  readonly bytes: Buffer;
+
+  constructor(bytes: Buffer) {
+    this.bytes = bytes;
+  }
+}
+
+/**
+ * Lets a handler write `Framed` to its stream of answers. Otherwise grpc-js sends a message only
+ * after the connection has taken the one before, so each message costs a system call.
+ *
+ * @returns False if that isn't possible.
+ */
+export function allowFramed(stream: object): boolean {
+  let call = Object(Reflect.get(stream, "call")) as object;
+  while ("nextCall" in call) call = Object(call.nextCall) as object;
+  const serialize: unknown = Reflect.get(call, "serializeMessage");
+  if (typeof serialize !== "function") return false;
+  return Reflect.set(call, "serializeMessage", (message: unknown): unknown =>
+    message instanceof Framed ? message.bytes : Reflect.apply(serialize, call, [message]),
+  );
+}
+
 /** Adds options for the HTTP/2 servers of Node.js. Call it before `bindAsync`. */
 export function addHttp2Options(server: Server, added: object): void {
   const options: unknown = Reflect.get(server, "commonServerOptions");

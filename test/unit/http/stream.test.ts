@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Turns } from "../../../src/common/read-budget.js";
 import { systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
-import { HandClock } from "../client/hand-clock.js";
+import { HandClock, turns } from "../client/hand-clock.js";
 import {
   call,
   eventually,
@@ -317,7 +317,7 @@ describe("an event source", () => {
     const node = new MemoryNode();
     const request = { isResumed: false, follow: true, signal: never };
     for (const from of [{ kind: "latest" }, { kind: "before-end", count: 0 }] as const) {
-      const find = async () => Promise.resolve({ log: node, from });
+      const find = async () => Promise.resolve({ log: node, from, stream: node.stream.bind(node) });
       const batches = eventBatches(find, systemClock, request);
       const offset = node.endOffset;
       expect((await batches.next()).value).toMatchObject({ offset, count: 0 });
@@ -417,4 +417,22 @@ test("no stream is opened if its log is found only after the node began to stop"
   await expectProblem(await answer, 503, "unavailable");
   expect(gateway.node.streamSignals).toEqual([]);
   await closed;
+});
+
+test("readers that share the end of the log get the same bytes as a reader of old records", async () => {
+  const gateway = await startGateway();
+  const kinds = [ndjson, events].flatMap((init) => [3, 6].map((limit) => ({ init, limit })));
+  const open = async ({ init, limit }: (typeof kinds)[number]): Promise<Response> =>
+    call(gateway, `/Data?from=0&follow=true&limit=${String(limit)}`, init);
+  const following = await Promise.all(kinds.map(open));
+  add(gateway, 1);
+  await eventually(() => gateway.node.openStreams === 1, "the readers share one stream");
+  for (const values of [["é\n"], ["a", "b".repeat(100_000)], ["c", "d", "e"]]) {
+    gateway.node.add(...values.map((value) => ({ value: Buffer.from(value), key: "k" })));
+    await turns();
+  }
+  const texts = await Promise.all(following.map(async (response) => response.text()));
+  await eventually(() => gateway.node.openStreams === 0, "the tail is closed");
+  for (const [at, kind] of kinds.entries()) expect(texts[at]).toBe(await (await open(kind)).text());
+  expect(texts.map((text) => text.split('{"offset"').length - 1)).toEqual([3, 6, 3, 6]);
 });

@@ -8,6 +8,7 @@ import { Turns } from "../../../../src/common/read-budget.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
+import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
 import { recordsOf } from "../loopback.js";
@@ -37,7 +38,8 @@ describe.each([
     for (let count = 0; count < 20; count += 1) await log.produce({ records });
     const clock = new HandClock();
     const readerBytesMax = 3 * records.length;
-    const parts = { recordsIn: () => log, clock, turns: new Turns(clock), readerBytesMax };
+    const shared = { turns: new Turns(clock), tails: new Tails(clock) };
+    const parts = { recordsIn: () => log, clock, ...shared, readerBytesMax };
     const gone = new AbortController();
     onTestFinished(() => gone.abort());
     const context = { signal: gone.signal, isForwarded: false, isLocal: false, scope: everyLog };

@@ -1,8 +1,10 @@
 import { getEventListeners } from "node:events";
 import { connect } from "node:http2";
+import { setImmediate as nextTurn } from "node:timers/promises";
 
 import { credentials, loadPackageDefinition } from "@grpc/grpc-js";
 import type { Client, ClientDuplexStream, ClientReadableStream } from "@grpc/grpc-js";
+import { ServerWritableStreamImpl } from "@grpc/grpc-js/build/src/server-call.js";
 import { loadSync } from "@grpc/proto-loader";
 import { expect, onTestFinished, test, vi } from "vitest";
 
@@ -21,6 +23,7 @@ import type {
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { decodeBatchResponse, encodeBatchRequest } from "../../../../src/wire/log-codec.js";
+import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import {
   ask,
@@ -457,6 +460,7 @@ test("keys and headers count toward the limit of unread bytes", async () => {
     recordsIn: () => log,
     clock: systemClock,
     turns: new Turns(systemClock),
+    tails: new Tails(systemClock),
     readerBytesMax: 300_000,
   };
   const gone = new AbortController();
@@ -471,7 +475,7 @@ test("keys and headers count toward the limit of unread bytes", async () => {
 
 /** A call of a reader. Its connection takes each message a moment later. */
 function readerCall(): { readonly call: never; readonly written: unknown[] } {
-  const request = { offset: 0n, consistency: 0, follow: true };
+  const request = { offset: 0n, consistency: 0, follow: true } as const;
   const written: unknown[] = [];
   const write = (message: unknown, done?: () => void): boolean => {
     written.push(message);
@@ -490,6 +494,7 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       turns: new Turns(systemClock),
+      tails: new Tails(systemClock),
       readerBytesMax: 1,
     };
     const gone = new AbortController();
@@ -518,6 +523,7 @@ test.each([consumeStream, consumeBatches])(
       recordsIn: () => log,
       clock: systemClock,
       turns: new Turns(systemClock),
+      tails: new Tails(systemClock),
       readerBytesMax: 1000,
     };
     const context = { signal: stop.signal, ...marks };
@@ -675,4 +681,49 @@ test("a client generated from the book's proto file works", async () => {
   expect(await callBook("GetServers", {})).toEqual({
     servers: [{ id, rpc_addr: rpcAddr, is_leader: true }],
   });
+});
+
+test("readers of both kinds share one stream of the log, and each gets its own messages", async () => {
+  const node = await startLoopback();
+  const request = { offset: 0n, consistency: 0, follow: true } as const;
+  const calls = Array.from({ length: 10 }, () => ({
+    records: node.logClient.consumeStream(request),
+    batches: node.logClient.consumeBatches(request),
+  }));
+  const got = calls.map(({ records, batches }) => {
+    const seen = { values: [] as string[], batches: [] as Buffer[] };
+    records.on("data", ({ record }: ConsumeResponse) => seen.values.push(String(record?.value)));
+    batches.on("data", (batch: ConsumeBatchesResponse) => seen.batches.push(batch.records));
+    for (const call of [records, batches]) call.on("error", () => undefined);
+    return seen;
+  });
+  await until("all streams", () => node.log.openStreams === 20);
+  const values = ["a", "b", "", "c".repeat(100_000), "d".repeat(600_000), "e"];
+  for (const [at, value] of values.entries()) {
+    await node.log.produce({ records: recordsOf(value) });
+    await (at === 0 ? until("one stream", () => node.log.openStreams === 1) : nextTurn());
+  }
+  const all = recordsOf(...values);
+  await until("all records", () => got.every((seen) => seen.values.length === values.length));
+  await until("all batches", () => got.every((seen) => Buffer.concat(seen.batches).equals(all)));
+  for (const seen of got) expect(seen.values).toEqual(values);
+  for (const { records, batches } of calls) for (const call of [records, batches]) call.cancel();
+  await until("the tail to close", () => node.log.openStreams === 0);
+});
+
+test("the installed grpc-js lets a handler write several messages at once", async () => {
+  const node = await startLoopback();
+  const writes = vi.spyOn(ServerWritableStreamImpl.prototype, "_write");
+  onTestFinished(() => writes.mockRestore());
+  const request = { offset: 0n, consistency: 0 } as const;
+  let count = 0;
+  const calls = [0, 1].map(() => node.logClient.consumeStream(request));
+  for (const call of calls) call.on("data", () => (count += 1)).on("error", () => undefined);
+  await until("both streams", () => node.log.openStreams === 2);
+  await node.log.produce({ records: recordsOf("a") });
+  await until("one stream", () => node.log.openStreams === 1);
+  await node.log.produce({ records: recordsOf("b", "c", "d") });
+  await until("all records", () => count === 8);
+  expect(writes).toHaveBeenCalledTimes(4);
+  for (const call of calls) call.cancel();
 });

@@ -1,0 +1,321 @@
+/**
+ * Lets the readers that follow the end of a log share one stream of it (ADR-0032).
+ *
+ * Every reader starts with a stream of its own, which makes all checks and catches up. If a log has
+ * several readers, those at its end then move to the log's tail. The tail hands out new batches in
+ * rounds: all its readers get the same `Round`, so it's encoded once, and each reader writes it at
+ * once. After a round, the tail rests in proportion to what the round cost, and records that
+ * arrive meanwhile share the next round.
+ *
+ * Invariants: a reader gets every record once and in order. The tail never waits for a reader: one
+ * that falls behind goes back to a stream of its own. A tail without readers is closed.
+ */
+import type { Clock, Timer } from "../../common/clock.js";
+import type { Steps, Turns } from "../../common/read-budget.js";
+import { cutOut } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { LogService, StreamRequest } from "../api.js";
+import type { LogFields } from "../log-sources.js";
+
+/** A tail rests this many times as long as a round took. */
+const restFactor = 4;
+/**
+ * The limits of a rest. The measured time may include other work, or miss writes that had to wait
+ * for a later turn. A rest below a millisecond is left out.
+ */
+const restMsPerReader = { min: 0.1, max: 0.4 };
+const restMsMax = 100;
+/** The largest round. Each reader encodes a larger batch for itself, at its own pace. */
+const roundMax = { bytes: 512 * 1024, count: 4096 };
+/** What may wait for a reader before it has to leave the tail. */
+const behindMax = { bytes: 4 * 1024 * 1024, rounds: 64 };
+/** How long it then reads alone. On a gateway, each move opens or closes a stream to a member. */
+const aloneMs = 1000;
+/** How many records a reader may be ahead of the tail that it joins. */
+const aheadMax = 1000;
+
+/** Turns batches into the bytes of a protocol. */
+export type Encoder = (batches: readonly RecordBatch[]) => Steps<Buffer>;
+
+/** Consecutive batches that several readers get together. */
+export class Round {
+  readonly batches: readonly RecordBatch[];
+  /** The number of records. */
+  readonly count: number;
+  readonly #encoded = new Map<Encoder, Promise<Buffer>>();
+
+  constructor(batches: readonly RecordBatch[], count: number) {
+    this.batches = batches;
+    this.count = count;
+  }
+
+  /** Runs each encoder once. So readers that need the same bytes must pass the same function. */
+  encoded(encode: Encoder, turns: Turns): Promise<Buffer> {
+    const bytes = this.#encoded.get(encode) ?? turns.run(encode(this.batches));
+    this.#encoded.set(encode, bytes);
+    return bytes;
+  }
+}
+
+/** What a reader gets next. */
+export type Delivery = RecordBatch | Round;
+
+/** The batches of a delivery, for a reader that encodes them for itself. */
+export function batchesOf(delivery: Delivery): readonly RecordBatch[] {
+  return delivery instanceof Round ? delivery.batches : [delivery];
+}
+
+/** Consecutive batches, from the offset `from` up to `to`. */
+interface Stretch {
+  readonly batches: RecordBatch[];
+  readonly from: number;
+  to: number;
+  bytes: number;
+}
+
+/** A reader of a tail. */
+class Member {
+  /** The offset after the last record that was put into the queue. */
+  next: number;
+  readonly #queue: { readonly delivery: Delivery; readonly bytes: number }[] = [];
+  #bytes = 0;
+  #end: { readonly error?: unknown } | undefined;
+  #wake: (() => void) | undefined;
+
+  constructor(next: number) {
+    this.next = next;
+  }
+
+  get isBehind(): boolean {
+    return this.#bytes >= behindMax.bytes || this.#queue.length >= behindMax.rounds;
+  }
+
+  put(delivery: Delivery, bytes: number): void {
+    this.#queue.push({ delivery, bytes });
+    this.#bytes += bytes;
+    this.#wake?.();
+  }
+
+  /** Ends the deliveries after those that are queued. */
+  end(how: { readonly error?: unknown } = {}): void {
+    this.#end ??= how;
+    this.#wake?.();
+  }
+
+  /** Ends the deliveries at once, and frees those that are queued. */
+  drop(): void {
+    const [first] = this.#queue.splice(0).flatMap(({ delivery }) => batchesOf(delivery));
+    this.next = first?.offset ?? this.next;
+    this.end();
+  }
+
+  /** @returns Undefined at the end. @throws the error that has ended the tail. */
+  async take(): Promise<Delivery | undefined> {
+    if (this.#queue.length === 0 && this.#end === undefined) {
+      await new Promise<void>((resolve) => (this.#wake = resolve));
+      this.#wake = undefined;
+    }
+    const first = this.#queue.shift();
+    if (first === undefined && this.#end !== undefined && "error" in this.#end) {
+      throw this.#end.error;
+    }
+    this.#bytes -= first?.bytes ?? 0;
+    return first?.delivery;
+  }
+}
+
+class Tail {
+  readonly #clock: Clock;
+  readonly #members = new Set<Member>();
+  readonly #stop = new AbortController();
+  /** The batches for the next round. */
+  #pending: Stretch;
+  #restsUntilMs = -Infinity;
+  #timer: Timer | undefined;
+
+  constructor(clock: Clock, log: LogService, offset: number) {
+    this.#clock = clock;
+    this.#pending = { batches: [], from: offset, to: offset, bytes: 0 };
+    void this.#follow(log, offset);
+  }
+
+  get isClosed(): boolean {
+    return this.#stop.signal.aborted;
+  }
+
+  /** @returns Undefined if the reader is too far from the tail. */
+  join(next: number): Member | undefined {
+    const { from, to } = this.#pending;
+    if (next < from || next > to + aheadMax) return undefined;
+    const member = new Member(next);
+    this.#members.add(member);
+    return member;
+  }
+
+  leave(member: Member): void {
+    member.drop();
+    this.#members.delete(member);
+    if (this.#members.size === 0) this.#close();
+  }
+
+  #close(): void {
+    this.#stop.abort();
+    this.#timer?.cancel();
+  }
+
+  async #follow(log: LogService, offset: number): Promise<void> {
+    const { signal } = this.#stop;
+    const from = { kind: "offset", offset } as const;
+    let how = {};
+    try {
+      for await (const batch of log.stream({ from, follow: true, consistency: "local", signal })) {
+        if (signal.aborted) break;
+        this.#add(batch);
+      }
+    } catch (error) {
+      how = { error };
+    }
+    this.#handOut();
+    this.#close();
+    // The error may not concern a reader that is ahead. Its own stream finds out.
+    for (const member of this.#members) member.end(member.next === this.#pending.to ? how : {});
+  }
+
+  #add(batch: RecordBatch): void {
+    const { from, to, bytes } = this.#pending;
+    if (!fitsRound(to - from + batch.count, bytes + batch.records.length)) this.#handOut();
+    if (this.isClosed) return;
+    const pending = this.#pending;
+    pending.batches.push(batch);
+    pending.to += batch.count;
+    pending.bytes += batch.records.length;
+    if (pending.batches.length > 1) return;
+    // By then the producer has its answer, and the cost of the last round is known.
+    this.#clock.defer(() => {
+      if (this.#pending !== pending || this.isClosed) return;
+      const restMs = Math.floor(this.#restsUntilMs - this.#clock.now());
+      if (restMs < 1) this.#handOut();
+      else this.#timer = this.#clock.setTimer(restMs, () => this.#handOut());
+    });
+  }
+
+  #handOut(): void {
+    const { batches, from, to, bytes } = this.#pending;
+    const [first] = batches;
+    if (first === undefined) return;
+    this.#timer?.cancel();
+    this.#pending = { batches: [], from: to, to, bytes: 0 };
+    const delivery = fitsRound(to - from, bytes) ? new Round(batches, to - from) : first;
+    for (const member of this.#members) {
+      if (member.isBehind) this.leave(member);
+      else if (member.next < to) {
+        member.put(member.next === from ? delivery : restOf(batches, member.next, to), bytes);
+        member.next = to;
+      }
+    }
+    this.#restAfterWrites();
+  }
+
+  #restAfterWrites(): void {
+    const startMs = this.#clock.now();
+    const { size } = this.#members;
+    this.#clock.defer(() => {
+      const nowMs = this.#clock.now();
+      const wantedMs = Math.max(restFactor * (nowMs - startMs), size * restMsPerReader.min);
+      this.#restsUntilMs = nowMs + Math.min(wantedMs, size * restMsPerReader.max, restMsMax);
+    });
+  }
+}
+
+function fitsRound(count: number, bytes: number): boolean {
+  return count <= roundMax.count && bytes <= roundMax.bytes;
+}
+
+/** The records from an offset on, for a reader that has joined in the middle of a round. */
+function restOf(batches: readonly RecordBatch[], from: number, to: number): Delivery {
+  const rest = batches.flatMap((batch) => cutOut(batch, Math.max(from, batch.offset), to) ?? []);
+  const [first] = rest;
+  return first !== undefined && rest.length === 1 ? first : new Round(rest, to - from);
+}
+
+/** The readers that follow one log. */
+interface Followed {
+  readers: number;
+  tail: Tail | undefined;
+}
+
+/** The tails of all logs that a server's readers follow. */
+export class Tails {
+  readonly #clock: Clock;
+  readonly #followed = new Map<string, Followed>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /**
+   * Yields the same records as `log.stream(request)`, and ends in the same way.
+   *
+   * @param which The log's number and name. A gateway may outlive the cluster that gave the number.
+   */
+  stream(
+    which: LogFields,
+    log: LogService,
+    request: StreamRequest,
+  ): AsyncGenerator<Delivery, void, undefined> {
+    const canShare = request.follow && request.match === undefined;
+    if (!canShare) return log.stream(request);
+    return this.#follow(`${which.log ?? 0} ${which.logName ?? ""}`, log, request);
+  }
+
+  async *#follow(
+    id: string,
+    log: LogService,
+    request: StreamRequest,
+  ): AsyncGenerator<Delivery, void, undefined> {
+    const followed = this.#followed.get(id) ?? { readers: 0, tail: undefined };
+    this.#followed.set(id, followed);
+    followed.readers += 1;
+    const { signal } = request;
+    let { from } = request;
+    let aloneUntilMs = -Infinity;
+    let joined: { readonly tail: Tail; readonly member: Member } | undefined;
+    const leave = (): void => joined?.tail.leave(joined.member);
+    signal?.addEventListener("abort", leave, { once: true });
+    try {
+      for (;;) {
+        for await (const batch of log.stream({ ...request, from })) {
+          yield batch;
+          if (signal?.aborted === true || this.#clock.now() < aloneUntilMs) continue;
+          joined = this.#join(followed, log, batch.offset + batch.count);
+          if (joined !== undefined) break;
+        }
+        if (joined === undefined) return;
+        const { member } = joined;
+        for (let next = await member.take(); next !== undefined; next = await member.take()) {
+          yield next;
+        }
+        if (signal?.aborted === true) return;
+        joined = undefined;
+        from = { kind: "offset", offset: member.next };
+        aloneUntilMs = this.#clock.now() + aloneMs;
+      }
+    } finally {
+      signal?.removeEventListener("abort", leave);
+      leave();
+      followed.readers -= 1;
+      if (followed.readers === 0) this.#followed.delete(id);
+    }
+  }
+
+  #join(followed: Followed, log: LogService, next: number) {
+    if (followed.readers === 1) return undefined;
+    if (followed.tail?.isClosed !== false) {
+      if (next < log.bounds().endOffset) return undefined;
+      followed.tail = new Tail(this.#clock, log, next);
+    }
+    const { tail } = followed;
+    const member = tail.join(next);
+    return member && { tail, member };
+  }
+}
