@@ -30,7 +30,7 @@ import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
 import { refuseLostIdentity } from "../storage/identity.js";
 import type { Address } from "../wire/addresses.js";
-import { NodeCore, membershipLookMs, peerMessageBytesMax } from "./node-core.js";
+import { appendBytesMax, NodeCore, membershipLookMs, peerMessageBytesMax } from "./node-core.js";
 import type { NodeObserver } from "./node-core.js";
 import { NodeDirectory } from "./node-directory.js";
 import { boundedReadingOf, readingOf } from "./node-metrics.js";
@@ -51,6 +51,13 @@ const drainTimeShare = 0.5;
 interface Ports {
   readonly clock: Clock;
   readonly random: Random;
+}
+
+/** Where a node listens. */
+interface Addresses {
+  readonly http: Address;
+  readonly rpc: Address;
+  readonly kafka: Address | undefined;
 }
 
 /**
@@ -118,7 +125,7 @@ class Node implements RunningNode {
   /** Undoes the steps of the start. The oldest step is the first. */
   readonly #undo: (() => Promise<void> | void)[] = [];
   /** Where the node listens. It keeps its ports when it's reopened. */
-  #at: { readonly http: Address; readonly rpc: Address } | undefined;
+  #at: Addresses | undefined;
   #reopened: Promise<void> = Promise.resolve();
   readonly #stopping = new AbortController();
   readonly #security: Security;
@@ -173,6 +180,10 @@ class Node implements RunningNode {
 
   get rpcAddr(): string {
     return this.#self.rpcAddr;
+  }
+
+  get kafkaAddr(): string | undefined {
+    return this.#self.kafkaAddr;
   }
 
   get dataDirectory(): string {
@@ -277,7 +288,10 @@ class Node implements RunningNode {
       async () => boundedReadingOf(core, this.#ports.clock, this.#options.metricsSeriesMax),
     );
     const core = await this.#openCore(directory, transport, metrics);
-    this.#servers = await this.#listen(core, { transport, metrics }, await this.#addresses());
+    const at = await this.#addresses();
+    const servers = await this.#listen(core, { transport, metrics }, at);
+    this.#servers = servers;
+    if (at.kafka !== undefined) await this.#listenForKafka(core, at.kafka);
     core.history.onEvent((event) => {
       this.#tell(event);
     });
@@ -301,24 +315,28 @@ class Node implements RunningNode {
     });
   }
 
-  async #addresses(): Promise<{ readonly http: Address; readonly rpc: Address }> {
+  async #addresses(): Promise<Addresses> {
+    const { kafkaAddr } = this.#options;
     this.#at ??= {
       http: await bindable(this.#options.httpAddr),
       rpc: await bindable(this.#options.rpcAddr),
+      kafka: kafkaAddr === undefined ? undefined : await bindable(kafkaAddr),
     };
     return this.#at;
   }
 
   /** How others know this node, apart from its id. */
   async #introduction(): Promise<Omit<Introduction, "id">> {
-    const { http, rpc } = await this.#addresses();
-    const { nodeName, tag, advertiseHttpAddr, advertiseRpcAddr } = this.#options;
+    const { http, rpc, kafka } = await this.#addresses();
+    const { nodeName, tag, advertiseHttpAddr, advertiseRpcAddr, advertiseKafkaAddr } =
+      this.#options;
     return {
       format: formatVersionMax,
       name: nodeName,
       tags: tag,
       rpcAddr: await advertised(rpc, advertiseRpcAddr),
       httpAddr: await advertised(http, advertiseHttpAddr),
+      ...(kafka !== undefined && { kafkaAddr: await advertised(kafka, advertiseKafkaAddr) }),
     };
   }
 
@@ -383,7 +401,7 @@ class Node implements RunningNode {
   async #listen(
     core: NodeCore,
     { transport, metrics }: { readonly transport: PeerTransport; readonly metrics: Metrics },
-    at: { readonly http: Address; readonly rpc: Address },
+    at: Addresses,
   ): Promise<Servers> {
     const { clock } = this.#ports;
     const options = this.#options;
@@ -439,6 +457,31 @@ class Node implements RunningNode {
       rpcServer.setServing(false);
     });
     return { http: httpServer, grpc: rpcServer };
+  }
+
+  async #listenForKafka(core: NodeCore, at: Address): Promise<void> {
+    const { KafkaListener } = await import("../kafka/listener.js");
+    const { replica, history } = core;
+    const options = this.#options;
+    const listener = new KafkaListener({
+      ...this.#ports,
+      services: core,
+      members: {
+        cluster: core.cluster,
+        isLeader: () => replica.isLeader,
+        term: () => replica.status().term,
+        kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
+        hasFailed: (id) => history.since(id)?.alive === false,
+      },
+      access: this.#security.access,
+      tls: this.#security.tls,
+      limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
+      connectionsMax: options.kafkaConnectionsMax,
+      logger: this.#logger,
+      onRequest: () => undefined,
+    });
+    this.#undo.push(async () => listener.close(this.#drainMsMax()));
+    await listenAt("--kafka-addr", at, async (host, port) => listener.listen(host, port));
   }
 
   async close(): Promise<void> {

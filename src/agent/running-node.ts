@@ -18,6 +18,8 @@ export interface RunningNode {
   readonly httpAddr: string;
   /** The same for the node's gRPC server. */
   readonly rpcAddr: string;
+  /** The same for Kafka's clients; undefined without the option `kafkaAddr`. */
+  readonly kafkaAddr?: string | undefined;
   readonly dataDirectory: string;
   /**
    * The state of the cluster as the leader sees it, or as this node sees it if the leader can't be

@@ -6,7 +6,7 @@ import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
 import type { Right } from "../security/access.js";
-import type { Type } from "./wire/types.js";
+import type { Tables } from "./wire/messages.js";
 
 /** A member of the cluster, as Kafka's clients know it. */
 export interface Broker {
@@ -75,16 +75,7 @@ export interface KafkaCall {
 /** `silence` sends no answer. `close` ends the connection after the earlier answers. */
 export type Answer<Response> = Response | "silence" | "close";
 
-export interface Api<Request = unknown, Response = unknown> {
-  readonly key: number;
-  /** Kafka's name, such as `Produce`. */
-  readonly name: string;
-  /** The first and the last version that are offered. */
-  readonly versions: readonly [number, number];
-  /** The first flexible version; undefined if there is none. */
-  readonly flexibleFrom?: number;
-  readonly request: Type<Request>;
-  readonly response: Type<Response>;
+export interface Api<Request = unknown, Response = unknown> extends Tables<Request, Response> {
   /** Errors belong into the answer. If the handler throws, the connection is closed. */
   handle(
     request: NoInfer<Request>,

@@ -23,7 +23,7 @@ export interface TlsListenerSettings {
   /** If undefined, the port speaks only plain text. */
   readonly tls: TlsFiles | undefined;
   /** The protocol inside TLS. */
-  readonly protocol: "h2" | "http/1.1";
+  readonly protocol: "h2" | "http/1.1" | "kafka";
   readonly clock: Clock;
   /**
    * Called if a connection or its certificate is refused, at most once a minute for each reason.

@@ -14,6 +14,7 @@ export const needs = {
   browser: "Chromium, and the tools that give it certificates",
   helm: "Helm",
   kubernetes: "the API server and the controller manager of Kubernetes, etcd and kubectl",
+  kafka: "kcat, and Debian's python3-kafka and python3-confluent-kafka",
   openssl: "the command openssl",
   prometheus: "Prometheus, and promtool",
   registry: "a package registry",

@@ -40,6 +40,12 @@ const identity = {
     help: "Address to listen on for gRPC (clients and other nodes). Port 0 takes any free port.",
     default: "127.0.0.1:8400",
   },
+  kafkaAddr: {
+    kind: "listenAddress",
+    help: "Address to listen on for Kafka's clients, such as `127.0.0.1:9092`. Set it on every node.",
+    default: undefined,
+    defaultText: "off",
+  },
   advertiseHttpAddr: {
     kind: "address",
     help: "HTTP address at which others reach this node.",
@@ -49,6 +55,12 @@ const identity = {
   advertiseRpcAddr: {
     kind: "address",
     help: "gRPC address at which others reach this node.",
+    default: undefined,
+    defaultText: "the address it listens on, or the host's own if it listens on all",
+  },
+  advertiseKafkaAddr: {
+    kind: "address",
+    help: "Address at which Kafka's clients reach this node.",
     default: undefined,
     defaultText: "the address it listens on, or the host's own if it listens on all",
   },
@@ -132,7 +144,7 @@ const cluster = {
   },
   tls: {
     kind: "word",
-    help: "Speak plain text only, accept plain text and TLS, or require TLS, on both ports.",
+    help: "Speak plain text only, accept plain text and TLS, or require TLS, on all ports.",
     default: ({ tlsCert }) => (tlsCert === undefined ? "off" : "require"),
     defaultText: "`require` with `--tls-cert`, or `off`",
     words: ["off", "accept", "require"],
@@ -265,6 +277,12 @@ const limits = {
     default: 4096,
     range: [1, 65_536],
     isForGateways: true,
+  },
+  kafkaConnectionsMax: {
+    kind: "integer",
+    help: "Maximum number of connections of Kafka's clients.",
+    default: 2048,
+    range: [1, 65_536],
   },
   streamsMax: {
     kind: "integer",

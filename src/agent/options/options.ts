@@ -89,11 +89,23 @@ function checkRelations(values: OptionValues): void {
   if (httpAddr === rpcAddr && !httpAddr.endsWith(":0")) {
     throw new UsageError(`--http-addr and --rpc-addr can't both be ${httpAddr}.`);
   }
+  checkKafka(values);
   checkTls(values);
   checkHoldsRecord(values, "segmentBytes", 1);
   checkHoldsRecord(values, "pendingBytesMax", 1);
   // A file of the Raft log also needs space for its header and the frame around the record.
   checkHoldsRecord(values, "raftLogFileBytes", 2);
+}
+
+function checkKafka(values: OptionValues): void {
+  const { kafkaAddr, advertiseKafkaAddr } = values;
+  if (kafkaAddr === undefined && advertiseKafkaAddr !== undefined) {
+    throw new UsageError("--advertise-kafka-addr also needs --kafka-addr.");
+  }
+  for (const key of ["httpAddr", "rpcAddr"] as const) {
+    if (values[key] !== kafkaAddr || kafkaAddr.endsWith(":0")) continue;
+    throw new UsageError(`--${flagOf(key)} and --kafka-addr can't both be ${kafkaAddr}.`);
+  }
 }
 
 function checkTls({ tls, tlsCert, tlsKey, tlsCa }: OptionValues): void {

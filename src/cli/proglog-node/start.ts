@@ -24,9 +24,9 @@ export async function start(
       start: async (logger, signal) => {
         const node = await surroundings.startNode(values, logger, signal);
         surroundings.tellStarter?.();
-        const { id, clusterId, name, httpAddr, rpcAddr, dataDirectory } = node;
+        const { id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory } = node;
         return {
-          fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, dataDirectory },
+          fields: { nodeId: id, clusterId, name, httpAddr, rpcAddr, kafkaAddr, dataDirectory },
           close: async () => node.close(),
           failed: node.failed,
         };

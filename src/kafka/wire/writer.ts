@@ -8,6 +8,8 @@ import type { Layout } from "./reader.js";
 const sharedBytesMin = 4096;
 const firstPieceBytes = 256;
 const pieceBytesMax = 64 * 1024;
+/** A request that asks for the same large thing again and again must not exhaust the memory. */
+const responseBytesMax = 64 * 1024 * 1024;
 /** The largest number that a double can hold below 2^63. */
 const int64Max = 2 ** 63 - 1024;
 
@@ -18,6 +20,7 @@ export class Writer {
   /** The bytes of `#piece` from `#start` to `#at` are written, and aren't in `#pieces` yet. */
   #start = 0;
   #at = 0;
+  #bytesInPieces = 0;
 
   constructor(layout: Layout) {
     this.layout = layout;
@@ -64,7 +67,7 @@ export class Writer {
       return;
     }
     this.#cut();
-    this.#pieces.push(bytes);
+    this.#add(bytes);
   }
 
   /** Ends a struct. No tagged field is ever sent. */
@@ -89,7 +92,13 @@ export class Writer {
   }
 
   #cut(): void {
-    if (this.#at > this.#start) this.#pieces.push(this.#piece.subarray(this.#start, this.#at));
+    if (this.#at > this.#start) this.#add(this.#piece.subarray(this.#start, this.#at));
     this.#start = this.#at;
+  }
+
+  #add(piece: Buffer): void {
+    this.#pieces.push(piece);
+    this.#bytesInPieces += piece.length;
+    if (this.#bytesInPieces > responseBytesMax) throw new RangeError("The answer is too large.");
   }
 }

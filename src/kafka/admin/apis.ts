@@ -1,0 +1,25 @@
+/** The APIs for topics and brokers. */
+import type { Api } from "../api.js";
+import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
+import { describeLogDirsApi, metadataApi } from "./metadata.js";
+import type { AdminParts } from "./parts.js";
+import {
+  createPartitionsApi,
+  createTopicsApi,
+  deleteRecordsApi,
+  deleteTopicsApi,
+} from "./topics.js";
+
+export function adminApis(parts: AdminParts): readonly Api[] {
+  return [
+    metadataApi,
+    describeLogDirsApi,
+    createTopicsApi,
+    createPartitionsApi,
+    deleteTopicsApi,
+    deleteRecordsApi,
+    describeConfigsApi,
+    alterConfigsApi,
+    incrementalAlterConfigsApi,
+  ].map((make) => make(parts));
+}

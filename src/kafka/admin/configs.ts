@@ -1,0 +1,202 @@
+/** The APIs that describe and change settings. Only the settings of topics can be changed. */
+import { api } from "../api.js";
+import type { Api, KafkaCall } from "../api.js";
+import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
+import type { Failure } from "../wire/codes.js";
+import {
+  boolean,
+  fixed,
+  int16,
+  int32,
+  int8,
+  list,
+  nullableString,
+  since,
+  string,
+  struct,
+} from "../wire/types.js";
+import type { ValueOf } from "../wire/types.js";
+import { catchUp, changeTopic, checkTopic, mapEach } from "./parts.js";
+import type { AdminParts } from "./parts.js";
+import {
+  configOf,
+  describeBroker,
+  describeTopic,
+  topicDefaults,
+  topicSettings,
+} from "./settings.js";
+import type { Config, Setting } from "./settings.js";
+
+const resourceTypes = { topic: 2, broker: 4 };
+const operations = { set: 0, delete: 1, append: 2, subtract: 3 };
+
+interface Resource {
+  readonly type: number;
+  readonly name: string;
+}
+
+const resultFields = { errorCode: int16, errorMessage: nullableString, type: int8, name: string };
+
+const described = struct({
+  name: string,
+  value: nullableString,
+  isReadOnly: boolean,
+  source: int8,
+  isSensitive: fixed(boolean),
+  synonyms: list(struct({ name: string, value: nullableString, source: int8 })),
+  type: since(3, int8),
+  documentation: fixed(since(3, nullableString)),
+});
+
+/** There are at most 10 000 topics, and each may have 4 KiB of settings. */
+const describedMax = 10_100;
+
+export function describeConfigsApi(parts: AdminParts): Api {
+  return api({
+    key: 32,
+    name: "DescribeConfigs",
+    versions: [1, 4],
+    flexibleFrom: 4,
+    request: struct({
+      resources: list(struct({ type: int8, name: string, keys: list(string) })),
+      includeSynonyms: boolean,
+      includeDocumentation: fixed(since(3, boolean)),
+    }),
+    response: struct({
+      throttleTimeMs: fixed(int32),
+      results: list(struct({ ...resultFields, configs: list(described) })),
+    }),
+    async handle({ resources, includeSynonyms }, call) {
+      const isCurrent = await catchUp(parts);
+      const results = resources.map(({ keys, ...resource }, at) => {
+        try {
+          if (at >= describedMax)
+            throw new KafkaError("invalidRequest", "Ask for fewer resources.");
+          const configs = settingsOf(parts, call, resource, isCurrent)
+            .filter(({ name }) => keys.length === 0 || keys.includes(name))
+            .map((setting) => ({ ...setting, synonyms: includeSynonyms ? [setting] : [] }));
+          return { ...resource, ...noFailure, configs };
+        } catch (error) {
+          return { ...resource, ...failureOf(error, "controller"), configs: [] };
+        }
+      });
+      return { results };
+    },
+  });
+}
+
+/** @throws KafkaError */
+function settingsOf(
+  parts: AdminParts,
+  call: KafkaCall,
+  { type, name }: Resource,
+  isCurrent: boolean,
+): Setting[] {
+  // The broker without a name stands for the changes that apply to all brokers.
+  if (type === resourceTypes.broker) return name === "" ? [] : describeBroker(parts);
+  if (type !== resourceTypes.topic) {
+    throw new KafkaError("invalidRequest", "Only topics and brokers have settings.");
+  }
+  checkTopic(call, "read", name);
+  const topic = parts.services.topics.get(name);
+  if (topic !== undefined) return describeTopic(parts, topic);
+  if (isCurrent) throw new KafkaError("unknownTopicOrPartition", "There is no such topic.");
+  throw new KafkaError(
+    "leaderNotAvailable",
+    "The leader can't confirm that there is no such topic.",
+  );
+}
+
+const edit = struct({ name: string, operation: int8, value: nullableString });
+type Edit = ValueOf<typeof edit>;
+
+const altered = struct({ throttleTimeMs: fixed(int32), results: list(struct(resultFields)) });
+
+/** Replaces all settings. */
+export function alterConfigsApi(parts: AdminParts): Api {
+  const setting = struct({ name: string, value: nullableString });
+  return api({
+    key: 33,
+    name: "AlterConfigs",
+    versions: [0, 2],
+    flexibleFrom: 2,
+    request: struct({
+      resources: list(struct({ type: int8, name: string, configs: list(setting) })),
+      isTrial: boolean,
+    }),
+    response: altered,
+    handle: async ({ resources, isTrial }, call) => ({
+      results: await mapEach(resources, call, async ({ configs, ...resource }) =>
+        alter(parts, call, { ...resource, isTrial }, () => configs),
+      ),
+    }),
+  });
+}
+
+/** Changes single settings. */
+export function incrementalAlterConfigsApi(parts: AdminParts): Api {
+  return api({
+    key: 44,
+    name: "IncrementalAlterConfigs",
+    versions: [0, 1],
+    flexibleFrom: 1,
+    request: struct({
+      resources: list(struct({ type: int8, name: string, edits: list(edit) })),
+      isTrial: boolean,
+    }),
+    response: altered,
+    handle: async ({ resources, isTrial }, call) => ({
+      results: await mapEach(resources, call, async ({ edits, ...resource }) =>
+        alter(parts, call, { ...resource, isTrial }, (config) =>
+          edited(config, edits, topicDefaults(parts)),
+        ),
+      ),
+    }),
+  });
+}
+
+type Given = Parameters<typeof topicSettings>[0];
+
+async function alter(
+  parts: AdminParts,
+  call: KafkaCall,
+  { type, name, isTrial }: Resource & { readonly isTrial: boolean },
+  replace: (config: Config) => Given,
+): Promise<Resource & Failure> {
+  if (type !== resourceTypes.topic) {
+    const errorMessage = "Only the settings of topics can be changed. A node has options instead.";
+    return { type, name, errorCode: codes.invalidRequest, errorMessage };
+  }
+  const { topics } = parts.services;
+  const failure = await changeTopic(parts, call, name, async () =>
+    topics.change(
+      name,
+      (topic) => topicSettings(replace(configOf(topic, topics.defaults)), topics.defaults),
+      { isTrial },
+    ),
+  );
+  return { type, name, ...failure };
+}
+
+/** @throws KafkaError */
+function edited(config: Config, edits: readonly Edit[], defaults: Config): Given {
+  const values = new Map<string, string | null>(Object.entries(config));
+  const itemsOf = (text?: string | null): string[] =>
+    (text ?? "").split(",").flatMap((item) => (item.trim() === "" ? [] : [item.trim()]));
+  for (const { name, operation, value } of edits) {
+    if (operation === operations.set) values.set(name, value);
+    else if (operation === operations.delete) values.delete(name);
+    else if (name !== "cleanup.policy" || operation < 0 || operation > operations.subtract) {
+      const detail = "Items can only be added to and removed from the setting cleanup.policy.";
+      throw new KafkaError("invalidConfig", detail);
+    } else {
+      const items = new Set(itemsOf(values.get(name) ?? defaults[name]));
+      for (const item of itemsOf(value))
+        items[operation === operations.append ? "add" : "delete"](item);
+      values.set(name, [...items].join(","));
+      // An invalid list is refused at once, so that further edits can't make it grow.
+      if (items.size > 2) break;
+    }
+  }
+  return [...values].map(([name, value]) => ({ name, value }));
+}

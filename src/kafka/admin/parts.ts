@@ -1,0 +1,81 @@
+/** What the APIs for topics and brokers are made from, and how they work through a request. */
+import type { Call } from "../../common/api/operations.js";
+import type { Right } from "../../security/access.js";
+import type { Context } from "../../service/handlers.js";
+import { checkName } from "../../service/logs/replicated-logs.js";
+import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
+import type { Topics } from "../../service/logs/topics.js";
+import { waitFor } from "../../service/waiting.js";
+import type { ApiParts, KafkaCall } from "../api.js";
+import type { Brokers } from "../brokers.js";
+import { failureOf, KafkaError, noFailure } from "../wire/codes.js";
+import type { Failure } from "../wire/codes.js";
+
+export interface AdminServices {
+  readonly topics: Topics;
+  readonly logs: Pick<ReplicatedLogs, "confirm" | "delete" | "list">;
+  readonly call: Call<Context>;
+}
+
+export interface AdminParts extends ApiParts<AdminServices> {
+  readonly brokers: Brokers;
+}
+
+/** How long a description waits for the leader. Clients need one most while there is no leader. */
+const catchUpMs = 500;
+/** How many changes of one request are under way at once. */
+const togetherMax = 32;
+
+/** Waits briefly until this node knows all acknowledged changes. @returns False if it may not. */
+export async function catchUp({ services, clock }: AdminParts): Promise<boolean> {
+  const end = await waitFor(clock, services.logs.confirm(), { timeoutMs: catchUpMs }).catch(
+    () => "failed",
+  );
+  return end === "done";
+}
+
+/** @throws KafkaError if the caller lacks the right, or if no topic can have this name. */
+export function checkTopic(call: KafkaCall, right: Right, name: string): void {
+  if (!call.may(right, name)) {
+    const detail = `The caller needs the right ${right} for this topic.`;
+    throw new KafkaError("topicAuthorizationFailed", detail);
+  }
+  try {
+    checkName(name, "topic");
+  } catch (error) {
+    throw new KafkaError("invalidTopic", (error as Error).message);
+  }
+}
+
+/** Maps the items of a request, a few at a time. @throws The signal's reason. */
+export async function mapEach<Item, Result>(
+  items: readonly Item[],
+  { signal }: KafkaCall,
+  map: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (let at = 0; at < items.length; at += togetherMax) {
+    signal.throwIfAborted();
+    results.push(...(await Promise.all(items.slice(at, at + togetherMax).map(map))));
+  }
+  return results;
+}
+
+/** Runs a change of a topic, which needs the right `admin` and the leader. */
+export async function changeTopic(
+  { brokers }: AdminParts,
+  call: KafkaCall,
+  name: string,
+  change: () => Promise<void>,
+): Promise<Failure> {
+  try {
+    checkTopic(call, "admin", name);
+    if (!brokers.isLeader()) {
+      throw new KafkaError("notController", "Only the controller changes topics. Ask that broker.");
+    }
+    await change();
+    return noFailure;
+  } catch (error) {
+    return failureOf(error, "controller");
+  }
+}

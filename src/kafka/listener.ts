@@ -1,0 +1,140 @@
+/**
+ * The server for Kafka's protocol (ADR-0033). It accepts connections, and owns what they share: the
+ * APIs and the memory. A node loads this module only if it has `--kafka-addr`.
+ */
+import { once } from "node:events";
+import { createServer } from "node:net";
+import type { Server, Socket } from "node:net";
+
+import type { Clock, Timer } from "../common/clock.js";
+import { ProglogError } from "../common/errors.js";
+import { LogThrottle } from "../common/log-throttle.js";
+import type { Random } from "../common/random.js";
+import { Turns } from "../common/read-budget.js";
+import type { Logger } from "../observability/logger.js";
+import type { Access } from "../security/access.js";
+import { waitFor } from "../service/waiting.js";
+import type { TlsFiles } from "../wire/tls-files.js";
+import { TlsListener } from "../wire/tls-listener.js";
+import type { KafkaLimits } from "./api.js";
+import { Brokers } from "./brokers.js";
+import type { BrokerSources } from "./brokers.js";
+import { Connection } from "./connection.js";
+import type { CloseCause, ConnectionParts } from "./connection.js";
+import { SharedMemory } from "./memory.js";
+import { offeredApis } from "./offer.js";
+import type { KafkaServices } from "./offer.js";
+import { Session } from "./session.js";
+
+export interface KafkaListenerParts {
+  readonly services: KafkaServices;
+  readonly members: BrokerSources;
+  readonly access: Access | undefined;
+  readonly tls: TlsFiles | undefined;
+  readonly limits: KafkaLimits;
+  readonly connectionsMax: number;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  /** Counts a request. */
+  readonly onRequest: (api: string) => void;
+}
+
+const mebibyte = 1024 * 1024;
+/** The shared memory for requests, and the same again for answers. */
+const sharedBytes = 64 * mebibyte;
+const checkEveryMs = 1000;
+
+export class KafkaListener {
+  readonly #parts: KafkaListenerParts;
+  readonly #shared: ConnectionParts;
+  readonly #server: Server;
+  readonly #tls: TlsListener;
+  readonly #throttle: LogThrottle;
+  readonly #connections = new Set<Connection>();
+  readonly #stopping = new AbortController();
+  #timer: Timer | undefined;
+
+  constructor(parts: KafkaListenerParts) {
+    const { clock, limits, tls, onRequest } = parts;
+    this.#parts = parts;
+    this.#throttle = new LogThrottle(clock);
+    const brokers = new Brokers(parts.members);
+    this.#shared = {
+      apis: offeredApis({ ...parts, brokers, stopping: this.#stopping.signal }),
+      requestMemory: new SharedMemory(sharedBytes),
+      answerMemory: new SharedMemory(sharedBytes),
+      // A request with too large a batch should get an answer that says so.
+      produceBytesMax: Math.max(16 * mebibyte, limits.appendBytesMax + mebibyte),
+      turns: new Turns(clock),
+      clock,
+      onRequest,
+      onClose: (cause, detail, host) => this.#report(cause, detail, host),
+    };
+    const options = { allowHalfOpen: true, noDelay: true, keepAlive: true };
+    this.#server = createServer({ ...options, keepAliveInitialDelay: 60_000 }, (socket) => {
+      this.#accept(socket);
+    });
+    this.#server.maxConnections = parts.connectionsMax;
+    this.#server.on("drop", (dropped) => {
+      const detail = "The node has as many connections as --kafka-connections-max allows.";
+      this.#report("overloaded", detail, dropped?.remoteAddress ?? "unknown");
+    });
+    this.#tls = new TlsListener({
+      tls,
+      protocol: "kafka",
+      clock,
+      onRefused: (address, reason) => this.#report("unauthenticated", reason, address),
+    });
+    this.#tls.attach(this.#server);
+  }
+
+  /** The number of open connections. */
+  get streams(): number {
+    return this.#connections.size;
+  }
+
+  /** The bytes of the shared memory that are in use. */
+  get heldBytes(): number {
+    return this.#shared.requestMemory.usedBytes + this.#shared.answerMemory.usedBytes;
+  }
+
+  async listen(host: string, port: number): Promise<void> {
+    await once(this.#server.listen(port, host), "listening");
+    this.#server.on("error", (error) => this.#report("failed", error.message, "unknown"));
+    this.#check();
+  }
+
+  /** Answers the requests under way, for at most `drainMsMax`, and closes all connections. */
+  async close(drainMsMax: number): Promise<void> {
+    this.#timer?.cancel();
+    this.#server.close();
+    this.#tls.close();
+    const connections = [...this.#connections];
+    const closed = Promise.all(connections.map(async (connection) => connection.closed));
+    for (const connection of connections) connection.stop();
+    this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
+    await waitFor(this.#parts.clock, closed, { timeoutMs: drainMsMax });
+    for (const connection of connections) connection.destroy();
+    await closed;
+  }
+
+  #accept(socket: Socket): void {
+    const session = new Session(this.#parts.access, this.#tls.callerOf(socket));
+    const connection = new Connection(socket, socket.remoteAddress ?? "", session, this.#shared);
+    this.#connections.add(connection);
+    void connection.closed.then(() => this.#connections.delete(connection));
+  }
+
+  /** One timer serves all connections, so that requests don't need any. */
+  #check(): void {
+    const { clock } = this.#parts;
+    for (const connection of this.#connections) connection.check(clock.now());
+    this.#timer = clock.setTimer(checkEveryMs, () => this.#check());
+  }
+
+  #report(cause: CloseCause, reason: string, address: string): void {
+    if (!this.#throttle.isDue(reason)) return;
+    this.#parts.logger.warn({ cause, reason, address }, "kafka-connection-closed");
+  }
+}

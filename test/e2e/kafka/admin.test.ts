@@ -1,0 +1,217 @@
+/** What Kafka's clients learn about brokers and topics, and how they change topics. */
+import { ConfigResourceTypes } from "kafkajs";
+import type { Admin } from "kafkajs";
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+import { codes } from "../../../src/kafka/wire/codes.js";
+import * as t from "../../../src/kafka/wire/types.js";
+import type { TestCluster } from "../../support/cluster/harness.js";
+import { ask } from "../../support/cluster/http-client.js";
+import { until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import {
+  brokersOf,
+  kafkaAddrOf,
+  kafkaJs,
+  kcat,
+  needKafkaTools,
+  startKafkaCluster,
+} from "./kafka-cluster.js";
+import { RawClient } from "./raw-client.js";
+
+let cluster: TestCluster;
+let admin: Admin;
+showLogsOnFailure(() => cluster);
+
+beforeAll(async () => {
+  cluster = await startKafkaCluster({ flags: ["--logs-max", "40"] });
+  admin = kafkaJs(brokersOf(cluster)).admin();
+  await admin.connect();
+});
+
+afterAll(async () => {
+  await admin.disconnect();
+  await cluster.close();
+});
+
+async function create(topic: string, numPartitions = 1, config: object = {}): Promise<boolean> {
+  const configEntries = Object.entries(config).map(([name, value]) => ({ name, value }));
+  return admin.createTopics({ topics: [{ topic, numPartitions, configEntries }] });
+}
+
+async function settingsOf(name: string): Promise<Record<string, string>> {
+  const resources = [{ type: ConfigResourceTypes.TOPIC, name }];
+  const described = await admin.describeConfigs({ resources, includeSynonyms: true });
+  const entries = described.resources[0]?.configEntries ?? [];
+  const given = entries.filter(({ isDefault }) => !isDefault);
+  return Object.fromEntries(given.map((entry) => [entry.configName, entry.configValue]));
+}
+
+async function logOf(name: string): Promise<unknown> {
+  return (await ask(`${(await cluster.leader()).httpUrl}/logs/${name}`)).body;
+}
+
+async function partitionsOf(name: string): Promise<number | undefined> {
+  return (await admin.fetchTopicMetadata({ topics: [name] })).topics[0]?.partitions.length;
+}
+
+/** The brokers as one node lists them. */
+async function listedBy(address: string): Promise<{ all: string[]; controller: string }> {
+  const client = await RawClient.connect(address);
+  const { brokers, controllerId } = await client
+    .ask(metadata, 1, { topics: [] })
+    .finally(() => client.close());
+  const shown = (some: typeof brokers): string[] => some.map(({ host, port }) => `${host}:${port}`);
+  const controller = shown(brokers.filter(({ id }) => id === controllerId)).join();
+  return { all: shown(brokers).sort(), controller };
+}
+
+const partition = t.struct({
+  errorCode: t.int16,
+  index: t.int32,
+  leader: t.int32,
+  replicas: t.list(t.int32),
+  inSync: t.list(t.int32),
+});
+const metadata = {
+  key: 3,
+  request: t.struct({ topics: t.list(t.string) }),
+  response: t.struct({
+    brokers: t.list(t.struct({ id: t.int32, host: t.string, port: t.int32, rack: t.string })),
+    controllerId: t.int32,
+    topics: t.list(
+      t.struct({ errorCode: t.int16, name: t.string, own: t.int8, partitions: t.list(partition) }),
+    ),
+  }),
+};
+
+async function untilListed(addresses: readonly string[]): Promise<void> {
+  await until("each node to list these brokers", async () => {
+    const all = await Promise.all(addresses.map(listedBy));
+    for (const listed of all) expect(listed.all).toEqual([...addresses].sort());
+    return all;
+  });
+}
+
+test("every node lists all brokers, and the leader as the controller", async () => {
+  await untilListed(brokersOf(cluster));
+  await until("the leader to be the controller", async () => {
+    const leader = kafkaAddrOf(await cluster.leader());
+    for (const node of brokersOf(cluster)) expect((await listedBy(node)).controller).toBe(leader);
+    return true;
+  });
+});
+
+test("a topic is created once, grows, and is deleted with all its partitions", async () => {
+  expect(await create("orders", 3)).toBe(true);
+  expect(await create("orders", 3)).toBe(false);
+  expect(await logOf("orders~2")).toMatchObject({ name: "orders~2" });
+  await admin.createPartitions({ topicPartitions: [{ topic: "orders", count: 5 }] });
+  expect(await partitionsOf("orders")).toBe(5);
+  await expect(
+    admin.createPartitions({ topicPartitions: [{ topic: "orders", count: 2 }] }),
+  ).rejects.toMatchObject({ type: "INVALID_PARTITIONS" });
+  expect(await admin.listTopics()).toEqual(expect.arrayContaining(["default", "orders"]));
+  expect(await admin.listTopics()).not.toContain("orders~1");
+  await admin.deleteTopics({ topics: ["orders"] });
+  expect(await logOf("orders~4")).toMatchObject({ code: "unknown-log" });
+  expect(await admin.listTopics()).not.toContain("orders");
+});
+
+test("a trial creates nothing", async () => {
+  const topics = [{ topic: "trial" }];
+  await admin.createTopics({ topics, validateOnly: true, waitForLeaders: false });
+  expect(await logOf("trial")).toMatchObject({ code: "unknown-log" });
+});
+
+test.for([
+  ["INVALID_TOPIC_EXCEPTION", "a~1", 1, {}],
+  ["INVALID_PARTITIONS", "none", 0, {}],
+  ["POLICY_VIOLATION", "many", 2 ** 31 - 1, {}],
+  ["INVALID_CONFIG", "mistyped", 1, { "retention.mss": "1" }],
+  ["INVALID_CONFIG", "wordy", 1, { "retention.ms": "a week" }],
+] as const)("%s refuses the topic %s", async ([type, name, partitions, config]) => {
+  await expect(create(name, partitions, config)).rejects.toMatchObject({ errors: [{ type }] });
+});
+
+test("settings come back as they were sent, and set the retention of every partition", async () => {
+  const config = { "retention.ms": "9223372036854775807", "retention.bytes": "5000000" };
+  await create("kept", 2, config);
+  expect(await settingsOf("kept")).toEqual(config);
+  expect(await logOf("kept~1")).toMatchObject({ retentionMs: 0, retentionBytes: 5_000_000 });
+  const configEntries = [{ name: "retention.ms", value: "60000" }];
+  const resources = [{ type: ConfigResourceTypes.TOPIC, name: "kept", configEntries }];
+  await admin.alterConfigs({ resources, validateOnly: false });
+  expect(await settingsOf("kept")).toEqual({ "retention.ms": "60000" });
+  expect(await logOf("kept~1")).toMatchObject({ retentionMs: 60_000, retentionBytes: 0 });
+});
+
+test("a retention that our own client sets shows among the settings", async () => {
+  await create("shared", 1, { "retention.ms": "60000" });
+  const url = `${(await cluster.leader()).httpUrl}/logs/shared`;
+  await ask(url, {
+    method: "PUT",
+    headers: { "content-type": "application/json" },
+    body: '{"retentionMs":0}',
+  });
+  expect(await settingsOf("shared")).toEqual({ "retention.ms": "-1" });
+});
+
+test("a compacted topic keeps everything, until an edit adds the policy delete", async () => {
+  await create("table", 1, { "cleanup.policy": "compact", "retention.ms": "60000" });
+  expect(await logOf("table")).toMatchObject({ retentionMs: 0 });
+  const edit = t.struct({ name: t.string, operation: t.int8, value: t.nullableString });
+  const resource = t.struct({ type: t.int8, name: t.string, edits: t.list(edit) });
+  const result = t.struct({ code: t.int16, message: t.string, type: t.int8, name: t.string });
+  const incremental = {
+    key: 44,
+    flexibleFrom: 1,
+    request: t.struct({ resources: t.list(resource), isTrial: t.boolean }),
+    response: t.struct({ throttle: t.int32, results: t.list(result) }),
+  };
+  const edits = [{ name: "cleanup.policy", operation: 2, value: "delete" }];
+  const client = await RawClient.connect(kafkaAddrOf(await cluster.leader()));
+  const request = { resources: [{ type: 2, name: "table", edits }], isTrial: false };
+  expect((await client.ask(incremental, 1, request)).results).toMatchObject([{ code: 0 }]);
+  client.close();
+  expect(await settingsOf("table")).toEqual({
+    "cleanup.policy": "compact,delete",
+    "retention.ms": "60000",
+  });
+  expect(await logOf("table")).toMatchObject({ retentionMs: 60_000 });
+});
+
+test("a follower creates a topic on demand, and refuses a name that no topic can have", async () => {
+  const [follower = cluster.node(0)] = await cluster.followers();
+  const client = await RawClient.connect(kafkaAddrOf(follower));
+  const topics = await until("the topic", async () => {
+    const answer = await client.ask(metadata, 1, { topics: ["fresh", "no way", "fresh"] });
+    return answer.topics[0]?.errorCode === codes.leaderNotAvailable ? undefined : answer.topics;
+  });
+  client.close();
+  expect(topics).toMatchObject([
+    { name: "fresh", errorCode: 0, partitions: [{ index: 0, errorCode: 0 }] },
+    { name: "no way", errorCode: codes.invalidTopic },
+  ]);
+});
+
+test("kcat lists the brokers and the partitions", async (context) => {
+  needKafkaTools(context);
+  await create("listed", 2);
+  const listed = JSON.parse(await kcat(brokersOf(cluster), ["-L", "-J", "-t", "listed"]));
+  expect(listed.brokers).toHaveLength(3);
+  expect(listed.topics[0].partitions).toMatchObject([
+    { partition: 0, leader: listed.controllerid },
+    { partition: 1, leader: listed.controllerid },
+  ]);
+});
+
+test("a member that stops isn't listed, and comes back with another address", async () => {
+  const [moved = cluster.node(0)] = await cluster.followers();
+  const others = cluster.nodes.filter((node) => node !== moved).map(kafkaAddrOf);
+  expect(await moved.terminate()).toEqual({ code: 0, signal: null });
+  await untilListed(others);
+  const address = kafkaAddrOf(moved).replace("127.0.0.1", "localhost");
+  moved.restart(["--advertise-kafka-addr", address]);
+  await untilListed([...others, address]);
+});
