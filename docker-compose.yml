@@ -31,6 +31,8 @@ services:
       PROGLOG_LEAVE_ON_TERMINATE: "true"
       # A replica that was killed is removed after this many seconds, as soon as that's safe.
       PROGLOG_DEAD_SERVER_AFTER: "300"
+      # Off by default. With 0.0.0.0:9092, Kafka's clients in this network use proglog-node:9092.
+      PROGLOG_KAFKA_ADDR: ${PROGLOG_KAFKA_ADDR:-}
     # One volume for each replica. It keeps the node's identity and its copy of the log when the
     # replica is stopped and started. When a replica is removed, its volume stays behind.
     volumes: [/data]

@@ -478,6 +478,7 @@ class Node implements RunningNode {
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: options.kafkaConnectionsMax,
       logger: this.#logger,
+      tracer: this.#tracer,
       onRequest: () => undefined,
     });
     this.#undo.push(async () => listener.close(this.#drainMsMax()));

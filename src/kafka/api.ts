@@ -5,6 +5,7 @@
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
 import type { Logger } from "../observability/logger.js";
+import type { Tracer } from "../observability/tracing.js";
 import type { Right } from "../security/access.js";
 import type { Tables } from "./wire/messages.js";
 
@@ -41,6 +42,8 @@ export interface ApiParts<Services> {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** Undefined if traces are off. */
+  readonly tracer?: Tracer | undefined;
   /** Aborts when the listener closes. Timers and other background work must end then. */
   readonly stopping: AbortSignal;
 }

@@ -12,6 +12,7 @@ import { LogThrottle } from "../common/log-throttle.js";
 import type { Random } from "../common/random.js";
 import { Turns } from "../common/read-budget.js";
 import type { Logger } from "../observability/logger.js";
+import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";
@@ -36,6 +37,7 @@ export interface KafkaListenerParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly tracer: Tracer | undefined;
   /** Counts a request. */
   readonly onRequest: (api: string) => void;
 }

@@ -33,7 +33,7 @@ extraEnv: []
 # anything.
 accessSecret: ""
 
-# TLS on both ports of the nodes and gateways.
+# TLS on all ports of the nodes and gateways.
 tls:
   # Name of a Secret with the keys tls.crt, tls.key and ca.crt, as cert-manager writes it. The
   # certificate needs the DNS name node.proglog.
@@ -46,6 +46,10 @@ tls:
   issuerRef: {}
   # More names for the requested certificate, such as that of a load balancer.
   dnsNames: []
+
+# Port 9092 for Kafka's clients inside the Kubernetes cluster (docs/guide/kafka.md).
+kafka:
+  enabled: false
 
 # Pod 0 forms the cluster if its volume is empty and all other nodes have answered that they don't
 # belong to one. With false, no cluster is ever formed. Use false once the cluster exists, so that

@@ -38,6 +38,8 @@ const ownKeys: readonly OptionKey[] = [
   "rpcAddr",
   "advertiseHttpAddr",
   "advertiseRpcAddr",
+  "kafkaAddr",
+  "advertiseKafkaAddr",
   "join",
   "bootstrap",
   // The `proglog` command reads its TLS files from the same variables, so they may name a client's

@@ -12,7 +12,7 @@ import { readAccess } from "../../agent/options/access-file.js";
 import { withDefaults } from "../../agent/options/option-kinds.js";
 import type { OptionRows, ValuesOf } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
-import { environmentNameOf } from "../../agent/options/options.js";
+import { environmentNameOf, flagOf } from "../../agent/options/options.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import { sleep } from "../../common/clock.js";
 import type { Access } from "../../security/access.js";
@@ -57,6 +57,17 @@ export const clusterTable = {
     default: 8400,
     range: [1, 65_527],
   },
+  kafka: {
+    kind: "boolean",
+    help: "Listen for Kafka's clients too.",
+    default: false,
+  },
+  baseKafkaPort: {
+    kind: "integer",
+    help: "Kafka port of the first node, with `--kafka`. The others use the ports after it.",
+    default: 9092,
+    range: [1, 65_527],
+  },
   tls: {
     kind: "boolean",
     help: "Use TLS, with certificates that the command makes and renews.",
@@ -85,16 +96,31 @@ export function clusterOptions(
 ): ClusterOptions {
   const given = readFlags(clusterTable, split);
   const options = withDefaults(clusterTable, given, { hostname });
-  const { nodes, baseHttpPort, baseRpcPort } = options;
-  if (Math.abs(baseHttpPort - baseRpcPort) < nodes) {
-    throw new UsageError(
-      `--base-http-port (${String(baseHttpPort)}) and --base-rpc-port ` +
-        `(${String(baseRpcPort)}) must be at least --nodes (${String(nodes)}) apart.`,
-    );
+  if (given.baseKafkaPort !== undefined && !options.kafka) {
+    throw new UsageError("--base-kafka-port also needs --kafka.");
   }
+  checkApart(options, "baseHttpPort", "baseRpcPort");
+  if (options.kafka) checkApart(options, "baseHttpPort", "baseKafkaPort");
+  if (options.kafka) checkApart(options, "baseRpcPort", "baseKafkaPort");
   const { [environmentNameOf("accessFile")]: accessFile = "" } = env;
   const terms = { requiresTls: options.tls };
   return { ...options, access: accessFile === "" ? undefined : readAccess(accessFile, terms) };
+}
+
+type BasePort = `base${"Http" | "Rpc" | "Kafka"}Port`;
+
+function checkApart(options: ValuesOf<typeof clusterTable>, one: BasePort, other: BasePort): void {
+  if (Math.abs(options[one] - options[other]) >= options.nodes) return;
+  const shown = (key: BasePort | "nodes"): string => `--${flagOf(key)} (${String(options[key])})`;
+  throw new UsageError(
+    `${shown(one)} and ${shown(other)} must be at least ${shown("nodes")} apart.`,
+  );
+}
+
+/** The Kafka address of each node; empty without `--kafka`. */
+function kafkaAddrsOf({ kafka, nodes, baseKafkaPort }: ClusterOptions): string[] {
+  const addressAt = (_: unknown, at: number): string => `${host}:${String(baseKafkaPort + at)}`;
+  return kafka ? Array.from({ length: nodes }, addressAt) : [];
 }
 
 /** Runs the cluster until the command is stopped or no node is left. */
@@ -167,13 +193,15 @@ async function startNodes(
     const forms = number === 1 && (isNew || others.length === 0 || areFresh[0] === false);
     const join = others.length === 0 ? [] : ["--join", others.join(",")];
     const how = forms ? ["--bootstrap"] : ["--no-bootstrap", ...join];
+    const kafkaAddr = kafkaAddrsOf(options)[number - 1];
+    const kafka = kafkaAddr === undefined ? [] : ["--kafka-addr", kafkaAddr];
     return new ChildNode({
       name: `node-${String(number)}`,
       directory: directoryOf(number),
       httpAddr: `${host}:${String(options.baseHttpPort + number - 1)}`,
       rpcAddr: rpcAddrOf(number),
-      flags: [...how, ...voters, ...tls],
-      flagsAgain: [...join, ...voters, ...tls],
+      flags: [...how, ...voters, ...tls, ...kafka],
+      flagsAgain: [...join, ...voters, ...tls, ...kafka],
       env: surroundings.env,
       program: surroundings.nodeProgram,
     });
@@ -261,6 +289,7 @@ function announce(formed: Formed, cluster: LocalCluster, { print }: Surroundings
   if (certificates === undefined || options.access !== undefined) {
     print(`Dashboard: ${url}/ (every node has one)`);
   }
+  if (options.kafka) print(`Brokers for Kafka's clients: ${kafkaAddrsOf(options).join(",")}`);
   print("Append a record, read it, and show the cluster:");
   const body = ["-H", "content-type: application/json", "-d", '{"message":"hello"}'];
   print(`  ${curl} -L ${body.map(quoted).join(" ")} ${url}/Data`);

@@ -27,7 +27,10 @@ import { whyNoHelm, whyNoKubernetes } from "./programs.js";
 
 interface PolicySpec {
   readonly podSelector: Selector;
-  readonly ingress: readonly { readonly from: readonly object[] }[];
+  readonly ingress: readonly {
+    readonly from: readonly object[];
+    readonly ports: readonly object[];
+  }[];
 }
 
 interface MonitorSpec {
@@ -72,6 +75,7 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     accessSecret: "tokens",
     "tls.secretName": "certificate",
     "formation.enabled": false,
+    "kafka.enabled": true,
     persistence: {
       size: "1Ti",
       storageClass: "fast",
@@ -127,6 +131,7 @@ const valueSets: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     nodeSelector: null,
     // `helm upgrade --reuse-values` leaves these values out if the old chart didn't have them.
     tls: null,
+    kafka: null,
     zones: null,
     monitoring: null,
     extraEnv: null,
@@ -434,6 +439,30 @@ describe("the network policies", () => {
   });
 });
 
+describe("the port for Kafka's clients", () => {
+  test("doesn't exist by default", () => {
+    expect(JSON.stringify(manifestsOf("defaults"))).not.toMatch(/kafka_addr|"kafka"|9092/i);
+  });
+
+  test("is advertised under each pod's name, and open in the nodes' Services and policy", () => {
+    const manifests = manifestsOf("everything");
+    const [node] = statefulSetOf(manifests).template.spec.containers;
+    expect(environmentOf(node)).toMatchObject({
+      PROGLOG_KAFKA_ADDR: "[::]:9092",
+      PROGLOG_ADVERTISE_KAFKA_ADDR: "$(POD_NAME).orders-headless.default.svc.example:9092",
+    });
+    const services = allOf(manifests, "Service").filter(({ spec }) =>
+      (spec as ServiceSpec).ports.some(({ port }) => port === 9092),
+    );
+    expect(services.map(({ metadata }) => metadata.name)).toEqual(["orders-headless", "orders"]);
+    const policies = allOf(manifests, "NetworkPolicy").map(({ spec }) => spec as PolicySpec);
+    expect(policies.map(({ ingress }) => ingress[0]?.ports)).toEqual([
+      [{ port: "http" }, { port: "grpc" }, { port: "kafka" }],
+      [{ port: "http" }],
+    ]);
+  });
+});
+
 describe("monitoring", () => {
   test("is off by default", () => {
     const kinds = manifestsOf("defaults").map(({ kind }) => kind);
@@ -658,7 +687,8 @@ describe("values", () => {
     const stopping = ["leaveOnTerminate"];
     const more = ["advertiseRpcAddr", "join", "bootstrap", "config", "accessFile"];
     const tls = ["tls", "tlsCert", "tlsKey", "tlsCa"];
-    const own = new Set([...ours, ...more, ...formation, ...stopping, ...tls]);
+    const kafka = ["kafkaAddr", "advertiseKafkaAddr"];
+    const own = new Set([...ours, ...more, ...kafka, ...formation, ...stopping, ...tls]);
     expect(Object.keys(schema.properties.options.properties).sort()).toEqual(
       optionKeys.filter((key) => !own.has(key)).sort(),
     );

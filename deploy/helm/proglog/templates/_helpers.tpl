@@ -111,6 +111,13 @@ forms a cluster.
 {{- add .Values.preStopSeconds (div (add $stopMs 999) 1000) 10 -}}
 {{- end -}}
 
+{{/* True if the nodes listen for Kafka's clients. */}}
+{{- define "proglog.hasKafka" -}}
+{{- if (default dict .Values.kafka).enabled -}}
+true
+{{- end -}}
+{{- end -}}
+
 {{/* Path of the access file, if there is one. */}}
 {{- define "proglog.accessEnv" -}}
 {{- if .Values.accessSecret }}

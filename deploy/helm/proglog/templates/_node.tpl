@@ -94,6 +94,12 @@ spec:
           value: "[::]:5000"
         - name: PROGLOG_RPC_ADDR
           value: "[::]:8400"
+        {{- if include "proglog.hasKafka" . }}
+        - name: PROGLOG_KAFKA_ADDR
+          value: "[::]:9092"
+        - name: PROGLOG_ADVERTISE_KAFKA_ADDR
+          value: $(POD_NAME).{{ include "proglog.domain" . }}:9092
+        {{- end }}
         - name: PROGLOG_DATA_DIR
           value: /data
         - name: PROGLOG_CONFIG
@@ -116,6 +122,10 @@ spec:
           containerPort: 5000
         - name: grpc
           containerPort: 8400
+        {{- if include "proglog.hasKafka" . }}
+        - name: kafka
+          containerPort: 9092
+        {{- end }}
       {{- include "proglog.probes" . | nindent 6 }}
       lifecycle:
         preStop:

@@ -30,6 +30,9 @@ spec:
         - port: http
         {{- if not $isGateway }}
         - port: grpc
+        {{- if include "proglog.hasKafka" $ }}
+        - port: kafka
+        {{- end }}
         {{- end }}
 {{- end }}
 {{- end }}

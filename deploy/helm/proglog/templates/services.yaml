@@ -23,6 +23,12 @@ spec:
       port: 8400
       targetPort: grpc
       appProtocol: {{ include "proglog.protocol" (list . "kubernetes.io/h2c") }}
+    {{- if include "proglog.hasKafka" . }}
+    - name: kafka
+      port: 9092
+      targetPort: kafka
+      appProtocol: tcp
+    {{- end }}
 ---
 # The nodes that are ready, for clients.
 apiVersion: v1
@@ -49,3 +55,9 @@ spec:
       port: 8400
       targetPort: grpc
       appProtocol: {{ include "proglog.protocol" (list . "kubernetes.io/h2c") }}
+    {{- if include "proglog.hasKafka" . }}
+    - name: kafka
+      port: 9092
+      targetPort: kafka
+      appProtocol: tcp
+    {{- end }}
