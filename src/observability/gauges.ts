@@ -3,7 +3,9 @@
  *
  * Gauges are read only when Prometheus scrapes them, so they don't slow down appends.
  */
-import { Gauge, Registry, collectDefaultMetrics } from "prom-client";
+import { Gauge, Registry } from "prom-client";
+
+import { processMetrics } from "./process-metrics.js";
 
 /** A gauge with a single number, or with a number for each value of its label. */
 export type GaugeRow<Reading> =
@@ -23,11 +25,11 @@ export class MetricsPage<Reading> {
   readonly registry = new Registry();
   readonly #gauges: readonly (readonly [Gauge, GaugeRow<Reading>])[];
   readonly #read: () => Reading;
+  readonly #readProcess = processMetrics(this.registry);
 
   /** @param read Returns what the gauges show. Called once for each scrape. */
   constructor(table: GaugeTable<Reading>, read: () => Reading) {
     this.#read = read;
-    collectDefaultMetrics({ register: this.registry });
     this.#gauges = Object.entries(table).map(([name, row]) => {
       const labelNames = "label" in row ? [row.label] : [];
       return [new Gauge({ name, help: row.help, labelNames, registers: [this.registry] }), row];
@@ -36,6 +38,7 @@ export class MetricsPage<Reading> {
 
   /** All metrics in Prometheus's text format. */
   async text(): Promise<{ readonly contentType: string; readonly body: string }> {
+    this.#readProcess();
     const reading = this.#read();
     for (const [gauge, row] of this.#gauges) {
       if ("read" in row) {
