@@ -38,6 +38,15 @@ function quantile(share: number, metric: string, labels = "le", selector = nodes
   return `histogram_quantile(${share}, sum by (${labels}) (${rate(`${metric}_bucket`, selector)}))`;
 }
 
+/** The ten largest values of a metric that only the leader has. */
+function largest(labels: string, query: string): string {
+  return `topk(10, max by (${labels}) (${query}))`;
+}
+
+function jobs(state: string): string {
+  return `proglog_queue_jobs{${cluster},state="${state}"}`;
+}
+
 const appliedAppends = `${nodes},outcome="applied"`;
 
 const rows: Readonly<Record<string, readonly Panel[]>> = {
@@ -99,6 +108,65 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       title: "Appends per second by outcome",
       unit: "short",
       lines: { "{{outcome}}": `sum by (outcome) (${rate("proglog_append_seconds_count")})` },
+    },
+  ],
+  "Logs and cursors": [
+    {
+      title: "Records per second by log",
+      unit: "short",
+      lines: {
+        "{{log}}": largest(
+          "log",
+          `deriv(proglog_per_log_end_offset{${cluster}}[$__rate_interval])`,
+        ),
+      },
+    },
+    {
+      title: "Largest logs",
+      unit: "bytes",
+      lines: { "{{log}}": largest("log", `proglog_per_log_bytes{${cluster}}`) },
+    },
+    {
+      title: "Cursors furthest behind",
+      description: "Records that the reader hasn't finished.",
+      unit: "short",
+      lines: { "{{log}} {{cursor}}": largest("log, cursor", `proglog_cursor_lag{${cluster}}`) },
+    },
+    {
+      title: "Series left out",
+      description: "Above 0, some logs, cursors or queues are missing. Raise --metrics-series-max.",
+      unit: "short",
+      lines: { series: `max(proglog_series_left_out{${cluster}})` },
+    },
+  ],
+  Queues: [
+    {
+      title: "Jobs done per second",
+      unit: "short",
+      lines: {
+        "{{log}} {{queue}}": largest("log, queue", `deriv(${jobs("done")}[$__rate_interval])`),
+      },
+    },
+    {
+      title: "Waiting jobs",
+      unit: "short",
+      lines: { "{{log}} {{queue}}": largest("log, queue", jobs("waiting")) },
+    },
+    {
+      title: "Oldest waiting job",
+      unit: "s",
+      lines: {
+        "{{log}} {{queue}}": largest("log, queue", `proglog_queue_oldest_seconds{${cluster}}`),
+      },
+    },
+    {
+      title: "Dead and skipped jobs",
+      description: "Retention by size has deleted the skipped jobs before they were done.",
+      unit: "short",
+      lines: {
+        "{{log}} {{queue}} dead": largest("log, queue", jobs("dead")),
+        "{{log}} {{queue}} skipped": largest("log, queue", jobs("skipped")),
+      },
     },
   ],
   Members: [

@@ -110,3 +110,46 @@ groups:
           summary: "{{ $labels.instance }} restarts again and again."
           description: The last line on its standard error says why.
           runbook_url: docs/troubleshooting.md#a-node-doesnt-run
+      # Only the leader has the metrics below. Each rule looks at a range of time on all nodes, so
+      # that it outlasts a change of leader.
+      - alert: ProglogCursorBehind
+        # The smallest recent lag is above the largest earlier one, so a single burst doesn't count.
+        expr: |
+          min by (namespace, job, log, cursor) (min_over_time(proglog_cursor_lag[10m]))
+          > max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_lag[10m] offset 20m))
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The cursor {{ $labels.cursor }} of the log {{ $labels.log }} keeps falling behind.
+          description: Its lag is at least {{ $value | humanize }} records. Its reader has stopped, or is too slow.
+          runbook_url: docs/troubleshooting.md#a-reader-falls-behind
+      - alert: ProglogJobsWait
+        expr: max by (namespace, job, log, queue) (max_over_time(proglog_queue_oldest_seconds[2m])) > 900
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A job in the queue {{ $labels.queue }} of the log {{ $labels.log }} has waited for {{ $value | humanizeDuration }}.
+          description: The queue is paused, has too few workers, or an earlier job of the same key waits for its retry.
+          runbook_url: docs/troubleshooting.md#jobs-dont-run
+      - alert: ProglogJobsDead
+        expr: max by (namespace, job, log, queue) (max_over_time(proglog_queue_jobs{state="dead"}[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Dead jobs in the queue {{ $labels.queue }} of the log {{ $labels.log }}: {{ $value }}"
+          description: Look at their errors, and then retry or drop them.
+          runbook_url: docs/troubleshooting.md#jobs-dont-run
+      - alert: ProglogJobsSkipped
+        expr: |
+          max by (namespace, job, log, queue) (max_over_time(proglog_queue_jobs{state="skipped"}[2m]))
+          - min by (namespace, job, log, queue) (min_over_time(proglog_queue_jobs{state="skipped"}[1h])) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Jobs that the queue {{ $labels.queue }} of the log {{ $labels.log }} has lost within an hour: {{ $value }}"
+          description: Retention by size deleted them before they were done. Keep more bytes, or run more workers.
+          runbook_url: docs/troubleshooting.md#jobs-dont-run

@@ -3,9 +3,11 @@
  *
  * What a leader knows about the other members is only read on the leader.
  */
+import type { QueueStatus } from "../common/api/queues.js";
 import type { Clock } from "../common/clock.js";
-import { queueSubject, seriesPerQueue } from "../observability/bounded-gauges.js";
-import type { BoundedReading, Subject } from "../observability/bounded-gauges.js";
+import type { Steps } from "../common/read-budget.js";
+import { boundedText, emptyReading, seriesPerQueue } from "../observability/bounded-gauges.js";
+import type { CursorReading, LogReading } from "../observability/bounded-gauges.js";
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";
@@ -54,19 +56,45 @@ export function readingOf(
 /** Queues are read from the disk. If that hangs, the other metrics are needed all the more. */
 const queuesWaitMs = 3000;
 
-/** Reads only as many queues as can be shown. */
+/** The text of the gauges of logs, cursors and queues. Reads only as many queues as can be shown. */
 export async function boundedReadingOf(
-  { queues, replica }: NodeCore,
+  core: Pick<NodeCore, "queues" | "replica">,
   clock: Clock,
   seriesMax: number,
-): Promise<BoundedReading> {
-  let subjects: readonly Subject[] = [];
-  const count = replica.isLeader ? replica.queues.all().length : 0;
-  const reading = queues.readings(Math.floor(seriesMax / seriesPerQueue)).then((readings) => {
-    subjects = readings.map(queueSubject);
+): Promise<string> {
+  const { replica } = core;
+  const turns = replica.keys.readTurns;
+  if (!replica.isLeader) return turns.run(boundedText(emptyReading));
+  let queues: readonly QueueStatus[] = [];
+  const reading = core.queues.readings(Math.floor(seriesMax / seriesPerQueue)).then((readings) => {
+    queues = readings;
   });
   await waitFor(clock, reading, { timeoutMs: queuesWaitMs });
-  return { seriesMax, subjects, unreadCount: (count - subjects.length) * seriesPerQueue };
+  const unreadQueueCount = Math.max(0, replica.queues.all().length - queues.length);
+  const ofQueues = { queues, unreadQueueCount };
+  return turns.run(
+    boundedText({ seriesMax, ...ofQueues, ...(await turns.run(readLogs(replica))) }),
+  );
+}
+
+/** A log that is deleted between two steps is left out. */
+function* readLogs(
+  replica: NodeCore["replica"],
+): Steps<{ readonly logs: LogReading[]; readonly cursors: CursorReading[] }> {
+  const logs = new Map<number, LogReading>();
+  for (const id of replica.logs.all()) {
+    yield 0.2;
+    const log = replica.logTable.nameOf(id);
+    if (log === undefined || !replica.logs.has(id)) continue;
+    const { segments, endOffset } = replica.logs.stateOf(id);
+    logs.set(id, { log, endOffset, bytes: segments.reduce((sum, { bytes }) => sum + bytes, 0) });
+  }
+  yield replica.cursors.size / 20;
+  const cursors = replica.cursors.rows().flatMap(({ log: id, name, offset }) => {
+    const { log, endOffset = 0 } = logs.get(id) ?? {};
+    return log === undefined ? [] : [{ log, cursor: name, lag: Math.max(0, endOffset - offset) }];
+  });
+  return { logs: [...logs.values()], cursors };
 }
 
 function followersOf({ replica, roundTrips }: NodeCore): readonly FollowerReading[] {

@@ -1,76 +1,127 @@
 /**
- * The gauges whose labels are names that users choose. Only the leader has values for them.
+ * The gauges whose labels are names that users choose. Only the leader has values for them. There
+ * can be 100 000 series, so their text is written in short steps, without prom-client.
  *
  * Invariant: together, they never have more than `--metrics-series-max` series. A subject, such as
  * a queue, is shown with all of its series or with none.
  */
-import { Gauge } from "prom-client";
-import type { Registry } from "prom-client";
-
 import type { QueueStatus } from "../common/api/queues.js";
 import { jobStates } from "../common/api/queues.js";
+import type { Steps } from "../common/read-budget.js";
 
 export const boundedGaugeTable = {
-  proglog_queue_jobs: {
-    help: "Jobs by log, queue and state, on the leader.",
-    labelNames: ["log", "queue", "state"],
+  proglog_per_log_end_offset: {
+    help: "Offset after the last committed record, by log, on the leader.",
   },
+  proglog_per_log_bytes: { help: "Size of the files with the records, by log, on the leader." },
+  proglog_cursor_lag: { help: "Records after the cursor, by log and cursor, on the leader." },
+  proglog_queue_jobs: { help: "Jobs by log, queue and state, on the leader." },
   proglog_queue_oldest_seconds: {
     help: "Time since the oldest waiting job became due, by log and queue, on the leader.",
-    labelNames: ["log", "queue"],
   },
   proglog_series_left_out: {
     help: "Series that are missing from this scrape, because there are too many.",
-    labelNames: [],
   },
 } as const;
 
-/** Something that has series. Those with the largest `backlog` are kept. */
-export interface Subject {
-  readonly backlog: number;
-  readonly series: readonly (readonly [
-    name: keyof typeof boundedGaugeTable,
-    labels: Readonly<Record<string, string>>,
-    value: number,
-  ])[];
+type Labels = Readonly<Record<string, string>>;
+type Series = readonly [name: keyof typeof boundedGaugeTable, labels: Labels, value: number];
+
+export interface CursorReading {
+  readonly log: string;
+  readonly cursor: string;
+  readonly lag: number;
+}
+
+export interface LogReading {
+  readonly log: string;
+  readonly endOffset: number;
+  readonly bytes: number;
 }
 
 export interface BoundedReading {
   readonly seriesMax: number;
-  readonly subjects: readonly Subject[];
-  /** The number of series of the subjects that weren't even read. */
-  readonly unreadCount: number;
+  readonly queues: readonly QueueStatus[];
+  /** The number of queues that weren't even read. */
+  readonly unreadQueueCount: number;
+  readonly cursors: readonly CursorReading[];
+  readonly logs: readonly LogReading[];
 }
+
+/** What a node shows that doesn't lead. */
+export const emptyReading: BoundedReading = {
+  seriesMax: 0,
+  queues: [],
+  unreadQueueCount: 0,
+  cursors: [],
+  logs: [],
+};
 
 export const seriesPerQueue = jobStates.length + 1;
+const seriesPerLog = 2;
 
-/** The series of a queue. */
-export function queueSubject(status: QueueStatus): Subject {
-  const labels = { log: status.log, queue: status.name };
-  const counts = jobStates.map(
-    (state) => ["proglog_queue_jobs", { ...labels, state }, status[state]] as const,
-  );
-  const oldest = ["proglog_queue_oldest_seconds", labels, status.oldestMs / 1000] as const;
-  return { backlog: status.waiting + status.active + status.dead, series: [...counts, oldest] };
+/** The gauges in Prometheus's text format. */
+export function* boundedText(reading: BoundedReading): Steps<string> {
+  const { seriesMax, queues, unreadQueueCount, cursors, logs } = reading;
+  const texts = new Map<string, string>();
+  const add = ([name, labels, value]: Series): void => {
+    texts.set(name, `${texts.get(name) ?? ""}${name}${labelsText(labels)} ${value}\n`);
+  };
+  // Sorting takes about 1 µs for each subject.
+  yield (queues.length + cursors.length + logs.length) / 10;
+  let shown = 0;
+  for (const subject of byUrgency(reading)) {
+    if (shown === seriesMax) break;
+    const series = seriesOf(subject);
+    yield series.length / 4;
+    if (shown + series.length > seriesMax) continue;
+    shown += series.length;
+    series.forEach(add);
+  }
+  const queueCount = queues.length + unreadQueueCount;
+  const all = queueCount * seriesPerQueue + cursors.length + logs.length * seriesPerLog;
+  add(["proglog_series_left_out", {}, all - shown]);
+  return Object.entries(boundedGaugeTable)
+    .map(([name, { help }]) => {
+      return `\n# HELP ${name} ${help}\n# TYPE ${name} gauge\n${texts.get(name) ?? ""}`;
+    })
+    .join("");
 }
 
-/** Registers the gauges. @returns A function that replaces their values. */
-export function boundedGauges(registry: Registry): (reading: BoundedReading) => void {
-  const gauges = new Map(
-    Object.entries(boundedGaugeTable).map(([name, row]) => [
-      name,
-      new Gauge<string>({ name, ...row, registers: [registry] }),
+type Subject = QueueStatus | CursorReading | LogReading;
+
+/** The readers that are furthest behind come first, queues before cursors. Logs come last. */
+function byUrgency({ queues, cursors, logs }: BoundedReading): Subject[] {
+  const backlogOf = (reader: QueueStatus | CursorReading): number =>
+    "lag" in reader ? reader.lag : reader.waiting + reader.active + reader.dead;
+  const readers = [...queues, ...cursors].sort((one, other) => backlogOf(other) - backlogOf(one));
+  return [...readers, ...[...logs].sort((one, other) => other.bytes - one.bytes)];
+}
+
+function seriesOf(subject: Subject): Series[] {
+  const { log } = subject;
+  if ("lag" in subject) {
+    return [["proglog_cursor_lag", { log, cursor: subject.cursor }, subject.lag]];
+  }
+  if ("bytes" in subject) {
+    return [
+      ["proglog_per_log_end_offset", { log }, subject.endOffset],
+      ["proglog_per_log_bytes", { log }, subject.bytes],
+    ];
+  }
+  const queue = subject.name;
+  return [
+    ...jobStates.map((state): Series => [
+      "proglog_queue_jobs",
+      { log, queue, state },
+      subject[state],
     ]),
-  );
-  return ({ seriesMax, subjects, unreadCount }) => {
-    for (const gauge of gauges.values()) gauge.reset();
-    let count = 0;
-    let leftOut = unreadCount;
-    for (const { series } of [...subjects].sort((one, other) => other.backlog - one.backlog)) {
-      count += series.length;
-      if (count > seriesMax) leftOut += series.length;
-      else for (const [name, labels, value] of series) gauges.get(name)?.set(labels, value);
-    }
-    gauges.get("proglog_series_left_out")?.set(leftOut);
-  };
+    ["proglog_queue_oldest_seconds", { log, queue }, subject.oldestMs / 1000],
+  ];
+}
+
+function labelsText(labels: Labels): string {
+  const escaped = (value: string): string => value.replace(/["\\]/g, "\\$&").replace(/\n/g, "\\n");
+  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escaped(value)}"`);
+  return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
 }

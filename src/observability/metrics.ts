@@ -5,12 +5,14 @@
  * of appends are updated with each append. Names end in their unit. A test compares
  * docs/reference/metrics.md with this file.
  */
-import { Counter, Histogram } from "prom-client";
+import { Counter } from "prom-client";
 
-import { boundedGauges } from "./bounded-gauges.js";
-import type { BoundedReading } from "./bounded-gauges.js";
+import { finish } from "../common/read-budget.js";
+import { boundedText, emptyReading } from "./bounded-gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";
 import type { GaugeTable } from "./gauges.js";
+import { Histogram } from "./histogram.js";
+import type { Buckets } from "./histogram.js";
 
 /** The current state of the node. */
 export interface NodeReading {
@@ -209,17 +211,20 @@ interface EntryTimes {
 
 export class Metrics {
   readonly #page: MetricsPage<NodeReading>;
-  readonly #refresh: () => Promise<void>;
-  #refreshing: Promise<void> | undefined;
-  readonly #appends: Histogram<"outcome">;
-  readonly #stages: Histogram<"stage">;
-  readonly #syncs: Histogram;
-  readonly #checkpoints: Histogram;
+  readonly #readBounded: () => Promise<string>;
+  #bounded: Promise<string> | undefined;
+  readonly #histograms: Histogram[] = [];
+  readonly #appends: Histogram;
+  readonly #stages: Readonly<Record<"wait" | "sync" | "replicate" | "apply", Buckets>>;
+  readonly #syncs: Buckets;
+  readonly #checkpoints: Buckets;
   readonly #checkpointsFailed: Counter;
-  readonly #snapshots: Histogram<"direction">;
+  readonly #snapshots: Readonly<Record<"sent" | "received", Buckets>>;
   readonly #elections: Counter<"cause">;
   readonly #losses: Counter<"cause">;
   readonly #records: Counter;
+  /** Records since the last scrape. */
+  #newRecordCount = 0;
   readonly #damage: Counter;
   readonly #segmentsDamaged: Counter;
   readonly #segmentsRepaired: Counter;
@@ -228,28 +233,40 @@ export class Metrics {
   readonly #snapshotReceived: Counter;
   readonly #membership: Counter<"type">;
 
-  /** Both functions return the current state of the node. They are called at each scrape. */
-  constructor(read: () => NodeReading, readBounded?: () => Promise<BoundedReading>) {
+  /**
+   * Both functions are called at each scrape.
+   *
+   * @param readBounded Returns the text of the gauges in bounded-gauges.ts.
+   */
+  constructor(
+    read: () => NodeReading,
+    readBounded = async () => finish(boundedText(emptyReading)),
+  ) {
     this.#page = new MetricsPage(gaugeTable, read);
-    const show = boundedGauges(this.#page.registry);
-    this.#refresh = async () => readBounded?.().then(show);
+    this.#readBounded = readBounded;
     const registers = [this.#page.registry];
     const counter = <Label extends string = never>(
       name: keyof typeof eventMetrics,
       ...labelNames: readonly Label[]
     ): Counter<Label> => new Counter({ name, help: eventMetrics[name], labelNames, registers });
-    const histogram = <Label extends string = never>(
-      name: keyof typeof eventMetrics,
-      buckets: number[],
-      ...labelNames: readonly Label[]
-    ): Histogram<Label> =>
-      new Histogram({ name, help: eventMetrics[name], buckets, labelNames, registers });
+    const histogram = (name: keyof typeof eventMetrics, bounds: number[], label?: string) => {
+      const made = new Histogram({ name, help: eventMetrics[name], bounds, label });
+      this.#histograms.push(made);
+      return made;
+    };
     this.#appends = histogram("proglog_append_seconds", secondsBuckets, "outcome");
-    this.#stages = histogram("proglog_append_stage_seconds", secondsBuckets, "stage");
-    this.#syncs = histogram("proglog_raft_log_sync_seconds", secondsBuckets);
-    this.#checkpoints = histogram("proglog_checkpoint_seconds", secondsBuckets);
+    const stages = histogram("proglog_append_stage_seconds", secondsBuckets, "stage");
+    this.#stages = {
+      wait: stages.of("wait"),
+      sync: stages.of("sync"),
+      replicate: stages.of("replicate"),
+      apply: stages.of("apply"),
+    };
+    this.#syncs = histogram("proglog_raft_log_sync_seconds", secondsBuckets).of();
+    this.#checkpoints = histogram("proglog_checkpoint_seconds", secondsBuckets).of();
     this.#checkpointsFailed = counter("proglog_checkpoints_failed_total");
-    this.#snapshots = histogram("proglog_snapshot_seconds", transferBuckets, "direction");
+    const snapshots = histogram("proglog_snapshot_seconds", transferBuckets, "direction");
+    this.#snapshots = { sent: snapshots.of("sent"), received: snapshots.of("received") };
     this.#elections = counter("proglog_elections_total", "cause");
     this.#losses = counter("proglog_leaderships_lost_total", "cause");
     this.#records = counter("proglog_append_records_total");
@@ -260,8 +277,6 @@ export class Metrics {
     this.#snapshotSent = counter("proglog_snapshot_sent_bytes_total");
     this.#snapshotReceived = counter("proglog_snapshot_received_bytes_total");
     this.#membership = counter("proglog_membership_events_total", "type");
-    for (const stage of ["wait", "sync", "replicate", "apply"]) this.#stages.zero({ stage });
-    for (const direction of ["sent", "received"]) this.#snapshots.zero({ direction });
     // Prometheus sees the first increase of a counter only if it has scraped the counter at 0.
     for (const cause of electionCauses) this.#elections.inc({ cause }, 0);
     for (const cause of lossCauses) this.#losses.inc({ cause }, 0);
@@ -269,20 +284,20 @@ export class Metrics {
 
   /** Counts an append that has ended. @param outcome `applied`, or the code of its error. */
   appended(seconds: number, outcome: string, count: number): void {
-    this.#appends.observe({ outcome }, seconds);
-    this.#records.inc(count);
+    this.#appends.of(outcome).observe(seconds);
+    this.#newRecordCount += count;
   }
 
   /** Called once for each entry that has appends, not for each append. */
   entryApplied(times: EntryTimes, appliedMs: number): void {
     const { arrivedMs, takenMs, durableMs, committedMs } = times;
-    this.#stages.observe({ stage: "wait" }, (takenMs - arrivedMs) / 1000);
+    this.#stages.wait.observe((takenMs - arrivedMs) / 1000);
     if (durableMs !== undefined) {
-      this.#stages.observe({ stage: "sync" }, (durableMs - takenMs) / 1000);
+      this.#stages.sync.observe((durableMs - takenMs) / 1000);
     }
     if (committedMs === undefined) return;
-    this.#stages.observe({ stage: "replicate" }, (committedMs - takenMs) / 1000);
-    this.#stages.observe({ stage: "apply" }, (appliedMs - committedMs) / 1000);
+    this.#stages.replicate.observe((committedMs - takenMs) / 1000);
+    this.#stages.apply.observe((appliedMs - committedMs) / 1000);
   }
 
   raftLogSynced(ms: number): void {
@@ -302,7 +317,7 @@ export class Metrics {
 
   /** Called when a whole snapshot has been transferred. */
   snapshotEnded(direction: "sent" | "received", ms: number): void {
-    this.#snapshots.observe({ direction }, ms / 1000);
+    this.#snapshots[direction].observe(ms / 1000);
   }
 
   damageFound(): void {
@@ -335,8 +350,12 @@ export class Metrics {
 
   /** All metrics in Prometheus's text format. */
   async text(): Promise<{ readonly contentType: string; readonly body: string }> {
-    this.#refreshing ??= this.#refresh().finally(() => (this.#refreshing = undefined));
-    await this.#refreshing;
-    return this.#page.text();
+    this.#bounded ??= this.#readBounded().finally(() => (this.#bounded = undefined));
+    const bounded = await this.#bounded;
+    this.#records.inc(this.#newRecordCount);
+    this.#newRecordCount = 0;
+    const histograms = this.#histograms.map((histogram) => histogram.text()).join("");
+    const { contentType, body } = await this.#page.text();
+    return { contentType, body: body + histograms + bounded };
   }
 }

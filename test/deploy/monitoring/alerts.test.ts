@@ -29,6 +29,20 @@ function everywhere(values: string): readonly [string, string, string] {
 const appends = (outcome: string): string => `proglog_append_seconds_count{outcome="${outcome}"}`;
 const syncs = (le: string): string => `proglog_raft_log_sync_seconds_bucket{le="${le}"}`;
 
+const lag = 'proglog_cursor_lag{log="orders",cursor="billing"}';
+const oldest = 'proglog_queue_oldest_seconds{log="mails",queue="senders"}';
+const jobs = (state: string): string =>
+  `proglog_queue_jobs{log="mails",queue="senders",state="${state}"}`;
+
+function onLeader(values: string): readonly [string, string, string] {
+  return [values, "_", "_"];
+}
+
+/** The second node leads for the last minutes. Before that, nobody leads for a minute. */
+function afterElection(before: string, after: string): readonly [string, string, string] {
+  return [`${before}x85 stale`, `_x87 ${after}x3`, "_"];
+}
+
 /** Three nodes that take appends and lack nothing. The first one leads. */
 const atRest: Series = {
   up: everywhere("1+0"),
@@ -48,6 +62,11 @@ const atRest: Series = {
   [syncs("0.01")]: everywhere("0+600"),
   [syncs("0.25")]: everywhere("0+600"),
   [syncs("+Inf")]: everywhere("0+600"),
+  [lag]: onLeader("10 500 80 ".repeat(31).trim()),
+  [oldest]: onLeader("30+0"),
+  [jobs("done")]: onLeader("0+600"),
+  [jobs("dead")]: onLeader("0+0"),
+  [jobs("skipped")]: onLeader("0+0"),
 };
 
 const silent = everywhere("_");
@@ -126,6 +145,46 @@ const situations: Readonly<
   "a node restarts every few minutes": {
     differs: { process_start_time_seconds: ["1000+0", "1000+0", "1000+60"] },
     fires: { ProglogRestarts: 1 },
+  },
+  "a reader has stopped while records arrive": {
+    differs: { [lag]: onLeader("0+5") },
+    fires: { ProglogCursorBehind: 1 },
+  },
+  "a reader is far behind, but catches up": {
+    differs: { [lag]: onLeader("90000-100x90") },
+    fires: {},
+  },
+  "a reader fell behind once, and keeps its distance": {
+    differs: { [lag]: onLeader("0+0x70 5000+0x19") },
+    fires: {},
+  },
+  "no worker takes a job": {
+    differs: { [oldest]: onLeader("0+60") },
+    fires: { ProglogJobsWait: 1 },
+  },
+  "a job has died": { differs: { [jobs("dead")]: onLeader("1+0") }, fires: { ProglogJobsDead: 1 } },
+  "dead jobs were retried": { differs: { [jobs("dead")]: onLeader("4+0x80 0+0x9") }, fires: {} },
+  "retention has deleted jobs": {
+    differs: { [jobs("skipped")]: onLeader("0+0x70 12+0x19") },
+    fires: { ProglogJobsSkipped: 1 },
+  },
+  "retention deleted jobs more than an hour ago": {
+    differs: { [jobs("skipped")]: onLeader("0+0x10 12+0x79") },
+    fires: {},
+  },
+  "readers are in trouble before and after an election": {
+    differs: {
+      [lag]: afterElection("0+5", "435+5"),
+      [oldest]: afterElection("0+60", "5220+60"),
+      [jobs("dead")]: afterElection("1+0", "1+0"),
+      [jobs("skipped")]: afterElection("0+1", "87+1"),
+    },
+    fires: {
+      ProglogCursorBehind: 1,
+      ProglogJobsWait: 1,
+      ProglogJobsDead: 1,
+      ProglogJobsSkipped: 1,
+    },
   },
 };
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 
 import { expect, onTestFinished, test } from "vitest";
 
+import { jobStates } from "../../../src/common/api/queues.js";
 import { read } from "../../repo/tidy/tree.js";
 import { skipWithout } from "../../support/needs.js";
 import { promtool, whyNoPrometheus } from "./promtool.js";
@@ -23,7 +24,13 @@ test("a release of the same name in another namespace shows in no panel", (conte
   skipWithout(context, "prometheus", whyNoPrometheus());
   const metrics = new Set(queries.flatMap((query) => query.match(/\w+(?=\{)/g) ?? []));
   const labels = 'job="log",namespace="other",instance="log-0",outcome="applied",le="+Inf"';
-  const series = [...metrics].map((name) => ({ series: `${name}{${labels}}`, values: "1+0x5" }));
+  const series = [...metrics]
+    .flatMap((name) =>
+      name === "proglog_queue_jobs"
+        ? jobStates.map((state) => `${name}{${labels},state="${state}"}`)
+        : [`${name}{${labels}}`],
+    )
+    .map((selector) => ({ series: selector, values: "1+0x5" }));
   const expectations = queries.flatMap((query) =>
     Object.entries({ other: 1, chosen: 0 }).map(([namespace, value]) => {
       const filled = query

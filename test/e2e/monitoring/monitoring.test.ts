@@ -9,6 +9,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 
+import { Client } from "../../../src/index.js";
 import { rulesPath } from "../../deploy/monitoring/alerts.js";
 import { whyNoPrometheus } from "../../deploy/monitoring/promtool.js";
 import { read } from "../../repo/tidy/tree.js";
@@ -32,6 +33,7 @@ beforeEach((context) => {
 beforeAll(async () => {
   if (reason !== undefined) return;
   cluster = await TestCluster.start();
+  await addReaders();
   await cluster.untilLevel();
   const directory = join(cluster.directory, "prometheus");
   mkdirSync(directory);
@@ -63,6 +65,20 @@ afterAll(async () => {
   stopPrometheus();
   await cluster?.close();
 });
+
+/** The log `orders` gets three records, a cursor after the first, and a queue without workers. */
+async function addReaders(): Promise<void> {
+  const client = new Client({ servers: cluster.nodes.map(({ rpcAddr }) => rpcAddr) });
+  try {
+    await client.createLog("orders");
+    const orders = client.log("orders");
+    await orders.produceBatch(["a", "b", "c"]);
+    await orders.setCursor("billing", 1);
+    await orders.queue("packers").set({ attempts: 3 });
+  } finally {
+    await client.close();
+  }
+}
 
 function stopPrometheus(): void {
   prometheus?.kill("SIGKILL");
@@ -124,6 +140,23 @@ test("every query of the dashboard returns data", async () => {
     });
     const empty = (await Promise.all(answers)).flat();
     if (empty.length > 0) throw new Error(`no data for ${empty.join(", ")}`);
+    return true;
+  });
+});
+
+test("only the leader has the metrics of logs, cursors and queues", async () => {
+  await until("one value of each", async () => {
+    const { httpAddr } = await cluster.leader();
+    const selectors = [
+      'proglog_per_log_end_offset{log="orders"}',
+      'proglog_per_log_bytes{log="orders"} > bool 0',
+      'proglog_cursor_lag{log="orders",cursor="billing"}',
+      'proglog_queue_jobs{log="orders",queue="packers",state="waiting"}',
+    ];
+    const samples = (await Promise.all(selectors.map(query))).flat();
+    expect(samples.map(({ metric, value }) => [metric["instance"], value[1]])).toEqual(
+      ["3", "1", "2", "3"].map((value) => [httpAddr, value]),
+    );
     return true;
   });
 });

@@ -58,7 +58,8 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
   const scrape = await (await fetch(`${node.httpUrl}/metrics`)).text();
   expect(scrape).toContain('\nproglog_queue_jobs{log="jobs",queue="q",state="dead"} 1\n');
   expect(scrape).toContain('\nproglog_queue_jobs{log="jobs",queue="q",state="delayed"} 1\n');
-  expect(scrape).toContain("\nproglog_series_left_out 7\n");
+  // The other queue, and three of the four logs.
+  expect(scrape).toContain("\nproglog_series_left_out 13\n");
   expect(scrape).not.toContain('queue="idle"');
 
   const stop = new AbortController();

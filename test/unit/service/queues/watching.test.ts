@@ -41,9 +41,9 @@ test("a scrape reads only the queues with the largest backlogs", async () => {
   for (const from of [3, 0, 2, 1]) {
     await run(core.queues.put({ ...named, name: `from-${from}`, from, settings: {} }));
   }
-  const { subjects, unreadCount } = await run(boundedReadingOf(core, clock, 20));
-  expect(subjects.map(({ backlog }) => backlog)).toEqual([3, 2]);
-  expect(unreadCount).toBe(14);
+  const text = await run(boundedReadingOf(core, clock, 20));
+  expect(text.match(/(?<=state="waiting"\} )\d+/g)).toEqual(["3", "2"]);
+  expect(text).toContain("\nproglog_series_left_out 14\n");
 });
 
 test("a queue that can't park its next job is reported as stalled", async () => {
