@@ -4,6 +4,7 @@
  */
 import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
+import { ConcurrencyLimit } from "../common/concurrency-limit.js";
 import { Turns } from "../common/read-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
@@ -11,7 +12,6 @@ import type { Access } from "../security/access.js";
 import type { ClusterService, LogsService } from "../service/api.js";
 import type { Context } from "../service/handlers.js";
 import { Tails } from "../service/records/tails.js";
-import { ConcurrencyLimit } from "./concurrency-limit.js";
 import type { HttpOptions } from "./options.js";
 import { AppendSlots } from "./request/append-slots.js";
 import { Budget } from "./request/budget.js";

@@ -10,6 +10,7 @@
 import { operations, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import type { Random } from "../../common/random.js";
 import { closedError } from "./errors.js";
 import { onAbort, signalOf } from "./on-abort.js";
@@ -71,6 +72,11 @@ export class Calls {
   readonly attend: Attend;
   /** After `close()`: the workers that still give back their jobs. */
   readonly leaving: Promise<void>[] = [];
+  /**
+   * For producers that look up their logs; each waits here at most once. If thousands asked at the
+   * same time, all their tries could run out of time, again and again.
+   */
+  readonly lookups = new ConcurrencyLimit({ placesMax: 32, waitingMax: Infinity });
   readonly #controllers = new Set<AbortController>();
   #isClosed = false;
 

@@ -36,6 +36,11 @@ export class LogLookup {
     return present(this.#id, "a log is found before it is used");
   }
 
+  /** True if `find` needn't ask anyone. */
+  get isSure(): boolean {
+    return this.#id === 0 || this.#isConfirmed;
+  }
+
   /** True if the log has been found, and its id differs from `id`. */
   isOther(id: number): boolean {
     return this.#id !== undefined && this.#id !== id;
@@ -82,7 +87,7 @@ export class LogLookup {
     use?: "append" | "loop",
   ): Promise<number> {
     const isLocal = consistency === "local";
-    if (this.#id === 0 || this.#isConfirmed || (isLocal && this.#id !== undefined)) return this.id;
+    if (this.isSure || (isLocal && this.#id !== undefined)) return this.id;
     const { name, calls } = this;
     const wasFound = this.#id !== undefined;
     try {

@@ -1,7 +1,7 @@
 /** How many pages and large records the gateway reads at the same time. */
 import { expect, test } from "vitest";
 
-import { ConcurrencyLimit } from "../../../src/http/concurrency-limit.js";
+import { ConcurrencyLimit } from "../../../src/common/concurrency-limit.js";
 import { call, eventually, expectProblem, jsonOf, RawClient, startGateway } from "./harness.js";
 
 const oneAtOnce = { largeReadsInFlightMax: 1, largeReadsWaitingMax: 1 };

@@ -222,15 +222,17 @@ export class ProducerLink {
   /** Finds the id of the log. @returns False if nothing can be sent now. */
   async #findLog(): Promise<boolean> {
     const { log, clock, limits } = this.#parts;
-    const deadlineMs = clock.now() + limits.readTimeoutMs;
+    if (log.isSure) return true;
+    const { signal } = this.#closing;
     const onFailure = (error: ProglogError): void => void (this.#lastError = notApplied(error));
     try {
-      await log.find(
-        { signal: this.#closing.signal, deadlineMs, onFailure },
-        "linearizable",
-        "append",
-      );
-      return true;
+      await log.calls.lookups.run(signal, async () => {
+        // The calls may have ended while this lookup waited. They must not create the log then.
+        if (this.#isIdle) return;
+        const deadlineMs = clock.now() + limits.readTimeoutMs;
+        await log.find({ signal, deadlineMs, onFailure }, "linearizable", "append");
+      });
+      return log.isSure;
     } catch (thrown) {
       if (this.#isClosed) return false;
       const error = ProglogError.from(thrown);

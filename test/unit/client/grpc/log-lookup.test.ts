@@ -222,3 +222,33 @@ test("an append that runs out of time isn't told that a log is missing because i
   await nodes.clock.advance(200);
   expect(call.end).toMatchObject({ code: "unavailable", outcome: "not_applied" });
 });
+
+test("the producers of many logs take turns to look them up, and a missing log fails alone", async () => {
+  const nodes = new HandNodes();
+  const asked: (() => void)[] = [];
+  nodes.calls = () => ({
+    findLog: async ({ log: name }) => {
+      await new Promise<void>((answer) => asked.push(answer));
+      if (name === "7") throw refusal("unknown-log");
+      const places = { startOffset: 0, endOffset: 0, bytes: 0, retentionBytes: 0, retentionMs: 0 };
+      return { name, id: Number(name) + 1, ...places };
+    },
+    read: async () => Promise.reject(refusal("offset-out-of-range", { fields: { endOffset: 0 } })),
+  });
+  const client = nodes.client();
+  const failed: number[] = [];
+  for (let at = 0; at < 100; at += 1) {
+    client
+      .log(String(at))
+      .produce("a")
+      .catch(() => failed.push(at));
+  }
+  for (const count of [32, 32, 32, 4]) {
+    await turns();
+    expect(asked).toHaveLength(count);
+    for (const answer of asked.splice(0)) answer();
+  }
+  await turns();
+  expect(failed).toEqual([7]);
+  expect(nodes.appendStreams.map(({ requests }) => requests.length)).toEqual([99]);
+});

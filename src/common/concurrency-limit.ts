@@ -6,7 +6,7 @@
  * in the queue starts at once. Work whose client has gone never starts. A full queue refuses
  * further work.
  */
-import { ProglogError } from "../common/errors.js";
+import { ProglogError } from "./errors.js";
 
 export class ConcurrencyLimit {
   readonly #placesMax: number;
