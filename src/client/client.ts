@@ -9,7 +9,7 @@ import { hostname } from "node:os";
 
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
-import type { LogDescription } from "../common/api/log-description.js";
+import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
@@ -150,6 +150,11 @@ export class Client extends ClientLog implements AsyncDisposable {
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
+  }
+
+  /** Lists the cursors of all logs, by log and name. @throws the errors of `logs()`. */
+  async allCursors(options: CallOptions = {}): Promise<CursorDescription[]> {
+    return this.#logs.allCursors(options);
   }
 
   /** Lists the queues of all logs, by log and name. @throws the errors of `logs()`. */

@@ -10,7 +10,7 @@
  * Invariant: closing the client ends every call under way.
  */
 import type { ClusterStatus } from "../common/api/cluster-status.js";
-import type { LogDescription } from "../common/api/log-description.js";
+import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
 import type { QueueStatus } from "../common/api/queues.js";
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
@@ -211,6 +211,11 @@ export class HttpClient extends HttpLog {
    */
   async logs(options: ListLogsOptions = {}): Promise<LogDescription[]> {
     return this.#logs.list(options);
+  }
+
+  /** Lists the cursors of all logs, by log and name. @throws the errors of `logs()`. */
+  async allCursors(options: CallOptions = {}): Promise<CursorDescription[]> {
+    return this.#logs.allCursors(options);
   }
 
   /** Lists the queues of all logs, by log and name. @throws the errors of `logs()`. */

@@ -1,5 +1,5 @@
 /**
- * `proglog cursors`: lists, sets and deletes the cursors of a log.
+ * `proglog cursors`: lists, sets and deletes the cursors of a log, or lists those of all logs.
  *
  * Like the client's `setCursor`, `set` creates the cursor if it doesn't exist. So you can choose
  * where a new reader starts.
@@ -13,10 +13,11 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logFlag } from "./flags.js";
+import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 
 type Action =
-  | { readonly type: "list" }
+  | { readonly type: "list"; readonly isAll: boolean }
   | {
       readonly type: "set";
       readonly name: string;
@@ -30,6 +31,7 @@ export const cursorsCommand: ProglogCommand = {
   summary: "List, set or delete cursors of a log",
   examples: [
     ["proglog cursors --log orders", "how far each reader has got"],
+    ["proglog cursors --all", "the cursors of all logs"],
     ["proglog cursors set billing 120", "create a cursor, or move it forward"],
     ["proglog cursors set billing 0 --reset", "let its reader start again"],
     ["proglog cursors delete billing", "delete it"],
@@ -41,6 +43,7 @@ export const cursorsCommand: ProglogCommand = {
       .positional("name", { type: "string", describe: "Name of the cursor" })
       .positional("offset", { type: "string", describe: "The next record to read" })
       .option("log", logFlag)
+      .option("all", { boolean: true, describe: "List the cursors of all logs" })
       .option("reset", { boolean: true, describe: "Also move the cursor backwards" })
       .option("json", {
         boolean: true,
@@ -61,8 +64,11 @@ function actionOf(split: SplitArguments): Action {
     throw new UsageError(`Unknown action ${JSON.stringify(type)} for cursors; use ${range}.`);
   }
   if (reset && type !== "set") throw new UsageError("Only cursors set takes --reset.");
+  const isAll = isOn(split, "all");
+  if (isAll && type !== "list") throw new UsageError("Only cursors list takes --all.");
+  if (isAll && "log" in split) throw new UsageError("Use either --all or --log.");
   if (type === "list") {
-    if (name === undefined) return { type };
+    if (name === undefined) return { type, isAll };
     throw new UsageError("cursors list shows all cursors of the log; it takes no name.");
   }
   if (typeof name !== "string") throw new UsageError(`cursors ${type} needs the name of a cursor.`);
@@ -80,9 +86,9 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
-      const cursors = await log.cursors(limits);
-      const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors);
-      for (const line of lines) await output.line(line);
+      const cursors = await (action.isAll ? client.allCursors(limits) : log.cursors(limits));
+      const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors, action.isAll);
+      for (const line of lines) await output.line(harmless(line));
     } else if (action.type === "set") {
       const { name, offset, reset } = action;
       const before = reset ? [] : await log.cursors(limits).catch(noneIfForbidden);
@@ -108,9 +114,10 @@ function noneIfForbidden(error: unknown): readonly CursorDescription[] {
   throw error;
 }
 
-function cursorLines(cursors: readonly CursorDescription[]): string[] {
-  const rows = cursors.map(({ name, offset, lag, holder, movedAt }) => [
-    ...[name, String(offset), String(lag), holder ?? "-", movedAt],
+function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
+  const rows = cursors.map(({ log, name, offset, lag, holder, movedAt }) => [
+    ...[log, name, String(offset), String(lag), holder ?? "-", movedAt],
   ]);
-  return tableLines([["NAME", "OFFSET", "LAG", "HOLDER", "MOVED"], ...rows]);
+  const table = [["LOG", "NAME", "OFFSET", "LAG", "HOLDER", "MOVED"], ...rows];
+  return tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)));
 }

@@ -30,13 +30,13 @@ const settingFlags = {
 const jobFlags = {
   offset: { ...textFlag, describe: "Select jobs by offset, comma-separated" },
   key: { ...textFlag, describe: "Select the jobs of this key" },
-  all: { boolean: true, describe: "retry, drop: select all jobs" },
+  all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
 } as const;
 
 /** Each action with the flags that it takes. */
 const actions = {
-  list: [],
+  list: ["all"],
   show: [],
   set: Object.keys(settingFlags),
   delete: [],
@@ -102,7 +102,10 @@ function planOf(split: SplitArguments) {
     key: textOf(split, "key"),
   };
   const isSelected = selection.offsets !== undefined || selection.key !== undefined;
-  if (taken.includes("all") && isSelected === isOn(split, "all")) {
+  if (action === "list" && isOn(split, "all") && "log" in split) {
+    throw new UsageError("Use either --all or --log.");
+  }
+  if (taken.includes("delayed") && isSelected === isOn(split, "all")) {
     throw new UsageError(`queues ${action} needs either --all, or --offset or --key.`);
   }
   const from = textOf(split, "from");
@@ -117,6 +120,7 @@ function planOf(split: SplitArguments) {
         : offsetOf("from", from),
     isDelayed: action === "delayed" || isOn(split, "delayed"),
     hasLog: "log" in split,
+    isAll: isOn(split, "all"),
   } as const;
 }
 
@@ -152,7 +156,7 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const log = client.log(logName);
   if (action === "list") {
     const hasLog = plan.hasLog || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
-    const queues = await (hasLog ? log.queues(limits) : client.allQueues(limits));
+    const queues = await (hasLog && !plan.isAll ? log.queues(limits) : client.allQueues(limits));
     return print(JSON.stringify(queues), queueLines(queues));
   }
   const before = (await log.queues(limits)).find((known) => known.name === name);

@@ -4,7 +4,12 @@
  * Invariant: once a log is known to be deleted, its name gives a new object, because a new log may
  * get the name.
  */
-import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
+import type {
+  CursorDescription,
+  LogDescription,
+  LogSettings,
+} from "../../common/api/log-description.js";
+import type { CursorsPage } from "../../common/api/operations.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { beforeChange, invalid } from "./errors.js";
 import { LogLookup } from "./log-lookup.js";
@@ -94,6 +99,18 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
         logs.push(...page.logs);
         if (!page.hasMore) return logs;
       }
+    });
+  }
+
+  async allCursors(options: CallOptions): Promise<CursorDescription[]> {
+    return this.#calls.run(options, [], async (limits) => {
+      const cursors: CursorDescription[] = [];
+      for (let after: string | null | undefined; after !== null;) {
+        const page: CursorsPage = await this.#calls.ask("listAllCursors", { after }, limits);
+        cursors.push(...page.cursors);
+        after = page.next;
+      }
+      return cursors;
     });
   }
 

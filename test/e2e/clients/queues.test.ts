@@ -62,6 +62,8 @@ test.each(["grpc", "http"] as const)(
     expect(await queue.set({ leaseMs: 500 })).toMatchObject({ attempts: 2, leaseMs: 500 });
     expect(await jobs.queues()).toMatchObject([{ waiting: 0, delayed: 0, dead: 0, workers: [] }]);
     expect([await results.endOffset(), errors]).toMatchObject([2, [{ name: "GiveUp" }]]);
+    const cursor = await jobs.setCursor("audit", 0);
+    expect(await client.allCursors()).toContainEqual(cursor);
     expect(await client.allQueues()).toContainEqual(await queue.status());
     await queue.delete();
     expect(await jobs.queues()).toEqual([]);

@@ -258,6 +258,13 @@ test("a cursor is moved by consume, and listed, set and deleted", async () => {
   const { lines } = await run(0, ["cursors", "--log", "orders"]);
   expect(lines[0]).toBe("NAME     OFFSET  LAG  HOLDER  MOVED");
   expect(lines[1]).toMatch(/^billing {2}3 {7}0 {4}- {7}20/);
+  const all = await run(0, ["cursors", "--all"]);
+  expect(all.lines[0]).toMatch(/^LOG +NAME +OFFSET +LAG/);
+  expect(all.out).toMatch(/^orders +billing +3 +0 /m);
+  expect((await run(2, ["cursors", "--all", "--log", "orders"])).err).toContain("either");
+  expect((await run(2, ["cursors", "delete", "billing", "--all"])).err).toContain("Only");
+  await run(0, ["queues", "set", "packers", "--log", "orders"]);
+  expect((await run(0, ["queues", "--all"])).out).toMatch(/^orders +packers +3 /m);
   const set = ["cursors", "set", "billing", "1", "--log", "orders"];
   expect((await run(0, set)).out).toBe("billing is at offset 3\n");
   expect(JSON.parse((await run(0, [...set, "--reset", "--json"])).out)).toMatchObject({ lag: 2 });
