@@ -50,6 +50,10 @@ describe("wrong usage", () => {
     [["config", "--voters", "3", "--voters", "5"], "--voters is given 2 times. Use it once."],
     [["cluster", "--nodes", "10"], `--nodes can't be "10". Use a whole number from 1 to 9.`],
     [["cluster", "--base-http-port", "8401"], "must be at least --nodes (3) apart."],
+    [["cluster", "--kafka", "--base-kafka-port", "8401"], "(8401) must be at least --nodes (3)"],
+    [["cluster", "--base-kafka-port", "9000"], "--base-kafka-port also needs --kafka."],
+    [["config", "--kafka-addr", "127.0.0.1:5000"], "--http-addr and --kafka-addr can't both be"],
+    [["config", "--advertise-kafka-addr", "a:9092"], "also needs --kafka-addr."],
   ])("%j prints one line with a hint and exits with 2", async (args, message) => {
     const { code, stdout, stderr } = await proglogNode(args);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });

@@ -73,10 +73,11 @@ export async function outputOf(
   program: string,
   words: readonly string[],
   input: string | Buffer = "",
+  cwd?: string,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
     const limits = { timeout: 120_000, killSignal: "SIGKILL", maxBuffer: 2 ** 28 } as const;
-    const child = execFile(program, words, limits, (error, output) => {
+    const child = execFile(program, words, { ...limits, cwd }, (error, output) => {
       if (error === null) resolve(output);
       else reject(error);
     });

@@ -1,0 +1,273 @@
+/** A connection's order of answers, its limits and its end, with handlers that a test finishes. */
+import { Duplex } from "node:stream";
+
+import { expect, test } from "vitest";
+
+import { plainCaller } from "../../../src/common/caller.js";
+import { Turns } from "../../../src/common/read-budget.js";
+import { api } from "../../../src/kafka/api.js";
+import type { Answer, KafkaCall } from "../../../src/kafka/api.js";
+import { Connection } from "../../../src/kafka/connection.js";
+import { SharedMemory } from "../../../src/kafka/memory.js";
+import { Session } from "../../../src/kafka/session.js";
+import { bytes } from "../../../src/kafka/wire/types.js";
+import { Access } from "../../../src/security/access.js";
+import { encodeRequest, framed } from "../../e2e/kafka/raw-client.js";
+import { accessContent } from "../../support/security/tokens.js";
+import { HandClock, turns } from "../client/hand-clock.js";
+
+const kibibyte = 1024;
+const messages = {
+  key: 0,
+  name: "Test",
+  versions: [0, 0],
+  request: bytes,
+  response: bytes,
+} as const;
+const small = Buffer.alloc(1);
+
+function requestOf(id: number, size = 1): Buffer {
+  return framed(encodeRequest(messages, 0, Buffer.alloc(size), id));
+}
+
+/** The client's end of a socket. Unless it reads, no write of the node ever ends. */
+class Client extends Duplex {
+  reads = true;
+  readonly #received: Buffer[] = [];
+
+  override _read(): void {}
+
+  override _write(chunk: Buffer, _: string, done: () => void): void {
+    if (!this.reads) return;
+    this.#received.push(chunk);
+    done();
+  }
+
+  async send(...requests: readonly (Buffer | null)[]): Promise<void> {
+    for (const request of requests) this.push(request);
+    await turns();
+  }
+
+  /** The correlation ids of the answers. */
+  async answered(): Promise<number[]> {
+    await turns();
+    const all = Buffer.concat(this.#received);
+    const ids = [];
+    for (let at = 0; at < all.length; at += 4 + all.readInt32BE(at))
+      ids.push(all.readInt32BE(at + 4));
+    return ids;
+  }
+}
+
+interface Started {
+  readonly call: KafkaCall;
+  readonly answer: (answer: Answer<Buffer> | Promise<never>) => void;
+}
+
+function world({ proceeds = true } = {}) {
+  const clock = new HandClock();
+  const started: Started[] = [];
+  const causes: string[] = [];
+  const connections: Connection[] = [];
+  const handle = async (_: Buffer, call: KafkaCall): Promise<Answer<Buffer>> => {
+    if (proceeds) call.proceed();
+    return new Promise((answer) => started.push({ call, answer }));
+  };
+  const parts = {
+    apis: new Map([[0, api({ ...messages, handle })]]),
+    requestMemory: new SharedMemory(100 * kibibyte),
+    answerMemory: new SharedMemory(100 * kibibyte),
+    produceBytesMax: 100 * kibibyte,
+    turns: new Turns(clock),
+    clock,
+    onRequest: () => undefined,
+    onClose: (cause: string) => causes.push(cause),
+  };
+  return {
+    started,
+    causes,
+    connections,
+    heldBytes: () => parts.requestMemory.usedBytes + parts.answerMemory.usedBytes,
+    connect(access?: Access): Client {
+      const client = new Client();
+      connections.push(new Connection(client, "host", new Session(access, plainCaller), parts));
+      return client;
+    },
+    async pass(ms: number): Promise<void> {
+      await clock.advance(ms);
+      for (const connection of connections) connection.check(clock.now());
+      await turns();
+    },
+  };
+}
+
+test("answers leave in the order of their requests, however the bytes arrive", async () => {
+  const { connect, started } = world();
+  const client = connect();
+  const all = Buffer.concat([1, 2, 3].map((id) => requestOf(id)));
+  await client.send(...[...all].map((byte) => Buffer.of(byte)));
+  started[2]?.answer(small);
+  started[1]?.answer("silence");
+  expect(await client.answered()).toEqual([]);
+  started[0]?.answer(small);
+  expect(await client.answered()).toEqual([1, 3]);
+});
+
+test("a request waits for the one before, unless that one lets it proceed", async () => {
+  const { connect, started } = world({ proceeds: false });
+  await connect().send(requestOf(1), requestOf(2), requestOf(3));
+  expect(started).toHaveLength(1);
+  started[0]?.answer(small);
+  await turns();
+  expect(started).toHaveLength(2);
+  started[1]?.call.proceed();
+  await turns();
+  expect(started).toHaveLength(3);
+});
+
+test("a flood starts 128 requests, and then the socket isn't read", async () => {
+  const { connect, started } = world();
+  const client = connect();
+  await client.send(...Array.from({ length: 5000 }, (_, id) => requestOf(id)));
+  expect([started.length, client.isPaused()]).toEqual([128, true]);
+  started[0]?.answer(small);
+  await turns();
+  expect(started).toHaveLength(129);
+});
+
+test("large requests wait for the shared memory, and small ones pass them", async () => {
+  const { connect, started, heldBytes } = world();
+  for (const size of [60 * kibibyte, 60 * kibibyte, 1]) await connect().send(requestOf(1, size));
+  expect(started).toHaveLength(2);
+  started[0]?.answer(small);
+  await turns();
+  started[2]?.answer(small);
+  await turns();
+  expect([started.length, heldBytes()]).toEqual([3, 0]);
+});
+
+test("a client that doesn't finish a large request loses its place to one that waits", async () => {
+  const { connect, started, causes, pass } = world();
+  const slow = connect();
+  await slow.send(requestOf(1, 60 * kibibyte).subarray(0, 100));
+  await pass(6000);
+  expect(slow.destroyed).toBe(false);
+  await connect().send(requestOf(1, 60 * kibibyte));
+  await pass(1);
+  expect([slow.destroyed, causes, started.length]).toEqual([true, ["slow"], 1]);
+});
+
+test("a client that doesn't read gets no more answers, and is closed after a minute", async () => {
+  const { connect, started, causes, heldBytes, pass } = world({ proceeds: false });
+  const client = connect();
+  client.reads = false;
+  await client.send(requestOf(1), requestOf(2));
+  started[0]?.answer(Buffer.alloc(50 * kibibyte));
+  await pass(59_000);
+  expect([started.length, client.destroyed]).toEqual([1, false]);
+  expect(heldBytes()).toBeGreaterThan(50 * kibibyte);
+  await pass(2000);
+  expect([client.destroyed, causes, heldBytes()]).toEqual([true, ["slow"], 0]);
+});
+
+test("a client that doesn't read is closed sooner if another needs the memory", async () => {
+  const { connect, started, pass } = world({ proceeds: false });
+  const [slow, other] = [connect(), connect()];
+  slow.reads = false;
+  await slow.send(requestOf(1));
+  await other.send(requestOf(2));
+  started[0]?.answer(Buffer.alloc(60 * kibibyte));
+  await turns();
+  void started[1]?.call.reserve(60 * kibibyte).then(() => started[1]?.answer(small));
+  expect(await other.answered()).toEqual([]);
+  await pass(6000);
+  expect([slow.destroyed, await other.answered()]).toEqual([true, [2]]);
+});
+
+test("unsent answers never take more than twice the shared memory", async () => {
+  const { connect, started, causes, heldBytes } = world();
+  for (let at = 0; at < 5; at += 1)
+    await Object.assign(connect(), { reads: false }).send(requestOf(at));
+  for (const { answer } of started) answer(Buffer.alloc(60 * kibibyte));
+  await turns();
+  expect(causes).toEqual(["overloaded", "overloaded"]);
+  expect(heldBytes()).toBeLessThan(200 * kibibyte);
+});
+
+test("a client that goes ends the waits of its requests, and all memory comes back", async () => {
+  const { connect, started, causes, heldBytes } = world({ proceeds: false });
+  const clients = [connect(), connect(), connect()];
+  for (const client of clients) await client.send(requestOf(1, 40 * kibibyte));
+  for (const { call, answer } of started) {
+    const waited = call.reserve(80 * kibibyte).then(async () => {
+      await new Promise((resolve) => call.signal.addEventListener("abort", resolve));
+      throw call.signal.reason as Error;
+    });
+    answer(waited);
+  }
+  await turns();
+  for (const client of clients.reverse()) client.destroy();
+  await turns();
+  expect([started.length, causes, heldBytes()]).toEqual([2, [], 0]);
+});
+
+test("requests that a client sent before it closed its side still run", async () => {
+  const { connect, started } = world({ proceeds: false });
+  const client = connect();
+  await client.send(requestOf(1), requestOf(2), null);
+  started[0]?.answer("silence");
+  await turns();
+  expect(started[1]?.call.signal.aborted).toBe(false);
+  started[1]?.answer(small);
+  expect([await client.answered(), client.destroyed]).toEqual([[2], true]);
+});
+
+test("a stop ends the waits, sends the answers under way, and starts nothing new", async () => {
+  const { connect, connections, started } = world({ proceeds: false });
+  const client = connect();
+  await client.send(requestOf(1), requestOf(2));
+  connections[0]?.stop();
+  expect(started[0]?.call.signal.aborted).toBe(true);
+  started[0]?.answer(small);
+  expect([await client.answered(), client.destroyed, started.length]).toEqual([[1], true, 1]);
+});
+
+test("a handler closes its connection after the earlier answers", async () => {
+  const { connect, started, causes } = world();
+  const client = connect();
+  await client.send(requestOf(1), requestOf(2), requestOf(3));
+  started[2]?.answer(small);
+  started[1]?.answer("close");
+  started[0]?.answer(small);
+  expect([await client.answered(), client.destroyed, causes]).toEqual([[1], true, []]);
+});
+
+test("a handler's bug closes only its connection", async () => {
+  const { connect, started, causes } = world();
+  const clients = [connect(), connect()];
+  for (const client of clients) await client.send(requestOf(1));
+  started[0]?.answer(Promise.reject(new TypeError("a bug")));
+  await turns();
+  expect([causes, clients.map(({ destroyed }) => destroyed)]).toEqual([["failed"], [true, false]]);
+});
+
+test("an idle connection is closed after ten minutes, but not one whose request waits", async () => {
+  const { connect, pass } = world();
+  const clients = [connect(), connect()];
+  await clients[1]?.send(requestOf(1));
+  await pass(599_000);
+  expect(clients.map(({ destroyed }) => destroyed)).toEqual([false, false]);
+  await pass(2000);
+  expect(clients.map(({ destroyed }) => destroyed)).toEqual([true, false]);
+});
+
+test("an unknown caller reaches no handler, sends nothing large, and has ten seconds", async () => {
+  const { connect, started, causes, pass } = world();
+  const access = new Access(accessContent);
+  await connect(access).send(requestOf(1));
+  await connect(access).send(requestOf(1, 5000).subarray(0, 6));
+  const silent = connect(access);
+  await pass(10_001);
+  expect([started, silent.destroyed]).toEqual([[], true]);
+  expect(causes).toEqual(["unauthenticated", "malformed", "unauthenticated"]);
+});
