@@ -7,5 +7,6 @@ const mark = Buffer.from([0xef, 0xbb, 0xbf]);
 
 /** Returns the bytes after the byte-order mark, or all bytes if there is no mark. */
 export function withoutByteOrderMark(bytes: Buffer): Buffer {
-  return bytes.subarray(0, mark.length).equals(mark) ? bytes.subarray(mark.length) : bytes;
+  const hasMark = bytes[0] === mark[0] && bytes.subarray(0, mark.length).equals(mark);
+  return hasMark ? bytes.subarray(mark.length) : bytes;
 }

@@ -8,7 +8,7 @@
  * name belongs. Tokens are only kept as hashes, except for the one that this node sends to other
  * nodes. If TLS is required, only a caller with a node's certificate can act as a node.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { X509Certificate } from "node:crypto";
 
 import { isNodeCertificate, plainCaller } from "../common/caller.js";
@@ -249,7 +249,7 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
 }
 
 function hashOf(token: string): string {
-  return createHash("sha256").update(token).digest("base64");
+  return hash("sha256", token, "base64");
 }
 
 function invalid(what: string): ProglogError {

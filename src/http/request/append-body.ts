@@ -12,6 +12,7 @@ import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Steps } from "../../common/read-budget.js";
 import {
   encodeAlike,
+  encodeRecords,
   headerCountMax,
   recordBytes,
   recordHeaderBytes,
@@ -384,15 +385,15 @@ function conditionsOf(given: {
   readonly [Name in keyof Conditions]: Conditions[Name] | undefined;
 }): Conditions {
   const { expectedOffset, producer, timeoutMs, writeConcern, cursor, job, ifUnchanged } = given;
-  return {
-    ...(expectedOffset === undefined ? {} : { expectedOffset }),
-    ...(producer === undefined ? {} : { producer }),
-    ...(timeoutMs === undefined ? {} : { timeoutMs }),
-    ...(writeConcern === undefined ? {} : { writeConcern }),
-    ...(cursor === undefined ? {} : { cursor }),
-    ...(job === undefined ? {} : { job }),
-    ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
-  };
+  const conditions: { -readonly [Name in keyof Conditions]: Conditions[Name] } = {};
+  if (expectedOffset !== undefined) conditions.expectedOffset = expectedOffset;
+  if (producer !== undefined) conditions.producer = producer;
+  if (timeoutMs !== undefined) conditions.timeoutMs = timeoutMs;
+  if (writeConcern !== undefined) conditions.writeConcern = writeConcern;
+  if (cursor !== undefined) conditions.cursor = cursor;
+  if (job !== undefined) conditions.job = job;
+  if (ifUnchanged !== undefined) conditions.ifUnchanged = ifUnchanged;
+  return conditions;
 }
 
 /**
@@ -409,6 +410,7 @@ function encode(envelope: Envelope, contents: readonly RecordContent[], limits: 
     totalBytes += bytes;
   }
   if (totalBytes > limits.bodyBytesMax) throw tooLarge("The batch", limits.bodyBytesMax);
+  if (sharedBytes === recordHeaderBytes) return encodeRecords(contents);
   const shared = Buffer.allocUnsafe(sharedBytes);
   writeRecord(empty, shared, 0);
   return encodeAlike(shared, contents);

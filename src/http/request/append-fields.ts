@@ -31,7 +31,7 @@ export class AppendFields implements JsonVisitor {
 
   name(depth: number, json: Buffer, start: number, end: number): void {
     if (this.unknown !== undefined || (depth === 2 && !this.#wantsItem)) return;
-    const name = String(plainValue(json, start, end));
+    const name = this.#knownName(json, start, end) ?? String(plainValue(json, start, end));
     this.#itemName = depth === 2 ? name : undefined;
     if (depth === 2) return;
     this.#field = name;
@@ -48,6 +48,17 @@ export class AppendFields implements JsonVisitor {
       const item = isText ? json.subarray(start, end) : plainValue(json, start, end);
       (this.#items ??= new Map()).set(this.#itemName ?? this.#items.size, item);
     }
+  }
+
+  /** A known name that is written without escapes. Comparing is faster than decoding. */
+  #knownName(json: Buffer, start: number, end: number): string | undefined {
+    for (const name of this.#known) {
+      if (name.length !== end - start - 2) continue;
+      let at = 0;
+      while (at < name.length && name.charCodeAt(at) === json[start + 1 + at]) at += 1;
+      if (at === name.length) return name;
+    }
+    return undefined;
   }
 
   get #wantsItem(): boolean {

@@ -36,7 +36,7 @@ const words = ["true", "false", "null"].map((word) => Buffer.from(word));
 const escapes = new Set(Buffer.from('"\\/bfnrt'));
 const hexDigits = new Set(Buffer.from("0123456789abcdefABCDEF"));
 
-/** @returns The same JSON on one line, or its first fault. */
+/** @returns The same JSON on one line, which may be `bytes` itself, or its first fault. */
 export function* scanJson(bytes: Buffer, visitor?: JsonVisitor): Steps<Buffer | JsonFault> {
   const scan = new Scan(bytes, visitor);
   while (scan.step()) yield stepWork;
@@ -46,7 +46,8 @@ export function* scanJson(bytes: Buffer, visitor?: JsonVisitor): Steps<Buffer | 
 class Scan {
   readonly #bytes: Buffer;
   readonly #visitor: JsonVisitor | undefined;
-  readonly #compact: Buffer;
+  /** The same as `#bytes` up to the first space, because most JSON has none. */
+  #compact: Buffer;
   #at = 0;
   #length = 0;
   #next: "value" | "name" | "colon" | "comma" = "value";
@@ -62,7 +63,7 @@ class Scan {
   constructor(bytes: Buffer, visitor: JsonVisitor | undefined) {
     this.#bytes = bytes;
     this.#visitor = visitor;
-    this.#compact = Buffer.allocUnsafe(bytes.length);
+    this.#compact = bytes;
   }
 
   /** @returns True if there is more to do. */
@@ -78,7 +79,9 @@ class Scan {
 
   result(): Buffer | JsonFault {
     const isWhole = this.#next === "comma" && this.#closers.length === 0;
-    if (isWhole && this.#fault === undefined) return this.#compact.subarray(0, this.#length);
+    if (isWhole && this.#fault === undefined) {
+      return this.#compact === this.#bytes ? this.#bytes : this.#compact.subarray(0, this.#length);
+    }
     const column = this.#bytes.toString("utf8", this.#lineStart, this.#at).length + 1;
     return { kind: this.#fault ?? "end", line: this.#line, column };
   }
@@ -87,6 +90,10 @@ class Scan {
   #token(): boolean {
     const byte = this.#bytes[this.#at];
     if (byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09) {
+      if (this.#compact === this.#bytes) {
+        this.#compact = Buffer.allocUnsafe(this.#bytes.length);
+        this.#bytes.copy(this.#compact, 0, 0, this.#length);
+      }
       this.#at += 1;
       if (byte === 0x0a) [this.#line, this.#lineStart] = [this.#line + 1, this.#at];
       return true;
@@ -142,8 +149,10 @@ class Scan {
   /** @returns False if there is nothing to copy. */
   #copy(count: number): boolean {
     const [from, to, at, length] = [this.#bytes, this.#compact, this.#at, this.#length];
-    if (count > 48) from.copy(to, length, at, at + count);
-    else for (let nth = 0; nth < count; nth += 1) to[length + nth] = from[at + nth] ?? 0;
+    if (to !== from) {
+      if (count > 48) from.copy(to, length, at, at + count);
+      else for (let nth = 0; nth < count; nth += 1) to[length + nth] = from[at + nth] ?? 0;
+    }
     this.#at += count;
     this.#length += count;
     return count > 0;

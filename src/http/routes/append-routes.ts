@@ -214,6 +214,9 @@ function withAdvice(thrown: unknown, { producer }: AppendRequest): unknown {
   return new ProglogError(thrown.code, `${message} ${advice}`, options);
 }
 
+/** The appends of an entry share their time, and writing it as text is slow. */
+let latest = { timestampMs: NaN, timestamp: "" };
+
 /**
  * Answers with the place of the records. If an earlier attempt has appended them, the status is 200
  * and not 201, because this request has created nothing.
@@ -225,7 +228,10 @@ function answerAppend(exchange: Exchange, { isBatch }: ParsedAppend, answer: App
   }
   const offset = String(answer.offset);
   const count = isBatch ? `,"count":${String(answer.count)}` : "";
-  const timestamp = timestampText(answer.timestampMs);
+  if (answer.timestampMs !== latest.timestampMs) {
+    latest = { timestampMs: answer.timestampMs, timestamp: timestampText(answer.timestampMs) };
+  }
+  const { timestamp } = latest;
   const isDuplicate = answer.isDuplicate === true;
   const duplicate = isDuplicate ? ',"duplicate":true' : "";
   const body = `{"offset":${offset}${count},"timestamp":"${timestamp}"${duplicate}}`;

@@ -132,6 +132,7 @@ function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {
 
 function decodeSegment(segment: string): string {
   if (segment.length > 300) throw notFound();
+  if (!segment.includes("%")) return segment;
   try {
     return decodeURIComponent(segment);
   } catch {
