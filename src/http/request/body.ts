@@ -4,8 +4,11 @@
  * Invariant: the budget counts the bytes that arrive, not those that Content-Length announces. The
  * bytes are given back when reading fails, or when the caller releases the body.
  */
+import type { IncomingMessage } from "node:http";
+
 import { ProglogError } from "../../common/errors.js";
 import { ClientGoneError, type Exchange } from "../exchange.js";
+import type { Budget } from "./budget.js";
 
 /** A whole body; `release` gives its bytes back to the budget. */
 export interface Body {
@@ -14,18 +17,25 @@ export interface Body {
 }
 
 /**
- * Reads the body.
+ * Reads the body. If the request came with its body, the result isn't a promise.
  *
  * @throws ProglogError `record-too-large`, `overloaded`, `unsupported-media-type`.
  * @throws ClientGoneError if the connection closes, or times out, before the body is whole.
  */
-export async function readBody(exchange: Exchange, bytesMax: number): Promise<Body> {
+export function readBody(exchange: Exchange, bytesMax: number): Body | Promise<Body> {
   refuseEncoding(exchange);
   const { request, host } = exchange;
   const announced = Number(request.headers["content-length"] ?? 0);
   if (announced > bytesMax) throw tooLarge("The body", bytesMax);
   exchange.inviteBody();
   const budget = host.bodyBytes;
+  if (!("body" in request)) return collect(request, budget, bytesMax);
+  const bytes = request.body;
+  if (!budget.take(bytes.length)) throw tooManyBodies();
+  return { bytes, release: () => budget.giveBack(bytes.length) };
+}
+
+async function collect(request: IncomingMessage, budget: Budget, bytesMax: number): Promise<Body> {
   // The listeners below keep this array in memory for as long as the request lives. So it's emptied
   // as soon as possible.
   let chunks: Buffer[] = [];
