@@ -23,8 +23,8 @@ const decoders = new Map<number, typeof unlz4>([
   [codecs.zstd, unzstd],
 ]);
 
-/** Larger input for gzip goes to another thread, because zlib can't pause. */
-const inlineBytesMax = 64 * 1024;
+/** Anything larger goes to another thread for gzip, because zlib can't pause. */
+const inline = { inputBytesMax: 64 * 1024, outputBytesMax: 512 * 1024 };
 const gzipBytesPerWork = 2048;
 
 export interface Decompression {
@@ -48,18 +48,25 @@ export async function decompress(input: Buffer, terms: Decompression): Promise<B
 }
 
 async function ungzip(input: Buffer, { bytesMax, turns }: Decompression): Promise<Buffer> {
-  const options = { maxOutputLength: bytesMax };
-  let bytes = bytesMax;
   try {
-    if (input.length > inlineBytesMax) return await promisify(gunzip)(input, options);
-    const output = gunzipSync(input, options);
-    bytes = output.length;
-    return output;
+    if (input.length <= inline.inputBytesMax) {
+      const output = gunzipIfSmall(input, Math.min(bytesMax, inline.outputBytesMax));
+      // Only now is it known how much work this was.
+      await turns.take((output?.length ?? inline.outputBytesMax) / gzipBytesPerWork);
+      if (output !== undefined) return output;
+    }
+    return await promisify(gunzip)(input, { maxOutputLength: bytesMax });
   } catch (error) {
     const isLarge = Reflect.get(Object(error), "code") === "ERR_BUFFER_TOO_LARGE";
     throw isLarge ? tooLarge(bytesMax) : malformed("it isn't valid gzip");
-  } finally {
-    // Only now is it known how much work this was.
-    await turns.take(bytes / gzipBytesPerWork);
+  }
+}
+
+function gunzipIfSmall(input: Buffer, maxOutputLength: number): Buffer | undefined {
+  try {
+    return gunzipSync(input, { maxOutputLength });
+  } catch {
+    // The second try has the real limit, and reports what is wrong.
+    return undefined;
   }
 }
