@@ -68,7 +68,7 @@ export interface FetchedRecord extends KafkaRecord {
 /** Reads batches that aren't compressed. @throws Error if any field disagrees with the others. */
 export function recordsIn(batches: Buffer): FetchedRecord[] {
   const records: FetchedRecord[] = [];
-  for (let at = 0; at < batches.length; ) {
+  for (let at = 0; at < batches.length;) {
     const batch = batches.subarray(at, (at += 12 + batches.readInt32BE(at + 8)));
     for (const record of recordsOfBatch(batch)) records.push(record);
   }

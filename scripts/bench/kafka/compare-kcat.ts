@@ -45,16 +45,25 @@ class Kcat {
   /** Runs kcat to its end, which comes after `recordCount` records. */
   async measure(words: readonly string[], leader: number): Promise<Round> {
     const [startMs, before] = [performance.now(), usageOf(leader)];
-    const child = spawn("kcat", [...this.#words, ...words], { stdio: ["ignore", "ignore", "inherit"] });
+    const child = spawn("kcat", [...this.#words, ...words], {
+      stdio: ["ignore", "ignore", "inherit"],
+    });
     const [code] = await once(child, "exit");
     if (code !== 0) throw new Error(`kcat ${words.join(" ")} ended with ${String(code)}`);
-    return roundOf(recordCount, (performance.now() - startMs) / 1000, leader, before.cpuMicroseconds);
+    return roundOf(
+      recordCount,
+      (performance.now() - startMs) / 1000,
+      leader,
+      before.cpuMicroseconds,
+    );
   }
 
   /** Counts all requests that a consumer sends while it waits at the end of the log. */
   async idleRequests(): Promise<number> {
     const words = ["-C", "-o", "end", "-X", `fetch.wait.max.ms=${idle.waitMs}`, "-d", "protocol"];
-    const child = spawn("kcat", [...this.#words, ...words], { stdio: ["ignore", "ignore", "pipe"] });
+    const child = spawn("kcat", [...this.#words, ...words], {
+      stdio: ["ignore", "ignore", "pipe"],
+    });
     const exit = once(child, "exit");
     let text = "";
     child.stderr.on("data", (chunk) => (text += String(chunk)));
@@ -97,7 +106,10 @@ function tableOf(rows: readonly Row[]): string[] {
   );
 }
 
-export async function compareKcat(options: BenchOptions, say: (line: string) => void): Promise<object> {
+export async function compareKcat(
+  options: BenchOptions,
+  say: (line: string) => void,
+): Promise<object> {
   if (spawnSync("kcat", ["-V"]).status !== 0) {
     throw new Error("--kafka needs the program kcat. On Debian: apt-get install kcat");
   }

@@ -5,7 +5,7 @@
 import { ProglogError } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";
 import { slicesOf } from "../../common/record.js";
-import type { Span, Tracer } from "../../observability/tracing.js";
+import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../../service/api.js";
 import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
 import type { Topics } from "../../service/logs/topics.js";
@@ -20,7 +20,7 @@ export interface RecordServices {
   readonly waits: LogWaits;
 }
 
-export type RecordParts = ApiParts<RecordServices> & { readonly tracer?: Tracer | undefined };
+export type RecordParts = ApiParts<RecordServices>;
 
 export interface Partition {
   readonly topic: string;

@@ -12,7 +12,8 @@ import { batchOf, recordsIn, recordWith } from "../../support/kafka-batches.js";
 import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.js";
 import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
 
-const byTopic = <Item>(item: t.Type<Item>) => t.list(t.struct({ name: t.string, parts: t.list(item) }));
+const byTopic = <Item>(item: t.Type<Item>) =>
+  t.list(t.struct({ name: t.string, parts: t.list(item) }));
 const result = { index: t.int32, code: t.int16 };
 
 /** Up to version 4. */
@@ -30,6 +31,13 @@ const produceApi = {
   }),
 };
 
+/** Version 0. */
+const initProducerIdApi = {
+  key: 22,
+  request: t.struct({ transaction: t.nullableString, timeoutMs: t.fixed(t.int32) }),
+  response: t.struct({ throttleMs: t.int32, code: t.int16, id: t.int64, epoch: t.int16 }),
+};
+
 /** Version 4. */
 const fetchApi = {
   key: 1,
@@ -40,7 +48,9 @@ const fetchApi = {
   }),
   response: t.struct({
     throttleMs: t.int32,
-    topics: byTopic(t.struct({ ...result, end: t.int64, stable: t.int64, aborted: t.int32, records: t.bytes })),
+    topics: byTopic(
+      t.struct({ ...result, end: t.int64, stable: t.int64, aborted: t.int32, records: t.bytes }),
+    ),
   }),
 };
 
@@ -51,7 +61,9 @@ const listOffsetsApi = {
     replica: t.fixed(t.int32, -1),
     topics: byTopic(t.struct({ index: t.int32, timeMs: t.int64 })),
   }),
-  response: t.struct({ topics: byTopic(t.struct({ ...result, timeMs: t.int64, offset: t.int64 })) }),
+  response: t.struct({
+    topics: byTopic(t.struct({ ...result, timeMs: t.int64, offset: t.int64 })),
+  }),
 };
 
 const mebibyte = 2 ** 20;
@@ -80,7 +92,11 @@ async function create(topic: string, numPartitions = 1, config: Record<string, s
 }
 
 function produceRequest(name: string, batch: Buffer, { index = 0, acks = -1 } = {}) {
-  return { transaction: null as string | null, acks, topics: [{ name, parts: [{ index, batch }] }] };
+  return {
+    transaction: null as string | null,
+    acks,
+    topics: [{ name, parts: [{ index, batch }] }],
+  };
 }
 
 async function produce(name: string, batch: Buffer, { index = 0, acks = -1, over = raw } = {}) {
@@ -117,14 +133,15 @@ test("refuses what it doesn't offer, with codes that clients don't retry", async
   expect(await codeOf(3, { ...request, acks: 2 })).toBe(codes.invalidRequiredAcks);
   expect((await produce("default", small))?.code).toBe(codes.invalidTopic);
   expect((await produce("first", small, { index: 1 }))?.code).toBe(codes.unknownTopicOrPartition);
-  const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], { attributes: 1, compress: gzipSync });
+  const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], {
+    attributes: 1,
+    compress: gzipSync,
+  });
   expect((await produce("first", bomb))?.code).toBe(codes.messageTooLarge);
   const large = batchOf([recordWith(Buffer.alloc(2 * mebibyte))]);
   expect((await produce("first", large))?.code).toBe(codes.messageTooLarge);
   expect((await offsetAt("first", -1))?.offset).toBe(0);
-  const transactional = kafkaJs(brokersOf(cluster)).producer({ transactionalId: "t" });
-  await expect(transactional.transaction()).rejects.toMatchObject({ code: 53 });
-  await transactional.disconnect();
+  expect(await raw.ask(initProducerIdApi, 0, { transaction: "t" })).toMatchObject({ code: 53 });
 });
 
 test("a follower sends clients to the leader", async () => {
@@ -136,7 +153,9 @@ test("a follower sends clients to the leader", async () => {
     ...(await fetch("first", [0], {}, follower)),
   ];
   expect(answers.map((answer) => answer?.code)).toEqual([6, 6, 6]);
-  over.socket.write(framed(encodeRequest(produceApi, 3, produceRequest("first", small, { acks: 0 }))));
+  over.socket.write(
+    framed(encodeRequest(produceApi, 3, produceRequest("first", small, { acks: 0 }))),
+  );
   expect(await over.receive()).toBeUndefined();
 });
 
@@ -163,7 +182,9 @@ test("appends a connection's batches in order, even beyond the leader's room", a
 test("applies a producer's batch once, and refuses gaps and old epochs", async () => {
   await create("sequences");
   const send = async (epoch: number, sequence: number) => {
-    const batch = batchOf([recordWith("a"), recordWith("b")], { producer: { id: 7, epoch, sequence } });
+    const batch = batchOf([recordWith("a"), recordWith("b")], {
+      producer: { id: 7, epoch, sequence },
+    });
     const answer = await produce("sequences", batch);
     return answer?.code === 0 ? `at ${answer.offset}` : answer?.code;
   };
@@ -205,7 +226,11 @@ test("Fetch waits until any partition has enough, its time is up, or its topic i
   const batch = batchOf([recordWith(Buffer.alloc(1000))]);
   await briefly(50);
   await produce("waits", batch, { index: 2 });
-  expect((await any).map(({ count, end }) => [count, end])).toEqual([[0, 0], [0, 0], [1, 1]]);
+  expect((await any).map(({ count, end }) => [count, end])).toEqual([
+    [0, 0],
+    [0, 0],
+    [1, 1],
+  ]);
   await produce("waits", batch, { index: 1 });
   expect((await enough).map(({ count }) => count)).toEqual([0, 1, 1]);
   const last = fetch("waits", [0, 1], { waitMs: 600_000 });
@@ -222,7 +247,10 @@ test("ListOffsets finds the first record that isn't older, even if times run bac
   const check = async (start: number) => {
     for (const wanted of [55, 0, 25, 50, 90, 91, 96, 100]) {
       const offset = times.findIndex((timeMs, at) => at >= start && timeMs >= wanted);
-      expect(await offsetAt("times", wanted)).toMatchObject({ offset, timeMs: times[offset] ?? -1 });
+      expect(await offsetAt("times", wanted)).toMatchObject({
+        offset,
+        timeMs: times[offset] ?? -1,
+      });
     }
     expect(await offsetAt("times", -2)).toMatchObject({ offset: start });
     expect(await offsetAt("times", -1)).toMatchObject({ offset: times.length });
@@ -230,6 +258,8 @@ test("ListOffsets finds the first record that isn't older, even if times run bac
   await check(0);
   times.push(99);
   await append(99);
+  // kafkajs only trims a topic that it has already looked up.
+  await admin.fetchTopicOffsets("times");
   await admin.deleteTopicRecords({ topic: "times", partitions: [{ partition: 0, offset: "7" }] });
   await check(7);
   expect(await fetch("times", [6])).toMatchObject([{ code: codes.offsetOutOfRange }]);

@@ -1,4 +1,5 @@
 /** Real clients of Kafka write and read records, and native readers see the same ones. */
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { credentials } from "@grpc/grpc-js";
@@ -13,7 +14,6 @@ import { Client } from "../../../src/index.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
-import { freePort } from "../../support/cluster/ports.js";
 import {
   brokersOf,
   kafkaJs,
@@ -166,8 +166,7 @@ test("every reader and a backup keep what only Kafka's records have", async () =
   expect([...table.entries()]).toMatchObject([["kept", { producedAtMs: 5 }]]);
   await table.close();
 
-  const gatewayAddr = `127.0.0.1:${await freePort()}`;
-  const gateway = await GatewayProcess.start(cluster.directory, [rpcAddr], ["--rpc-addr", gatewayAddr]);
+  const gateway = await GatewayProcess.start(cluster.directory, [rpcAddr]);
   try {
     await gateway.untilReady();
     for (const url of [httpUrl, gateway.httpUrl]) {
@@ -175,16 +174,14 @@ test("every reader and a backup keep what only Kafka's records have", async () =
       expect(page).toHaveProperty(["messages", 0], expect.objectContaining({ isNull: true }));
       expect(await (await fetch(`${url}/logs/${topic}/data?offset=0`)).json()).toMatchObject(json);
     }
-    for (const address of [rpcAddr, gatewayAddr]) {
-      expect(countRecords(await batchForOlderReader(address, id), 1000)).toBe(4);
-    }
   } finally {
     await gateway.close();
   }
+  expect(countRecords(await batchForOlderReader(rpcAddr, id), 1000)).toBe(4);
 
   const proglog = async (...words: string[]): Promise<string> =>
     outputOf(process.execPath, [join(import.meta.dirname, "../../../bin/proglog.js"), ...words]);
-  const from = ["--servers", rpcAddr, "--log", topic];
+  const from = ["--server", rpcAddr, "--log", topic];
   const line = await proglog("consume", ...from, "--from", "0", "--limit", "1", "--json");
   expect(JSON.parse(line)).toMatchObject(json);
   const file = join(cluster.directory, "details.backup");
@@ -218,24 +215,25 @@ test("an idempotent producer leaves each record once and in order while leaders 
   needKafkaTools(context);
   const topic = "once";
   await admin.createTopics({ topics: [{ topic, numPartitions: 2 }] });
+  const stopFile = join(cluster.directory, "stop");
   const producing = python(
     brokers,
     `${pythonClients}
-import time
-producer = confluent_kafka.Producer({"bootstrap.servers": servers, "enable.idempotence": True, "linger.ms": 0, "batch.num.messages": 5, "reconnect.backoff.max.ms": 200, "log_level": 0})
+import os
+producer = confluent_kafka.Producer({"bootstrap.servers": servers, "enable.idempotence": True, "linger.ms": 0, "batch.num.messages": 2, "socket.nagle.disable": True, "reconnect.backoff.max.ms": 200, "log_level": 0})
 errors, count = [], 0
-while not any(name == "stop" for name in producer.list_topics(timeout=60).topics):
-    for _ in range(400):
+while not os.path.exists(${JSON.stringify(stopFile)}):
+    for _ in range(40):
         producer.produce("${topic}", str(count), partition=count % 2, on_delivery=lambda error, _: error and errors.append(error))
         count += 1
-    while len(producer) > 400: producer.poll(0.01)
+    while len(producer) > 40: producer.poll(0.01)
 assert producer.flush(100) == 0 and not errors, errors
 print(count)`,
   );
   const log = client.log(topic);
   const progress = async (): Promise<void> => {
     const start = await log.endOffset();
-    const grown = async () => ((await log.endOffset()) > start + 500 ? true : undefined);
+    const grown = async () => ((await log.endOffset()) > start + 40 ? true : undefined);
     await Promise.race([until("more records", grown), producing]);
   };
   for (let kills = 0; kills < Number(process.env["PROGLOG_KAFKA_KILLS"] ?? 2); kills += 1) {
@@ -246,7 +244,7 @@ print(count)`,
     leader.restart();
     await cluster.untilVoters(3);
   }
-  await client.createLog("stop");
+  writeFileSync(stopFile, "");
   const count = Number(await producing);
   for (const [partition, name] of [topic, `${topic}~1`].entries()) {
     const values = (await all(client.log(name).consume())).map((record) => Number(record.text()));

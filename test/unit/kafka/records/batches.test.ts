@@ -41,7 +41,8 @@ function randomRecords(random: SeededRandom): KafkaRecord[] {
     if (random.chance(0.2)) return Buffer.from("größe");
     return randomBytes(random, random.pick([0, 1, 5, 63, 64, 500]), random.pick([127, 255]));
   };
-  const header = () => [Buffer.from(random.pick(["", "a", "b", "ü", "__proto__"])), bytes()] as const;
+  const header = () =>
+    [Buffer.from(random.pick(["", "a", "b", "ü", "__proto__"])), bytes()] as const;
   return Array.from({ length: random.integer(1, 12) }, () => ({
     timeMs: random.pick([0, 1.7e12 + random.integer(0, 999), 2 ** 32, Number.MAX_SAFE_INTEGER]),
     key: bytes(),
@@ -52,7 +53,9 @@ function randomRecords(random: SeededRandom): KafkaRecord[] {
 
 /** JSON is much quicker to compare than buffers. */
 function textOf(records: readonly KafkaRecord[]): string {
-  return JSON.stringify(records.map(({ timeMs, key, value, headers }) => [timeMs, key, value, headers]));
+  return JSON.stringify(
+    records.map(({ timeMs, key, value, headers }) => [timeMs, key, value, headers]),
+  );
 }
 
 test("computes the checksums of RFC 3720, also in parts", () => {
@@ -75,7 +78,12 @@ test("keeps every part of every record, with details only where needed", fuzzing
       return [key !== null && !isUtf8(key), !isMap || !isText, value === null, timeMs];
     });
     const has = [...decodeBatch(stored(records))].map((record) => {
-      return ["keyBytes" in record, "headerList" in record, "isNull" in record, record.producedAtMs];
+      return [
+        "keyBytes" in record,
+        "headerList" in record,
+        "isNull" in record,
+        record.producedAtMs,
+      ];
     });
     expect(has).toEqual(needs);
   });
@@ -100,7 +108,8 @@ test("refuses a damaged batch, or makes well-formed records of it", fuzzing, asy
 });
 
 const one = [recordWith("a")];
-const named = (name: Buffer, count = 1) => Array.from({ length: count }, () => [name, null] as const);
+const named = (name: Buffer, count = 1) =>
+  Array.from({ length: count }, () => [name, null] as const);
 const withByte = (at: number, byte: number): Buffer => batchOf(one).fill(byte, at, at + 1);
 const large = [recordWith(Buffer.alloc(bytesMax))];
 
@@ -113,12 +122,28 @@ test.each([
   ["a transaction", batchOf(one, { attributes: 16 }), codes.transactionalIdAuthorizationFailed],
   ["control records", batchOf(one, { attributes: 32 }), codes.invalidRecord],
   ["an unknown codec", batchOf(one, { attributes: 5 }), codes.unsupportedCompressionType],
-  ["a key of 64 KiB", batchOf([recordWith("", { key: Buffer.alloc(65_536) })]), codes.invalidRecord],
-  ["a binary name", batchOf([recordWith("", { headers: named(Buffer.of(255)) })]), codes.invalidRecord],
-  ["1025 headers", batchOf([recordWith("", { headers: named(Buffer.of(), 1025) })]), codes.invalidRecord],
+  [
+    "a key of 64 KiB",
+    batchOf([recordWith("", { key: Buffer.alloc(65_536) })]),
+    codes.invalidRecord,
+  ],
+  [
+    "a binary name",
+    batchOf([recordWith("", { headers: named(Buffer.of(255)) })]),
+    codes.invalidRecord,
+  ],
+  [
+    "1025 headers",
+    batchOf([recordWith("", { headers: named(Buffer.of(), 1025) })]),
+    codes.invalidRecord,
+  ],
   ["a time in nanoseconds", batchOf([recordWith("", { timeMs: 1.7e18 })]), codes.invalidTimestamp],
   ["too many bytes", batchOf(large), codes.messageTooLarge],
-  ["too many compressed bytes", batchOf(large, { attributes: 1, compress: gzipSync }), codes.messageTooLarge],
+  [
+    "too many compressed bytes",
+    batchOf(large, { attributes: 1, compress: gzipSync }),
+    codes.messageTooLarge,
+  ],
 ])("refuses a batch with %s", async (_what, batch, code) => {
   expect(await outcomeOf(async () => decode(batch))).toBe(code);
 });

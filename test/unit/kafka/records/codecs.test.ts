@@ -26,13 +26,14 @@ function sample(random: SeededRandom, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   const kinds = random.shuffled([0, 1, 2, 3, 4]).slice(random.integer(0, 4));
   const partMax = random.pick([8, 100, 70_000]);
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     const size = Math.min(length - at, random.integer(1, partMax));
     const kind = random.pick(kinds);
     if (kind === 0) randomBytes(random, size, random.pick([3, 20, 255])).copy(bytes, at);
     else if (kind === 1) randomBytes(random, size, 9).copy(bytes, at);
     else if (kind === 2) bytes.fill(random.integer(0, 1), at, at + size);
-    else if (kind === 3) bytes.fill(`{"order":${random.integer(0, 9999)},"ok":true}`, at, at + size);
+    else if (kind === 3)
+      bytes.fill(`{"order":${random.integer(0, 9999)},"ok":true}`, at, at + size);
     else bytes.copyWithin(at, random.integer(0, at), at);
     at += size;
   }
@@ -50,8 +51,9 @@ function snappyBlock(random: SeededRandom, plain: Buffer): Buffer {
   const parts = [unsigned(plain.length)];
   for (let at = 0, size = 0; at < plain.length; at += size) {
     const distance = random.pick([1, 2, 24, 300, 66_000]);
-    const isSame = (): boolean => at + size < plain.length && plain[at + size] === plain[at + size - distance];
-    for (size = 0; size < 64 && isSame(); ) size += 1;
+    const isSame = (): boolean =>
+      at + size < plain.length && plain[at + size] === plain[at + size - distance];
+    for (size = 0; size < 64 && isSame();) size += 1;
     const low = [distance & 255, (distance >> 8) & 255];
     if (size === 0) {
       size = Math.min(plain.length - at, random.pick([1, 60, 61, 300]));
@@ -80,7 +82,11 @@ const compressors = {
   gzip: (_random: SeededRandom, plain: Buffer) => gzipSync(plain),
   snappy,
   lz4(random: SeededRandom, plain: Buffer) {
-    const flags = [["-1", "-9"], ["-B4", "-B7"], ["-BD", "-BX", "--no-frame-crc"]];
+    const flags = [
+      ["-1", "-9"],
+      ["-B4", "-B7"],
+      ["-BD", "-BX", "--no-frame-crc"],
+    ];
     return run("lz4", ["-c", ...flags.map((choice) => random.pick(choice))], plain);
   },
   zstd(random: SeededRandom, plain: Buffer) {
@@ -98,21 +104,25 @@ function needProgram(context: TestContext, name: string): void {
 describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("%s", (name) => {
   const [codec, compress] = [codecs[name], compressors[name]];
 
-  test("decompresses valid input, and stays within the limit if damaged", fuzzing, async (context) => {
-    needProgram(context, name);
-    await forSeeds(20, async (random) => {
-      const plain = sample(random, random.pick([2, 60, 900, 900, 9000, 9000, 300_000]));
-      const input = compress(random, plain);
-      const output = await outcome(codec, input, plain.length);
-      expect(typeof output === "number" ? output : output.equals(plain)).toBe(true);
-      expect(await outcome(codec, input, plain.length - 1)).toBe(codes.messageTooLarge);
-      expect(await outcome(codec, input.subarray(0, -1))).toBe(codes.invalidRecord);
-      for (let left = plain.length > 9000 ? 2 : 30; left > 0; left -= 1) {
-        const result = await outcome(codec, damaged(random, input));
-        if (typeof result !== "number") expect(result.length).toBeLessThanOrEqual(limit);
-      }
-    });
-  });
+  test(
+    "decompresses valid input, and stays within the limit if damaged",
+    fuzzing,
+    async (context) => {
+      needProgram(context, name);
+      await forSeeds(20, async (random) => {
+        const plain = sample(random, random.pick([2, 60, 900, 900, 9000, 9000, 300_000]));
+        const input = compress(random, plain);
+        const output = await outcome(codec, input, plain.length);
+        expect(typeof output === "number" ? output : output.equals(plain)).toBe(true);
+        expect(await outcome(codec, input, plain.length - 1)).toBe(codes.messageTooLarge);
+        expect(await outcome(codec, input.subarray(0, -1))).toBe(codes.invalidRecord);
+        for (let left = plain.length > 9000 ? 2 : 30; left > 0; left -= 1) {
+          const result = await outcome(codec, damaged(random, input));
+          if (typeof result !== "number") expect(result.length).toBeLessThanOrEqual(limit);
+        }
+      });
+    },
+  );
 
   test("lets other work run while it decompresses 4 MiB", async (context) => {
     needProgram(context, name);
@@ -127,7 +137,11 @@ describe.each(["gzip", "snappy", "lz4", "zstd"] as const)("%s", (name) => {
 
 test.each([
   ["a Snappy literal whose length wraps around", codecs.snappy, "0a fc faffffff 0000"],
-  ["98 047 Zstandard matches of 64 KiB", codecs.zstd, "28b52ffd 0038 550000 00ffffff 54000034 0001"],
+  [
+    "98 047 Zstandard matches of 64 KiB",
+    codecs.zstd,
+    "28b52ffd 0038 550000 00ffffff 54000034 0001",
+  ],
 ])("refuses %s at once", async (_what, codec, hex) => {
   const input = Buffer.from(hex.replaceAll(" ", ""), "hex");
   expect(await outcome(codec, input)).toBe(codes.invalidRecord);

@@ -37,7 +37,10 @@ export function damaged(random: SeededRandom, bytes: Buffer, start = 0): Buffer 
   let copy = Buffer.from(bytes);
   for (let left = random.integer(1, 3); left > 0 && copy.length > start; left -= 1) {
     // Most of a format's structure is near its start.
-    const at = random.integer(start, Math.min(copy.length - 1, start + random.pick([40, 300, 1e9])));
+    const at = random.integer(
+      start,
+      Math.min(copy.length - 1, start + random.pick([40, 300, 1e9])),
+    );
     const [before, kind] = [copy.subarray(0, at), random.integer(0, 9)];
     const added = randomBytes(random, random.integer(0, 4));
     if (kind === 0) copy = before;
