@@ -16,8 +16,8 @@ import type { Registry } from "prom-client";
 
 const sampleMs = 10;
 const idleMs = 100;
-/** The loop is busy if it works for more than this share of the time. */
-const busyShare = 0.1;
+/** The loop is busy if the process uses more than this share of a processor. */
+const busyShare = 0.25;
 /** Samples are taken at the full rate for this long after the loop was busy. */
 const alertMs = 500;
 
@@ -26,6 +26,8 @@ export interface LoopTimes {
   readonly nowMs: number;
   /** The part in which the loop didn't wait for events. */
   readonly activeMs: number;
+  /** Unlike the active time, this doesn't grow while other programs have the processor. */
+  readonly cpuMs: number;
 }
 
 /** Turns the runs of a timer into samples, and decides when the timer runs next. */
@@ -44,7 +46,7 @@ export class DelaySampler {
 
   /** @returns How long to wait for the next run. The first wait is 10 ms. */
   run(times: LoopTimes): number {
-    const { nowMs, activeMs } = times;
+    const { nowMs, activeMs, cpuMs } = times;
     const passedMs = nowMs - this.#last.nowMs;
     const ownMs = passedMs - (this.#waitMs - sampleMs);
     // A turn that delays the slow timer may have started long before the timer was due.
@@ -57,7 +59,7 @@ export class DelaySampler {
     this.#last = times;
     const judgedMs = nowMs - this.#judged.nowMs;
     if (judgedMs >= idleMs - sampleMs) {
-      if (activeMs - this.#judged.activeMs > busyShare * judgedMs) {
+      if (cpuMs - this.#judged.cpuMs > busyShare * judgedMs) {
         this.#alertUntilMs = nowMs + alertMs;
       }
       this.#judged = times;
@@ -99,10 +101,11 @@ export function processMetrics(registry: Registry): () => void {
 
 /** Records microseconds, until nothing else refers to the histogram. */
 function sampleInto(samples: WeakRef<RecordableHistogram>): void {
-  const times = (): LoopTimes => ({
-    nowMs: performance.now(),
-    activeMs: performance.eventLoopUtilization().active,
-  });
+  const times = (): LoopTimes => {
+    const { user, system } = process.cpuUsage();
+    const { active } = performance.eventLoopUtilization();
+    return { nowMs: performance.now(), activeMs: active, cpuMs: (user + system) / 1000 };
+  };
   const sampler = new DelaySampler(times(), (ms) => {
     samples.deref()?.record(Math.max(1, Math.round(ms * 1000)));
   });

@@ -8,12 +8,12 @@ import { until } from "../../support/cluster/poll.js";
 /** Runs the sampler's timer for ten seconds on a loop that works during these spans of time. */
 function sample(spans: readonly (readonly [fromMs: number, toMs: number])[]) {
   const samples: number[] = [];
-  const sampler = new DelaySampler({ nowMs: 0, activeMs: 0 }, (ms) => samples.push(ms));
+  const sampler = new DelaySampler({ nowMs: 0, activeMs: 0, cpuMs: 0 }, (ms) => samples.push(ms));
   let runs = 0;
   for (let dueMs = 10; dueMs <= 10_000; runs += 1) {
     const nowMs = spans.find(([fromMs, toMs]) => fromMs < dueMs && dueMs < toMs)?.[1] ?? dueMs;
     const activeMs = spans.reduce((sum, [from, to]) => sum + (to <= nowMs ? to - from : 0), 0);
-    dueMs = nowMs + sampler.run({ nowMs, activeMs });
+    dueMs = nowMs + sampler.run({ nowMs, activeMs, cpuMs: activeMs });
   }
   return { samples, runs, maxMs: Math.max(...samples) };
 }
