@@ -154,7 +154,7 @@ export class Exchange {
     const { name, id: wanted } = this.#wanted;
     const hasId = wanted !== undefined;
     try {
-      let { id } = await this.host.logs.find(name);
+      let id = this.host.logs.idOf?.(name) ?? (await this.host.logs.find(name)).id;
       if (hasId && Number(wanted) > id) {
         // Ids only rise, so the request means a newer log with this name, which this node may not
         // know yet. Ask where the default log ends: before the node answers, it applies everything

@@ -72,13 +72,19 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     }
   }
 
+  idOf(name: string): number | undefined {
+    const { logTable, logs } = this.#parts.replica;
+    const id = logTable.find(name);
+    // While a snapshot is being installed, the table still has the earlier logs.
+    return id !== undefined && logs.has(id) ? id : undefined;
+  }
+
   /** The log as this node knows it. */
   #describe(name: string): LogDescription | undefined {
     const { replica, retention } = this.#parts;
     const { logTable, logs } = replica;
-    const id = logTable.find(name);
-    // While a snapshot is being installed, the table still has the earlier logs.
-    if (id === undefined || !logs.has(id)) return undefined;
+    const id = this.idOf(name);
+    if (id === undefined) return undefined;
     const { retentionBytes, retentionMs, keys } = { ...retention, ...logTable.settingsOf(id) };
     const { segments, startOffset, endOffset } = logs.stateOf(id);
     const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
