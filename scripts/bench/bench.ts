@@ -8,6 +8,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
 import { settleCollector } from "../../src/cli/proglog-node/gc-tuning.js";
+import { compareKcat } from "./kafka/compare-kcat.js";
 import { tryLimits } from "./limits/try-limits.js";
 import { describeMachine, machineLine } from "./machine/machine.js";
 import { readOptions } from "./options.js";
@@ -100,6 +101,7 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   const { records, logs, isGrowth, within, timing, runInMs, peer } = options;
   if (options.isLimits) return tryLimits(options, say);
+  if (options.isKafka) return compareKcat(options, say);
   if (options.isQueues) return tryQueues(options, say);
   if (peer === "nats" || peer === "redis") return comparePeer(peer, options, say);
   if (peer === "bullmq") {

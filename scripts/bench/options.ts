@@ -11,6 +11,7 @@ const help = `npm run bench -- [options]
   --peer nats      instead, compare produce() and consume() with NATS JetStream
   --peer redis     instead, compare them with Redis streams
   --peer bullmq    instead, compare work queues with BullMQ on Redis
+  --kafka          instead, compare kcat with our own client
   --against WHAT   instead, take turns with a commit, or with the built checkout in a directory
   --set costs      other points: idling, memory, tokens, 100 readers, one key, 1000 logs
   --rounds N       the turns of each side of a comparison (default 5)
@@ -46,6 +47,7 @@ export interface BenchOptions {
   readonly logs: number | undefined;
   readonly isGrowth: boolean;
   readonly isLimits: boolean;
+  readonly isKafka: boolean;
   readonly isQueues: boolean;
   readonly jobs: number | undefined;
   readonly workers: number | undefined;
@@ -76,6 +78,7 @@ export function readOptions(): BenchOptions | string {
       logs: { type: "string" },
       growth: { type: "boolean", default: false },
       limits: { type: "boolean", default: false },
+      kafka: { type: "boolean", default: false },
       queues: { type: "boolean", default: false },
       jobs: { type: "string" },
       workers: { type: "string" },
@@ -107,6 +110,7 @@ export function readOptions(): BenchOptions | string {
     logs: numberOf(values.logs),
     isGrowth: values.growth,
     isLimits: values.limits,
+    isKafka: values.kafka,
     isQueues: values.queues,
     jobs: numberOf(values.jobs),
     workers: numberOf(values.workers),
