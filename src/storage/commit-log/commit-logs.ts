@@ -55,6 +55,8 @@ export class CommitLogs {
   readonly #used = new Set<number>();
   /** Logs with records that may not be durable. */
   #unsynced = new Set<number>();
+  /** Logs whose newest file is open for writing, or will be at their next write. */
+  readonly #inUse = new Set<number>();
   /** Logs with files of trimmed segments. */
   readonly #trimmed = new Set<number>();
   /** Deleted logs whose directories still exist. */
@@ -220,6 +222,7 @@ export class CommitLogs {
       const state = this.#used.has(log) ? undefined : awake.rest();
       if (state === undefined) continue;
       this.#awake.delete(log);
+      this.#inUse.delete(log);
       this.#resting.set(log, state);
     }
     this.#used.clear();
@@ -239,6 +242,7 @@ export class CommitLogs {
   delete(log: number): void {
     assert(this.has(log), "the log exists");
     this.#deleted.set(log, this.#awake.get(log) ?? this.#resume(log));
+    this.#inUse.delete(log);
     this.#awake.delete(log);
     this.#resting.delete(log);
   }
@@ -257,7 +261,13 @@ export class CommitLogs {
   appended(log: number): void {
     if (log === 0) return;
     this.#unsynced.add(log);
+    this.#inUse.add(log);
     this.#writeLoad();
+  }
+
+  /** True if the logs in use can't all keep a file open. */
+  get #isCrowded(): boolean {
+    return this.#inUse.size > openLogsMax;
   }
 
   /**
@@ -292,7 +302,7 @@ export class CommitLogs {
   async #writeNamed(): Promise<boolean> {
     // With very many logs in use, their files can't all stay open. A file is synced before it is
     // closed. Otherwise disk errors could be missed.
-    if (this.#awake.size > openLogsMax) {
+    if (this.#isCrowded) {
       await this.sync();
       return true;
     }
@@ -315,7 +325,7 @@ export class CommitLogs {
   /** Writes what a log has in memory to its files. */
   async write(log: number): Promise<void> {
     const commitLog = this.at(log);
-    if (this.#awake.size <= openLogsMax) {
+    if (!this.#isCrowded) {
       await commitLog.write();
       return;
     }
@@ -397,13 +407,17 @@ export class CommitLogs {
    * Syncs one log after the other, so that a sync of the Raft log never has to wait for many syncs.
    */
   async #syncFiles(): Promise<void> {
-    const waiting = this.#unsynced;
+    const isCrowded = this.#isCrowded;
+    // The logs that have become idle make room, so that the others may keep their files open again.
+    const waiting = isCrowded ? new Set([...this.#unsynced, ...this.#inUse]) : this.#unsynced;
     this.#unsynced = new Set();
     for (const log of waiting) {
       waiting.delete(log);
       try {
         await this.#writable(log)?.sync();
-        if (this.#awake.size > openLogsMax) this.#writable(log)?.closeNewest();
+        if (!isCrowded && !this.#isCrowded) continue;
+        this.#writable(log)?.closeNewest();
+        if (!this.#unsynced.has(log)) this.#inUse.delete(log);
       } catch (error) {
         for (const left of [log, ...waiting]) this.#unsynced.add(left);
         this.#writeLoad();
@@ -520,6 +534,7 @@ export class CommitLogs {
     await this.default.install({ segments, startOffset, endOffset }, incoming, fetchedOwn);
     for (const awake of this.#awake.values()) await awake.retire();
     this.#awake.clear();
+    this.#inUse.clear();
     this.#resting.clear();
     for (const { row, state } of named?.logs ?? []) {
       const directory = logDirectory(row.log);

@@ -244,3 +244,17 @@ test("more than a thousand logs keep few files open when they are written in the
   expect(node.logs.unsyncedCount).toBe(0);
   expect(openCountMax()).toBeLessThan(100);
 });
+
+test("logs that have become idle don't make a thousand others sync at each write", async () => {
+  const { disk, openCount } = countingOpenFiles(quickDisk());
+  const node = await open(disk as unknown as SimulatedDisk, emptyCheckpoint, {
+    unwrittenBytesMax: 100_000,
+  });
+  const logs = Array.from({ length: 1100 }, (_, at) => at + 1);
+  fill(node, logs, "a");
+  await node.logs.sync();
+  for (const log of logs.slice(0, 1000)) add(node, log, "b");
+  await settled();
+  expect(node.logs.unsyncedCount).toBe(1000);
+  expect(openCount()).toBeGreaterThan(500);
+});
