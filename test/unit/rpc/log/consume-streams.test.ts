@@ -5,13 +5,15 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
 import { Turns } from "../../../../src/common/read-budget.js";
+import { recordAttributes } from "../../../../src/common/record.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
+import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
 import { consumeBatches, consumeStream } from "../../../../src/rpc/log/consume-streams.js";
 import { everyLog } from "../../../../src/security/log-scope.js";
 import { Tails } from "../../../../src/service/records/tails.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
-import { recordsOf } from "../loopback.js";
+import { recordsOf, startLoopback, until } from "../loopback.js";
 
 /** A call of a reader. Its connection takes messages only when the test says so. */
 class Call extends EventEmitter {
@@ -113,4 +115,24 @@ describe.each([
     expect(read.mock.calls).toMatchObject([[21, { consistency }]]);
     expect(stream.mock.calls).toMatchObject([[{ consistency }]]);
   });
+});
+
+test("callers that share the end of a log get records with details in their own format", async () => {
+  const node = await startLoopback();
+  const got = [undefined, 3, undefined, 3].map((format) => {
+    const request = { offset: 0n, consistency: 0, follow: true, format } as const;
+    const call = node.logClient.consumeBatches(request).on("error", () => undefined);
+    onTestFinished(() => call.cancel());
+    const batches: Buffer[] = [];
+    call.on("data", (batch: ConsumeBatchesResponse) => batches.push(Buffer.from(batch.records)));
+    return batches;
+  });
+  await until("all streams", () => node.log.openStreams === 4);
+  await node.log.produce({ records });
+  await until("one stream", () => node.log.openStreams === 1);
+  node.log.add({ value: Buffer.alloc(0) });
+  const nullValue = node.log.batches[1]?.records.fill(recordAttributes.isNull, 4);
+  await until("all batches", () => got.every(({ length }) => length === 2));
+  const older = recordsOf("");
+  expect(got.map(([, second]) => second)).toEqual([older, nullValue, older, nullValue]);
 });
