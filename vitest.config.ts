@@ -26,7 +26,7 @@ const longTests = [
   "membership/member-scenarios",
   "membership/member-churn",
   "clients/gateway",
-  "e2e/monitoring/dashboard",
+  "dashboard/dashboard",
   "package/package",
   "commands/cluster",
   "e2e/commands/proglog",

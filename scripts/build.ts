@@ -33,6 +33,9 @@ const entryPoints = ["index", "client/http", "testing/index"];
 /** The only module of the library that imports development dependencies. */
 const tracer = "src/observability/otlp-tracer.ts";
 
+/** The packages in src/gen/dashboard-assets.ts, which is bundled before the build. */
+const dashboardPackages = ["node_modules/preact", "node_modules/uplot"];
+
 const common = {
   absWorkingDir: root,
   platform: "node",
@@ -123,7 +126,7 @@ async function writeBundles(): Promise<void> {
       alias: { "string-width": "./src/cli/text-width.ts" },
     }),
   ]);
-  writeLicences(packages.flat());
+  writeLicences([...packages.flat(), ...dashboardPackages]);
 }
 
 /** The licence files of a package. @throws Error if it has none, because we must ship the text. */

@@ -2,7 +2,7 @@
  * Makes src/gen/dashboard-assets.ts, which has the dashboard's files as text.
  *
  * The build only compiles TypeScript, so the files that browsers get must be in a module. They are
- * bundled and minified, which leaves a third of the bytes. After a change in src/http/dashboard, run
+ * bundled and minified. After a change in src/http/dashboard, run
  * `npm run gen`; a test fails until then.
  */
 import { readFileSync } from "node:fs";
@@ -26,38 +26,37 @@ const head = `/**
 export const dashboardAssets: Readonly<Record<string, string>> = {
 `;
 
-/** The files that nodes serve, and how each is minified. main.js includes the other modules. */
-const served: Readonly<Record<string, (path: string) => string>> = {
-  "dashboard.css": bundled,
-  "icon.svg": withoutIndentation,
-  "index.html": page,
-  "main.js": bundled,
+/** The files that nodes serve, and how each is made. main.js includes the other modules. */
+const served: Readonly<Record<string, () => string>> = {
+  "dashboard.css": () => bundled("dashboard.css").text,
+  "icon.svg": () => withoutIndentation("icon.svg"),
+  "index.html": () => withoutIndentation("index.html"),
+  "main.js": () => bundled("main.tsx").text,
 };
 
-/** The file with everything that it imports. */
-function bundled(path: string): string {
-  const shape = { bundle: true, format: "esm", charset: "utf8" } as const;
-  const options = { ...shape, minify: true, write: false } as const;
-  return buildSync({ ...options, entryPoints: [path] }).outputFiles[0]?.text ?? "";
+const notice =
+  "/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of proglog. */";
+
+/** A source file with everything that it imports, and the names of the packages among that. */
+export function bundled(name: string): { readonly text: string; readonly packages: string[] } {
+  const { outputFiles, metafile } = buildSync({
+    entryPoints: [join(sources, name)],
+    bundle: true,
+    format: "esm",
+    target: "es2022",
+    minify: true,
+    banner: { js: notice },
+    metafile: true,
+    write: false,
+  });
+  const packages = Object.keys(metafile.inputs).flatMap(
+    (path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [],
+  );
+  return { text: outputFiles[0]?.text ?? "", packages: [...new Set(packages)] };
 }
 
-/** Elements that start a line of their own, so that spaces around their tags don't matter. */
-const blocks =
-  "head|meta|title|link|body|header|main|noscript|div|section|form|fieldset|legend|h[123]|p|" +
-  "dl|dt|dd|table|caption|thead|tbody|tr|th|td|figure|figcaption|details|summary|footer";
-const spaceBefore = new RegExp(`>\\n(?=</?(?:${blocks})\\b)`, "g");
-const spaceAfter = new RegExp(`(</?(?:${blocks})\\b[^>]*>)\\n`, "g");
-
-/** Removes spaces that don't matter in the page or the picture. */
-function withoutIndentation(path: string): string {
-  const text = readFileSync(path, "utf8").replace(/^[ \t]+|\n\s*(?=\/?>)/gm, "");
-  return text.replace(spaceBefore, ">").replace(spaceAfter, "$1");
-}
-
-/** The page, without the quotes and slashes that HTML doesn't need. */
-function page(path: string): string {
-  const text = withoutIndentation(path).replace(/\s*\/>/g, ">");
-  return text.replace(/(?<=<[^<>]*=)"([\w-]+)"/g, "$1");
+function withoutIndentation(name: string): string {
+  return readFileSync(join(sources, name), "utf8").replace(/^[ \t]+/gm, "");
 }
 
 /** The text as a template literal. Long lines are broken with a backslash at their end. */
@@ -79,7 +78,7 @@ function literal(text: string): string {
 /** The text of the module. */
 export function assetsModule(): string {
   const entries = Object.entries(served).map(
-    ([name, shorten]) => `  "${name}": ${literal(shorten(join(sources, name)))},\n`,
+    ([name, make]) => `  "${name}": ${literal(make())},\n`,
   );
   return `${head}${entries.join("")}};\n`;
 }

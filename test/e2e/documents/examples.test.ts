@@ -26,7 +26,7 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
-import { BrowserPage, chromium } from "../monitoring/browser.js";
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
 
 let cluster: TestCluster;
 let other: TestCluster;
@@ -430,16 +430,16 @@ describe("audit-page.mjs", () => {
   });
 
   test("shows records in a browser as text", async (context) => {
-    skipWithout(context, "browser", chromium === undefined ? "no Chromium on the PATH" : undefined);
-    const page = await BrowserPage.open(chromium ?? "");
+    skipWithout(context, "browser", whyNoBrowser);
+    const { page, close } = await openBrowser();
     try {
       await page.goto(`${await start()}/`);
       await client.produce("<b>bold</b>", { key: "markup" });
-      await page.until(`document.querySelector("td:last-child")?.textContent === "<b>bold</b>"`);
-      expect(await page.text("tbody tr")).toMatch(/\tmarkup\t<b>bold<\/b>$/);
-      expect(await page.text("#state")).toBe("Live");
+      await page.locator("tbody tr:first-child", { hasText: "<b>bold</b>" }).waitFor();
+      expect(await page.locator("tbody tr").first().innerText()).toMatch(/\tmarkup\t<b>bold<\/b>$/);
+      expect(await page.locator("#state").innerText()).toBe("Live");
     } finally {
-      await page.close();
+      await close();
     }
   });
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 
 import { expect, test } from "vitest";
 
+import { bundled as bundledForBrowsers } from "../../../scripts/dashboard.js";
 import { read, root } from "../../repo/tidy/tree.js";
 
 interface Manifest {
@@ -34,8 +35,10 @@ test("packages that read from the network are dependencies, and no dependency is
 
 test("each bundled package is listed with its version and the text of its licence", () => {
   const list = read("dist/THIRD-PARTY-LICENSES.txt");
-  const directories = bundled();
+  const inDashboard = bundledForBrowsers("main.tsx").packages.map((name) => `node_modules/${name}`);
+  const directories = [...bundled(), ...inDashboard];
   expect(directories).toContain("node_modules/yargs");
+  expect(directories).toContain("node_modules/preact");
   for (const directory of directories) {
     const { name, version } = manifestOf(directory);
     expect(list).toContain(`\n${name} ${version} (`);

@@ -28,7 +28,7 @@ import { ownProto, StubClient } from "../../support/cluster/rpc-client.js";
 import { useTls } from "../../support/cluster/secrets.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
-import { BrowserPage, chromium } from "../monitoring/browser.js";
+import { chromium, openBrowser, whyNoBrowser } from "../../support/browser.js";
 
 const host = "a.example";
 const page = read("docs/operate/security.md");
@@ -144,7 +144,7 @@ const settings = "/etc/chromium";
 
 /** Why the browser can't get a certificate, or undefined if it can. */
 async function whyNoCertificates(): Promise<string | undefined> {
-  if (chromium === undefined) return "no Chromium on the PATH";
+  if (whyNoBrowser !== undefined) return whyNoBrowser;
   if (!existsSync(settings)) return `there is no ${settings}`;
   return shell("command -v certutil pk12util unshare").then(
     () => undefined,
@@ -170,15 +170,19 @@ test("a browser with a client's certificate", async (context) => {
   const policy = JSON.stringify({ AutoSelectCertificateForUrls: [choice] });
   writeFileSync(pathOf("settings/policies/managed/certificate.json"), policy);
   const mounting = `mount --bind "$0" ${settings} && exec "$@"`;
-  const browser = await BrowserPage.open(chromium ?? "", {
-    command: ["unshare", "--map-root-user", "--mount", "sh", "-c", mounting, pathOf("settings")],
-    flags: [`--host-resolver-rules=MAP ${host} 127.0.0.1`],
-    env: { HOME: pathOf("home") },
+  const words = `"${pathOf("settings")}" "${chromium ?? ""}" "$@"`;
+  const starter = `#!/bin/sh\nexec unshare --map-root-user --mount sh -c '${mounting}' ${words}\n`;
+  writeFileSync(pathOf("browser"), starter, { mode: 0o755 });
+  const browser = await openBrowser({
+    executablePath: pathOf("browser"),
+    args: [`--host-resolver-rules=MAP ${host} 127.0.0.1`],
+    env: { ...process.env, HOME: pathOf("home") },
   });
   try {
-    await browser.goto(`https://${host}:${node.httpAddr.split(":")[1] ?? ""}/`);
-    await browser.until(`document.querySelectorAll("#members tr").length === 1`);
-    await browser.until(`document.title.includes("n1: Healthy")`);
+    const { page } = browser;
+    await page.goto(`https://${host}:${node.httpAddr.split(":")[1] ?? ""}/#/cluster`);
+    await page.getByText("n1 leads and is the only member").first().waitFor();
+    expect(await page.locator("#members tbody tr").count()).toBe(1);
     expect(browser.said).toEqual([]);
   } finally {
     await browser.close();

@@ -1,17 +1,36 @@
 /**
  * The dashboard as it is served: its headers, its files, and how it computes numbers and texts.
- * test/e2e/monitoring/dashboard.test.ts tests it in a browser.
+ * test/e2e/dashboard tests it in a browser.
  */
 import { execFile } from "node:child_process";
 import { request } from "node:http";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { gzipSync } from "node:zlib";
 
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { assetsModule } from "../../../scripts/dashboard.js";
+import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
+import { queueDefaults } from "../../../src/common/api/queues.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
+import { logRows, queueConcerns } from "../../../src/http/dashboard/data/attention.js";
+import {
+  formatted,
+  pageOf,
+  recordOf,
+  visible,
+} from "../../../src/http/dashboard/data/record-text.js";
+import {
+  latencyOf,
+  niceAbove,
+  percentile,
+  rateOf,
+  stepsOf,
+  withPoint,
+} from "../../../src/http/dashboard/data/samples.js";
+import type { Point } from "../../../src/http/dashboard/data/samples.js";
+import { dashboardOf, verdictOf } from "../../../src/http/dashboard/data/verdict.js";
 import { Access } from "../../../src/security/access.js";
 import { filesUnder, read, root } from "../../repo/tidy/tree.js";
 import { accessContent, bearer } from "../../support/security/tokens.js";
@@ -21,7 +40,7 @@ const sources = filesUnder("src/http/dashboard").filter((path) => !path.endsWith
 const page = dashboardAssets["index.html"] ?? "";
 
 describe("the dashboard's files", () => {
-  test("are up to date; if not, run `npx tsx scripts/dashboard.ts`", () => {
+  test("are up to date; if not, run `npm run gen`", () => {
     expect(read("src/gen/dashboard-assets.ts") === assetsModule()).toBe(true);
   });
 
@@ -31,14 +50,14 @@ describe("the dashboard's files", () => {
     await promisify(execFile)(process.execPath, options);
   });
 
-  test("have less than 40 000 bytes together", () => {
-    const bytes = Object.values(dashboardAssets).map((text) => Buffer.byteLength(text));
-    expect(bytes.reduce((sum, length) => sum + length)).toBeLessThan(40_000);
+  test("have at most 100 kB together, compressed", () => {
+    const bytes = Object.values(dashboardAssets).map((text) => gzipSync(text).length);
+    expect(bytes.reduce((sum, length) => sum + length)).toBeLessThanOrEqual(100_000);
   });
 
   test("name no other server", () => {
     const names = /(?:https?:)?\/\/[a-z0-9-]+\.[a-z]|@import|\burl\(/i;
-    const known = /"http:\/\/www\.w3\.org\/2000\/svg"/g;
+    const known = /"http:\/\/www\.w3\.org\/(2000\/svg|1999\/xhtml|1998\/Math\/MathML)"/g;
     for (const [name, text] of Object.entries(dashboardAssets)) {
       expect(text.replace(known, ""), name).not.toMatch(names);
     }
@@ -51,12 +70,12 @@ describe("the dashboard's files", () => {
   });
 
   test("never insert markup, and store nothing except the tab's token", () => {
-    const markup = /innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\b|new Function/;
+    const markup = /innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\b|new Function/i;
     const kept = /cookie|localStorage|indexedDB|caches\b/i;
     for (const path of sources) expect(read(path), path).not.toMatch(markup);
     for (const path of sources) expect(read(path), path).not.toMatch(kept);
     const inTab = sources.filter((path) => /sessionStorage/i.test(read(path)));
-    expect(inTab).toEqual(["src/http/dashboard/access.js"]);
+    expect(inTab).toEqual(["src/http/dashboard/data/requests.ts"]);
   });
 });
 
@@ -69,11 +88,8 @@ describe("GET /", () => {
     const html = await response.text();
     expect(html).toBe(page);
     const named = [...html.matchAll(/(?:src|href)="(dashboard\/[^"]+)"/g)].map(([, path]) => path);
-    const imported = Object.entries(dashboardAssets).flatMap(([, text]) =>
-      [...text.matchAll(/from\s*"\.\/([^"]+)"/g)].map(([, name]) => `dashboard/${name}`),
-    );
-    expect(named.length).toBeGreaterThan(3);
-    for (const path of new Set([...named, ...imported])) {
+    expect(named.length).toBeGreaterThan(2);
+    for (const path of named) {
       const file = await call(gateway, `/${path}`);
       expect(file.status, path).toBe(200);
       expect(file.headers.get("content-type")).not.toContain("octet-stream");
@@ -209,15 +225,6 @@ describe("POST /dashboard/append", () => {
   });
 });
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the dashboard has its own tsconfig
-type PlainModule = Record<string, any>;
-
-/** Imports one of the dashboard's modules that also work outside a browser. */
-async function moduleOf(name: string): Promise<PlainModule> {
-  const url = pathToFileURL(join(root, "src/http/dashboard", name)).href;
-  return (await import(/* @vite-ignore */ url)) as PlainModule;
-}
-
 describe("the plots", () => {
   const metrics = (counts: readonly number[]): string =>
     ["0.001", "0.01", "+Inf"]
@@ -228,8 +235,7 @@ describe("the plots", () => {
       )
       .join("\n");
 
-  test("show the latencies of the appends that were acknowledged between two scrapes", async () => {
-    const { latencyOf, percentile } = await moduleOf("samples.js");
+  test("show the latencies of the appends that were acknowledged between two scrapes", () => {
     const before = latencyOf(metrics([5, 5, 5]));
     const after = latencyOf(metrics([15, 25, 25]));
     expect(before).toEqual({ bounds: [0.001, 0.01, Infinity], counts: [5, 5, 5] });
@@ -243,38 +249,32 @@ describe("the plots", () => {
     ).toBe(0.01);
   });
 
-  test("have a gap if the node was idle, restarted or didn't answer", async () => {
-    const { latencyOf, percentile, Samples } = await moduleOf("samples.js");
+  test("have a gap if the node was idle, restarted or didn't answer", () => {
     const some = latencyOf(metrics([5, 5, 5]));
     expect(percentile(some, some, 0.5)).toBeNull();
     expect(percentile(some, latencyOf(metrics([1, 1, 1])), 0.5)).toBeNull();
     expect(percentile(undefined, some, 0.5)).toBeNull();
-    const samples = new Samples();
-    const at = (atMs: number, endOffset: number): void => {
-      samples.add({ atMs, endOffset, latency: undefined });
-    };
-    at(0, 10);
-    at(1000, 30);
-    at(60_000, 5000);
-    at(61_000, 0);
-    at(62_000, 7);
-    const rates = (samples.points as { rate: number | null }[]).map(({ rate }) => rate);
-    expect(rates).toEqual([null, 20, null, null, 7]);
+    expect([rateOf(20, 1000), rateOf(4970, 59_000), rateOf(-5000, 1000), rateOf(1, 0)]).toEqual([
+      20,
+      null,
+      null,
+      null,
+    ]);
+    const points = withPoint([{ atMs: 0, values: [1] }], { atMs: 60_000, values: [2] });
+    expect(points.map(({ values }) => values)).toEqual([[1], [null], [2]]);
   });
 
-  test("keep the last five minutes", async () => {
-    const { Samples, stepsOf } = await moduleOf("samples.js");
-    const samples = new Samples();
-    const latency = { bounds: [1], counts: [0] };
-    for (let at = 0; at < 1000; at += 1) samples.add({ atMs: at * 1000, endOffset: at, latency });
-    expect(samples.points.length).toBe(301);
-    const steps = stepsOf(samples.points, 10_000) as { atMs: number; rate: number }[];
+  test("keep the last five minutes", () => {
+    let points: Point[] = [];
+    for (let at = 0; at < 1000; at += 1)
+      points = withPoint(points, { atMs: at * 1000, values: [at, null] });
+    expect(points.length).toBe(301);
+    const steps = stepsOf(points, 10_000);
     expect(steps.length).toBe(31);
-    expect(steps[0]).toMatchObject({ atMs: 990_000, rate: 1 });
+    expect(steps[0]).toEqual({ atMs: 990_000, values: [994.5, null] });
   });
 
-  test("have a scale that ends at a round number above all values", async () => {
-    const { niceAbove } = await moduleOf("samples.js");
+  test("have a scale that ends at a round number above all values", () => {
     expect([0, 0.3, 1, 1.1, 20, 21, 5001].map((value) => niceAbove(value))).toEqual([
       1, 0.5, 1, 2, 20, 50, 10_000,
     ]);
@@ -283,22 +283,16 @@ describe("the plots", () => {
 
 describe("a shown record", () => {
   test("keeps the digits of JSON numbers", async () => {
-    const { recordOf } = await moduleOf("record-text.js");
     const gateway = await startGateway();
-    const message = '{"a":9007199254740993,"b":[1.0,1e400],"timestamp":"x","key":","}';
-    const headers = '{"timestamp":"y","z":"\\",\\"key\\":\\""}';
+    const message = '{"a":9007199254740993,"b":[1.0,1e400],"message":"x","key":","}';
+    const headers = '{"message":"y","z":"\\",\\"key\\":\\""}';
     await post(gateway, `{"message":${message},"key":"k\\"\\u2028","headers":${headers}}`);
     await post(gateway, '{"message":"9007199254740993"}');
     await post(gateway, '{"message":[9007199254740993]}');
     const shown = async (offset: number): Promise<unknown> =>
       recordOf(await (await call(gateway, `/Data?offset=${String(offset)}`)).text());
     expect(await shown(0)).toMatchObject({ offset: 0, message, form: "JSON", key: 'k"\u2028' });
-    expect(await shown(0)).toMatchObject({
-      headers: [
-        ["timestamp", "y"],
-        ["z", '","key":"'],
-      ],
-    });
+    expect(await shown(0)).toMatchObject({ headers: JSON.parse(headers) });
     expect(await shown(1)).toMatchObject({ message: "9007199254740993", form: "text" });
     expect(await shown(2)).toMatchObject({ message: "[9007199254740993]", form: "JSON" });
     await call(gateway, "/Data", {
@@ -306,11 +300,20 @@ describe("a shown record", () => {
       headers: { "content-type": "image/png" },
       body: new Uint8Array([255, 0]),
     });
-    expect(await shown(3)).toMatchObject({ message: "/wA=", form: "base64" });
+    expect(await shown(3)).toMatchObject({ message: "/wA=", form: "bytes" });
+    const { records } = pageOf(await (await call(gateway, "/Data")).text());
+    expect(records).toEqual(await Promise.all([0, 1, 2, 3].map(shown)));
   });
 
-  test("has escapes for invisible characters and for those that change the direction", async () => {
-    const { visible } = await moduleOf("record-text.js");
+  test("is indented if it is JSON, with every token as it was", () => {
+    const pieces = formatted('{"b":[1.0,{}], "b":"}\\"", "1":[]}') ?? [];
+    expect(pieces.map(({ text }) => text).join("")).toBe(
+      '{\n  "b": [\n    1.0,\n    {}\n  ],\n  "b": "}\\"",\n  "1": []\n}',
+    );
+    expect(formatted("{no JSON}")).toBeUndefined();
+  });
+
+  test("has escapes for invisible characters and for those that change the direction", () => {
     expect(visible("a\u0000b\u202egnp\u200b\ufeff\t\n\u{1f600}é")).toBe(
       "a\\u0000b\\u202Egnp\\u200B\\uFEFF\t\n\u{1f600}é",
     );
@@ -341,20 +344,53 @@ describe("the state of the cluster", () => {
       { source: "local", leader: { id: "b", name: "n2", httpAddr: "" } },
     ],
     ["1 of 2 unreachable", "warn", { members: [member, { id: "b", name: "n2", alive: false }] }],
-  ])("is shown as %s", async (title, kind, change) => {
-    const { verdictOf } = await moduleOf("cluster.js");
-    expect(verdictOf({ ...healthy, ...change })).toMatchObject({ title, kind });
+  ])("is shown as %s", (title, tone, change) => {
+    expect(verdictOf({ ...healthy, ...change } as unknown as ClusterStatus)).toMatchObject({
+      title,
+      tone,
+    });
   });
 
-  test("has links only to addresses that are a host and a port", async () => {
-    const { dashboardOf } = await moduleOf("cluster.js");
-    expect(dashboardOf("10.0.0.1:5000")).toBe("http://10.0.0.1:5000/");
-    expect(dashboardOf("[::1]:5000")).toBe("http://[::1]:5000/");
+  test("has links only to addresses that are a host and a port", () => {
+    const plain = { protocol: "http:" };
+    expect(dashboardOf("10.0.0.1:5000", plain)).toBe("http://10.0.0.1:5000/#/cluster");
+    expect(dashboardOf("[::1]:5000", { protocol: "https:" })).toBe("https://[::1]:5000/#/cluster");
     for (const address of ["", "a", "a@b:1", "a/b:1", "javascript:1//:1", "a:1/x", "a b:1"]) {
-      expect(dashboardOf(address), address).toBeUndefined();
+      expect(dashboardOf(address, plain), address).toBeUndefined();
     }
-    vi.stubGlobal("location", { protocol: "https:" });
-    expect(dashboardOf("10.0.0.1:5000")).toBe("https://10.0.0.1:5000/");
-    vi.unstubAllGlobals();
   });
+});
+
+describe("what needs attention", () => {
+  const counts = { waiting: 0, active: 0, delayed: 0, dead: 0, done: 0, skipped: 0, oldestMs: 0 };
+  const queue = { ...queueDefaults, ...counts, log: "a", name: "q", id: 1, workers: [] };
+  const workers = [{ name: "w", active: 1 }];
+
+  test.each([
+    [{ waiting: 5, workers, oldestMs: 59_000 }, []],
+    [{ waiting: 5, workers, oldestMs: 180_000 }, ["Jobs wait 3 min"]],
+    [{ waiting: 5 }, ["No workers"]],
+    [{ waiting: 5, paused: true, dead: 1, skipped: 2 }, ["1 dead job", "2 skipped jobs", "Paused"]],
+  ])("in a queue with %j is %j", (change, texts) => {
+    expect(queueConcerns({ ...queue, ...change }).map(({ text }) => text)).toEqual(texts);
+  });
+
+  test.each([
+    [901, null, []],
+    [900, null, ["Reader behind"]],
+    [900, 21, []],
+    [500, 20, ["Reader behind"]],
+    [499, null, ["Unread records deleted"]],
+  ])(
+    "in a log from 500 to 1000 with its slowest reader at %i and the rate %s is %j",
+    (slowest, rate, texts) => {
+      const sizes = { bytes: 0, retentionBytes: 0, retentionMs: 0, rate };
+      const log = { name: "a", id: 1, startOffset: 500, endOffset: 1000, ...sizes };
+      const cursor = { log: "a", name: "c~1", id: 1, holder: null, epoch: 0, movedAt: "" };
+      const cursors = [999, slowest].map((offset) => ({ ...cursor, offset, lag: 1000 - offset }));
+      const [row] = logRows([log], cursors, [{ ...queue, log: "other", dead: 1 }]);
+      expect(row?.slowest?.offset).toBe(slowest);
+      expect(row?.concerns.map(({ text }) => text)).toEqual(texts);
+    },
+  );
 });

@@ -132,7 +132,7 @@ test("an answer has the same headers however often a page asks for it", async ()
       const headersAfter = async (tag: string): Promise<object> => {
         const asked = { origin: app, accept, "if-none-match": tag };
         const { headers } = await send(gateway, target, { headers: asked });
-        expect(headers.vary, target).toMatch(/^(Accept, )?Origin$/);
+        expect(headers.vary, target).toMatch(/^(Accept(-Encoding)?, )?Origin$/);
         return { ...headers, date: undefined };
       };
       const first = await headersAfter("none");

@@ -1,0 +1,119 @@
+/**
+ * Sends the page's requests to its node, with the token that a node with an access file asks for.
+ * The token is kept only for this tab and this node.
+ *
+ * Invariant: after the node has refused a token, the page sends nothing until there is a new one.
+ */
+import { webClock } from "../../../client/core/web-system.js";
+import { Signal } from "./signal.js";
+
+const storedName = "proglog-token";
+
+/** Whether the page waits for the user to type a token. */
+export interface Access {
+  readonly token: string;
+  readonly state: "open" | "asking" | "refused";
+}
+
+/** The current token, and what the node thinks of it. */
+export const access = new Signal<Access>({
+  token: inStorage((storage) => storage.getItem(storedName)) ?? "",
+  state: "open",
+});
+
+/** The name of the node or gateway that serves the page. */
+export const serverName = new Signal("");
+
+/** An error that the node has sent, or the lack of an answer. */
+export class Problem extends Error {
+  /** One of docs/reference/errors.md, or `no-answer`. */
+  readonly code: string;
+  readonly outcome: string | null;
+
+  constructor(sent: { detail?: string; code?: string; outcome?: string | null } = {}) {
+    super(sent.detail ?? "The node didn't answer.");
+    this.code = sent.code ?? "no-answer";
+    this.outcome = sent.outcome === undefined ? "unknown" : sent.outcome;
+  }
+}
+
+/** Makes a `Problem` of anything that was thrown. */
+export function problemOf(error: unknown): Problem {
+  if (error instanceof Problem) return error;
+  return new Problem({ detail: `The page can't use the answer: ${String(error)}`, code: "page" });
+}
+
+/** Uses the tab's storage. If the browser forbids that, a reload loses the token. */
+function inStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Takes a typed token. The next answer shows whether the node accepts it. */
+export function signIn(token: string): void {
+  access.set({ token, state: "open" });
+}
+
+/** Forgets the token. The reload removes everything that the page shows. */
+export function signOut(): void {
+  inStorage((storage) => storage.removeItem(storedName));
+  location.reload();
+}
+
+/** The options of a request. Its body is JSON. */
+export interface Sending {
+  readonly method?: "POST" | "PUT" | "DELETE";
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+  readonly signal?: AbortSignal;
+  readonly timeoutMs?: number;
+}
+
+/** Returns the body of a successful answer. The browser doesn't store it. @throws Problem */
+export async function request(path: string, sending: Sending = {}): Promise<Blob> {
+  const { token, state } = access.value;
+  if (state !== "open") throw new Problem();
+  const { timeoutMs = 15_000, ...init } = sending;
+  const headers = new Headers(init.headers);
+  if (init.body !== undefined) headers.set("Content-Type", "application/json");
+  // encodeURI doesn't change a valid token, and makes any other text safe to send.
+  if (token !== "") headers.set("Authorization", `Bearer ${encodeURI(token)}`);
+  const end = new AbortController();
+  const abort = (): void => end.abort();
+  const timer = webClock.setTimer(timeoutMs, abort);
+  init.signal?.addEventListener("abort", abort);
+  try {
+    const how = { cache: "no-store", redirect: "error", signal: end.signal } as const;
+    const response = await fetch(path, { ...init, ...how, headers });
+    // A late answer may refuse an old token, not the one that was typed since.
+    if (token === access.value.token) note(response, token);
+    if (response.ok) return await response.blob();
+    throw new Problem((await response.json()) as object);
+  } catch (error) {
+    throw error instanceof Problem ? error : new Problem();
+  } finally {
+    timer.cancel();
+    init.signal?.removeEventListener("abort", abort);
+  }
+}
+
+function note({ status, ok, headers }: Response, token: string): void {
+  const name = headers.get("X-Proglog-Node");
+  if (name !== null && name !== serverName.value) serverName.set(name);
+  if (ok && token !== "") inStorage((storage) => storage.setItem(storedName, token));
+  if (status !== 401 || access.value.state !== "open") return;
+  inStorage((storage) => storage.removeItem(storedName));
+  access.set({ token: "", state: token === "" ? "asking" : "refused" });
+}
+
+/** Follows a link to the node. The browser would do so without the token. */
+export function followWithToken(event: MouseEvent & { currentTarget: HTMLAnchorElement }): void {
+  if (access.value.token === "" || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  void request(event.currentTarget.href)
+    .catch((error: unknown) => new Blob([problemOf(error).message], { type: "text/plain" }))
+    .then((body) => location.assign(URL.createObjectURL(body)));
+}

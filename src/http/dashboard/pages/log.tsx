@@ -1,0 +1,113 @@
+/**
+ * The page of one log: its records, cursors, queues and settings.
+ * If another log gets its name, everything that belonged to the old one is dropped.
+ */
+import type { VNode } from "preact";
+
+import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
+import { address, linkTo, linkWith, pathOf } from "../data/address.js";
+import type { RatedLog } from "../data/attention.js";
+import { count, duration, known, short, size } from "../data/format.js";
+import { rated } from "../data/logs.js";
+import type { RatedLogs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import { Refusal, useRefusal } from "../parts/actions.js";
+import { Card, Chip, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { AppendForm } from "./append.js";
+import { CursorList } from "./cursors.js";
+import { QueueList, useQueues } from "./queues.js";
+import { Records } from "./records.js";
+
+/** The page of the log with this name. */
+export function LogPage({ name }: { readonly name: string }): VNode {
+  const path = pathOf(["logs", name]);
+  const polled = usePoll<RatedLogs>(path, async (round, before) =>
+    rated([await round.json<LogDescription>(path)], before),
+  );
+  const refusal = useRefusal(name);
+  const isGone = polled.problem?.code === "unknown-log";
+  const log = isGone ? undefined : polled.value?.logs[0];
+  const [, topic, partition] = /^(.+)~(\d+)$/.exec(name) ?? [];
+  const isAppending = address.value.query.append !== undefined;
+  return (
+    <>
+      <Heading
+        title={name}
+        above={[["Logs", linkTo([])]]}
+        beside={topic && <Chip>Partition {partition} of a Kafka topic</Chip>}
+      >
+        {log && (
+          <a
+            class="button primary"
+            href={linkWith({ append: isAppending ? "" : 1 })}
+            aria-expanded={isAppending}
+          >
+            Append a record
+          </a>
+        )}
+      </Heading>
+      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
+      <Refusal reason={refusal} />
+      {log && <Parts key={log.id} log={log} refusal={refusal} />}
+    </>
+  );
+}
+
+function Parts(props: { readonly log: RatedLog; readonly refusal: string | undefined }): VNode {
+  const { log } = props;
+  const { name, startOffset, endOffset } = log;
+  const cursors = usePoll(name, async (round) =>
+    round.list<CursorDescription>("logs", name, "cursors"),
+  );
+  const queues = useQueues(name);
+  const { tab = "records", append } = address.value.query;
+  const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
+  return (
+    <>
+      {append !== undefined && <AppendForm {...props} />}
+      <Facts
+        as="tiles"
+        facts={[
+          ["Records/s", known(log.rate, short)],
+          ["Records", count(endOffset - startOffset)],
+          ["Size", size(log.bytes)],
+          ["Start offset", count(startOffset)],
+          ["End offset", count(endOffset)],
+          ["Largest lag", known(lag, count)],
+        ]}
+      />
+      <Tabs
+        current={tab}
+        tabs={[
+          ["records", "Records"],
+          ["cursors", "Cursors", known(cursors.value?.length, count)],
+          ["queues", "Queues", known(queues.value?.length, count)],
+          ["settings", "Settings"],
+        ]}
+      />
+      {tab === "records" && <Records log={log} />}
+      {tab === "cursors" && <CursorList {...props} cursors={cursors} />}
+      {tab === "queues" && <QueueList queues={queues} />}
+      {tab === "settings" && <Settings log={log} />}
+    </>
+  );
+}
+
+function Settings({ log }: { readonly log: LogDescription }): VNode {
+  const { id, retentionMs, retentionBytes, keys } = log;
+  return (
+    <Card title="Settings">
+      <div class="card-body">
+        <Facts
+          as="list"
+          facts={[
+            ["Retention by age", retentionMs === 0 ? "no limit" : duration(retentionMs)],
+            ["Retention by size", retentionBytes === 0 ? "no limit" : size(retentionBytes)],
+            ["Index by key", keys === true ? "on" : "off"],
+            ["Id", id],
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,113 @@
+/**
+ * The overview of all logs, with the reader of each that is furthest behind.
+ * The rows appear with the logs. Cursors and queues join them when their lists have arrived.
+ */
+import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
+
+import type { CursorDescription } from "../../../common/api/log-description.js";
+import { linkTo } from "../data/address.js";
+import { logRows, severityOf } from "../data/attention.js";
+import type { LogRow } from "../data/attention.js";
+import { count, known, short, size } from "../data/format.js";
+import type { RatedLogs } from "../data/logs.js";
+import { usePoll } from "../data/poll.js";
+import type { Polled } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { sumOf } from "../data/samples.js";
+import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
+import { Plot } from "../parts/plot.js";
+import { List } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+import { useQueues } from "./queues.js";
+
+const recordsOf = ({ startOffset, endOffset }: LogRow): number => endOffset - startOffset;
+const lagOf = ({ slowest }: LogRow): number => slowest?.lag ?? -1;
+
+const columns: readonly Column<LogRow>[] = [
+  {
+    title: "Name",
+    cell: ({ name }) => <a href={linkTo(["logs", name])}>{visible(name)}</a>,
+    rank: ({ name }) => name,
+  },
+  {
+    title: "Status",
+    kind: "wide",
+    cell: ({ concerns, isChecked }) =>
+      isChecked || concerns.length > 0 ? <Concerns of={concerns} /> : "–",
+    // Small lags change all the time, and mustn't shuffle the rows.
+    rank: (row) => severityOf(row.concerns) * 1e15 + (row.concerns.length > 0 ? lagOf(row) : 0),
+  },
+  {
+    title: "Records/s",
+    kind: "number",
+    cell: ({ rate }) => known(rate, short),
+    rank: ({ rate }) => rate ?? 0,
+  },
+  { title: "Records", kind: "number", cell: (row) => count(recordsOf(row)), rank: recordsOf },
+  { title: "Size", kind: "number", cell: ({ bytes }) => size(bytes), rank: ({ bytes }) => bytes },
+  {
+    title: "Slowest reader",
+    cell: ({ name, slowest }) =>
+      slowest ? (
+        <a href={linkTo(["logs", name], { tab: "cursors" })}>{visible(slowest.name)}</a>
+      ) : (
+        "–"
+      ),
+  },
+  { title: "Lag", kind: "number", cell: ({ slowest }) => known(slowest?.lag, count), rank: lagOf },
+];
+
+/** The first page. */
+export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode {
+  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>("cursors"));
+  const queues = useQueues();
+  const rows = useMemo(
+    () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),
+    [logs.value, cursors.value, queues.value],
+  );
+  const troubled = cursors.value && rows?.filter(({ concerns }) => concerns.length > 0).length;
+  const lag = cursors.value && sumOf(cursors.value, (cursor) => cursor.lag);
+  const dead = queues.value && sumOf(queues.value, (queue) => queue.dead);
+  return (
+    <>
+      <Heading title="Logs" />
+      <Trouble of={logs} what="the logs" />
+      <Trouble of={cursors} what="the cursors" />
+      <Trouble of={queues} what="the queues" />
+      <div class="summary">
+        <Facts
+          as="tiles"
+          facts={[
+            ["Logs", known(rows?.length, count)],
+            ["Records", known(rows && sumOf(rows, recordsOf), count)],
+            ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
+            ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
+            ["Total lag", known(lag, count)],
+            ["Dead jobs", known(dead, count), Boolean(dead) && "bad"],
+          ]}
+        />
+        <RatePlot title="Appends to all logs" of={logs.value} />
+      </div>
+      <List
+        title="All logs"
+        columns={columns}
+        rows={rows}
+        hasFailed={logs.problem !== undefined}
+        idOf={({ id }) => id}
+        textOf={({ name, slowest }) => `${name} ${slowest?.name ?? ""}`}
+        order="Status"
+        empty="There are no logs that you may read."
+      />
+    </>
+  );
+}
+
+/** The plot of the records per second. */
+export function RatePlot(props: {
+  readonly title: string;
+  readonly of: RatedLogs | undefined;
+}): VNode {
+  const lines = [["Records/s", "blue"]] as const;
+  return <Plot title={props.title} lines={lines} points={props.of?.points} format={short} />;
+}

@@ -1,0 +1,148 @@
+/**
+ * The page of one queue: its counts over time, its jobs, its workers and its settings.
+ * Changes name the queue's id, so they never reach a newer queue with the same name.
+ */
+import type { VNode } from "preact";
+
+import { webClock } from "../../../client/core/web-system.js";
+import type { QueueStatus } from "../../../common/api/queues.js";
+import { address, linkTo, pathOf } from "../data/address.js";
+import { queueConcerns } from "../data/attention.js";
+import { count, duration, short } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { request } from "../data/requests.js";
+import { rateOf, withPoint } from "../data/samples.js";
+import type { Point } from "../data/samples.js";
+import { Action, Refusal, useRefusal } from "../parts/actions.js";
+import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { Plot } from "../parts/plot.js";
+import { Table } from "../parts/table.js";
+import { Jobs } from "./jobs.js";
+import { countsOf } from "./queues.js";
+
+const jobLines = [
+  ["Waiting", "blue"],
+  ["Active", "green"],
+  ["Delayed", "amber"],
+  ["Dead", "red"],
+] as const;
+
+interface History {
+  readonly queue: QueueStatus;
+  readonly jobs: readonly Point[];
+  readonly rates: readonly Point[];
+}
+
+function withStatus(queue: QueueStatus, earlier: History | undefined): History {
+  const before = earlier?.queue.id === queue.id ? earlier : undefined;
+  const atMs = webClock.wallNow();
+  const { waiting, active, delayed, dead, done } = queue;
+  const rate = rateOf(
+    done - (before?.queue.done ?? 0),
+    atMs - (before?.rates.at(-1)?.atMs ?? atMs),
+  );
+  return {
+    queue,
+    jobs: withPoint(before?.jobs, { atMs, values: [waiting, active, delayed, dead] }),
+    rates: withPoint(before?.rates, { atMs, values: [rate] }),
+  };
+}
+
+/** The page of the queue with this name. */
+export function QueuePage({ log, name }: { readonly log: string; readonly name: string }): VNode {
+  const path = pathOf(["logs", log, "queues", name]);
+  const polled = usePoll<History>(path, async (round, before) =>
+    withStatus(await round.json<QueueStatus>(path), before),
+  );
+  const refusal = useRefusal(log);
+  const isGone = polled.problem?.code.startsWith("unknown-") === true;
+  const history = isGone ? undefined : polled.value;
+  const queue = history?.queue;
+  const toggle = async (): Promise<string> => {
+    const body = JSON.stringify({ id: queue?.id, paused: !queue?.paused });
+    await request(path, { method: "PUT", body });
+    return queue?.paused ? "The queue runs again." : "The queue is paused. Active jobs finish.";
+  };
+  const above = [
+    ["Queues", linkTo(["queues"])],
+    [log, linkTo(["logs", log], { tab: "queues" })],
+  ] as const;
+  return (
+    <>
+      <Heading title={name} above={above} beside={queue && <Concerns of={queueConcerns(queue)} />}>
+        {queue && (
+          <Action change={toggle} refusal={refusal}>
+            {queue.paused ? "Resume" : "Pause"}
+          </Action>
+        )}
+      </Heading>
+      <Trouble of={isGone ? { problem: polled.problem } : polled} what="this queue" />
+      <Refusal reason={refusal} />
+      {history && <Parts key={queue?.id} {...history} refusal={refusal} />}
+    </>
+  );
+}
+
+function Parts(props: History & { readonly refusal: string | undefined }): VNode {
+  const { queue, refusal } = props;
+  const { tab = "dead" } = address.value.query;
+  const oldest = queue.waiting === 0 ? "–" : duration(queue.oldestMs);
+  return (
+    <>
+      <Facts as="tiles" facts={[...countsOf([queue]).slice(0, -1), ["Oldest waiting", oldest]]} />
+      <div class="pair">
+        <Plot title="Jobs" lines={jobLines} points={props.jobs} format={short} />
+        <Plot title="Done" lines={[["Jobs/s", "green"]]} points={props.rates} format={short} />
+      </div>
+      <Tabs
+        current={tab}
+        tabs={[
+          ["dead", "Dead", count(queue.dead)],
+          ["delayed", "Delayed", count(queue.delayed)],
+          ["workers", "Workers", count(queue.workers.length)],
+          ["settings", "Settings"],
+        ]}
+      />
+      {(tab === "dead" || tab === "delayed") && (
+        <Jobs queue={queue} state={tab} refusal={refusal} />
+      )}
+      {tab === "workers" && (
+        <Card title="Workers">
+          <Table
+            title="Workers"
+            columns={[
+              { title: "Name", cell: ({ name }) => visible(name) },
+              { title: "Active jobs", kind: "number", cell: ({ active }) => count(active) },
+            ]}
+            rows={queue.workers.map((worker, at) => ({ ...worker, at }))}
+            idOf={({ at }) => at}
+            empty="No worker is connected."
+          />
+        </Card>
+      )}
+      {tab === "settings" && <Settings queue={queue} />}
+    </>
+  );
+}
+
+function Settings({ queue }: { readonly queue: QueueStatus }): VNode {
+  return (
+    <Card title="Settings">
+      <div class="card-body">
+        <Facts
+          as="list"
+          facts={[
+            ["Attempts", count(queue.attempts)],
+            ["First backoff", duration(queue.backoffMs)],
+            ["Longest backoff", duration(queue.backoffMsMax)],
+            ["Lease", duration(queue.leaseMs)],
+            ["Dead jobs stay", duration(queue.deadMs)],
+            ["Order", queue.order === "key" ? "by key" : "none"],
+            ["Id", queue.id],
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}

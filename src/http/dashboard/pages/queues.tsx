@@ -1,0 +1,94 @@
+/**
+ * The list of queues: of all logs as a page, and of one log as a part of its page.
+ * Only the leader knows the counts.
+ */
+import type { VNode } from "preact";
+
+import type { QueueStatus } from "../../../common/api/queues.js";
+import { linkTo } from "../data/address.js";
+import { queueConcerns, severityOf } from "../data/attention.js";
+import { count, known } from "../data/format.js";
+import { usePoll } from "../data/poll.js";
+import type { Polled } from "../data/poll.js";
+import { visible } from "../data/record-text.js";
+import { sumOf } from "../data/samples.js";
+import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
+import type { Fact } from "../parts/basics.js";
+import { List } from "../parts/table.js";
+import type { Column } from "../parts/table.js";
+
+const counts: readonly (readonly [string, (queue: QueueStatus) => number])[] = [
+  ["Waiting", ({ waiting }) => waiting],
+  ["Active", ({ active }) => active],
+  ["Delayed", ({ delayed }) => delayed],
+  ["Dead", ({ dead }) => dead],
+  ["Done", ({ done }) => done],
+  ["Workers", ({ workers }) => workers.length],
+];
+
+const columns: readonly Column<QueueStatus>[] = [
+  {
+    title: "Name",
+    cell: ({ log, name }) => (
+      <>
+        <a href={linkTo(["logs", log, "queues", name])}>{visible(name)}</a>
+        <span class="sub">{visible(log)}</span>
+      </>
+    ),
+    rank: ({ name }) => name,
+  },
+  {
+    title: "Status",
+    kind: "wide",
+    cell: (queue) => <Concerns of={queueConcerns(queue)} />,
+    rank: (queue) => severityOf(queueConcerns(queue)),
+  },
+  ...counts.map(([title, rank]): Column<QueueStatus> => {
+    return { title, kind: "number", cell: (queue) => count(rank(queue)), rank };
+  }),
+];
+
+/** Polls the queues of a log, or of all logs. */
+export function useQueues(log?: string): Polled<QueueStatus[]> {
+  const path = log === undefined ? ["queues"] : ["logs", log, "queues"];
+  return usePoll(path.join("/"), async (round) => round.list<QueueStatus>(...path));
+}
+
+/** The counts of these queues together. */
+export function countsOf(queues: readonly QueueStatus[] | undefined): Fact[] {
+  return counts.map(([title, numberOf]) => {
+    const sum = queues && sumOf(queues, numberOf);
+    return [title, known(sum, count), title === "Dead" && Boolean(sum) && "bad"];
+  });
+}
+
+/** The queues of all logs. */
+export function QueuesPage(): VNode {
+  const queues = useQueues();
+  return (
+    <>
+      <Heading title="Queues" />
+      <Facts as="tiles" facts={countsOf(queues.value)} />
+      <QueueList queues={queues} />
+    </>
+  );
+}
+
+/** A table of queues. */
+export function QueueList({ queues }: { readonly queues: Polled<QueueStatus[]> }): VNode {
+  return (
+    <>
+      <Trouble of={queues} what="the queues" />
+      <List
+        title="All queues"
+        columns={columns}
+        rows={queues.value}
+        hasFailed={queues.problem !== undefined}
+        idOf={({ id }) => id}
+        textOf={({ log, name }) => `${log}/${name}`}
+        order="Status"
+        empty="There are no queues. A queue appears when a worker first uses it."
+      />
+    </>
+  );
+}

@@ -1,0 +1,146 @@
+/**
+ * A plot of the last five minutes, drawn by uPlot. The legend shows the values at the pointer, or
+ * else the newest ones. For people who can't see the plot, the values are also there as a table.
+ */
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import uPlot from "uplot";
+
+import { clockTime, known } from "../data/format.js";
+import { niceAbove, stepsOf } from "../data/samples.js";
+import type { Point } from "../data/samples.js";
+import { Card } from "./basics.js";
+import type { Parent } from "./basics.js";
+import { Table } from "./table.js";
+import type { Column } from "./table.js";
+
+const height = 150;
+const spanMsMin = 30_000;
+const darkTheme = matchMedia("(prefers-color-scheme: dark)");
+
+interface PlotProps extends Parent {
+  readonly title: string;
+  /** The name of each line, and the variable of the style sheet that has its colour. */
+  readonly lines: readonly (readonly [name: string, colour: "blue" | "green" | "amber" | "red"])[];
+  readonly points: readonly Point[] | undefined;
+  readonly format: (value: number) => string;
+}
+
+/** A card with a plot. Its children are a note below the plot. */
+export function Plot(props: PlotProps): VNode {
+  const { title, lines, points = [], format } = props;
+  const place = useRef<HTMLDivElement>(null);
+  const plot = useRef<uPlot | undefined>(undefined);
+  const [pointed, point] = useState<number | undefined>(undefined);
+  useEffect(() => {
+    if (place.current === null) return undefined;
+    const made = (plot.current = new uPlot(optionsOf(props, point), [[]], place.current));
+    const sizes = new ResizeObserver(([entry]) => {
+      made.setSize({ width: entry?.contentRect.width ?? 0, height });
+    });
+    sizes.observe(place.current);
+    const redraw = (): void => made.redraw();
+    darkTheme.addEventListener("change", redraw);
+    return () => {
+      darkTheme.removeEventListener("change", redraw);
+      sizes.disconnect();
+      made.destroy();
+    };
+  }, []);
+  useEffect(() => {
+    const values = lines.map((_, line) => points.map((one) => one.values[line] ?? null));
+    plot.current?.setData([points.map(({ atMs }) => atMs), ...values]);
+  }, [points]);
+  const shown = points[pointed ?? points.length - 1];
+  const legend = lines.map(([name, colour], line) => (
+    <span class={`key ${colour}`}>
+      {name} <b>{known(shown?.values[line], format)}</b>
+    </span>
+  ));
+  const time = pointed !== undefined && shown && <span class="note">{clockTime(shown.atMs)}</span>;
+  const isEmpty = points.every(({ values }) => values.every((value) => value === null));
+  return (
+    <Card title={title} tools={[time, ...legend]}>
+      <div class="plot" role="img" aria-label={`${title} in the last five minutes`}>
+        <div ref={place} />
+        {isEmpty && <p class="note">Nothing measured yet</p>}
+      </div>
+      {props.children && <p class="note below">{props.children}</p>}
+      <Values {...props} />
+    </Card>
+  );
+}
+
+function Values({ title, lines, points = [], format }: PlotProps): VNode {
+  const [isOpen, setOpen] = useState(false);
+  const columns: Column<Point>[] = [
+    { title: "Time", cell: ({ atMs }) => clockTime(atMs) },
+    ...lines.map(([name], line): Column<Point> => {
+      return { title: name, kind: "number", cell: ({ values }) => known(values[line], format) };
+    }),
+  ];
+  return (
+    <details
+      aria-label={`${title} as a table`}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>Show as a table</summary>
+      {isOpen && (
+        <Table
+          title={`${title}: the means of ten seconds, newest first`}
+          columns={columns}
+          rows={stepsOf(points, 10_000)}
+          idOf={({ atMs }) => atMs}
+          empty="Nothing measured yet"
+        />
+      )}
+    </details>
+  );
+}
+
+function optionsOf({ lines, format }: PlotProps, point: (at?: number) => void): uPlot.Options {
+  const style = (name: string): string =>
+    getComputedStyle(document.body).getPropertyValue(`--${name}`);
+  const axis = {
+    stroke: () => style("muted"),
+    font: `11px ${style("sans")}`,
+    ticks: { show: false },
+  };
+  return {
+    width: 300,
+    height,
+    ms: 1,
+    padding: [10, 28, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false, y: false } },
+    hooks: { setCursor: [({ cursor }) => point(cursor.idx ?? undefined)] },
+    scales: {
+      x: {
+        range: ({ data: [times] }) => {
+          const last = times[times.length - 1] ?? 0;
+          return [Math.min(times[0] ?? 0, last - spanMsMin), last];
+        },
+      },
+      y: { range: (_, __, highest) => [0, niceAbove(Math.max(2, highest))] },
+    },
+    axes: [
+      { ...axis, size: 26, space: 90, grid: { show: false }, values: (_, at) => at.map(clockTime) },
+      {
+        ...axis,
+        size: 62,
+        grid: { stroke: () => style("line"), width: 1 },
+        splits: (_, __, ___, highest) => [0, highest / 2, highest],
+        values: (_, values) => values.map(format),
+      },
+    ],
+    series: [
+      {},
+      ...lines.map(([, colour]) => ({
+        stroke: () => style(colour),
+        width: 2,
+        points: { show: false },
+        ...(lines.length === 1 && { fill: () => `${style(colour)}22` }),
+      })),
+    ],
+  };
+}
