@@ -1,8 +1,8 @@
 /**
  * Serves a connection without node:http for as long as all its requests are plain (ADR-0034).
  *
- * At the first bytes that aren't exactly one plain request, the connection goes to node:http for
- * good, with these bytes. So this class never holds a part of a request.
+ * At the first bytes that aren't exactly one plain request, the connection goes to node:http
+ * permanently, with these bytes. So this class never holds a part of a request.
  *
  * Invariants: at most one request is under way, until its answer has been sent. Bytes that come
  * meanwhile wait in the paused socket. node:http gets the connection only between two requests.

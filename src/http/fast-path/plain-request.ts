@@ -7,8 +7,8 @@
  * A name is one of `headerNames`, in any case, at most once. A value is printable ASCII, without
  * space at its ends. Host and Content-Length must be there, and the bytes end with the body.
  *
- * This code never refuses a request, and never repairs one. Whatever it doesn't recognize is left to
- * node:http. Invariant: node:http would read the same request from the bytes that it accepts.
+ * This code never refuses a request, and never repairs one. Whatever it doesn't recognize is left
+ * to node:http. Invariant: node:http would read the same request from the bytes that it accepts.
  */
 import type { Socket } from "node:net";
 

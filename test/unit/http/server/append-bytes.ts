@@ -1,4 +1,4 @@
-/** Makes the bytes of appends from a seed: sound ones, refused ones, and ones with broken syntax. */
+/** Makes the bytes of appends from a seed: sound, refused or malformed. */
 import type { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import { tokenOf } from "../../../support/security/tokens.js";
 

@@ -81,7 +81,9 @@ async function talk({ port }: Gateway, pieces: readonly string[], way: Way): Pro
   const client = way.isSecure ? connectSecurely(secure) : raw;
   if (way.isSecure) await once(client, "secureConnect");
   let received = "";
-  client.on("error", () => undefined).on("data", (bytes) => (received += bytes.toString("latin1")));
+  client
+    .on("error", () => undefined)
+    .on("data", (bytes: Buffer) => (received += bytes.toString("latin1")));
   const send = async (piece: string): Promise<string> => {
     // The timing of refused and pipelined requests depends on whether node:http reads the socket
     // directly, or through its events, as just after the fast path. A listener makes it use events.
