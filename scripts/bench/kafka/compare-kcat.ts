@@ -42,20 +42,15 @@ class Kcat {
     this.#words = ["-b", brokers.join(","), "-t", "kcat"];
   }
 
-  /** Runs kcat to its end, which comes after `recordCount` records. */
-  async measure(words: readonly string[], leader: number): Promise<Round> {
+  /** Runs kcat to its end, which comes after `count` records. */
+  async measure(words: readonly string[], count: number, leader: number): Promise<Round> {
     const [startMs, before] = [performance.now(), usageOf(leader)];
     const child = spawn("kcat", [...this.#words, ...words], {
       stdio: ["ignore", "ignore", "inherit"],
     });
     const [code] = await once(child, "exit");
     if (code !== 0) throw new Error(`kcat ${words.join(" ")} ended with ${String(code)}`);
-    return roundOf(
-      recordCount,
-      (performance.now() - startMs) / 1000,
-      leader,
-      before.cpuMicroseconds,
-    );
+    return roundOf(count, (performance.now() - startMs) / 1000, leader, before.cpuMicroseconds);
   }
 
   /** Counts all requests that a consumer sends while it waits at the end of the log. */
@@ -123,15 +118,21 @@ export async function compareKcat(
     const kcat = new Kcat(brokersOf(cluster));
     const { pid } = await cluster.leader();
     const rows: Row[] = [];
-    for (const [use, words] of [
-      ["produce", ["-P", "-X", "acks=all", "-l", file]],
-      ["consume", ["-C", "-q", "-o", "beginning", "-c", String(recordCount), ...queueFlags]],
+    // Our own client reads up to three million records, too.
+    const readCount = Math.min(3, options.rounds + 1) * recordCount;
+    for (const [use, total, words] of [
+      ["produce", recordCount, ["-P", "-X", "acks=all", "-l", file]],
+      [
+        "consume",
+        readCount,
+        ["-C", "-q", "-o", "beginning", "-c", String(readCount), ...queueFlags],
+      ],
     ] as const) {
       const [theirs, ours]: [Round[], Round[]] = [[], []];
       // The first run warms the nodes up.
-      await kcat.measure(words, pid);
+      await kcat.measure(words, total, pid);
       for (let round = 0; round < options.rounds; round += 1) {
-        theirs.push(await kcat.measure(words, pid));
+        theirs.push(await kcat.measure(words, total, pid));
         let cpuBefore = 0;
         const begun = (): void => void (cpuBefore = usageOf(pid).cpuMicroseconds);
         const { count, seconds } = await client.run({ use, ...options.timing }, begun);

@@ -49,13 +49,22 @@ export class BatchEncoder {
     return this.#sink.written;
   }
 
+  /** How many more bytes fit. */
+  get bytesLeft(): number {
+    return Math.max(0, this.#room.bytesMax - this.#sink.length);
+  }
+
+  /** Gets the memory for a batch in one piece, before its parts are added. */
+  expect({ records, count }: RecordBatch): void {
+    this.#sink.room(Math.min(batchAt.records + records.length + 4 * count, this.bytesLeft));
+  }
+
   /** Writes as many records as fit, as one batch. @returns False if some didn't fit. */
   add(batch: RecordBatch): boolean {
     const sink = this.#sink;
     const source = new Source(batch.records);
     const start = sink.length;
-    const expected = batch.records.length + 4 * batch.count;
-    sink.room(batchAt.records + Math.max(0, Math.min(expected, this.#room.bytesMax - start)));
+    sink.room(batchAt.records);
     sink.length += batchAt.records;
     const firstMs = recordTime(batch, 0);
     let [count, highestMs, attributes] = [0, firstMs, 0];

@@ -45,6 +45,9 @@ export const batchVersion = 2;
 
 export const batchAttributes = { codec: 7, appendTime: 8, transactional: 16, control: 32 } as const;
 
+/** The most stored records that are worked through in one step. */
+export const sliceCount = 4096;
+
 /** The work of converting records in either direction, in the units of `Turns`. */
 export function convertWork(count: number, bytes: number): number {
   return 1 + count / 32 + bytes / 2048;

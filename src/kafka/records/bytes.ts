@@ -9,6 +9,9 @@ import { KafkaError } from "../wire/codes.js";
 /** From this size on, a native copy is worth the cost of its call. */
 const nativeBytesMin = 384;
 
+/** Most numbers are below this, and fit two bytes of a varint. */
+const shortLimit = 8192;
+
 /** The error for bytes that aren't what their format says. Clients don't retry it. */
 export function malformed(what: string): KafkaError {
   return new KafkaError("invalidRecord", `The batch is malformed: ${what}.`);
@@ -82,6 +85,7 @@ export class Source {
 
 /** The size of a zigzag varint. */
 export function signedBytes(value: number): number {
+  if (value >= -64 && value < shortLimit) return value < 64 ? 1 : 2;
   const size = value < 0 ? -value - 1 : value;
   let count = 1;
   for (let limit = 64; size >= limit; limit *= 128) count += 1;
@@ -136,6 +140,15 @@ export class Sink {
 
   /** Writes a zigzag varint. */
   signed(value: number): void {
+    if (value < 0 || value >= shortLimit) {
+      this.#long(value);
+      return;
+    }
+    if (value >= 64) this.byte((value << 1) | 0x80);
+    this.byte(value >= 64 ? value >> 6 : value << 1);
+  }
+
+  #long(value: number): void {
     const size = value < 0 ? -value - 1 : value;
     // `&` keeps the low bits of any safe integer.
     let byte = ((size & 63) << 1) | (value < 0 ? 1 : 0);

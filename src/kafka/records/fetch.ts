@@ -5,6 +5,8 @@
  * holds no records. An offset counts as out of range only after the leader has confirmed its lead.
  */
 import { Turns } from "../../common/read-budget.js";
+import { slicesOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
 import type { LogService } from "../../service/api.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
@@ -23,8 +25,8 @@ import {
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
 import { BatchEncoder } from "./batch-encoder.js";
-import { convertWork } from "./batch-layout.js";
-import { logOf, onLeader, slicesFrom, traced } from "./partitions.js";
+import { convertWork, sliceCount } from "./batch-layout.js";
+import { batchesFrom, logOf, onLeader, traced } from "./partitions.js";
 import type { Partition, RecordParts } from "./partitions.js";
 
 const wanted = struct({
@@ -73,6 +75,7 @@ type Result = ValueOf<typeof result>;
 
 /** The limit of an answer's records, whatever the request allows. Only a single record exceeds it. */
 const answerBytesMax = 8 * 1024 * 1024;
+const smallBatchBytes = 64 * 1024;
 const waitMsMax = 300_000;
 /** The work of looking at a partition, and of starting to read it, in the units of `Turns`. */
 const [lookWork, readWork] = [0.5, 4];
@@ -192,10 +195,10 @@ class FetchCall {
   async #count(place: Place, bytesMin: number): Promise<boolean> {
     if (place.found === undefined || this.#countedBytes >= bytesMin) return true;
     try {
-      for await (const slice of slicesFrom(place.found.service, place.countedTo)) {
-        await this.#turns.take(readWork + slice.count / 256);
-        place.countedTo = slice.offset + slice.count;
-        this.#countedBytes += slice.records.length;
+      for await (const batch of batchesFrom(place.found.service, place.countedTo)) {
+        await this.#turns.take(1 + batch.records.length / 8192);
+        place.countedTo = batch.offset + batch.count;
+        this.#countedBytes += batch.records.length;
         if (this.#countedBytes >= bytesMin) break;
       }
       return true;
@@ -230,10 +233,8 @@ class FetchCall {
     try {
       await traced(this.#parts, "Fetch", async (span) => {
         await this.#turns.take(readWork);
-        for await (const slice of slicesFrom(found.service, offset, span)) {
-          const turn = this.#turns.take(convertWork(slice.count, slice.records.length));
-          if (turn !== undefined) await turn;
-          if (!encoder.add(slice) || this.#call.signal.aborted) break;
+        for await (const batch of batchesFrom(found.service, offset, span)) {
+          if (!(await this.#add(batch, encoder)) || this.#call.signal.aborted) break;
         }
         span?.set({ "messaging.batch.message_count": encoder.count });
       });
@@ -242,6 +243,19 @@ class FetchCall {
       if (encoder.count === 0) fail(place, error);
     }
     place.records = encoder.written;
+  }
+
+  /** @returns False if the partition has enough. */
+  async #add(batch: RecordBatch, encoder: BatchEncoder): Promise<boolean> {
+    encoder.expect(batch);
+    for (const slice of slicesOf(batch, sliceCount)) {
+      const turn = this.#turns.take(convertWork(slice.count, slice.records.length));
+      if (turn !== undefined) await turn;
+      if (!encoder.add(slice)) return false;
+    }
+    // A batch is read from the disk as a whole. If the next one is as large and gets cut, the next
+    // request has to read it again.
+    return batch.records.length <= Math.max(encoder.bytesLeft, smallBatchBytes);
   }
 }
 

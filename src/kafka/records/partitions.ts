@@ -4,7 +4,6 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";
-import { slicesOf } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../../service/api.js";
 import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
@@ -26,9 +25,6 @@ export interface Partition {
   readonly topic: string;
   readonly index: number;
 }
-
-/** The most records that are converted in one step. */
-const sliceCount = 4096;
 
 /**
  * The number of a partition's log, as far as this node knows.
@@ -70,16 +66,14 @@ export async function onLeader(
   }
 }
 
-/** Reads what this node has from an offset on, in parts that are quick to work through. */
-export async function* slicesFrom(
+/** Reads what this node has from an offset on. */
+export function batchesFrom(
   records: LogService,
   offset: number,
   span?: Span,
-): AsyncGenerator<RecordBatch, void> {
+): AsyncIterable<RecordBatch> {
   const from = { kind: "offset", offset } as const;
-  for await (const batch of records.stream({ from, follow: false, consistency: "local", span })) {
-    yield* slicesOf(batch, sliceCount);
-  }
+  return records.stream({ from, follow: false, consistency: "local", span });
 }
 
 /** Runs the work for one partition in a span. A request can't name a trace, so each starts one. */

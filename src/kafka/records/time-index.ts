@@ -5,11 +5,12 @@
  * highest time of each MiB. It is only in memory, and grows when a search needs more of the log.
  */
 import type { Turns } from "../../common/read-budget.js";
-import { nextRecordPosition } from "../../common/record.js";
+import { nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService } from "../../service/api.js";
 import { recordTime } from "./batch-encoder.js";
-import { slicesFrom } from "./partitions.js";
+import { sliceCount } from "./batch-layout.js";
+import { batchesFrom } from "./partitions.js";
 
 const stretchBytes = 1024 * 1024;
 
@@ -121,9 +122,11 @@ export class TimeIndex {
   /** Starts later if `from` has been trimmed. */
   async *#slices(from: number): AsyncGenerator<RecordBatch, void> {
     const offset = Math.max(from, this.#records.bounds().startOffset);
-    for await (const slice of slicesFrom(this.#records, offset)) {
-      await this.#turns.take(1 + slice.count / 128 + slice.records.length / 16_384);
-      yield slice;
+    for await (const batch of batchesFrom(this.#records, offset)) {
+      for (const slice of slicesOf(batch, sliceCount)) {
+        await this.#turns.take(1 + slice.count / 128 + slice.records.length / 16_384);
+        yield slice;
+      }
     }
   }
 }
