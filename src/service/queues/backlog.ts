@@ -314,8 +314,8 @@ export class Backlog {
   /** When the first job that isn't in the lines became due; Infinity if there is none. */
   async unreadAtMs(): Promise<number> {
     const { replica, queue, clock } = this.#parts;
-    for await (const record of recordsAt(replica, queue.log, [this.#unread])) {
-      return jobOf(record, clock.wallNow()).atMs;
+    for await (const [record] of recordsAt(replica, queue.log, [this.#unread])) {
+      if (record !== undefined) return jobOf(record, clock.wallNow()).atMs;
     }
     return Infinity;
   }

@@ -251,8 +251,8 @@ export class Dispatcher {
       jobs = read.filter(({ lease }) => this.holders.held(worker, lease) !== undefined);
       return { jobs, leaseMs, waitedMs: Math.floor(grantedMs - startMs), turn };
     } finally {
-      const given = new Set(jobs.map(({ lease }) => lease));
-      for (const lease of leases) if (!given.has(lease.text)) this.holders.release(lease);
+      const given = new Set(jobs.map(({ record }) => record.offset));
+      for (const lease of leases) if (!given.has(lease.offset)) this.holders.release(lease);
     }
   }
 
@@ -297,11 +297,13 @@ export class Dispatcher {
     const offsets = [...byOffset.keys()].sort((one, other) => one - other);
     const jobs: api.LeasedJob[] = [];
     let bytes = 0;
-    for await (const record of recordsAt(this.#parts.replica, this.queue.log, offsets)) {
-      const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
-      jobs.push({ record, attempt, lease: text });
-      bytes += recordBytes(record);
-      if (bytes > answerBytesMax) break;
+    for await (const records of recordsAt(this.#parts.replica, this.queue.log, offsets)) {
+      for (const record of records) {
+        const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
+        jobs.push({ record, attempt, lease: text });
+        bytes += recordBytes(record);
+        if (bytes > answerBytesMax) return jobs;
+      }
     }
     return jobs;
   }

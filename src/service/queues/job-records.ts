@@ -64,18 +64,18 @@ export async function* readRecords(
 }
 
 /** Reads the records at these offsets, which rise. Trimmed records are left out. */
-export async function* recordsAt(
+export function recordsAt(
   replica: Replica,
   log: number,
   offsets: readonly number[],
-): AsyncGenerator<LogRecord, void> {
+): AsyncGenerator<LogRecord[], void> {
   let at = 0;
   const wanted = (from: number): number => {
     while (at > 0 && (offsets[at - 1] ?? 0) >= from) at -= 1;
     while ((offsets[at] ?? Infinity) < from) at += 1;
     return offsets[at] ?? Infinity;
   };
-  for await (const records of readRecords(replica, log, wanted)) yield* records;
+  return readRecords(replica, log, wanted);
 }
 
 /** 0 stands for no key. Keys with the same hash take turns as if they were one key. */

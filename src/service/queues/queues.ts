@@ -300,11 +300,13 @@ export class Queues {
     for await (const some of this.#select(dispatcher, request, from)) {
       const byOffset = new Map(some.map((job) => [job.offset, job]));
       const offsets = [...byOffset.keys()];
-      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, offsets)) {
-        if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
-        const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
-        jobs.push({ record, attempt: attempts, atMs, error });
-        bytes += recordBytes(record);
+      for await (const records of recordsAt(this.#parts.replica, dispatcher.queue.log, offsets)) {
+        for (const record of records) {
+          if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
+          const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
+          jobs.push({ record, attempt: attempts, atMs, error });
+          bytes += recordBytes(record);
+        }
       }
     }
     return { jobs, next: null };
@@ -357,8 +359,8 @@ export class Queues {
       if (key === undefined) return jobs;
       const found = new Set<number>();
       const wanted = jobs.map(({ offset }) => offset);
-      for await (const record of recordsAt(this.#parts.replica, dispatcher.queue.log, wanted)) {
-        if (record.key === key) found.add(record.offset);
+      for await (const records of recordsAt(this.#parts.replica, dispatcher.queue.log, wanted)) {
+        for (const record of records) if (record.key === key) found.add(record.offset);
       }
       return jobs.filter(({ offset }) => found.has(offset));
     };

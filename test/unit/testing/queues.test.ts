@@ -240,6 +240,30 @@ describe("after: job", () => {
 });
 
 describe("a worker", () => {
+  test("takes jobs ahead for quick handlers, and gives them back when one is slow", async () => {
+    const { cluster, log, queue, errors, onError, until } = await start();
+    await log.produceBatch(Array.from({ length: 40 }, String));
+    const runs: number[][] = [];
+    const note = ({ offset, attempt }: Job<ConsumedRecord>): number => runs.push([offset, attempt]);
+    let counted: Promise<{ readonly active: number }> | undefined;
+    const handler = async (job: Job<ConsumedRecord>): Promise<void> => {
+      note(job);
+      // The worker takes 1, 3, 5 and 5 jobs, so four of them wait behind this one.
+      if (job.offset !== 9) return;
+      counted = queue.status();
+      await never();
+    };
+    queue.work(handler, { onError });
+    await cluster.until(() => counted !== undefined);
+    expect((await counted)?.active).toBeGreaterThanOrEqual(5);
+    await cluster.advance(200);
+    expect(await queue.status()).toMatchObject({ done: 9, active: 1, waiting: 30 });
+    queue.work(note, { onError });
+    await until("done", 39);
+    expect(runs).toEqual(Array.from({ length: 40 }, (_, offset) => [offset, 1]));
+    expect(errors).toEqual([]);
+  });
+
   test("finishes jobs within graceMs, and gives back the others at no cost", async () => {
     const { cluster, log, queue, errors, onError, until } = await start();
     await log.produceBatch(["quick", "slow", "waits"]);

@@ -73,7 +73,25 @@ export interface Holder {
   readonly all: Set<unknown>;
 }
 
-const allHeld = new WeakMap<object, Held<AnyJob>>();
+/** As a base class, it makes the constructor of a subclass work on the given object. */
+const Given = function (given: object): object {
+  return given;
+} as unknown as new (given: object) => object;
+
+/** Adds a private field to a record. A WeakMap would slow down the garbage collector. */
+class Marked extends Given {
+  readonly #held: Held<AnyJob>;
+
+  constructor(job: object, held: Held<AnyJob>) {
+    super(job);
+    this.#held = held;
+  }
+
+  static heldOf(job: unknown): Held<AnyJob> | undefined {
+    return typeof job === "object" && job !== null && #held in job ? job.#held : undefined;
+  }
+}
+
 /** Most handlers never read the signal, and making one takes longer than the rest of a job. */
 const lazySignal = {
   get(this: object): AbortSignal | undefined {
@@ -83,7 +101,7 @@ const lazySignal = {
 
 /** The hold on a job; undefined for anything but a job. */
 export function heldOf(job: unknown): Held<AnyJob> | undefined {
-  return allHeld.get(job as object);
+  return Marked.heldOf(job);
 }
 
 /** One attempt of a job, from its delivery until it is settled. */
@@ -110,8 +128,7 @@ export class Held<Item extends AnyJob> {
     this.#holder = holder;
     this.lease = lease;
     const job = Object.defineProperty(Object.assign(record, { attempt }), "signal", lazySignal);
-    this.job = job as unknown as Item;
-    allHeld.set(job, this);
+    this.job = new Marked(job, this) as unknown as Item;
   }
 
   get signal(): AbortSignal {

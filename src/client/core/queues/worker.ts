@@ -1,11 +1,13 @@
 /**
- * A worker of a queue: takes as many jobs as it has free slots, and runs their handlers.
+ * A worker of a queue: takes as many jobs as it has free slots, and runs their handlers. While
+ * handlers are quicker than a call, it takes some more ahead. It forgets those that can't start
+ * soon, so its next call releases them.
  *
  * Invariants: only the answer of the newest `takeJobs` is used. The leader releases the jobs of any
  * other answer, because the next call doesn't list them. No handler starts after its lease's time.
  */
 import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
-import { checkHolder, checkRange } from "../../../common/api/queues.js";
+import { checkHolder, checkRange, queueRanges } from "../../../common/api/queues.js";
 import { sleep } from "../../../common/clock.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
@@ -74,12 +76,18 @@ const times = {
   hurryMs: 400,
   /** A busy worker usually has a free slot again within this time, and saves a call. */
   busyMs: 50,
+  /** A handler that ends within this time is quick. */
+  quickMs: 5,
+  /** How long jobs that were taken ahead may wait for a slot. */
+  aheadMs: 25,
   idleMs: 20_000,
   /** The pause after the queue couldn't be found. */
   againMs: 200,
 };
 /** The number of leases at which a worker takes no more jobs, until some are settled. */
 const leasesMax = 3000;
+/** The most jobs that are taken ahead for each free slot. */
+const aheadPerSlot = 4;
 
 export class Worker<Job extends AnyJob> implements QueueWorker {
   readonly closed: Promise<void>;
@@ -92,6 +100,8 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
   #leases: Leases<Job> | undefined;
   #state: "working" | "closing" | "leaving" = "working";
   #failure: { readonly error: unknown } | undefined;
+  /** First attempts that were quick since the last answer. A later one may kill its process. */
+  #quickCount = 0;
   /** Called when a slot may have become free, or the worker starts to close. */
   #wake: (() => void) | undefined;
   #unfollow: (() => void) | undefined;
@@ -232,7 +242,9 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
     while (this.#state !== "leaving") {
       if (this.#unfollow === undefined) this.#follow();
       const { leaseMs, all } = leases;
-      const max = this.#room;
+      const room = this.#room;
+      const ahead = Math.min(2 * this.#quickCount, aheadPerSlot * room);
+      const max = Math.min(room + ahead, queueRanges.max.maximum);
       // While jobs are held, a silent leader must be noticed well within a lease.
       const shortMs = Math.min(idleMs, Math.ceil(leaseMs / 5));
       const waitMs = hadJobs || all.size > 0 ? shortMs : idleMs;
@@ -252,9 +264,9 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       if (taken === undefined) continue;
       ({ turn } = taken.answer);
       hadJobs = taken.answer.jobs.length > 0;
-      this.#startAll(leases, taken.answer, taken.sentMs);
+      if (hadJobs) this.#follow();
+      await this.#startAll(leases, taken.answer, taken.sentMs);
       if (!hadJobs) continue;
-      this.#follow();
       // Quick handlers end in this turn, so the next call can fill their slots too.
       await new Promise<void>((resolve) => clock.defer(resolve));
       if (this.#room === 0) await this.#unless(sleep(clock, times.busyMs), () => this.#room > 0);
@@ -271,26 +283,37 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
     });
   }
 
-  #startAll(leases: Leases<Job>, { jobs, waitedMs, leaseMs }: Taken, sentMs: number): void {
+  async #startAll(leases: Leases<Job>, taken: Taken, sentMs: number): Promise<void> {
     const { calls, records } = this.#parts;
-    const untilMs = sentMs + waitedMs + leaseMs;
-    leases.leaseMs = leaseMs;
-    for (const { record, attempt, lease } of jobs) {
+    const { clock } = calls.parts;
+    const untilMs = sentMs + taken.waitedMs + taken.leaseMs;
+    const aheadUntilMs = clock.now() + times.aheadMs;
+    const hasRoom = (): boolean => this.#state !== "working" || this.#room > 0;
+    let late: Promise<void> | undefined;
+    leases.leaseMs = taken.leaseMs;
+    this.#quickCount = 0;
+    for (const { record, attempt, lease } of taken.jobs) {
+      if (!hasRoom()) {
+        await this.#unless((late ??= sleep(clock, times.aheadMs)), hasRoom);
+        if (clock.now() >= aheadUntilMs) return;
+      }
       // An earlier handler may have closed the worker, or blocked the event loop.
-      if (this.#state !== "working" || calls.parts.clock.now() >= untilMs) return;
+      const nowMs = clock.now();
+      if (this.#room <= 0 || nowMs >= untilMs) return;
       const held = new Held<Job>(leases, records.itemOf(record), attempt, lease);
       leases.add(held, untilMs);
       this.#running.add(held);
-      void this.#run(held);
+      void this.#run(held, nowMs);
     }
   }
 
-  async #run(held: Held<Job>): Promise<void> {
+  async #run(held: Held<Job>, startMs: number): Promise<void> {
+    const { clock } = this.#parts.calls.parts;
     const { timeoutMs } = this.#options;
     const handler = this.#handler;
     let failure: { readonly error: unknown } | undefined;
     if (timeoutMs !== undefined) {
-      held.timer = this.#parts.calls.parts.clock.setTimer(timeoutMs, () => {
+      held.timer = clock.setTimer(timeoutMs, () => {
         const detail = `The job has run for longer than ${timeoutMs} ms (timeoutMs).`;
         this.#stop(held, new DOMException(detail, "TimeoutError"));
       });
@@ -307,6 +330,7 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
         if (end.status === "rejected") failure ??= { error: end.reason };
       }
     }
+    if (held.job.attempt === 1 && clock.now() - startMs <= times.quickMs) this.#quickCount += 1;
     this.#end(held, failure);
   }
 
