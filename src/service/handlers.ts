@@ -143,7 +143,7 @@ export interface Relay {
  * the request, and then says why there is no leader.
  */
 export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay): Call<Context> {
-  return async (name, request, context) => {
+  const run: Call<Context> = async (name, request, context) => {
     const { scope, signal, isForwarded } = context;
     checkScope(request, scope);
     const leader = operations[name].at === "leader" ? otherLeader() : undefined;
@@ -151,5 +151,10 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
     if (isForwarded === true) throw notLeaderError(leader);
     const passed = passedOn(name, request, scope);
     return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });
+  };
+  return async (name, request, context) => {
+    const answer = run(name, request, context);
+    if (name !== "takeJobs" && name !== "settleJobs") return answer;
+    return answer.catch(async (error: unknown) => services.queues.holdBack(error, context.signal));
   };
 }

@@ -17,7 +17,7 @@ import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
-import { waitFor } from "../waiting.js";
+import { waitFor, waitForCall } from "../waiting.js";
 import type { BacklogLimits } from "./backlog.js";
 import { changeJobsMax } from "./backlog.js";
 import { checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
@@ -43,6 +43,8 @@ const queueLimits: BacklogLimits = { aheadMax: 100_000, parkedMax: 2_000_000 };
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
 const startsPerTurn = 250;
+/** Well below the second after which a worker gives up on a silent node. */
+const electionWaitMs = 400;
 
 export class Queues {
   readonly #parts: QueuesParts & DispatcherParts;
@@ -288,6 +290,25 @@ export class Queues {
   async settle(request: api.SettleRequest): Promise<api.Settled> {
     checkSettle(request);
     return (await this.#find(request)).settle(request);
+  }
+
+  /**
+   * Holds back the error of a worker's call until there is a new leader, or for a moment. So
+   * workers come back at once, and don't slow down the election with their retries.
+   */
+  async holdBack(error: unknown, signal: AbortSignal | undefined): Promise<never> {
+    const { replica, clock } = this.#parts;
+    const { term } = replica;
+    const before = replica.contact().leaderId;
+    const subscribe = (end: () => void): (() => void) =>
+      replica.onChange(() => {
+        const { leaderId } = replica.contact();
+        if (leaderId !== null && (leaderId !== before || replica.term !== term)) end();
+      });
+    const code = error instanceof ProglogError ? error.code : undefined;
+    if ((code === "no-leader" || code === "unavailable") && !replica.isLeader && !this.#isClosed)
+      await waitForCall(clock, subscribe, { timeoutMs: electionWaitMs, signal });
+    throw error;
   }
 
   async listJobs(request: api.ListJobsRequest): Promise<api.JobsPage> {

@@ -179,8 +179,8 @@ describe("a lease", () => {
     await cluster.advance(100);
     await cluster.until(() => cluster.leader() !== undefined);
     const before = count;
-    await cluster.advance(1000);
-    expect(count).toBeGreaterThan(before);
+    await cluster.advance(200);
+    expect(count).toBeGreaterThan(before + 1);
   });
 });
 

@@ -19,7 +19,8 @@ export interface WorkerLine {
   readonly onError: (error: unknown) => void;
 }
 
-const pauseMsMax = 200;
+/** An election ends within the first tries, because nodes hold each of them back for a while. */
+const pauses = { earlyMs: 40, earlyTries: 20, lateMs: 200 };
 /** How long a node may be silent: a share of the lease. It doubles each time it passes. */
 const silence = { share: 1 / 5, leastMs: 1000, mostMs: 10_000 };
 
@@ -49,7 +50,11 @@ export async function persist<N extends "takeJobs" | "settleJobs">(
   const route = {
     ...usual,
     next: (one: Deadline) => (reportMs === undefined ? first : undefined) ?? usual.next(one),
-    pauseMs: (attempt: number) => Math.min(pauseMsMax, usual.pauseMs(attempt)),
+    pauseMs: (attempt: number) =>
+      Math.min(
+        attempt < pauses.earlyTries ? pauses.earlyMs : pauses.lateMs,
+        usual.pauseMs(attempt),
+      ),
     check: async (error: ProglogError): Promise<void> => {
       if (!isPassing(error)) return Promise.reject(error);
       if (clock.now() >= lateMs) silenceMs *= 2;

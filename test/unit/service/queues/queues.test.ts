@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { NodeCore } from "../../../../src/agent/node-core.js";
 import type * as api from "../../../../src/common/api/queues.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
+import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { Queues } from "../../../../src/service/queues/queues.js";
 import { TestCluster } from "../../../../src/testing/index.js";
@@ -438,4 +438,21 @@ test("all of a queue's state survives a restart of all nodes", async () => {
     done: 1,
     workers: [{ name: "a" }],
   });
+});
+
+test("a follower holds back a worker's error for a moment, or until a new leader", async () => {
+  const { cluster, run } = await start({}, 3);
+  const follower = cluster.nodes.find((node) => node !== cluster.leader())?.life?.core;
+  if (follower === undefined) throw new Error("a node follows");
+  const heldMs = async (error: ProglogError): Promise<number> => {
+    const startMs = cluster.nowMs;
+    await expect(run(follower.queues.holdBack(error, undefined))).rejects.toBe(error);
+    return cluster.nowMs - startMs;
+  };
+  const unavailable = new ProglogError("unavailable", "The leader doesn't answer.");
+  expect(await heldMs(new ProglogError("invalid-request", "max is wrong."))).toBeLessThan(100);
+  expect(await heldMs(unavailable)).toBeGreaterThanOrEqual(400);
+  const transfer = cluster.leader()?.life?.core.replica.transfer();
+  expect(await heldMs(unavailable)).toBeLessThan(400);
+  await run(Promise.resolve(transfer));
 });
