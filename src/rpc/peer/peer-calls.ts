@@ -176,7 +176,9 @@ export class GrpcPeerCalls implements PeerCalls {
     const { callMsMax, changeMsMax } = this.#options;
     const { kind, at } = operations[name];
     const mayCommit = kind === "write" || terms.isForwarded === true;
-    const timeoutMs = (mayCommit ? changeMsMax : callMsMax) + waitMsOf(name, request);
+    // A change of a million jobs takes a thousand entries. Its caller decides how long it waits.
+    const entriesMs = (name === "changeJobs" ? 60 : 1) * changeMsMax;
+    const timeoutMs = (mayCommit ? entriesMs : callMsMax) + waitMsOf(name, request);
     if (name === "putLog") await this.#requireCaller(rpcAddr, terms);
     try {
       return await this.#use(rpcAddr, async (node) =>
