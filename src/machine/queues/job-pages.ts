@@ -3,7 +3,8 @@
  *
  * No job below `floor` is open. Above it, a bit marks each job that isn't. A parked job also has a
  * description. Bits and descriptions are kept in pages, which are the rows of a checkpoint. So a
- * checkpoint of a million parked jobs compares only a few thousand rows.
+ * checkpoint of a million parked jobs compares only a few thousand rows. A delayed job is kept as
+ * three numbers, because objects for a million jobs would take hundreds of megabytes.
  *
  * Invariants: the job at `floor` is open, or doesn't exist yet. No bit below `floor` is set, and no
  * page is empty, so that all nodes have the same rows. A captured page is never changed in place.
@@ -16,6 +17,7 @@ const wordBits = 32;
 interface Page extends JobPageRow {
   readonly closed: number[];
   readonly parked: ParkedJob[];
+  delayed: number[];
 }
 
 export class JobPages {
@@ -38,10 +40,12 @@ export class JobPages {
   load(row: JobPageRow): void {
     this.#pages.set(row.page, row);
     for (let word of row.closed) for (; word !== 0; word &= word - 1) this.closedCount += 1;
-    for (const job of row.parked) this.#count(job, 1);
+    for (const job of jobsIn(row)) this.#count(job, 1);
   }
 
   capture(): JobPageRow[] {
+    // A list that has grown has spare room, and its copy doesn't.
+    for (const page of this.#changing.values()) page.delayed = page.delayed.slice();
     this.#changing.clear();
     return [...this.#pages.values()].sort((one, other) => one.page - other.page);
   }
@@ -60,24 +64,37 @@ export class JobPages {
   }
 
   parked(offset: number): ParkedJob | undefined {
-    const { parked = [] } = this.#pages.get(pageOf(offset)) ?? {};
+    const row = this.#pages.get(pageOf(offset));
+    if (row === undefined) return undefined;
+    const { parked, delayed = [] } = row;
     const job = parked[placeOf(parked, offset)];
-    return job?.offset === offset ? job : undefined;
+    if (job?.offset === offset) return job;
+    const at = placeOf(delayed, offset, 3);
+    return delayed[at] === offset ? delayedAt(delayed, at) : undefined;
+  }
+
+  /** The parked jobs of a page, by offset. Each call makes new objects for the delayed ones. */
+  parkedIn(page: number): readonly ParkedJob[] {
+    return jobsIn(this.#pages.get(page));
+  }
+
+  hasPage(page: number): boolean {
+    return this.#pages.has(page);
   }
 
   /** The parked jobs from an offset on, by offset, a page at a time. Jobs may change in between. */
   *parkedFrom(from: number): Generator<readonly ParkedJob[], void> {
     const numbers = [...this.#pages.keys()].filter((page) => page >= pageOf(from));
     for (const page of numbers.sort((one, other) => one - other)) {
-      yield this.#pages.get(page)?.parked.filter(({ offset }) => offset >= from) ?? [];
+      yield this.parkedIn(page).filter(({ offset }) => offset >= from);
     }
   }
 
   /** The first job that isn't finished. */
   get firstKept(): number {
     let first = this.floor;
-    for (const { parked } of this.#pages.values())
-      first = Math.min(first, parked[0]?.offset ?? first);
+    for (const { parked, delayed } of this.#pages.values())
+      first = Math.min(first, parked[0]?.offset ?? first, delayed?.[0] ?? first);
     return first;
   }
 
@@ -85,8 +102,12 @@ export class JobPages {
   set(offset: number, job: ParkedJob | undefined): void {
     const before = this.parked(offset);
     if (before !== undefined || job !== undefined) {
-      const { parked } = this.#change(pageOf(offset));
-      parked.splice(placeOf(parked, offset), before ? 1 : 0, ...(job ? [job] : []));
+      const { parked, delayed } = this.#change(pageOf(offset));
+      const [place, at] = [placeOf(parked, offset), placeOf(delayed, offset, 3)];
+      if (parked[place]?.offset === offset) parked.splice(place, 1);
+      if (delayed[at] === offset) delayed.splice(at, 3);
+      if (job?.state === "delayed") delayed.splice(at, 0, offset, job.atMs, job.hash);
+      else if (job !== undefined) parked.splice(place, 0, job);
       this.#count(before, -1);
       this.#count(job, 1);
     }
@@ -102,10 +123,11 @@ export class JobPages {
   /** Finishes all jobs below an offset. @returns How many weren't finished. */
   skipTo(offset: number): number {
     const { floor, closedCount, parkedCount } = this;
-    for (const [page, { parked }] of this.#pages) {
-      const count = placeOf(parked, offset);
-      if (count === 0) continue;
-      for (const job of this.#change(page).parked.splice(0, count)) this.#count(job, -1);
+    for (const page of this.#pages.keys()) {
+      if (page > pageOf(offset)) continue;
+      const { parked, delayed } = this.#change(page);
+      for (const job of parked.splice(0, placeOf(parked, offset))) this.#count(job, -1);
+      this.parkedCount -= delayed.splice(0, placeOf(delayed, offset, 3)).length / 3;
       this.#tidy(page);
     }
     if (offset > floor) this.#raiseFloor(offset);
@@ -136,9 +158,10 @@ export class JobPages {
   #change(page: number): Page {
     const known = this.#changing.get(page);
     if (known !== undefined) return known;
-    const { closed = Array<number>(pageJobs / wordBits).fill(0), parked = [] } =
-      this.#pages.get(page) ?? {};
-    const copy = { queue: this.#queue, page, closed: [...closed], parked: [...parked] };
+    const row = this.#pages.get(page);
+    const closed = row?.closed.slice() ?? Array<number>(pageJobs / wordBits).fill(0);
+    const [parked, delayed] = [row?.parked.slice() ?? [], row?.delayed?.slice() ?? []];
+    const copy = { queue: this.#queue, page, closed, parked, delayed };
     this.#changing.set(page, copy);
     this.#pages.set(page, copy);
     return copy;
@@ -146,7 +169,8 @@ export class JobPages {
 
   #tidy(page: number): void {
     const row = this.#pages.get(page);
-    if (row?.parked.length !== 0 || row.closed.some((word) => word !== 0)) return;
+    if (row?.parked.length !== 0 || row.delayed?.[0] !== undefined) return;
+    if (row.closed.some((word) => word !== 0)) return;
     this.#pages.delete(page);
     this.#changing.delete(page);
   }
@@ -157,7 +181,7 @@ export class JobPages {
   }
 }
 
-function pageOf(offset: number): number {
+export function pageOf(offset: number): number {
   return Math.floor(offset / pageJobs);
 }
 
@@ -169,13 +193,26 @@ function bitOf(offset: number): number {
   return 1 << (offset % wordBits);
 }
 
-/** Where a job is, or belongs, in a list that is sorted by offset. */
-function placeOf(jobs: readonly ParkedJob[], offset: number): number {
-  let [low, high] = [0, jobs.length];
+function delayedAt(delayed: readonly number[], at: number): ParkedJob {
+  const [offset, atMs, hash] = [delayed[at] ?? 0, delayed[at + 1] ?? 0, delayed[at + 2] ?? 0];
+  return { offset, state: "delayed", atMs, attempts: 0, hash };
+}
+
+function jobsIn(row: JobPageRow | undefined): ParkedJob[] {
+  const { parked = [], delayed = [] } = row ?? {};
+  const jobs = [...parked];
+  for (let at = 0; at < delayed.length; at += 3) jobs.push(delayedAt(delayed, at));
+  return parked.length === 0 ? jobs : jobs.sort((one, other) => one.offset - other.offset);
+}
+
+/** Where a job is, or belongs, in a list that is sorted by offset and has `width` items a job. */
+function placeOf(list: readonly (ParkedJob | number)[], offset: number, width = 1): number {
+  let [low, high] = [0, list.length / width];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((jobs[middle]?.offset ?? 0) < offset) low = middle + 1;
+    const item = list[middle * width] ?? 0;
+    if ((typeof item === "number" ? item : item.offset) < offset) low = middle + 1;
     else high = middle;
   }
-  return low;
+  return low * width;
 }

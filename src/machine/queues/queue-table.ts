@@ -90,10 +90,8 @@ export class QueueTable {
     this.#boundsOf = boundsOf;
     for (const row of queues) this.#add(row);
     for (const row of workers) this.#queues.get(row.queue)?.workers.set(row.worker, row);
-    for (const row of jobPages) {
-      this.#queues.get(row.queue)?.jobs.load(row);
-      this.parkedCount += row.parked.length;
-    }
+    for (const row of jobPages) this.#queues.get(row.queue)?.jobs.load(row);
+    for (const { jobs } of this.#queues.values()) this.parkedCount += jobs.parkedCount;
   }
 
   /** By rising number. */

@@ -8,6 +8,7 @@
  * ones are. Such jobs are read in order, parked in order, and loaded before any job starts.
  */
 import type { Clock } from "../../common/clock.js";
+import { pageOf } from "../../machine/queues/job-pages.js";
 import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -60,6 +61,9 @@ export class Backlog {
   readonly #early = new Set<number>();
   /** For each job that entries are about to change: how many. */
   readonly #changing = new Map<number, number>();
+  /** For each page, the delayed job that is due first. It may have been cancelled since. */
+  readonly #earliest = new Map<number, ParkedJob>();
+  /** The jobs of `#early` and `#earliest`. */
   readonly #delayed: Heap<ParkedJob>;
   readonly #dead: Heap<ParkedJob>;
   #reading: Promise<void> | undefined;
@@ -69,7 +73,13 @@ export class Backlog {
     this.#parts = parts;
     const { jobs } = parts.queue;
     const isCurrent = (job: ParkedJob): boolean => jobs.parked(job.offset) === job;
-    this.#delayed = new Heap(({ atMs }) => atMs, isCurrent);
+    const isAwaited = (job: ParkedJob): boolean => {
+      if (job.state === "retry") return isCurrent(job);
+      const page = pageOf(job.offset);
+      if (!jobs.hasPage(page)) this.#earliest.delete(page);
+      return this.#earliest.get(page) === job;
+    };
+    this.#delayed = new Heap(({ atMs }) => atMs, isAwaited);
     this.#dead = new Heap(({ atMs }) => atMs, isCurrent);
     this.lines = new Lines(
       (job) => !this.#early.has(job.offset) && !this.#changing.has(job.offset) && parts.isFree(job),
@@ -105,12 +115,19 @@ export class Backlog {
     this.#early.delete(offset);
     this.#mayBeCrowded ||= job?.state === "retry";
     if (job?.state === "dead") this.#dead.push(job);
-    else if (job !== undefined && isEarly) this.#delayed.push(job);
-    if (job?.state === "retry" && isEarly) this.#early.add(offset);
+    else if (job !== undefined && isEarly) this.#await(job);
     const isInLine =
       job !== undefined && job.state !== "dead" && (job.state === "retry" || !isEarly);
     if (isInLine) this.lines.put(job);
     else this.lines.remove(offset);
+  }
+
+  #await(job: ParkedJob): void {
+    const page = pageOf(job.offset);
+    if (job.state === "retry") this.#early.add(job.offset);
+    else if ((this.#earliest.get(page)?.atMs ?? Infinity) <= job.atMs) return;
+    else this.#earliest.set(page, job);
+    this.#delayed.push(job);
   }
 
   /** Call this when a trim has skipped jobs. */
@@ -126,8 +143,8 @@ export class Backlog {
       const job = this.#delayed.peek();
       if (job === undefined || job.atMs > nowMs) break;
       this.#delayed.pop();
-      if (this.#early.delete(job.offset)) this.lines.offer(job.offset);
-      else this.lines.put(job);
+      if (job.state !== "retry") count += this.#wakePage(pageOf(job.offset), nowMs);
+      else if (this.#early.delete(job.offset)) this.lines.offer(job.offset);
     }
     const dropAtMs = (): number => (this.#dead.peek()?.atMs ?? Infinity) + queue.settings.deadMs;
     const old: number[] = [];
@@ -137,6 +154,18 @@ export class Backlog {
     }
     if (old.length > 0) void this.#dropOld(old);
     return Math.min(this.#delayed.peek()?.atMs ?? Infinity, dropAtMs());
+  }
+
+  /** @returns The number of jobs that it has looked at. */
+  #wakePage(page: number, nowMs: number): number {
+    const jobs = this.#parts.queue.jobs.parkedIn(page);
+    this.#earliest.delete(page);
+    for (const job of jobs) {
+      if (job.state !== "delayed" || this.lines.jobs.has(job.offset)) continue;
+      if (job.atMs > nowMs) this.#await(job);
+      else this.lines.put(job);
+    }
+    return jobs.length;
   }
 
   /** Jobs that are still dead afterwards are tried again a second later. */

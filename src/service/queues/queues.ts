@@ -432,7 +432,9 @@ export class Queues {
 
 function isIn(dispatcher: Dispatcher, { state }: api.JobSelection, job: ParkedJob): boolean {
   const { queue, backlog, holders } = dispatcher;
-  if (queue.jobs.parked(job.offset) !== job) return false;
+  const now = queue.jobs.parked(job.offset);
+  // A job is delayed only once, and the table keeps no object for it.
+  if (job.state === "delayed" ? now?.state !== "delayed" : now !== job) return false;
   return state === "dead"
     ? job.state === "dead"
     : backlog.isDelayed(job) && !holders.leases.has(job.offset);

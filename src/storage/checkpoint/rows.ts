@@ -112,6 +112,8 @@ export interface JobPageRow {
   readonly closed: readonly number[];
   /** By rising offset. */
   readonly parked: readonly ParkedJob[];
+  /** More parked jobs, in the state `delayed`: `offset`, `atMs` and `hash` of each, by offset. */
+  readonly delayed?: readonly number[];
 }
 
 export interface Rows {
@@ -170,8 +172,10 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
   jobPages: {
     prefix: "jobs/",
     key: ({ queue, page }) => `${digits(queue)}/${digits(page, 20)}`,
-    isRow: ({ queue, page, closed, parked }) =>
+    isRow: ({ queue, page, closed, parked, delayed = [] }) =>
       isCount(queue) &&
+      delayed.length % 3 === 0 &&
+      delayed.every(Number.isSafeInteger) &&
       isCount(page) &&
       closed?.length === 8 &&
       parked?.every((job) => isCount(job.offset) && isCount(job.atMs) && isText(job.state)) ===

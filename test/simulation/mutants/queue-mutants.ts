@@ -15,8 +15,8 @@ export const queueMutants: readonly Mutant[] = [
     rule: "R-L6",
     why: "retention by age deletes jobs that are delayed or dead",
     file: "src/machine/queues/job-pages.ts",
-    find: "first = Math.min(first, parked[0]?.offset ?? first);",
-    replace: "void parked;",
+    find: "first = Math.min(first, parked[0]?.offset ?? first, delayed?.[0] ?? first);",
+    replace: "void [parked, delayed];",
   },
   {
     name: "queue-renewal-forgotten",

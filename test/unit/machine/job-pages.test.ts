@@ -52,7 +52,10 @@ test.each([0, 250, 2 ** 40 + 31])("random changes from offset %i on", (start) =>
         firstKept: Math.min(floor, ...model.keys()),
       });
     }
-    expect(rows.filter((row) => row.parked.length === 0 && !row.closed.some(Boolean))).toEqual([]);
+    const unused = rows.filter(({ page }) => pages.parkedIn(page).length === 0);
+    expect(unused.filter(({ closed }) => !closed.some(Boolean))).toEqual([]);
+    // Objects for a million delayed jobs would take too much memory.
+    expect(rows.flatMap((row) => row.parked)).toHaveLength(pages.deadCount);
     if (step % 100 === 0) pages = loaded;
   }
 });

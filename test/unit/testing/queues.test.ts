@@ -123,6 +123,23 @@ describe("a delay", () => {
     expect(count).toBe(1);
   }, 120_000);
 
+  test("ends on time for each of many jobs, even if the first is cancelled", async () => {
+    const { cluster, log, queue } = await start();
+    const delays = Array.from({ length: 300 }, (_, n) => 2000 + ((n * 7) % 5) * 1000);
+    await log.produceBatch(
+      delays.map((ms) => ({ value: "", headers: { "proglog-delay-ms": String(ms) } })),
+    );
+    const offsets: number[] = [];
+    queue.work(({ offset }) => offsets.push(offset), { concurrency: 100 });
+    expect(await queue.cancel({ offsets: [0] })).toBe(1);
+    await cluster.advance(500);
+    for (let nowMs = 1500; nowMs < 7000; nowMs += 1000) {
+      await cluster.advance(1000);
+      const due = [...delays.keys()].filter((n) => n > 0 && (delays[n] ?? 0) < nowMs);
+      expect(offsets.toSorted((one, other) => one - other)).toEqual(due);
+    }
+  });
+
   test("can be ended or cancelled", async () => {
     const { client, log, queue, until } = await start();
     await client.createLog("jobs", { keys: true });
