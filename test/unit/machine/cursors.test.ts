@@ -196,3 +196,25 @@ test("each change of a cursor alters only its own fields, and never a row of a c
     expect(kept).toEqual(before);
   }
 });
+
+test("a group's cursor outlasts its expiry if it was used meanwhile, and shows when it last moved", () => {
+  const table = tableOf();
+  const terms = { type: "commit", name: "g", canMoveAny: false, cursorsMax: 1 } as const;
+  const commit = (nowMs: number) => table.apply({ ...terms, offsets: [[0, 5, ""]] }, nowMs);
+  const survives = (beforeMs: number): boolean => {
+    table.apply({ type: "expire", cursor: 1, beforeMs }, 100);
+    return table.size === 1;
+  };
+  commit(10);
+  commit(20);
+  expect(table.row(1)?.movedMs).toBe(10);
+  expect(survives(20)).toBe(true);
+  table.apply({ type: "keep", cursor: 1 }, 30);
+  expect(survives(30)).toBe(true);
+  table.apply({ type: "set", cursor: 1, offset: 0, epoch: 0 }, 40);
+  expect(survives(40)).toBe(true);
+  table.apply({ type: "claim", cursor: 1, holder: "x", epoch: 0 }, 50);
+  expect(survives(60)).toBe(true);
+  table.apply({ type: "release", cursor: 1, epoch: 1 }, 50);
+  expect(survives(60)).toBe(false);
+});

@@ -1,0 +1,380 @@
+/** The APIs of groups, over three real replicas and with a clock that the test moves. */
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+
+import { encodeRecords } from "../../../src/common/record.js";
+import { systemClock, systemRandom } from "../../../src/common/system.js";
+import type { KafkaCall } from "../../../src/kafka/api.js";
+import { groupApis } from "../../../src/kafka/groups/apis.js";
+import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
+import type { Joined, Membership } from "../../../src/kafka/groups/group.js";
+import { codes } from "../../../src/kafka/wire/codes.js";
+import { Cursors } from "../../../src/service/cursors/cursors.js";
+import { cursorNameOf, groupOf } from "../../../src/service/cursors/group-names.js";
+import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
+import { Topics } from "../../../src/service/logs/topics.js";
+import type { PeerCalls } from "../../../src/service/peer-calls.js";
+import { ReplicaNet, until } from "../replica/replica-net.js";
+import { manualClock, settled } from "../storage/simulated.js";
+
+const retention = { retentionBytes: 0, retentionMs: 0 };
+const dayMs = 86_400_000;
+const outside = { generation: -1, memberId: "" };
+
+type Terms = Partial<KafkaCall>;
+interface Outcome {
+  readonly errorCode: number;
+}
+interface ByTopic<Partition> {
+  readonly topics: readonly { readonly name: string; readonly partitions: readonly Partition[] }[];
+}
+
+function subscription(topic: string): Buffer {
+  return Buffer.concat([Buffer.from([0, 0, 0, 0, 0, 1, 0, topic.length]), Buffer.from(topic)]);
+}
+
+const reader: Terms = { may: (right) => right === "read" };
+const stranger: Terms = { may: (_right, topic) => topic === "other" };
+
+/** One node's services, and requests about the group `g` and the topic `t`. */
+class Node {
+  readonly clock = manualClock();
+  readonly stopping = new AbortController();
+  readonly logs: ReplicatedLogs;
+  readonly topics: Topics;
+  readonly cursors: Cursors;
+  readonly #apis: ReturnType<typeof groupApis>;
+
+  constructor(id: string, limits: Partial<GroupLimits> = {}, format = 3) {
+    const replica = net.replica(id);
+    for (const member of net.members) replica.hearAddress({ ...member, format });
+    const sizes = { recordBytesMax: 1000, appendBytesMax: 4000 };
+    const logs = new ReplicatedLogs({
+      replica,
+      retention,
+      peers: {} as PeerCalls,
+      clock: systemClock,
+      nodeName: id,
+      options: { ...sizes, requestTimeoutMs: 5000, forwardsWrites: false },
+      logsMax: 10,
+      onDamage: () => undefined,
+    });
+    const clock = { ...this.clock, wallNow: () => Date.now() + this.clock.now() };
+    this.logs = logs;
+    this.topics = new Topics(replica, logs, retention);
+    this.cursors = new Cursors({ replica, logs, clock, cursorsMax: 3 });
+    const brokers = { isLeader: () => true, term: () => 1, leader: () => undefined };
+    const parts = { services: this, brokers, clock, random: systemRandom };
+    this.#apis = groupApis({ ...parts, stopping: this.stopping.signal }, limits);
+  }
+
+  async ask<Answer = Outcome>(name: string, request: object, terms: Terms = {}): Promise<Answer> {
+    const call = {
+      ...{ version: 3, clientId: "c", clientHost: "h", signal: new AbortController().signal },
+      ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined, ...terms },
+    };
+    const api = this.#apis.find((one) => one.name === name);
+    return (await api?.handle({ groupId: "g", ...request }, call)) as Answer;
+  }
+
+  async code(name: string, request: object, terms?: Terms): Promise<number> {
+    return (await this.ask(name, request, terms)).errorCode;
+  }
+
+  async join(request: object = {}, terms?: Terms): Promise<Joined & Outcome> {
+    const protocols = [{ name: "range", metadata: subscription("t") }];
+    const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 30_000 };
+    const usual = { memberId: "", instanceId: null, protocolType: "consumer", protocols };
+    return this.ask("JoinGroup", { ...usual, ...timeouts, ...request }, terms);
+  }
+
+  async sync(member: Joined): Promise<Outcome & { assignment: Buffer }> {
+    const assignments = member.members.map(({ memberId }) => ({
+      memberId,
+      assignment: Buffer.from(memberId),
+    }));
+    return this.ask("SyncGroup", { ...member, assignments });
+  }
+
+  /** Forms a stable group of two. The first one leads it. */
+  async pair(): Promise<[Joined, Joined]> {
+    const joining = Promise.all([this.join(), this.join()]);
+    this.clock.advance(500);
+    const members = await joining;
+    await Promise.all(members.map(async (member) => this.sync(member)));
+    return members;
+  }
+
+  /** Commits an offset for each partition from 0 on. */
+  async commit(
+    who: Membership & { groupId?: string; note?: string },
+    offsets: readonly number[],
+    terms?: Terms,
+  ): Promise<number[]> {
+    const partitions = offsets.map((offset, index) => ({ index, offset, note: who.note ?? "" }));
+    const request = { ...who, topics: [{ name: "t", partitions }] };
+    const { topics } = await this.ask<ByTopic<Outcome>>("OffsetCommit", request, terms);
+    return topics.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode));
+  }
+
+  /** The offsets and notes of both partitions, or the error. */
+  async fetch(groupId = "g"): Promise<string[] | number> {
+    const request = { groupId, topics: [{ name: "t", partitions: [0, 1, 0] }] };
+    type Answer = Outcome & ByTopic<{ offset: number; note: string }>;
+    const { errorCode, topics } = await this.ask<Answer>("OffsetFetch", request);
+    if (errorCode !== codes.none) return errorCode;
+    return topics.flatMap(({ partitions }) => partitions.map((one) => `${one.offset}${one.note}`));
+  }
+
+  async groups(name: string, terms?: Terms): Promise<object[]> {
+    const request = { groupIds: ["g"], states: [] };
+    return (await this.ask<{ groups: object[] }>(name, request, terms)).groups;
+  }
+}
+
+let net: ReplicaNet;
+let node: Node;
+
+beforeEach(async () => {
+  net = new ReplicaNet(3, 5);
+  await net.startVoters();
+});
+
+afterEach(async () => {
+  await net.close();
+});
+
+async function start(limits?: Partial<GroupLimits>): Promise<void> {
+  node = new Node("n1", limits);
+  await node.topics.create("t", 2, { config: {} });
+  const records = encodeRecords(Array.from({ length: 10 }, () => ({ value: Buffer.from("x") })));
+  await node.logs.records(node.topics.logOf("t", 0) ?? -1).produce({ records });
+}
+
+describe("members", () => {
+  test("that come together share a generation, and get what their leader assigns", async () => {
+    await start();
+    const offered = await node.join({}, { version: 4 });
+    expect(offered.errorCode).toBe(codes.memberIdRequired);
+    const metadata = subscription("t");
+    const knowing = (...names: string[]) => names.map((name) => ({ name, metadata }));
+    const joining = Promise.all([
+      node.join({ memberId: offered.memberId, protocols: knowing("a", "b", "c") }),
+      node.join({ protocols: knowing("d", "b", "a") }),
+      node.join({ protocols: knowing("b", "a") }),
+    ]);
+    expect(await node.join({ protocols: knowing("c") })).toMatchObject({ errorCode: 23 });
+    node.clock.advance(500);
+    const [first, second] = await joining;
+    const shared = { generation: 1, protocol: "b", leaderId: offered.memberId };
+    expect(first).toMatchObject({ ...shared, members: [{ metadata }, { metadata }, { metadata }] });
+    expect(second).toMatchObject({ ...shared, members: [] });
+    const [late] = await Promise.all([node.sync(second), node.sync(first)]);
+    expect(late.assignment.toString()).toBe(second.memberId);
+    const repeat = { memberId: second.memberId, protocols: knowing("d", "b", "a") };
+    expect(await node.join(repeat)).toMatchObject(shared);
+    expect(await node.code("Heartbeat", first)).toBe(codes.none);
+  });
+
+  test("go on without one that is silent, and without one that doesn't join again", async () => {
+    await start();
+    const [first, second] = await node.pair();
+    node.clock.advance(9000);
+    expect(await node.code("Heartbeat", first)).toBe(codes.none);
+    node.clock.advance(1000);
+    expect(await node.code("Heartbeat", second)).toBe(codes.unknownMemberId);
+    const joining = node.join();
+    for (let count = 0; count < 6; count += 1) {
+      expect(await node.code("Heartbeat", first)).toBe(codes.rebalanceInProgress);
+      node.clock.advance(5000);
+    }
+    expect(await joining).toMatchObject({ generation: 2, members: [{}] });
+    expect(await node.code("Heartbeat", first)).toBe(codes.unknownMemberId);
+  });
+
+  test("don't wait for a leader that never assigns, or for a new one that has gone", async () => {
+    await start();
+    const closing = new AbortController();
+    const long = { sessionTimeoutMs: 60_000 };
+    const gone = { signal: closing.signal };
+    const joining = Promise.all([node.join(long), node.join(), node.join({}, gone)]);
+    closing.abort();
+    node.clock.advance(500);
+    const [first, second] = await joining;
+    expect(first.members).toHaveLength(2);
+    const syncing = node.sync(second);
+    node.clock.advance(30_000);
+    expect((await syncing).errorCode).toBe(codes.rebalanceInProgress);
+    expect(await node.join(second)).toMatchObject({ generation: 2, leaderId: second.memberId });
+  });
+
+  test("are refused beyond each limit, and leave no memory or timer behind", async () => {
+    await start({ membersMax: 2, groupsMax: 1, bytesMax: 4000, offeredMax: 1 });
+    const offered = await node.join({}, { version: 4 });
+    await node.join({}, { version: 4 });
+    expect(await node.join(offered)).toMatchObject({ errorCode: codes.unknownMemberId });
+    for (let round = 0; round < 20; round += 1) {
+      const members = await node.pair();
+      const large = { ...members[0], protocols: [{ name: "range", metadata: Buffer.alloc(2000) }] };
+      const requests = [{}, { groupId: "h" }, large, { groupId: "" }, { sessionTimeoutMs: 1 }];
+      const answers = await Promise.all(requests.map(async (request) => node.join(request)));
+      expect(answers.map(({ errorCode }) => errorCode)).toEqual([81, 81, 81, 24, 26]);
+      expect(await node.ask("LeaveGroup", { members })).toMatchObject({
+        members: [{ errorCode: 0 }, { errorCode: 0 }],
+      });
+    }
+    const joining = node.join({ groupId: "h" });
+    node.stopping.abort();
+    expect((await joining).errorCode).toBe(codes.notCoordinator);
+    expect(node.clock.pendingCount).toBe(0);
+  });
+});
+
+describe("offsets", () => {
+  test("only the current generation commits, or anybody while there are no members", async () => {
+    await start();
+    expect(await node.commit({ generation: 1, memberId: "old" }, [1])).toEqual([25]);
+    expect(await node.commit(outside, [2])).toEqual([0]);
+    const [first, second] = await node.pair();
+    expect(await node.commit(outside, [3])).toEqual([25]);
+    const joining = node.join(first);
+    const committing = node.commit(second, [4]);
+    await settled();
+    await node.join(second);
+    expect(await node.fetch()).toEqual(["4", "-1"]);
+    expect(await committing).toEqual([0]);
+    const next = await joining;
+    expect(await node.commit(next, [5])).toEqual([27]);
+    await node.sync(next);
+    expect(await node.commit(first, [6])).toEqual([22]);
+    expect(await node.fetch()).toEqual(["4", "-1"]);
+  });
+
+  test("come back as they were sent, from one entry, and even after a restart", async () => {
+    await start();
+    const who = { ...outside, groupId: "my group", note: " é" };
+    const { appliedIndex } = net.replica("n1");
+    expect(await node.commit(who, [2 ** 60, -2, 0])).toEqual([0, 0, 3]);
+    expect(net.replica("n1").appliedIndex).toBe(appliedIndex + 1);
+    expect(await node.commit({ ...who, note: "x".repeat(4097) }, [1])).toEqual([12]);
+    expect(await node.cursors.find("t", "my~20group")).toMatchObject({ offset: 10, lag: 0 });
+    for (const { id } of net.members) await net.stop(id);
+    for (const { id } of net.members) await net.start(id);
+    node = new Node((await net.leader()).status().id);
+    expect(await node.fetch("my group")).toEqual([`${2 ** 60} é`, "-2 é"]);
+    const place = { log: "t", name: "my~20group" };
+    await node.cursors.change({ ...place, type: "put", offset: 3, reset: true });
+    await node.cursors.change({ ...place, log: "t~1", type: "delete" });
+    expect(await node.fetch("my group")).toEqual(["3", "-1"]);
+  });
+
+  test("a deposed leader neither commits nor answers", async () => {
+    await start();
+    const [first] = await node.pair();
+    net.cut("n1");
+    const stale = Promise.all([node.fetch(), node.commit(first, [1]), node.join()]);
+    const id = await until(() => ["n2", "n3"].find((one) => net.replica(one).status().isReady));
+    const next = new Node(id);
+    expect(await next.code("Heartbeat", first)).toBe(codes.unknownMemberId);
+    expect(await next.commit(outside, [7])).toEqual([0]);
+    await until(() => (net.replica("n1").isLeader ? undefined : true));
+    net.heal();
+    const [fetched, [committed], joined] = await stale;
+    for (const code of [fetched, committed, joined.errorCode]) expect([15, 16]).toContain(code);
+    expect(await node.groups("ListGroups")).toEqual([]);
+    expect(await next.fetch()).toEqual(["7", "-1"]);
+  });
+
+  test("the right to read can't move other cursors, and nobody can move a claimed one", async () => {
+    await start();
+    const place = { log: "t", name: "g" };
+    await node.cursors.change({ ...place, type: "put", offset: 5 });
+    expect(await node.fetch()).toEqual(["5", "-1"]);
+    expect(await node.commit(outside, [6, 0], reader)).toEqual([30, 0]);
+    expect(await node.commit(outside, [7])).toEqual([0]);
+    expect(await node.commit(outside, [8], reader)).toEqual([30]);
+    expect(await node.groups("DeleteGroups", reader)).toMatchObject([{ errorCode: 30 }]);
+    await node.cursors.change({ ...place, type: "claim", holder: "me" });
+    expect(await node.commit(outside, [9])).toEqual([codes.policyViolation]);
+    expect(await node.fetch()).toEqual(["7", "0"]);
+  });
+
+  test("commits and other new cursors stay within the limit together", async () => {
+    await start();
+    const commits = ["g", "h"].map(async (groupId) => node.commit({ ...outside, groupId }, [0, 0]));
+    await settled();
+    const creating = node.cursors.change({ type: "put", log: "t", name: "own", offset: 0 });
+    await expect(creating).rejects.toMatchObject({ code: "overloaded" });
+    expect((await Promise.all(commits)).flat()).toEqual([0, 0, 0, codes.policyViolation]);
+  });
+
+  test("expire after seven days, unless the group has members or didn't create them", async () => {
+    await start({ sessionMsMax: 30 * dayMs });
+    const { cursors } = net.replica("n1");
+    await node.cursors.change({ type: "put", log: "t", name: "own", offset: 0 });
+    for (const groupId of ["g", "gone", "own"]) await node.commit({ ...outside, groupId }, [1]);
+    const joining = node.join({ sessionTimeoutMs: 30 * dayMs });
+    node.clock.advance(500);
+    await node.sync(await joining);
+    const namesAfter = async (days: number): Promise<string[]> => {
+      const before = cursors.rows()[1];
+      node.clock.advance(days * dayMs);
+      await until(() => (cursors.rows()[1] === before ? undefined : true));
+      return cursors.rows().map(({ name }) => name);
+    };
+    expect(await namesAfter(6.9)).toEqual(["own", "g", "gone"]);
+    expect(await namesAfter(0.2)).toEqual(["own", "g"]);
+  });
+
+  test("aren't committed while a member of the cluster is too old", async () => {
+    node = new Node("n1", {}, 2);
+    await node.logs.put("t", {});
+    expect(await node.commit(outside, [0])).toEqual([codes.policyViolation]);
+    expect(net.replica("n1").formats.applied).toBe(2);
+  });
+});
+
+test("a caller that may only use other logs can't see or disturb a group", async () => {
+  await start();
+  const [first] = await node.pair();
+  await node.commit(first, [1]);
+  expect(await node.groups("ListGroups", reader)).toMatchObject([{ state: "Stable" }]);
+  expect(await node.groups("ListGroups", stranger)).toEqual([]);
+  expect(await node.groups("DescribeGroups", stranger)).toMatchObject([{ errorCode: 30 }]);
+  expect(await node.groups("DeleteGroups", stranger)).toMatchObject([{ errorCode: 30 }]);
+  expect(await node.join({}, stranger)).toMatchObject({ errorCode: 30 });
+  const byInstance = { members: [{ memberId: "", instanceId: "a" }] };
+  expect(await node.code("LeaveGroup", byInstance, stranger)).toBe(30);
+  expect(await node.commit(first, [2], stranger)).toEqual([29]);
+  const all = await node.ask("OffsetFetch", { topics: null }, stranger);
+  expect(all).toMatchObject({ errorCode: 0, topics: [] });
+  const one = await node.ask("OffsetFetch", { topics: [{ name: "t", partitions: [0] }] }, stranger);
+  expect(one).toMatchObject({ topics: [{ partitions: [{ offset: -1, errorCode: 29 }] }] });
+  const sibling: Terms = { may: (_right, topic) => topic === "t" };
+  expect(await node.groups("DescribeGroups", sibling)).toMatchObject([{ members: [{}, {}] }]);
+});
+
+test("offsets are deleted only if no member reads their topic", async () => {
+  await start();
+  const members = await node.pair();
+  await node.commit(members[0], [1, 0]);
+  const request = { topics: [{ name: "t", partitions: [1, 2] }] };
+  const codesOf = async (terms?: Terms): Promise<number[] | undefined> => {
+    const { topics } = await node.ask<ByTopic<Outcome>>("OffsetDelete", request, terms);
+    return topics[0]?.partitions.map(({ errorCode }) => errorCode);
+  };
+  expect(await codesOf()).toEqual([86, 3]);
+  await node.ask("LeaveGroup", { members });
+  expect(await codesOf(reader)).toEqual([29, 29]);
+  expect(await codesOf()).toEqual([0, 3]);
+  expect(await node.fetch()).toEqual(["1", "-1"]);
+  expect(await node.code("OffsetDelete", { ...request, groupId: "h" })).toBe(69);
+});
+
+test("each group has exactly one name for its cursors", () => {
+  const groups = ["a.B-1_", "a b", "~20", "é/😀", "..", "\ufeff\0", "?".repeat(249)];
+  const names = groups.map(cursorNameOf);
+  expect(names.slice(0, 3)).toEqual(["a.B-1_", "a~20b", "~7E20"]);
+  expect(names.map(groupOf)).toEqual(groups);
+  const others = ["", "..", "~61", "~c3~a9", "~FF", "a~2", "a b", "x".repeat(250)];
+  expect(others.filter((name) => groupOf(name) !== undefined)).toEqual([]);
+});
