@@ -12,6 +12,7 @@ import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
+import { withKafka } from "./model/kafka/plan.js";
 import { withQueues } from "./model/queues/plan.js";
 
 /** From this seed on, runs damage disks (see damages.ts). */
@@ -25,6 +26,9 @@ export const firstModelSeed = 3_000_000;
 
 /** From this seed on, the model includes work queues. */
 export const firstQueueSeed = 4_000_000;
+
+/** From this seed on, it includes Kafka's topics, producers and groups instead. */
+export const firstKafkaSeed = 5_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
 export const modelSteps = 7000;
@@ -155,7 +159,8 @@ export function planOf(seed: number, nodeCount?: number): Plan {
   if (seed < firstLogSeed) return damagePlan(whole);
   if (seed < firstModelSeed) return logPlan(whole);
   const model = modelPlan(whole, nodeCount);
-  const mixed = seed < firstQueueSeed ? model : withQueues(model);
+  const extend = seed < firstKafkaSeed ? withQueues : withKafka;
+  const mixed = seed < firstQueueSeed ? model : extend(model);
   return random.chance(0.1) ? damagePlan(mixed) : mixed;
 }
 

@@ -10,6 +10,7 @@ import type { SeedRun } from "./processes/failure.js";
 import { keptSeeds } from "./kept-seeds.js";
 import {
   firstDamageSeed,
+  firstKafkaSeed,
   firstLogSeed,
   firstModelSeed,
   firstQueueSeed,
@@ -69,6 +70,7 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
     ...diverse(range(firstLogSeed, 30), 10),
     ...range(firstModelSeed, 28).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstQueueSeed, 12).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstKafkaSeed, 10).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];

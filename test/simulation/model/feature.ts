@@ -3,6 +3,7 @@
  * Each feature is one file, and is listed in model.ts.
  */
 import type { World } from "../world.js";
+import type { Call } from "./call.js";
 import type { Ledger } from "./ledger.js";
 import type { Moves } from "./moves.js";
 import type { Program } from "./program.js";
@@ -16,6 +17,8 @@ export interface Scene {
   readonly writes: Writes;
   /** Every call that may change a cursor is noted here. */
   readonly moves: Moves;
+  /** Every call that may delete a log is noted here. */
+  readonly deletions: { readonly name: string; readonly call: Call }[];
   /** For the summary of the run. */
   readonly tally: { reads: number };
 }
@@ -25,6 +28,8 @@ export interface Action {
   readonly weight: number;
   /** True for a loop. Loops cost steps for each record, so a program runs one of each kind. */
   readonly isLong?: boolean;
+  /** True if no seed may leave the action out. */
+  readonly isEssential?: boolean;
   /** Makes calls, and checks their answers. It must end soon after the program is stopped. */
   readonly run: (program: Program) => Promise<unknown>;
 }

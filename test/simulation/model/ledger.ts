@@ -8,6 +8,7 @@
 import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
+import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
@@ -91,6 +92,13 @@ export interface Claim extends Pick<CursorRow, "log" | "name" | "epoch"> {
   readonly at: number;
 }
 
+/** Sees a change of a cursor, whether the cursor is gone afterwards, and the entry's time. */
+type CursorWatcher = (
+  change: CursorChange,
+  answer: CursorAnswer & { readonly isGone: boolean },
+  timestampMs: number,
+) => void;
+
 export class Ledger {
   /** By id. */
   readonly logs = new Map([[0, new TrueLog(0, "default", 0)]]);
@@ -98,6 +106,9 @@ export class Ledger {
   readonly cursors = new Map<number, TrueCursor>();
   /** Includes claims that no state shows, because the same entry has deleted the cursor. */
   readonly claims: Claim[] = [];
+  readonly cursorWatchers: CursorWatcher[] = [];
+  /** Of the entry that a node is applying. */
+  term = 0;
   readonly queues = new QueueLedger({
     moment: () =>
       this.#isFirst ? { index: this.#index + 1, at: this.now, wallMs: this.wallMs } : undefined,
@@ -170,7 +181,8 @@ export class Ledger {
       added?.push(...Array.from(decodeBatch(batch), (record) => [log ?? 0, record] as const));
       recorded.call(this, log, batch);
     };
-    const begin = (index: number): void => {
+    const begin = ({ index, term }: { index: number; term: number }): void => {
+      this.term = term;
       this.#isFirst = index > this.#index;
       added = this.#isFirst ? [] : undefined;
     };
@@ -180,7 +192,7 @@ export class Ledger {
     };
     const ends = [this.#watchClaims(), this.queues.watch()];
     machines.apply = function (input) {
-      begin(input.index);
+      begin(input);
       const applied = apply.call(this, input);
       note(this);
       return applied;
@@ -198,9 +210,12 @@ export class Ledger {
     const note = (row: CursorRow): void => {
       if (this.#isFirst) this.claims.push({ ...row, at: this.now });
     };
+    const watchers = (): CursorWatcher[] => (this.#isFirst ? this.cursorWatchers : []);
     tables.apply = function (change, movedMs) {
       const answer = apply.call(this, change, movedMs);
       if (change.type === "claim" && answer.fault === undefined && answer.row) note(answer.row);
+      const isGone = this.row(answer.row?.cursor ?? 0) === undefined;
+      for (const watch of watchers()) watch(change, { ...answer, isGone }, movedMs);
       return answer;
     };
     return () => void (tables.apply = apply);

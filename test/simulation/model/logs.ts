@@ -2,9 +2,9 @@
  * Creating logs, changing what they keep, and deleting them while programs use them. A log is
  * deleted or trimmed only if somebody asked for that, and there are never too many logs.
  */
+import { topicOf } from "../../../src/common/api/log-description.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";
-import type { Call } from "./call.js";
 import type { Feature, Scene } from "./feature.js";
 import type { Program } from "./program.js";
 
@@ -36,7 +36,6 @@ function anySettings({ random, plan }: Program): LogSettings {
 
 class Keeper {
   readonly #scene: Scene;
-  readonly #deletions: { readonly name: string; readonly call: Call }[] = [];
   #probeCount = 0;
 
   constructor(scene: Scene) {
@@ -92,7 +91,7 @@ class Keeper {
   async #delete(program: Program, name: string): Promise<void> {
     const { ledger, world } = this.#scene;
     const call = program.begin(`deletion of ${name}`, program.client.deleteLog(name));
-    this.#deletions.push({ name, call });
+    this.#scene.deletions.push({ name, call });
     await call.ended;
     const isDone = [...ledger.logs.values()].some(
       (log) => log.name === name && mayActAt(call, log.deletedAt),
@@ -106,7 +105,7 @@ class Keeper {
     if (needsAllMembers(this.#scene)) return true;
     const named = ledger.liveLogs().slice(1);
     for (const { name } of named.slice(world.plan.options.logsMax - 1)) {
-      await this.#delete(program, name);
+      await this.#delete(program, topicOf(name));
     }
     this.#probeCount += 1;
     return this.create(program, `probe-${this.#probeCount}`, {});
@@ -118,8 +117,8 @@ class Keeper {
       if (log.startOffset > 0 && !log.hasHadRetention) {
         world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
       }
-      const isAsked = this.#deletions.some(
-        ({ name, call }) => name === log.name && mayActAt(call, log.deletedAt),
+      const isAsked = this.#scene.deletions.some(
+        ({ name, call }) => name === topicOf(log.name) && mayActAt(call, log.deletedAt),
       );
       if (log.deletedAt === Infinity || isAsked) continue;
       world.violate(

@@ -9,6 +9,7 @@ import { appends } from "./appends.js";
 import { isRefused } from "./call.js";
 import { cursors } from "./cursors.js";
 import type { Action, Feature, Scene } from "./feature.js";
+import { kafka } from "./kafka/kafka.js";
 import { keys } from "./keys.js";
 import { Ledger } from "./ledger.js";
 import type { TrueLog } from "./ledger.js";
@@ -23,6 +24,8 @@ import { Writes } from "./writes.js";
 
 /** A new feature joins the model here. */
 const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
+  // Its probe comes first, because others delete topics to make room.
+  kafka,
   logs,
   appends,
   reads,
@@ -51,7 +54,8 @@ export class Model {
     const random = new SeededRandom(world.plan.seed, "actions");
     const ledger = new Ledger(world.simulation);
     const writes = new Writes(world, ledger, plan.limits.producers?.named ?? Infinity);
-    const scene = { world, ledger, writes, moves: new Moves(world, ledger), tally: { reads: 0 } };
+    const moves = new Moves(world, ledger);
+    const scene = { world, ledger, writes, moves, deletions: [], tally: { reads: 0 } };
     this.plan = plan;
     this.ledger = ledger;
     this.#scene = scene;
@@ -59,7 +63,10 @@ export class Model {
     // Each seed leaves out some actions and prefers others, as it does with faults.
     this.#actions = this.#features
       .flatMap(([, { actions }]) => Object.values(actions))
-      .map((action) => ({ ...action, weight: action.weight * random.pick([0, 1, 1, 1, 4]) }));
+      .map((action) => {
+        const factor = random.pick([action.isEssential === true ? 1 : 0, 1, 1, 1, 4]);
+        return { ...action, weight: action.weight * factor };
+      });
     const [first = "", ...others] = plan.programs;
     const onlyHost = (): string | undefined =>
       random.chance(0.25) ? random.pick(["n1", random.pick(world.nodes).host]) : undefined;

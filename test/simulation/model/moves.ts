@@ -3,6 +3,7 @@
  * never passes a record that its reader isn't done with, a reset never vanishes, and neither an old
  * claim nor an object for a deleted log changes anything.
  */
+import { topicOf } from "../../../src/common/api/log-description.js";
 import type { World } from "../world.js";
 import { isRefused, mayActAt } from "./call.js";
 import type { Call } from "./call.js";
@@ -43,6 +44,8 @@ export class Moves {
   judge(): void {
     for (const cursor of this.#ledger.cursors.values()) {
       const { log, name, states, deletedAt } = cursor;
+      // The cursors of groups have their own checks (kafka/offsets.ts).
+      if (this.#world.plan.model?.kafka?.topics.includes(topicOf(log.name)) === true) continue;
       const moves = this.all.filter((move) => move.name === name && move.handle.mayUse(log));
       for (const [nth, state] of states.entries()) {
         const before = states[nth - 1];

@@ -5,6 +5,7 @@
 import type { NodeLimits } from "../../../src/agent/node-core.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
+import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
 
 export interface ModelPlan {
@@ -27,8 +28,10 @@ export interface ModelPlan {
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
-  /** Undefined in seeds below `firstQueueSeed`. */
+  /** Only in the seeds from `firstQueueSeed` to `firstKafkaSeed`. */
   readonly queues?: QueuePlan;
+  /** Undefined in seeds below `firstKafkaSeed`. */
+  readonly kafka?: KafkaPlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

@@ -11,6 +11,7 @@ import { Hold } from "../../../src/client/core/open-calls.js";
 import { sleep } from "../../../src/common/clock.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
+import type { CallEndpoint } from "../../../src/testing/simulated/call-endpoint.js";
 import { SimulatedChannels } from "../../../src/testing/simulated/channel.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Call } from "./call.js";
@@ -126,6 +127,18 @@ export class Program {
     const handle = this.#handles.get(api) ?? new Handle(this.#scene, api, { name, label });
     this.#handles.set(api, handle);
     return handle;
+  }
+
+  /** Runs a function at a node, without the package's client. @throws ProglogError */
+  async reach<T>(host: string, waitMs: number, work: (at: CallEndpoint) => Promise<T>): Promise<T> {
+    const { network, plan } = this.#scene.world;
+    const caller = {
+      host: this.name.replace(/\/.*/, ""),
+      process: this.#process,
+      timeoutMs: plan.clients.timeoutMs + waitMs,
+      lost: () => new ProglogError("outcome-unknown", `${host} did not answer.`),
+    };
+    return network.call(caller, host, async (at) => work(at as CallEndpoint));
   }
 
   /** Follows a call that has just been made. An error that no fault explains fails the run. */

@@ -30,6 +30,7 @@ export class Writes {
   readonly #world: World;
   readonly #ledger: Ledger;
   readonly #namedMax: number;
+  readonly #otherValues: string[] = [];
   #valueCount = 0;
 
   /** @param namedMax How many producers with an id the cluster remembers. */
@@ -48,6 +49,11 @@ export class Writes {
     const write = { ...terms, handle, records, calls: [] };
     this.all.push(write);
     return write;
+  }
+
+  /** Notes values that a feature appends and checks by itself. */
+  expect(values: readonly string[]): void {
+    this.#otherValues.push(...values);
   }
 
   /** Sends an append through its log's object, and checks the answer. */
@@ -77,6 +83,7 @@ export class Writes {
   judge(): void {
     for (const write of this.all) this.check(write);
     const sent = new Set(this.all.flatMap(({ records }) => records.map(({ value }) => value)));
+    for (const value of this.#otherValues) sent.add(value);
     const stranger = [...this.#ledger.byValue.keys()].find((value) => !sent.has(value));
     if (stranger !== undefined) this.#world.violate("stranger", `nobody sent ${stranger}`);
   }

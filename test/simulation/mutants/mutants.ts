@@ -7,6 +7,7 @@
  */
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
+import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { queueMutants } from "./queue-mutants.js";
@@ -20,4 +21,5 @@ export const mutants: readonly Mutant[] = [
   ...retentionMutants,
   ...modelMutants,
   ...queueMutants,
+  ...kafkaMutants,
 ];

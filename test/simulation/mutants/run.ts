@@ -10,7 +10,8 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { firstModelSeed, firstQueueSeed, modelSteps, planOf } from "../plan.js";
+import { firstKafkaSeed, firstModelSeed, firstQueueSeed, modelSteps, planOf } from "../plan.js";
+import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
 import { queueMutants } from "./queue-mutants.js";
@@ -106,6 +107,13 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
   }
 }
 
+/** The bugs that only the model can find, and the first seed that has their feature. */
+const modelSeeds = [
+  [modelMutants, firstModelSeed],
+  [queueMutants, firstQueueSeed],
+  [kafkaMutants, firstKafkaSeed],
+] as const;
+
 /** Returns the runs to try for a bug that only the model can find. */
 function* modelTrials(hint: Trial | undefined, first: number): Generator<Trial, void, undefined> {
   if (hint !== undefined && !options.cold) yield hint;
@@ -125,11 +133,8 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
   const startMs = performance.now();
   const secondsSoFar = (): number => (performance.now() - startMs) / 1000;
   let runs = 0;
-  const trials = queueMutants.includes(mutant)
-    ? modelTrials(hint, firstQueueSeed)
-    : modelMutants.includes(mutant)
-      ? modelTrials(hint, firstModelSeed)
-      : trialsFor(hint, mutant.file);
+  const [, first] = modelSeeds.find(([some]) => some.includes(mutant)) ?? [];
+  const trials = first === undefined ? trialsFor(hint, mutant.file) : modelTrials(hint, first);
   for (const trial of trials) {
     if (secondsSoFar() > Number(options.seconds)) break;
     const result = await workshop.run(trial);

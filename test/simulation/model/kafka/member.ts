@@ -1,0 +1,249 @@
+/**
+ * A member of a group, which behaves as Kafka's consumers do. It also stalls, vanishes, and sends
+ * commits late. It takes its records from the ledger, because reads have their own checks.
+ */
+import type { NodeCore } from "../../../../src/agent/node-core.js";
+import { partitionName } from "../../../../src/common/api/log-description.js";
+import type { Joined, Membership } from "../../../../src/kafka/groups/group.js";
+import { codes } from "../../../../src/kafka/wire/codes.js";
+import type { Scene } from "../feature.js";
+import type { TrueLog } from "../ledger.js";
+import type { Program } from "../program.js";
+import { Connection } from "./connection.js";
+import type { Serve } from "./connection.js";
+import type { Generation, Offsets } from "./offsets.js";
+import type { KafkaPlan } from "./plan.js";
+import { partitionsOf } from "./topics.js";
+
+interface Outcome {
+  readonly errorCode: number;
+}
+
+interface ByTopic<Partition> {
+  readonly topics: readonly { readonly partitions: readonly Partition[] }[];
+}
+
+type Partition = readonly [topic: string, index: number];
+
+/** What a member has got in a generation. */
+interface Share extends Membership {
+  readonly formed: Generation;
+  readonly positions: { readonly of: Partition; readonly log: TrueLog; offset: number }[];
+}
+
+export interface MemberParts {
+  readonly scene: Scene;
+  readonly plan: KafkaPlan;
+  readonly offsets: Offsets;
+}
+
+export class Member {
+  readonly #parts: MemberParts;
+  readonly #program: Program;
+  readonly #groupId: string;
+  readonly #connection: Connection;
+  #memberId = "";
+  #share: Share | undefined;
+  #formerShare: Share | undefined;
+
+  constructor(parts: MemberParts, program: Program, groupId: string) {
+    this.#parts = parts;
+    this.#program = program;
+    this.#groupId = groupId;
+    this.#connection = new Connection(parts.scene.world, program);
+  }
+
+  async run(): Promise<void> {
+    const program = this.#program;
+    const { random } = program;
+    const { pollMs, sessionMs } = this.#parts.plan;
+    for (let left = random.integer(5, 60); left > 0 && !program.isStopped; left -= 1) {
+      if (this.#share === undefined) await this.#join();
+      if (this.#formerShare !== undefined && random.chance(0.2)) {
+        await this.#commit(this.#formerShare);
+      }
+      await this.#poll(random.integer(0, 4));
+      await program.pause(random.chance(0.02) ? 2 * sessionMs : pollMs);
+      if (!this.#connection.isOpen) await program.pause(200);
+    }
+    if (random.chance(0.7)) await this.leave();
+  }
+
+  async leave(): Promise<void> {
+    await this.#ask("LeaveGroup", { members: [{ memberId: this.#memberId, instanceId: null }] });
+  }
+
+  /** Fetches the group's offsets from outside, as a tool that shows the lag does. */
+  async look(): Promise<void> {
+    await this.#fetch(this.#partitions());
+  }
+
+  #partitions(): Partition[] {
+    const { scene, plan } = this.#parts;
+    return plan.topics.flatMap((topic) =>
+      partitionsOf(scene.ledger, topic).map((_, index) => [topic, index] as const),
+    );
+  }
+
+  /** Returns true if the member has got all partitions, and has read them to their ends. */
+  async drain(): Promise<boolean> {
+    const { scene, plan } = this.#parts;
+    await this.#join();
+    await this.#poll(Infinity);
+    const logs = plan.topics.flatMap((topic) => partitionsOf(scene.ledger, topic));
+    const isRead = (log: TrueLog): boolean =>
+      this.#share?.positions.some((one) => one.log === log && one.offset >= log.records.length) ??
+      false;
+    return this.#share !== undefined && logs.every(isRead);
+  }
+
+  /** @returns Undefined if no answer came. */
+  async #ask<Answer extends object = Outcome>(
+    name: string,
+    request: object,
+    around = async (serve: () => Promise<Answer>, _core: NodeCore): Promise<Answer> => serve(),
+  ): Promise<Answer | undefined> {
+    const groupId = this.#groupId;
+    const waitMs = ["JoinGroup", "SyncGroup"].includes(name) ? this.#parts.plan.sessionMs : 0;
+    const work = async (core: NodeCore, serve: Serve): Promise<Answer> =>
+      around(async () => serve(name, { groupId, ...request }), core);
+    const asking = this.#connection.run(work, waitMs);
+    const { answer } = await this.#program.call(`${name} of ${this.#memberId}`, asking);
+    return answer?.value;
+  }
+
+  /** Acts on an error as clients do. @returns True if there is none. */
+  #isFine(outcome: Outcome | undefined): outcome is Outcome {
+    const code = outcome?.errorCode;
+    if (code === undefined || code === codes.none) return code === codes.none;
+    if (code === codes.unknownMemberId) this.#memberId = "";
+    if (code === codes.notCoordinator || code === codes.coordinatorNotAvailable) {
+      this.#connection.close();
+    } else {
+      this.#dropShare();
+    }
+    return false;
+  }
+
+  #dropShare(): void {
+    this.#formerShare = this.#share ?? this.#formerShare;
+    this.#share = undefined;
+  }
+
+  async #join(): Promise<void> {
+    const { plan, offsets } = this.#parts;
+    this.#dropShare();
+    const request = {
+      memberId: this.#memberId,
+      instanceId: null,
+      sessionTimeoutMs: plan.sessionMs,
+      rebalanceTimeoutMs: plan.sessionMs,
+      protocolType: "consumer",
+      protocols: [{ name: "in turn", metadata: Buffer.alloc(6) }],
+    };
+    type Answer = Joined & Outcome & { formed?: Generation };
+    const joined = await this.#ask<Answer>("JoinGroup", request, async (serve, { replica }) => {
+      const answer = await serve();
+      if (answer.errorCode !== codes.none) return answer;
+      const membership = `${answer.memberId}/${answer.generation}`;
+      return { ...answer, formed: offsets.joined(this.#groupId, replica.term, membership) };
+    });
+    if (joined?.errorCode === codes.memberIdRequired) {
+      this.#memberId = joined.memberId;
+      return this.#join();
+    }
+    if (!this.#isFine(joined) || joined.formed === undefined) return;
+    const partitions = await this.#sync(joined);
+    const positions = partitions && (await this.#fetch(partitions));
+    const { memberId, generation, formed } = joined;
+    if (positions !== undefined) this.#share = { memberId, generation, formed, positions };
+  }
+
+  async #sync(joined: Joined): Promise<Partition[] | undefined> {
+    const { scene } = this.#parts;
+    const { memberId, generation, leaderId, members } = joined;
+    const all = this.#partitions();
+    const labelOf = (id: string): string => `${id} in generation ${generation} of ${leaderId}`;
+    const assignments = members.map(({ memberId: id }, nth) => {
+      const own = all.filter((_, at) => at % members.length === nth);
+      return { memberId: id, assignment: Buffer.from(JSON.stringify([labelOf(id), own])) };
+    });
+    const request = { memberId, generation, assignments };
+    const synced = await this.#ask<Outcome & { assignment: Buffer }>("SyncGroup", request);
+    if (!this.#isFine(synced)) return undefined;
+    const text = synced.assignment.toString() || "[]";
+    const [label, own] = JSON.parse(text) as [string, Partition[]];
+    if (label === labelOf(memberId)) return own;
+    return scene.world.violate("assignment", `${labelOf(memberId)} got ${text}`);
+  }
+
+  async #fetch(partitions: readonly Partition[]): Promise<Share["positions"] | undefined> {
+    const { scene, offsets } = this.#parts;
+    const groupId = this.#groupId;
+    const beganAt = scene.ledger.now;
+    const topics = partitions.map(([name, index]) => ({ name, partitions: [index] }));
+    type Answer = Outcome & ByTopic<{ offset: number; note: string }>;
+    const answer = await this.#ask<Answer>("OffsetFetch", { groups: [{ groupId, topics }] });
+    if (!this.#isFine(answer)) return undefined;
+    const fetched = answer.topics.flatMap((topic) => topic.partitions);
+    return partitions.flatMap((of, nth) => {
+      const name = partitionName(...of);
+      const { offset = NaN, note } = fetched[nth] ?? {};
+      const states = offsets.statesSince(name, groupId, beganAt);
+      if (!states.some((state) => state.offset === offset && state.note === note)) {
+        const truth = `but since step ${beganAt} it had ${JSON.stringify(states)}`;
+        scene.world.violate("stale-read", `${groupId} got ${offset} ${note} in ${name}, ${truth}`);
+      }
+      const log = scene.ledger.liveLog(name);
+      if (log === undefined || log.createdAt >= beganAt) return [];
+      return [{ of, log, offset: Math.max(0, offset) }];
+    });
+  }
+
+  /** Reads some records of each partition and commits, or else sends a heartbeat. */
+  async #poll(count: number): Promise<void> {
+    const { scene, offsets } = this.#parts;
+    const share = this.#share;
+    if (share === undefined) return;
+    const before = scene.tally.reads;
+    for (const position of share.positions) {
+      const { read } = offsets.placeOf(position.log, this.#groupId);
+      const end = Math.min(position.offset + count, position.log.records.length);
+      for (; position.offset < end; position.offset += 1) {
+        read.add(position.offset);
+        scene.tally.reads += 1;
+      }
+    }
+    if (scene.tally.reads > before && !this.#isFine(await this.#commit(share))) return;
+    const { memberId, generation } = share;
+    this.#isFine(await this.#ask("Heartbeat", { memberId, generation }));
+  }
+
+  async #commit({ positions, formed, ...membership }: Share): Promise<Outcome | undefined> {
+    const { scene, offsets } = this.#parts;
+    const group = this.#groupId;
+    const beganAt = scene.ledger.now;
+    const commit = offsets.make({ group, generation: formed, logs: positions.map((p) => p.log) });
+    const { note } = commit;
+    const topics = positions.map(({ of: [name, index], offset }) => ({
+      name,
+      partitions: [{ index, offset, note }],
+    }));
+    const request = { ...membership, topics };
+    const answer = await this.#ask<ByTopic<Outcome>>("OffsetCommit", request, async (serve) => {
+      offsets.arrived(commit);
+      return serve();
+    });
+    const outcomes = answer?.topics.flatMap(({ partitions }) => partitions) ?? [];
+    for (const [nth, { log }] of positions.entries()) {
+      if (outcomes[nth]?.errorCode !== codes.none) continue;
+      if (offsets.statesSince(log.name, group, beganAt).some((one) => one.note === note)) continue;
+      scene.world.violate("lost", `the commit ${note} was acknowledged, but isn't in ${log.name}`);
+    }
+    // At the limit of cursors, a member can only go on without commits.
+    const failure = outcomes.find(
+      ({ errorCode }) => errorCode !== codes.none && errorCode !== codes.policyViolation,
+    );
+    return answer && (failure ?? { errorCode: codes.none });
+  }
+}

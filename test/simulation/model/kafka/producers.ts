@@ -1,0 +1,118 @@
+/**
+ * Idempotent producers with up to five requests under way. Each leaves its records once, in order
+ * and without gaps, unless the cluster has too many producers to remember them.
+ */
+import { encodeRecords } from "../../../../src/common/record.js";
+import { gaplessProducer } from "../../../../src/service/records/producer.js";
+import type { Scene } from "../feature.js";
+import type { TrueLog } from "../ledger.js";
+import type { Program } from "../program.js";
+import { Connection } from "./connection.js";
+
+interface Batch {
+  readonly epoch: number;
+  readonly sequence: number;
+  readonly values: readonly string[];
+  isAcknowledged?: true;
+}
+
+interface Producer {
+  readonly id: number;
+  readonly log: TrueLog;
+  /** All that it has made, in order. */
+  readonly values: string[];
+  /** From the oldest batch that isn't acknowledged. */
+  readonly open: Batch[];
+  epoch: number;
+  sequence: number;
+}
+
+const underWayMax = 5;
+
+export class Producers {
+  readonly #scene: Scene;
+  readonly #all: Producer[] = [];
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  /** True if the cluster may have forgotten producers. It then promises nothing, as Kafka does. */
+  get #isExcused(): boolean {
+    return this.#all.length >= (this.#scene.world.plan.limits.producers?.clients ?? Infinity);
+  }
+
+  async run(program: Program, log: TrueLog): Promise<void> {
+    const { random } = program;
+    const id = this.#all.length + 1;
+    const producer: Producer = { id, log, values: [], open: [], epoch: 0, sequence: 0 };
+    this.#all.push(producer);
+    const connection = new Connection(this.#scene.world, program);
+    for (let left = random.integer(2, 8); left > 0 || this.#isWaiting(producer); left -= 1) {
+      if (program.isStopped) return;
+      if (producer.open.length === 0 && random.chance(0.15)) {
+        producer.epoch += 1;
+        producer.sequence = 0;
+      }
+      const wanted = left > 0 ? random.integer(1, underWayMax) : 0;
+      while (producer.open.length < wanted) this.#add(producer, random.integer(1, 2));
+      const [oldest] = producer.open;
+      await this.#send(program, connection, producer);
+      await program.pause(producer.open[0] === oldest ? 400 : random.pick([20, 150]));
+    }
+  }
+
+  #isWaiting({ open, log }: Producer): boolean {
+    return open.length > 0 && log.deletedAt === Infinity && !this.#isExcused;
+  }
+
+  #add(producer: Producer, count: number): void {
+    const { id, epoch, sequence, values: all } = producer;
+    const values = Array.from({ length: count }, (_, nth) => `k${id}-${all.length + nth}`);
+    all.push(...values);
+    this.#scene.writes.expect(values);
+    producer.open.push({ epoch, sequence, values });
+    producer.sequence += count;
+  }
+
+  /** Sends all open batches at once. The network doesn't keep their order. */
+  async #send(program: Program, connection: Connection, producer: Producer): Promise<void> {
+    const { id, log, open } = producer;
+    const sending = open.map(async (batch) => {
+      const { epoch, sequence, values } = batch;
+      const records = encodeRecords(values.map((value) => ({ value: Buffer.from(value) })));
+      const request = { records, producer: gaplessProducer(id, epoch, sequence) };
+      const what = `append of ${values.join(" ")} as ${epoch}/${sequence} to ${log.name}`;
+      const producing = connection.run(async ({ logs, replica }) =>
+        replica.isLeader ? logs.records(log.id, log.name).produce(request) : undefined,
+      );
+      const { answer } = await program.call(what, producing);
+      const offset = answer?.value?.offset;
+      if (answer !== undefined && offset === undefined) connection.close();
+      if (offset === undefined) return;
+      batch.isAcknowledged = true;
+      if (values.every((value, nth) => log.records[offset + nth]?.value === value)) return;
+      this.#scene.world.violate("lost", `the ${what} isn't at offset ${offset}`);
+    });
+    await Promise.all(sending);
+    while (open[0]?.isAcknowledged === true) open.shift();
+  }
+
+  /** Every batch that a producer has made must get in. */
+  async probe(program: Program): Promise<boolean> {
+    this.judge();
+    const connection = new Connection(this.#scene.world, program);
+    const waiting = (): Producer[] => this.#all.filter((one) => this.#isWaiting(one));
+    await Promise.all(waiting().map(async (one) => this.#send(program, connection, one)));
+    return waiting().length === 0;
+  }
+
+  judge(): void {
+    if (this.#isExcused) return;
+    for (const { id, log, values } of this.#all) {
+      const held = log.records.flatMap(({ value }) => (value.startsWith(`k${id}-`) ? value : []));
+      if (held.every((value, nth) => value === values[nth])) continue;
+      this.#scene.world.violate("order", `${String(log)} holds ${held.join(" ")}`);
+    }
+  }
+}
