@@ -1,4 +1,7 @@
-/** What the handlers of all APIs of groups share. */
+/**
+ * The steps that the handlers of groups share: choosing an error's code, and keeping an answer
+ * within the node's memory.
+ */
 import { ProglogError } from "../../common/errors.js";
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import type { KafkaCall } from "../api.js";

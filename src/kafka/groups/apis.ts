@@ -1,4 +1,7 @@
-/** The APIs of consumer groups. */
+/**
+ * The APIs of consumer groups. They share one coordinator, which lives as long as the listener.
+ * Only the leader serves them, except for FindCoordinator and ListGroups.
+ */
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import type { Topics } from "../../service/logs/topics.js";
 import type { Api, ApiParts } from "../api.js";

@@ -279,8 +279,8 @@ export class Group {
       this.#members.delete(member.id);
       this.#parts.room.bytes += member.profile.bytes + member.assignment.length;
     }
-    if (this.#members.size === 0) return this.#enter("Empty");
-    this.#prepare();
+    if (this.#members.size === 0) this.#enter("Empty");
+    else this.#prepare();
     this.#completeIfReady();
   }
 

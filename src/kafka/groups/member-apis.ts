@@ -1,4 +1,7 @@
-/** The APIs with which members find the coordinator, join a group, stay in it and leave it. */
+/**
+ * The APIs with which members find the coordinator, join a group, stay in it and leave it. None of
+ * them makes an entry.
+ */
 import { api } from "../api.js";
 import type { Api, Leadership } from "../api.js";
 import { codes, noFailure } from "../wire/codes.js";

@@ -11,7 +11,7 @@ export interface Caller {
   may(right: "read" | "write", topic?: string): boolean;
 }
 
-/** What a member says about itself each time that it joins. */
+/** A member describes itself like this each time that it joins. */
 export interface Application {
   readonly instanceId: string | null;
   readonly clientId: string;

@@ -35,7 +35,7 @@ interface ByTopic<Partition> {
 }
 
 function byTopic<Partition>(partition: Type<Partition>): Type<ByTopic<Partition>> {
-  return struct({ name: string, partitions: list(partition) }) as Type<ByTopic<Partition>>;
+  return struct({ name: string, partitions: list(partition) });
 }
 
 const outcomes = list(byTopic(struct({ index: int32, errorCode: int16 })));

@@ -1,6 +1,6 @@
 /**
  * The offsets of consumer groups, which are cursors with the group's name. Only the leader serves
- * them. Who is a member of a group is decided elsewhere.
+ * them. The caller decides who is a member of a group.
  *
  * Invariants: a change is proposed in the same step in which its caller allows it, so the order of
  * the entries is the order of those decisions. It is proposed in that term or never.
@@ -122,8 +122,8 @@ export class GroupOffsets {
   }
 
   /**
-   * Call this before `finder` or `all`. Afterwards, they show all commits that any leader has accepted
-   * before, unless their outcome was unknown.
+   * Call this before `finder` or `all`. Afterwards, they show all commits that any leader has
+   * accepted before, unless their outcome was unknown.
    *
    * @throws ProglogError no-leader, no-quorum, unavailable.
    */

@@ -25,7 +25,7 @@ interface ByTopic<Partition> {
 
 type Partition = readonly [topic: string, index: number];
 
-/** What a member has got in a generation. */
+/** A member's partitions in one generation. */
 interface Share extends Membership {
   readonly formed: Generation;
   readonly positions: { readonly of: Partition; readonly log: TrueLog; offset: number }[];
@@ -112,7 +112,7 @@ export class Member {
     return answer?.value;
   }
 
-  /** Acts on an error as clients do. @returns True if there is none. */
+  /** Acts on an error as clients do. @returns True if there wasn't an error. */
   #isFine(outcome: Outcome | undefined): outcome is Outcome {
     const code = outcome?.errorCode;
     if (code === undefined || code === codes.none) return code === codes.none;

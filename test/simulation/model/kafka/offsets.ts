@@ -1,5 +1,5 @@
 /**
- * What groups have really committed, and the checks of it. No commit of an old generation is
+ * The true offsets of groups, and the checks of commits. No commit of an old generation is
  * applied. An acknowledged commit is applied, and a group gets it back until it's replaced or
  * expires.
  */
