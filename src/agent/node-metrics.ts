@@ -14,7 +14,8 @@ import type { TlsFiles } from "../wire/tls-files.js";
 import type { NodeCore } from "./node-core.js";
 
 /** The servers of a node. */
-export type Servers = Readonly<Record<"http" | "grpc", { readonly streams: number }>>;
+export type Servers = Readonly<Record<"http" | "grpc", { readonly streams: number }>> &
+  Pick<NodeReading, "kafka">;
 
 /** @param servers undefined while the node starts. */
 export function readingOf(
@@ -49,6 +50,7 @@ export function readingOf(
     followers: followersOf(core),
     httpStreamCount: servers?.http.streams ?? 0,
     grpcStreamCount: servers?.grpc.streams ?? 0,
+    kafka: servers?.kafka,
     certificateExpiresMs: tls?.validity.toMs,
   };
 }

@@ -13,6 +13,7 @@ import { systemClock, systemRandom } from "../common/system.js";
 import { HttpServer } from "../http/server.js";
 import type { Logger } from "../observability/logger.js";
 import { Metrics } from "../observability/metrics.js";
+import type { KafkaReading } from "../observability/metrics.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Introduction } from "../replica/transport.js";
 import { GrpcPeerCalls } from "../rpc/peer/peer-calls.js";
@@ -290,8 +291,8 @@ class Node implements RunningNode {
     const core = await this.#openCore(directory, transport, metrics);
     const at = await this.#addresses();
     const servers = await this.#listen(core, { transport, metrics }, at);
-    this.#servers = servers;
-    if (at.kafka !== undefined) await this.#listenForKafka(core, at.kafka);
+    const kafka = at.kafka && (await this.#listenForKafka(core, metrics, at.kafka));
+    this.#servers = { ...servers, kafka };
     core.history.onEvent((event) => {
       this.#tell(event);
     });
@@ -459,7 +460,7 @@ class Node implements RunningNode {
     return { http: httpServer, grpc: rpcServer };
   }
 
-  async #listenForKafka(core: NodeCore, at: Address): Promise<void> {
+  async #listenForKafka(core: NodeCore, metrics: Metrics, at: Address): Promise<KafkaReading> {
     const { KafkaListener } = await import("../kafka/listener.js");
     const { replica, history } = core;
     const options = this.#options;
@@ -479,10 +480,11 @@ class Node implements RunningNode {
       connectionsMax: options.kafkaConnectionsMax,
       logger: this.#logger,
       tracer: this.#tracer,
-      onRequest: () => undefined,
+      onRequest: (api) => metrics.kafkaRequested(api),
     });
     this.#undo.push(async () => listener.close(this.#drainMsMax()));
     await listenAt("--kafka-addr", at, async (host, port) => listener.listen(host, port));
+    return listener;
   }
 
   async close(): Promise<void> {

@@ -91,8 +91,7 @@ export class KafkaListener {
     this.#tls.attach(this.#server);
   }
 
-  /** The number of open connections. */
-  get streams(): number {
+  get connectionCount(): number {
     return this.#connections.size;
   }
 

@@ -43,8 +43,15 @@ export interface NodeReading {
   readonly followers: readonly FollowerReading[];
   readonly httpStreamCount: number;
   readonly grpcStreamCount: number;
+  /** Undefined without a listener for Kafka's clients. */
+  readonly kafka?: KafkaReading | undefined;
   /** Undefined without TLS. */
   readonly certificateExpiresMs: number | undefined;
+}
+
+export interface KafkaReading {
+  readonly connectionCount: number;
+  readonly heldBytes: number;
 }
 
 /** A member, as the leader sees it. */
@@ -157,6 +164,14 @@ export const gaugeTable: GaugeTable<NodeReading> = {
       ["grpc", node.grpcStreamCount],
     ],
   },
+  proglog_kafka_connections: {
+    help: "Open connections of Kafka's clients.",
+    read: (node) => node.kafka?.connectionCount ?? 0,
+  },
+  proglog_kafka_held_bytes: {
+    help: "Bytes of large Kafka requests and answers under way.",
+    read: (node) => node.kafka?.heldBytes ?? 0,
+  },
   proglog_segments_unrepaired: {
     help: "Damaged segments that are not repaired yet.",
     read: (node) => node.damagedCount,
@@ -182,6 +197,7 @@ export const eventMetrics = {
   proglog_snapshot_sent_bytes_total: "Bytes of segments sent to other members in snapshots.",
   proglog_snapshot_received_bytes_total: "Bytes of segments received in snapshots.",
   proglog_membership_events_total: "Changes of membership seen by this node, by type.",
+  proglog_kafka_requests_total: "Requests of Kafka's clients, by API.",
 } as const;
 
 const secondsBuckets = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
@@ -232,6 +248,7 @@ export class Metrics {
   readonly #snapshotSent: Counter;
   readonly #snapshotReceived: Counter;
   readonly #membership: Counter<"type">;
+  readonly #kafkaRequests: Counter<"api">;
 
   /**
    * Both functions are called at each scrape.
@@ -277,6 +294,7 @@ export class Metrics {
     this.#snapshotSent = counter("proglog_snapshot_sent_bytes_total");
     this.#snapshotReceived = counter("proglog_snapshot_received_bytes_total");
     this.#membership = counter("proglog_membership_events_total", "type");
+    this.#kafkaRequests = counter("proglog_kafka_requests_total", "api");
     // Prometheus sees the first increase of a counter only if it has scraped the counter at 0.
     for (const cause of electionCauses) this.#elections.inc({ cause }, 0);
     for (const cause of lossCauses) this.#losses.inc({ cause }, 0);
@@ -342,6 +360,10 @@ export class Metrics {
 
   snapshotReceived(bytes: number): void {
     this.#snapshotReceived.inc(bytes);
+  }
+
+  kafkaRequested(api: string): void {
+    this.#kafkaRequests.inc({ api });
   }
 
   membershipChanged(type: string): void {

@@ -21,6 +21,8 @@ import type {
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
 import type { LogSources } from "./log-sources.js";
+import { stampOf } from "./logs/topics.js";
+import type { Topic, Topics, TopicSettings } from "./logs/topics.js";
 import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
@@ -45,6 +47,7 @@ export interface SharedServices {
 /** The services of a node. */
 export interface NodeServices extends LogSources {
   readonly logs: LogsService & LogChanges;
+  readonly topics: Pick<Topics, "change">;
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly cluster: ClusterService & ClusterChanges;
@@ -82,6 +85,13 @@ const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
+  async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
+    let isChanged = false;
+    const edit = (topic: Topic): TopicSettings =>
+      (isChanged = stampOf(topic) === before) ? settings : topic;
+    await topics.change(log, edit, { isTrial });
+    return { isChanged };
+  },
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
   listCursors: async ({ cursors }, { log, logId }) => cursors.list(log, logId),
   changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),

@@ -111,6 +111,24 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     nothing,
   ),
+  changeTopic: bind(
+    cluster.changeTopic,
+    [
+      ({ log: topic, retentionBytes, retentionMs, ...rest }) => ({
+        ...rest,
+        topic,
+        retentionBytes: BigInt(retentionBytes),
+        retentionMs: BigInt(retentionMs),
+      }),
+      ({ topic, retentionBytes, retentionMs, ...rest }) => ({
+        ...rest,
+        log: topic,
+        retentionBytes: offsetFrom(retentionBytes, "retention_bytes"),
+        retentionMs: offsetFrom(retentionMs, "retention_ms"),
+      }),
+    ],
+    [same, same],
+  ),
   findCursor: bind(
     log.getCursor,
     [same, same],

@@ -30,7 +30,7 @@ export interface CallOptions {
 }
 
 /** The operations that clients call. */
-export type ClientName = Exclude<Name, "leave" | "outcome">;
+export type ClientName = Exclude<Name, "leave" | "outcome" | "changeTopic">;
 
 /** Carries the unary calls of a client: over gRPC, or through `fetch`. */
 export interface Transport {

@@ -40,6 +40,16 @@ export interface CursorsPage {
   readonly next: string | null;
 }
 
+/** Replaces a topic's settings, if they are still those that `before` stands for. */
+interface TopicChange {
+  readonly log: string;
+  readonly before: string;
+  readonly config: Readonly<Record<string, string>>;
+  readonly retentionBytes: number;
+  readonly retentionMs: number;
+  readonly isTrial: boolean;
+}
+
 /** With `isLocal`, the node answers from its own state, without asking other members. */
 interface View {
   readonly isLocal?: boolean | undefined;
@@ -54,6 +64,7 @@ interface Shapes {
   listLogs: [Partial<LogsRequest>, LogsPage];
   putLog: [{ readonly log: string; readonly settings: LogSettings }, PutLog];
   deleteLog: [InLog, undefined];
+  changeTopic: [TopicChange, { readonly isChanged: boolean }];
   findCursor: [InLog & { readonly name: string }, CursorDescription];
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
@@ -112,6 +123,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   listLogs: read,
   putLog: { ...admin, repeat: "safe", isSlow: true },
   deleteLog: admin,
+  changeTopic: { ...write, right: "node", isSlow: true },
   findCursor: read,
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs },

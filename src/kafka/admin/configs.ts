@@ -1,4 +1,6 @@
 /** The APIs that describe and change settings. Only the settings of topics can be changed. */
+import { everyLog } from "../../security/log-scope.js";
+import { stampOf } from "../../service/logs/topics.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
@@ -16,7 +18,7 @@ import {
   struct,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, changeTopic, checkTopic, mapEach } from "./parts.js";
+import { catchUp, checkTopic, mapEach } from "./parts.js";
 import type { AdminParts } from "./parts.js";
 import {
   configOf,
@@ -29,6 +31,8 @@ import type { Config, Setting } from "./settings.js";
 
 const resourceTypes = { topic: 2, broker: 4 };
 const operations = { set: 0, delete: 1, append: 2, subtract: 3 };
+/** How often a change starts again because another one came first. */
+const triesMax = 10;
 
 interface Resource {
   readonly type: number;
@@ -100,7 +104,7 @@ function settingsOf(
   checkTopic(call, "read", name);
   const topic = parts.services.topics.get(name);
   if (topic !== undefined) return describeTopic(parts, topic);
-  if (isCurrent) throw new KafkaError("unknownTopicOrPartition", "There is no such topic.");
+  if (isCurrent) throw unknownTopic();
   throw new KafkaError(
     "leaderNotAvailable",
     "The leader can't confirm that there is no such topic.",
@@ -167,15 +171,38 @@ async function alter(
     const errorMessage = "Only the settings of topics can be changed. A node has options instead.";
     return { type, name, errorCode: codes.invalidRequest, errorMessage };
   }
-  const { topics } = parts.services;
-  const failure = await changeTopic(parts, call, name, async () =>
-    topics.change(
-      name,
-      (topic) => topicSettings(replace(configOf(topic, topics.defaults)), topics.defaults),
-      { isTrial },
-    ),
-  );
-  return { type, name, ...failure };
+  try {
+    checkTopic(call, "admin", name);
+    await change(parts, name, isTrial, replace);
+    return { type, name, ...noFailure };
+  } catch (error) {
+    return { type, name, ...failureOf(error, "controller") };
+  }
+}
+
+/**
+ * Works on any node, because some clients send these changes to any broker. The new settings are
+ * made from the old ones here, so the leader takes them only if the old ones still hold.
+ */
+async function change(
+  { services: { topics, logs, call } }: AdminParts,
+  log: string,
+  isTrial: boolean,
+  replace: (config: Config) => Given,
+): Promise<void> {
+  for (let tries = 0; tries < triesMax; tries += 1) {
+    await logs.confirm();
+    const topic = topics.get(log);
+    if (topic === undefined) throw unknownTopic();
+    const settings = topicSettings(replace(configOf(topic, topics.defaults)), topics.defaults);
+    const asked = { log, before: stampOf(topic), isTrial, ...settings };
+    if ((await call("changeTopic", asked, { scope: everyLog })).isChanged) return;
+  }
+  throw new KafkaError("requestTimedOut", "Others keep changing the topic's settings. Try again.");
+}
+
+function unknownTopic(): KafkaError {
+  return new KafkaError("unknownTopicOrPartition", "There is no such topic.");
 }
 
 /** @throws KafkaError */

@@ -195,6 +195,12 @@ export class Topics {
   }
 }
 
+/** A text that is the same on each node that has the same topic with the same settings. */
+export function stampOf({ partitions: [log], config, retentionBytes, retentionMs }: Topic): string {
+  const settings = Object.entries(config).sort(([one], [other]) => (one < other ? -1 : 1));
+  return JSON.stringify([log, retentionBytes, retentionMs, settings]);
+}
+
 async function nothing(): Promise<void> {
   return Promise.resolve();
 }

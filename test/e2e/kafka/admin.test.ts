@@ -157,28 +157,72 @@ test("a retention that our own client sets shows among the settings", async () =
   expect(await settingsOf("shared")).toEqual({ "retention.ms": "-1" });
 });
 
+const edit = t.struct({ name: t.string, operation: t.int8, value: t.nullableString });
+const incrementalAlterConfigs = {
+  key: 44,
+  flexibleFrom: 1,
+  request: t.struct({
+    resources: t.list(t.struct({ type: t.int8, name: t.string, edits: t.list(edit) })),
+    isTrial: t.boolean,
+  }),
+  response: t.struct({
+    throttle: t.int32,
+    results: t.list(t.struct({ code: t.int16, message: t.string, type: t.int8, name: t.string })),
+  }),
+};
+
+async function editAt(address: string, name: string, one: t.ValueOf<typeof edit>): Promise<void> {
+  const client = await RawClient.connect(address);
+  const request = { resources: [{ type: 2, name, edits: [one] }], isTrial: false };
+  const { results } = await client.ask(incrementalAlterConfigs, 1, request);
+  client.close();
+  expect(results).toMatchObject([{ code: 0, message: "" }]);
+}
+
 test("a compacted topic keeps everything, until an edit adds the policy delete", async () => {
   await create("table", 1, { "cleanup.policy": "compact", "retention.ms": "60000" });
   expect(await logOf("table")).toMatchObject({ retentionMs: 0 });
-  const edit = t.struct({ name: t.string, operation: t.int8, value: t.nullableString });
-  const resource = t.struct({ type: t.int8, name: t.string, edits: t.list(edit) });
-  const result = t.struct({ code: t.int16, message: t.string, type: t.int8, name: t.string });
-  const incremental = {
-    key: 44,
-    flexibleFrom: 1,
-    request: t.struct({ resources: t.list(resource), isTrial: t.boolean }),
-    response: t.struct({ throttle: t.int32, results: t.list(result) }),
-  };
-  const edits = [{ name: "cleanup.policy", operation: 2, value: "delete" }];
-  const client = await RawClient.connect(kafkaAddrOf(await cluster.leader()));
-  const request = { resources: [{ type: 2, name: "table", edits }], isTrial: false };
-  expect((await client.ask(incremental, 1, request)).results).toMatchObject([{ code: 0 }]);
-  client.close();
+  const append = { name: "cleanup.policy", operation: 2, value: "delete" };
+  await editAt(kafkaAddrOf(await cluster.leader()), "table", append);
   expect(await settingsOf("table")).toEqual({
     "cleanup.policy": "compact,delete",
     "retention.ms": "60000",
   });
   expect(await logOf("table")).toMatchObject({ retentionMs: 60_000 });
+});
+
+test("edits that reach all nodes at once are all kept", async () => {
+  await create("edited");
+  const names = ["segment.ms", "flush.ms", "retention.ms"];
+  await Promise.all(
+    brokersOf(cluster).map(async (address, at) =>
+      editAt(address, "edited", { name: names[at] ?? "", operation: 0, value: "5000" }),
+    ),
+  );
+  expect(await settingsOf("edited")).toEqual(
+    Object.fromEntries(names.map((name) => [name, "5000"])),
+  );
+});
+
+test("deleted records move the start of their partition", async () => {
+  await create("trimmed", 2);
+  const producer = kafkaJs(brokersOf(cluster)).producer();
+  await producer.connect();
+  const messages = ["a", "b", "c"].map((value) => ({ value, partition: 1 }));
+  await producer.send({ topic: "trimmed", messages }).finally(async () => producer.disconnect());
+  await admin.deleteTopicRecords({ topic: "trimmed", partitions: [{ partition: 1, offset: "2" }] });
+  expect(await logOf("trimmed~1")).toMatchObject({ startOffset: 2, endOffset: 3 });
+  await admin.deleteTopicRecords({
+    topic: "trimmed",
+    partitions: [{ partition: 1, offset: "-1" }],
+  });
+  expect(await logOf("trimmed~1")).toMatchObject({ startOffset: 3, endOffset: 3 });
+});
+
+test("the metrics count connections and requests", async () => {
+  const { text } = await ask(`${(await cluster.leader()).httpUrl}/metrics`);
+  expect(text).toMatch(/^proglog_kafka_connections [1-9]/m);
+  expect(text).toMatch(/^proglog_kafka_requests_total\{api="Metadata"\} [1-9]/m);
 });
 
 test("a follower creates a topic on demand, and refuses a name that no topic can have", async () => {

@@ -180,6 +180,27 @@ export interface BackupResponse {
   data: Buffer;
 }
 
+export interface ChangeTopicRequest {
+  topic: string;
+  /** Stands for the settings that the change was made from. */
+  before: string;
+  config: { [key: string]: string };
+  retentionBytes: bigint;
+  retentionMs: bigint;
+  /** Check the change, but don't make it. */
+  isTrial: boolean;
+}
+
+export interface ChangeTopicRequest_ConfigEntry {
+  key: string;
+  value: string;
+}
+
+export interface ChangeTopicResponse {
+  /** False if the topic has other settings than those of `before`. Then nothing has changed. */
+  isChanged: boolean;
+}
+
 function createBaseMember(): Member {
   return { id: "", name: "", rpcAddr: "", httpAddr: "", tags: {}, format: undefined };
 }
@@ -1535,6 +1556,219 @@ export const BackupResponse: MessageFns<BackupResponse> = {
   },
 };
 
+function createBaseChangeTopicRequest(): ChangeTopicRequest {
+  return { topic: "", before: "", config: {}, retentionBytes: 0n, retentionMs: 0n, isTrial: false };
+}
+
+export const ChangeTopicRequest: MessageFns<ChangeTopicRequest> = {
+  encode(message: ChangeTopicRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.topic !== "") {
+      writer.uint32(10).string(message.topic);
+    }
+    if (message.before !== "") {
+      writer.uint32(18).string(message.before);
+    }
+    globalThis.Object.entries(message.config).forEach(([key, value]: [string, string]) => {
+      ChangeTopicRequest_ConfigEntry.encode({ key: key as any, value }, writer.uint32(26).fork()).join();
+    });
+    if (message.retentionBytes !== 0n) {
+      if (BigInt.asUintN(64, message.retentionBytes) !== message.retentionBytes) {
+        throw new globalThis.Error("value provided for field message.retentionBytes of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.retentionBytes);
+    }
+    if (message.retentionMs !== 0n) {
+      if (BigInt.asUintN(64, message.retentionMs) !== message.retentionMs) {
+        throw new globalThis.Error("value provided for field message.retentionMs of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.retentionMs);
+    }
+    if (message.isTrial !== false) {
+      writer.uint32(48).bool(message.isTrial);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ChangeTopicRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseChangeTopicRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.topic = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.before = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            const entry3 = ChangeTopicRequest_ConfigEntry.decode(reader, reader.uint32());
+            if (entry3.value !== undefined) {
+              message.config[entry3.key] = entry3.value;
+            }
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.retentionBytes = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.retentionMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isTrial = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseChangeTopicRequest_ConfigEntry(): ChangeTopicRequest_ConfigEntry {
+  return { key: "", value: "" };
+}
+
+export const ChangeTopicRequest_ConfigEntry: MessageFns<ChangeTopicRequest_ConfigEntry> = {
+  encode(message: ChangeTopicRequest_ConfigEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== "") {
+      writer.uint32(18).string(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ChangeTopicRequest_ConfigEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseChangeTopicRequest_ConfigEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.value = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseChangeTopicResponse(): ChangeTopicResponse {
+  return { isChanged: false };
+}
+
+export const ChangeTopicResponse: MessageFns<ChangeTopicResponse> = {
+  encode(message: ChangeTopicResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.isChanged !== false) {
+      writer.uint32(8).bool(message.isChanged);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ChangeTopicResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseChangeTopicResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.isChanged = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 export type ClusterServiceService = typeof ClusterServiceService;
 export const ClusterServiceService = {
   /** Says which node answers at this address. The leader checks this before it adds a node. */
@@ -1669,6 +1903,16 @@ export const ClusterServiceService = {
     responseSerialize: (value: BackupResponse): Buffer => Buffer.from(BackupResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): BackupResponse => BackupResponse.decode(value),
   },
+  /** Used by a node to pass on a Kafka client's change of a topic's settings to the leader. */
+  changeTopic: {
+    path: "/cluster.v1.ClusterService/ChangeTopic" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ChangeTopicRequest): Buffer => Buffer.from(ChangeTopicRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ChangeTopicRequest => ChangeTopicRequest.decode(value),
+    responseSerialize: (value: ChangeTopicResponse): Buffer => Buffer.from(ChangeTopicResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ChangeTopicResponse => ChangeTopicResponse.decode(value),
+  },
 } as const;
 
 export interface ClusterServiceServer extends UntypedServiceImplementation {
@@ -1703,6 +1947,8 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
    * Any member answers. Releases before 0.3.0 don't have this method.
    */
   backup: handleServerStreamingCall<BackupRequest, BackupResponse>;
+  /** Used by a node to pass on a Kafka client's change of a topic's settings to the leader. */
+  changeTopic: handleUnaryCall<ChangeTopicRequest, ChangeTopicResponse>;
 }
 
 export interface ClusterServiceClient extends Client {
@@ -1890,6 +2136,22 @@ export interface ClusterServiceClient extends Client {
     metadata?: Metadata,
     options?: Partial<CallOptions>,
   ): ClientReadableStream<BackupResponse>;
+  /** Used by a node to pass on a Kafka client's change of a topic's settings to the leader. */
+  changeTopic(
+    request: ChangeTopicRequest,
+    callback: (error: ServiceError | null, response: ChangeTopicResponse) => void,
+  ): ClientUnaryCall;
+  changeTopic(
+    request: ChangeTopicRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ChangeTopicResponse) => void,
+  ): ClientUnaryCall;
+  changeTopic(
+    request: ChangeTopicRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ChangeTopicResponse) => void,
+  ): ClientUnaryCall;
 }
 
 export const ClusterServiceClient = makeGenericClientConstructor(
