@@ -67,8 +67,8 @@ export interface KafkaCall {
   proceed(): void;
   /**
    * Waits until the node has memory for a large answer or for decompressed records. The memory
-   * counts as used until the answer has been sent. A second call replaces the first, so `reserve(0)`
-   * gives the memory back before a long wait. Never call it with more than 0 after `proceed`.
+   * counts as used until the answer has been sent. A second call replaces the first, so 0 gives
+   * the memory back. Never ask for more after `proceed`.
    *
    * @throws The signal's reason.
    */

@@ -1,4 +1,7 @@
-/** All APIs that a listener offers. */
+/**
+ * All APIs that a listener offers. ApiVersions is made from this list, so it can't promise an API
+ * that has no handler.
+ */
 import { adminApis } from "./admin/apis.js";
 import type { AdminParts, AdminServices } from "./admin/parts.js";
 import type { Api } from "./api.js";

@@ -46,7 +46,8 @@ export class Session {
     try {
       access?.admit(caller);
     } catch (error) {
-      this.#refuse(error);
+      this.expects = "end";
+      this.refusal = caller.isSecure ? ProglogError.from(error).message : "This port requires TLS.";
       return;
     }
     if (this.#identify(undefined)) return;
@@ -77,11 +78,6 @@ export class Session {
     this.expects = "end";
     this.refusal = detail;
     return { errorCode: code, errorMessage: detail };
-  }
-
-  #refuse(error: unknown): void {
-    const isPlain = !this.#caller.isSecure;
-    this.fail(0, isPlain ? "This port requires TLS." : ProglogError.from(error).message);
   }
 
   #identify(authorization: string | undefined): boolean {

@@ -18,7 +18,7 @@ export interface Introduction extends Member {
   readonly tags?: Tags | undefined;
   /** The newest disk format that the node knows. undefined if this message doesn't say. */
   readonly format?: number | undefined;
-  /** Where Kafka's clients reach the node: "" for nowhere, undefined if this message doesn't say. */
+  /** The address for Kafka's clients: "" for none, undefined if this message doesn't say. */
   readonly kafkaAddr?: string | undefined;
 }
 

@@ -42,7 +42,7 @@ const identity = {
   },
   kafkaAddr: {
     kind: "listenAddress",
-    help: "Address to listen on for Kafka's clients, such as `127.0.0.1:9092`. Set it on every node.",
+    help: "Address to listen on for Kafka's clients. Set it on every node, or on none.",
     default: undefined,
     defaultText: "off",
   },

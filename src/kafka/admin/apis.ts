@@ -1,4 +1,7 @@
-/** The APIs for topics and brokers. */
+/**
+ * The APIs for topics and brokers. Every node describes them and changes settings. Only the leader
+ * creates, grows, trims and deletes topics.
+ */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
 import { describeLogDirsApi, metadataApi } from "./metadata.js";

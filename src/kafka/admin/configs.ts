@@ -1,4 +1,7 @@
-/** The APIs that describe and change settings. Only the settings of topics can be changed. */
+/**
+ * The APIs that describe and change settings. Only the settings of topics can be changed, because
+ * those of a broker are the node's options.
+ */
 import { everyLog } from "../../security/log-scope.js";
 import { stampOf } from "../../service/logs/topics.js";
 import { api } from "../api.js";

@@ -1,4 +1,7 @@
-/** What the APIs for topics and brokers are made from, and how they work through a request. */
+/**
+ * What the APIs for topics and brokers are made from, and how they work through a request. Each
+ * topic of a request succeeds or fails by itself.
+ */
 import type { Call } from "../../common/api/operations.js";
 import type { Right } from "../../security/access.js";
 import type { Context } from "../../service/handlers.js";

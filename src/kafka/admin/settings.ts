@@ -79,8 +79,8 @@ function check(name: string, value: string): void {
   const [, pattern, allowed] = rules.get(name) ?? [];
   if (pattern?.test(value.trim()) === true) return;
   const shown = JSON.stringify(name.slice(0, 100));
-  const detail = `The setting ${shown} ${allowed === undefined ? "is unknown" : `must be ${allowed}`}.`;
-  throw new KafkaError("invalidConfig", detail);
+  const fault = allowed === undefined ? "is unknown" : `must be ${allowed}`;
+  throw new KafkaError("invalidConfig", `The setting ${shown} ${fault}.`);
 }
 
 /** A compacted topic keeps every record, because its newest record of a key may be old. */

@@ -210,6 +210,8 @@ test("deleted records move the start of their partition", async () => {
   await producer.connect();
   const messages = ["a", "b", "c"].map((value) => ({ value, partition: 1 }));
   await producer.send({ topic: "trimmed", messages }).finally(async () => producer.disconnect());
+  // kafkajs only deletes from partitions whose leader it has looked up.
+  await admin.fetchTopicOffsets("trimmed");
   await admin.deleteTopicRecords({ topic: "trimmed", partitions: [{ partition: 1, offset: "2" }] });
   expect(await logOf("trimmed~1")).toMatchObject({ startOffset: 2, endOffset: 3 });
   await admin.deleteTopicRecords({
