@@ -58,7 +58,7 @@ export function readingOf(
 /** Queues are read from the disk. If that hangs, the other metrics are needed all the more. */
 const queuesWaitMs = 3000;
 
-/** The text of the gauges of logs, cursors and queues. Reads only as many queues as can be shown. */
+/** The gauges of logs, cursors and queues, as text. Reads only as many queues as can be shown. */
 export async function boundedReadingOf(
   core: Pick<NodeCore, "queues" | "replica">,
   clock: Clock,
