@@ -331,6 +331,35 @@ describe("refusals", () => {
   });
 });
 
+test("many readers of a log get each record once, and then hear that it was deleted", async () => {
+  const url = `${gateway.httpUrl}/logs/followed`;
+  const json = { "content-type": "application/json" };
+  expect((await ask(url, { method: "PUT", headers: json, body: "{}" })).status).toBe(201);
+  const servers = [gateway, ...cluster.nodes].flatMap((server) => [server, server, server]);
+  const readers = servers.map(({ httpUrl }) => {
+    const seen = { text: "" };
+    const read = async (): Promise<void> => {
+      const headers = { accept: "text/event-stream" };
+      const { body } = await fetch(`${httpUrl}/logs/followed/data?from=0`, { headers });
+      for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) seen.text += text;
+    };
+    return { seen, ended: read() };
+  });
+  const ids = Array.from({ length: 30 }, (_, offset) => `id: ${offset}`);
+  for (const id of ids) {
+    const body = JSON.stringify({ message: 1 });
+    expect((await ask(`${url}/data`, { method: "POST", headers: json, body })).status).toBe(201);
+    if (id !== ids[0] && id !== ids.at(-1)) continue;
+    await until(id, async () => readers.every(({ seen }) => seen.text.includes(id)) || undefined);
+  }
+  expect((await ask(url, { method: "DELETE" })).status).toBe(204);
+  for (const { seen, ended } of readers) {
+    await ended;
+    expect(seen.text.match(/^id: .*$/gm)).toEqual(ids);
+    expect(seen.text).toMatch(/event: problem\ndata: .*"unknown-log"/);
+  }
+});
+
 test("large records and batches arrive unchanged", async () => {
   const value = Buffer.alloc(1024 * 1024 - 64, 0xfe);
   const answer = await ask(`${gateway.httpUrl}/Data`, {
