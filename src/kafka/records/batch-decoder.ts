@@ -28,7 +28,7 @@ const kafkaRecordBytesMin = 7;
 const growthBytes = 8;
 const stepBytes = 64 * 1024;
 
-/** What a batch says about itself. */
+/** The fields of a batch that decide how it is appended. */
 export interface BatchHeader {
   readonly codec: number;
   readonly count: number;

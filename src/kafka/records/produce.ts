@@ -8,6 +8,7 @@
 import { ProglogError } from "../../common/errors.js";
 import { Turns } from "../../common/read-budget.js";
 import type { AppendReceipt } from "../../service/api.js";
+import type { Topic } from "../../service/logs/topics.js";
 import { gaplessFault, gaplessProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import { api } from "../api.js";
@@ -58,7 +59,7 @@ type Result = ValueOf<typeof result>;
 /** Earlier versions carry the formats before Kafka 0.11. kcat compresses only if they are offered. */
 const versionMin = 3;
 const reservedBytesMax = 16 * 1024 * 1024;
-/** The timeout of a request that has none. */
+/** The timeout of a request that doesn't set one. */
 const defaultTimeoutMs = 30_000;
 const faultCodes = {
   gap: "outOfOrderSequenceNumber",
@@ -122,6 +123,7 @@ class ProduceCall {
   readonly #call: KafkaCall;
   readonly #timeoutMs: number;
   readonly #deadlineMs: number;
+  readonly #configs = new Map<string, Topic["config"]>();
   #checkLeader: () => void = () => undefined;
 
   constructor(parts: RecordParts, turns: Turns, asked: Request, call: KafkaCall) {
@@ -183,7 +185,7 @@ class ProduceCall {
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");
-    const config = services.topics.get(partition.topic)?.config ?? {};
+    const config = this.#configOf(partition.topic);
     const batchBytesMax = Number(config["max.message.bytes"] ?? Infinity);
     if (batch.length > batchBytesMax) throw tooLarge(batchBytesMax);
     const header = readBatchHeader(batch);
@@ -196,6 +198,13 @@ class ProduceCall {
     const keepsTime = config["message.timestamp.type"] !== "LogAppendTime";
     const records = await decodeRecords(batch, header, { keepsTime, bytesMax, turns: this.#turns });
     return { log, records, producer, keepsTime };
+  }
+
+  /** Looks a topic up only once, because a lookup goes through all its partitions. */
+  #configOf(topic: string): Topic["config"] {
+    const config = this.#configs.get(topic) ?? this.#parts.services.topics.get(topic)?.config ?? {};
+    this.#configs.set(topic, config);
+    return config;
   }
 
   #lacksRoom(length: number): boolean {

@@ -1,4 +1,8 @@
 /** The rules of Produce, Fetch and ListOffsets, request by request. */
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 
 import type { Admin } from "kafkajs";
@@ -7,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { codes } from "../../../src/kafka/wire/codes.js";
 import * as t from "../../../src/kafka/wire/types.js";
 import type { TestCluster } from "../../support/cluster/harness.js";
-import { briefly } from "../../support/cluster/poll.js";
+import { briefly, until } from "../../support/cluster/poll.js";
 import { batchOf, recordsIn, recordWith } from "../../support/kafka-batches.js";
 import { brokersOf, kafkaAddrOf, kafkaJs, startKafkaCluster } from "./kafka-cluster.js";
 import { decodeResponse, encodeRequest, framed, RawClient } from "./raw-client.js";
@@ -72,8 +76,20 @@ let admin: Admin;
 let address: string;
 let raw: RawClient;
 
+let traces = "";
+const collector = createServer((request, response) => {
+  const take = (body: string): void => {
+    traces += body;
+    response.end();
+  };
+  text(request).then(take, () => undefined);
+});
+
 beforeAll(async () => {
-  cluster = await startKafkaCluster({ flags: ["--pending-bytes-max", String(3 * mebibyte)] });
+  await once(collector.listen(0, "127.0.0.1"), "listening");
+  const endpoint = `http://127.0.0.1:${(collector.address() as AddressInfo).port}`;
+  const flags = ["--pending-bytes-max", String(3 * mebibyte), "--otlp-endpoint", endpoint];
+  cluster = await startKafkaCluster({ flags });
   admin = kafkaJs(brokersOf(cluster)).admin();
   await create("first");
   address = kafkaAddrOf(await cluster.leader());
@@ -84,6 +100,7 @@ afterAll(async () => {
   raw.close();
   await admin.disconnect();
   await cluster.close();
+  collector.close();
 });
 
 async function create(topic: string, numPartitions = 1, config: Record<string, string> = {}) {
@@ -263,6 +280,16 @@ test("ListOffsets finds the first record that isn't older, even if times run bac
   await admin.deleteTopicRecords({ topic: "times", partitions: [{ partition: 0, offset: "7" }] });
   await check(7);
   expect(await fetch("times", [6])).toMatchObject([{ code: codes.offsetOutOfRange }]);
+});
+
+test("appends and reads are traced", async () => {
+  await create("traced");
+  await produce("traced", small);
+  await fetch("traced", [0]);
+  // The tests before this one have the same spans, and have already waited for the exporter.
+  const names = ["kafka/Produce", "committed", "kafka/Fetch"];
+  await until("the spans", async () => names.every((name) => traces.includes(name)) || undefined);
+  expect(traces).toContain("messaging.destination.name");
 });
 
 test("a waiting Fetch is answered when its node stops leading", async () => {

@@ -19,6 +19,7 @@ import {
   recordJson,
   recordJsonInSteps,
 } from "../../../src/http/response/representation.js";
+import { jobOf } from "../../../src/service/queues/job-records.js";
 import { recordFromWire, recordToWire } from "../../../src/wire/records.js";
 
 /** A record from its attributes and the rest of its bytes. */
@@ -83,6 +84,12 @@ test("gRPC's Record and Client's records keep the details", () => {
   expect(rowOf(consumed)).toBeUndefined();
   const row = rowOf(new ConsumedRecord({ ...record, value: Buffer.from("a") }));
   expect(row?.().headerList).toEqual(details.headerList);
+});
+
+test("a queue orders jobs by their binary keys", () => {
+  const hashOf = (byte: number): number => jobOf({ ...record, keyBytes: Buffer.of(byte) }, 0).hash;
+  expect(hashOf(0xff)).toBe(hashOf(0xff));
+  expect(hashOf(0xff)).not.toBe(hashOf(0xfe));
 });
 
 test("an ordinary record gains no members", () => {

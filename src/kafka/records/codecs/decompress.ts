@@ -1,5 +1,5 @@
 /**
- * Decompresses the records of a batch, with any of Kafka's four codecs.
+ * Decompresses the records of a batch, with any of Kafka's four codecs (ADR-0035).
  *
  * Invariant: whatever the input, the output stays within its limit, and the event loop gets its
  * turns.
