@@ -1,5 +1,5 @@
 /**
- * An amount of memory that all connections share. Whoever needs more than is left waits in line.
+ * An amount of memory that all connections share. A caller waits in line if too little is left.
  *
  * Invariant: a holder never waits for more of the same memory, so the line always moves.
  */

@@ -65,7 +65,7 @@ const response = struct({
   operations: noOperations,
 });
 
-/** A topic, or the code that says why there is none. */
+/** A topic, or the code that says why it's missing. */
 type Found = readonly [name: string, topic: Topic | number];
 
 /** The most topics that one request creates. Clients ask again for the others. */

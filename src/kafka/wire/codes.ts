@@ -79,8 +79,8 @@ export class KafkaError extends Error {
 }
 
 /**
- * Whom the client thinks that it asks: the leader of a partition, the coordinator of a group, or
- * the controller, which changes topics. Each has its own codes for "ask another broker".
+ * The role in which a client asks the node: the leader of a partition, the coordinator of a group,
+ * or the controller, which changes topics. Each has its own codes for "ask another broker".
  */
 export type Role = "partition" | "coordinator" | "controller";
 

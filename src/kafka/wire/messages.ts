@@ -18,14 +18,14 @@ import { Writer } from "./writer.js";
 export const produceKey = 0;
 export const apiVersionsKey = 18;
 
-/** What the codec needs to know about an API. */
+/** The part of an API that the codec uses. */
 export interface Tables<Request = unknown, Response = unknown> {
   readonly key: number;
   /** Kafka's name, such as `Produce`. */
   readonly name: string;
   /** The first and the last version that are offered. */
   readonly versions: readonly [number, number];
-  /** The first flexible version; undefined if there is none. */
+  /** The first flexible version; undefined if all versions are plain. */
   readonly flexibleFrom?: number;
   readonly request: Type<Request>;
   readonly response: Type<Response>;
@@ -47,7 +47,7 @@ function layoutOf({ flexibleFrom = Infinity }: Tables, version: number): Layout 
  * Reads a request without its size. Bytes after its end are ignored, because librdkafka sends some.
  * An unknown version of ApiVersions keeps its number, and is read as version 0.
  *
- * @throws MalformedError, also for an API or a version that isn't offered.
+ * @throws MalformedError for bad bytes, and for an API or a version that isn't offered.
  */
 export function decodeRequest<Api extends Tables>(
   bytes: Buffer,

@@ -79,7 +79,7 @@ export async function outputOf(
     const limits = { timeout: 120_000, killSignal: "SIGKILL", maxBuffer: 2 ** 28 } as const;
     const child = execFile(program, words, { ...limits, cwd }, (error, output) => {
       if (error === null) resolve(output);
-      else reject(error);
+      else reject(new Error(error.message, { cause: error }));
     });
     // A program that fails early doesn't read its input. Its exit code says why.
     child.stdin?.on("error", () => undefined).end(input);
