@@ -45,7 +45,7 @@ export interface AppendRequest {
   readonly logName?: string | undefined;
   /** Encoded records (common/record.ts), at least one. The service checks them. */
   readonly records: Buffer;
-  /** True if the records may have details. Only the leader takes them, and only in disk format 3. */
+  /** True if the records may have details. Only a leader with disk format 3 takes them. */
   readonly hasDetails?: boolean;
   /** Append only if the first record would get exactly this offset. */
   readonly expectedOffset?: number;

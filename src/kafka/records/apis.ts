@@ -1,4 +1,7 @@
-/** The APIs that write and read records. */
+/**
+ * The APIs that write and read records. Only the leader serves them, except for InitProducerId,
+ * which any node answers.
+ */
 import type { Api, ApiParts } from "../api.js";
 import { fetchApi } from "./fetch.js";
 import { listOffsetsApi } from "./list-offsets.js";

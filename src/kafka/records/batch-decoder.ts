@@ -49,7 +49,7 @@ export function refusedTransaction(): KafkaError {
   return new KafkaError("transactionalIdAuthorizationFailed", "Transactions aren't supported.");
 }
 
-/** Reads the header of the one batch that a producer may send for a partition. @throws KafkaError */
+/** Reads the header of a partition's batch, which must be its only one. @throws KafkaError */
 export function readBatchHeader(batch: Buffer): BatchHeader {
   if (batch[batchAt.version] !== batchVersion) throw malformed("only version 2 is supported");
   if (batch.length < batchAt.records) throw malformed("it ends within its header");

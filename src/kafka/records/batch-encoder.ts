@@ -30,7 +30,7 @@ export function recordTime({ records, timestampMs }: RecordBatch, position: numb
 
 export interface Room {
   readonly bytesMax: number;
-  /** True: the first record is written even if it exceeds `bytesMax`, or its reader would be stuck. */
+  /** True: the first record may exceed `bytesMax`, so that its reader isn't stuck. */
   readonly takesFirst: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** CRC-32C (Castagnoli), the checksum of Kafka's batches. Node.js only has the other CRC-32. */
+/**
+ * CRC-32C (Castagnoli), the checksum of Kafka's batches, eight bytes at a time. Node.js only has
+ * the other CRC-32.
+ */
 
 const polynomial = 0x82f63b78;
 

@@ -73,7 +73,7 @@ const response = struct({
 type Request = ValueOf<typeof request>;
 type Result = ValueOf<typeof result>;
 
-/** The limit of an answer's records, whatever the request allows. Only a single record exceeds it. */
+/** The limit of an answer's records, whatever the request allows. A single record may exceed it. */
 const answerBytesMax = 8 * 1024 * 1024;
 const smallBatchBytes = 64 * 1024;
 const waitMsMax = 300_000;

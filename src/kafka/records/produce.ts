@@ -56,7 +56,7 @@ const response = struct({
 type Request = ValueOf<typeof request>;
 type Result = ValueOf<typeof result>;
 
-/** Earlier versions carry the formats before Kafka 0.11. kcat compresses only if they are offered. */
+/** Earlier versions carry old formats. They are offered because kcat otherwise won't compress. */
 const versionMin = 3;
 const reservedBytesMax = 16 * 1024 * 1024;
 /** The timeout of a request that doesn't set one. */

@@ -1,4 +1,7 @@
-/** How the decoders divide their work into steps, in the units of `Turns`. */
+/**
+ * How the decoders divide their work into steps, in the units of `Turns`. Between steps, the event
+ * loop can do other work.
+ */
 
 /** A step ends once it has written this many bytes. */
 export const stepBytes = 64 * 1024;
