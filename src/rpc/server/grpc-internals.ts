@@ -50,7 +50,9 @@ export function allowFramed(stream: object): boolean {
   const serialize: unknown = Reflect.get(call, "serializeMessage");
   if (typeof serialize !== "function") return false;
   return Reflect.set(call, "serializeMessage", (message: unknown): unknown =>
-    message instanceof Framed ? message.bytes : Reflect.apply(serialize, call, [message]),
+    message instanceof Framed
+      ? message.bytes
+      : (Reflect.apply(serialize, call, [message]) as unknown),
   );
 }
 

@@ -27,7 +27,7 @@ const restMsPerReader = { min: 0.1, max: 0.4 };
 const restMsMax = 100;
 /** The largest round. Each reader encodes a larger batch for itself, at its own pace. */
 const roundMax = { bytes: 512 * 1024, count: 4096 };
-/** What may wait for a reader before it has to leave the tail. */
+/** A reader leaves the tail once this much waits for it. */
 const behindMax = { bytes: 4 * 1024 * 1024, rounds: 64 };
 /** How long it then reads alone. On a gateway, each move opens or closes a stream to a member. */
 const aloneMs = 1000;
@@ -57,7 +57,7 @@ export class Round {
   }
 }
 
-/** What a reader gets next. */
+/** A round, or a batch that the reader encodes for itself. */
 export type Delivery = RecordBatch | Round;
 
 /** The batches of a delivery, for a reader that encodes them for itself. */
