@@ -151,6 +151,15 @@ export type PlannedOptions = Omit<
 const kibibyte = 1024;
 
 export function planOf(seed: number, nodeCount?: number): Plan {
+  const plan = planOfKind(seed, nodeCount);
+  // With the real delay, few faults would meet a write of the commit log. A node that may hold
+  // almost no unwritten bytes would also wait that long for each entry.
+  if (seed % 8 === 0 && plan.limits.commitLog?.unwrittenBytesMax === undefined) return plan;
+  const commitLog = { ...plan.limits.commitLog, writeDelayMs: 10 };
+  return { ...plan, limits: { ...plan.limits, commitLog } };
+}
+
+function planOfKind(seed: number, nodeCount?: number): Plan {
   const random = new SeededRandom(seed, "storm");
   const plan = withDepartures(withScrub(withCopies(withMore(swarmPlan(seed, nodeCount)))));
   const stormy = random.chance(stormRate) ? stormPlan(plan, random, nodeCount) : plan;
@@ -174,9 +183,7 @@ function logPlan(plan: Plan): Plan {
   const keyed = new SeededRandom(plan.seed, "keys");
   const clerks = keyed.pick([0, 2, 4]);
   const replica = { ...plan.limits.replica, recentKeysMax: keyed.pick([3, 30, 1000]) };
-  // With the real delay, few faults would meet a write of the commit log.
-  const commitLog = { ...plan.limits.commitLog, ...(plan.seed % 8 !== 0 && { writeDelayMs: 10 }) };
-  const limits = { ...plan.limits, replica, commitLog, claimMs: random.pick([500, 3000]) };
+  const limits = { ...plan.limits, replica, claimMs: random.pick([500, 3000]) };
   const whole = { ...plan, logs: { ...logs, clerks }, limits };
   return random.chance(0.3) ? damagePlan(whole) : whole;
 }
