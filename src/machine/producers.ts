@@ -13,8 +13,8 @@
  *
  * - Producers are ordered by the position of their newest append among the records of all logs, and
  *   then by id. Idempotency keys have a list of their own. From format 3 on, so do the ids that
- *   clients make up, and Kafka's producers. A node that starts from a checkpoint sorts all lists again, so nothing else
- *   may affect the order.
+ *   clients make up, and Kafka's producers. A node that starts from a checkpoint sorts all lists
+ *   again, so nothing else may affect the order.
  * - All logs share one table. An id starts with a one-letter prefix. In a named log, the log's
  *   number follows that letter (`idIn`).
  * - The sequences of a producer rise.

@@ -63,8 +63,8 @@ export class HttpServers {
 
   /**
    * The server for the next try of a call: the current one, unless the call has failed there in
-   * this round. Other calls move the current server too, and could keep this call away from the only
-   * server that can answer it.
+   * this round. Other calls move the current server too, and could keep this call away from the
+   * only server that can answer it.
    *
    * @param failed Where the call has failed. It's emptied once it has all servers.
    */

@@ -27,7 +27,7 @@ export interface LogRow {
   readonly keys?: boolean;
   /** Format 3, only in the first partition of a topic: the number of partitions. By default, 1. */
   readonly partitions?: number;
-  /** Format 3, only in the first partition of a topic: its settings, as Kafka's clients sent them. */
+  /** Format 3, only in the first partition of a topic: the settings from Kafka's clients. */
   readonly config?: Readonly<Record<string, string>>;
 }
 
