@@ -2,11 +2,11 @@
  * Measures the dashboard on three nodes with 5000 logs and 10 000 cursors: how soon the overview
  * shows its first rows, and how much of a processor each open page costs the leader.
  *
- *     npm run build && npx tsx scripts/bench/sizes/dashboard.ts [--seconds 20] [--gateway]
+ *     npm run build && npx tsx scripts/bench/sizes/dashboard.ts [--seconds 24] [--gateway]
  *
  * The page comes from the leader, which is the most expensive case, or else from a gateway.
  */
-import { performance } from "node:perf_hooks";
+import { tmpdir } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
 
@@ -16,14 +16,14 @@ import { Client } from "../../../src/index.js";
 import { openBrowser } from "../../../test/support/browser.js";
 import { GatewayProcess } from "../../../test/support/cluster/gateway-process.js";
 import { TestCluster } from "../../../test/support/cluster/harness.js";
-import { median, until } from "../../../test/support/cluster/poll.js";
+import { until } from "../../../test/support/cluster/poll.js";
 import { memoryDirectory } from "../../../test/support/memory-directory.js";
 import { usageOf } from "../machine/usage.js";
 
 const logCount = 5000;
 const togetherMax = 100;
 const { values } = parseArgs({
-  options: { seconds: { type: "string", default: "20" }, gateway: { type: "boolean" } },
+  options: { seconds: { type: "string", default: "24" }, gateway: { type: "boolean" } },
 });
 const measureMs = 1000 * Number(values.seconds);
 
@@ -56,24 +56,28 @@ async function shareOf(pid: number, spanMs: number): Promise<number> {
   return (usageOf(pid).cpuMicroseconds - before) / spanMs / 10;
 }
 
-async function measureLoads(page: Page, url: string): Promise<void> {
-  const first: number[] = [];
-  const whole: number[] = [];
-  for (let round = 0; round < 3; round += 1) {
-    await page.goto("about:blank");
-    const startMs = performance.now();
-    await page.goto(url, { waitUntil: "commit" });
-    await page.waitForFunction('document.querySelector("tbody tr")');
-    first.push(Math.round(performance.now() - startMs));
-    await page.waitForFunction('document.querySelector("tbody .warn")');
-    whole.push(Math.round(performance.now() - startMs));
-  }
-  say(`first rows after ${median(first)} ms (${first.join(", ")})`);
-  say(`all cursors after ${median(whole)} ms (${whole.join(", ")})`);
+/** The milliseconds from the start of the navigation until the page has such an element. */
+async function timeOf(page: Page, selector: string): Promise<number> {
+  const waiting = `new Promise(function look(resolve) {
+    if (document.querySelector("${selector}")) resolve(Math.round(performance.now()));
+    else requestAnimationFrame(() => look(resolve));
+  })`;
+  return Number(await page.evaluate(waiting));
 }
 
-const within = memoryDirectory();
-const cluster = await TestCluster.start(within === undefined ? {} : { within });
+async function measureLoads(page: Page, url: string, pid: number): Promise<void> {
+  for (let round = 0; round < 3; round += 1) {
+    await page.goto("about:blank");
+    const before = usageOf(pid).cpuMicroseconds;
+    await page.goto(url, { waitUntil: "commit" });
+    const [first, whole] = [await timeOf(page, "tbody tr"), await timeOf(page, "tbody .warn")];
+    const cost = Math.round((usageOf(pid).cpuMicroseconds - before) / 1000);
+    say(`first rows after ${first} ms, with cursors after ${whole} ms; ${cost} ms of the leader`);
+  }
+}
+
+const within = memoryDirectory() ?? tmpdir();
+const cluster = await TestCluster.start({ within, flags: ["--logs-max", String(logCount)] });
 const browser = await openBrowser();
 let gateway: GatewayProcess | undefined;
 try {
@@ -83,14 +87,14 @@ try {
   await gateway?.untilReady();
   const { pid, httpUrl } = await cluster.leader();
   const url = `${gateway?.httpUrl ?? httpUrl}/`;
-  await pause(5000);
-  const idle = await shareOf(pid, measureMs / 2);
-  say(`the leader without a page: ${idle.toFixed(2)} % of a processor`);
-  await measureLoads(browser.page, url);
-  for (const view of ["#/", "#/cluster", "#/logs/log-100"]) {
-    await browser.page.goto(url + view);
-    await pause(1000);
-    say(`${view} adds ${((await shareOf(pid, measureMs)) - idle).toFixed(2)} %`);
+  await measureLoads(browser.page, url, pid);
+  // The last view shows what the leader uses without the dashboard.
+  for (const view of [`${url}#/logs/log-100`, `${url}#/cluster`, `${url}#/`, "about:blank"]) {
+    await browser.page.goto(view);
+    await pause(3000);
+    // Two of the views need a span that includes a round of their slowest poll.
+    const share = await shareOf(pid, /#\/(cluster)?$/.test(view) ? measureMs : measureMs / 2);
+    say(`the leader uses ${share.toFixed(2)} % with ${view}`);
   }
 } finally {
   await browser.close();

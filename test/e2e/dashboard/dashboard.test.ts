@@ -54,10 +54,10 @@ afterAll(async () => {
 const numbered = (length: number): string[] => Array.from({ length }, (_, at) => `record ${at}`);
 
 /** Changes the node's answers to the page, for what is hard to cause on a real cluster. */
-async function rewrite<Body>(path: RegExp, change: (body: Body) => object): Promise<void> {
+async function rewrite(path: RegExp, change: (body: never) => object): Promise<void> {
   await page.route(path, async (route) => {
     const response = await route.fetch();
-    await route.fulfill({ response, json: change((await response.json()) as Body) });
+    await route.fulfill({ response, json: change((await response.json()) as never) });
   });
 }
 
@@ -228,12 +228,23 @@ describe("the page of a log", () => {
       { name: "none", value: null },
     ];
     const details = { keyBytes: "wP8=", headerList, isNull: true, producedAtMs: 2 ** 62 };
-    await rewrite<object>(/offset=0/, (record) => ({ ...record, ...details }));
+    await rewrite(/offset=0/, (record: object) => ({ ...record, ...details }));
     await page.reload();
     await stage.shows(
       "#record",
       /time\s+4611\d+ ms since 1970\s+Key\s+bytes c0 ff\s+Value\s+no value\s+Headers\s+twice\s+text\s+twice\s+bytes ff 01\s+none\s+no value/,
     );
+  });
+
+  test("doesn't reset a cursor that a reader holds, and says why", async () => {
+    const cursor = "logs/default/cursors/held";
+    await stage.send("PUT", cursor, { offset: 0 });
+    await stage.send("POST", `${cursor}/claim`, { holder: "worker-7" });
+    await stage.open("logs/default?tab=cursors");
+    expect(await page.getByTitle("A reader holds this cursor").isDisabled()).toBe(true);
+    await stage.shows("[data-title=Holder]", /^worker-7$/);
+    await stage.button("Reset held").press("Enter");
+    await stage.shows("#result", /^A reader holds this cursor/);
   });
 
   test("appends only once if the answer is lost and the button is pressed again", async () => {
@@ -264,6 +275,23 @@ test("makes every change on a follower, and asks before a destructive one", asyn
   await stage.press(page.getByLabel("Jobs as a table").locator("summary"));
   await stage.shows("details tbody tr", /^\d\d:\d\d:\d\d\s+0\s+0\s+4\s+4$/);
   await stage.changeEverything("mails");
+});
+
+test("pages through jobs, and says why a change has failed", async () => {
+  const queue = "logs/later/queues/senders";
+  await stage.makeLog("later");
+  await stage.send("POST", "logs/later/data", { messages: numbered(27), delayMs: 3_600_000 });
+  await stage.send("PUT", queue, {});
+  await stage.open(`${queue}?tab=delayed`);
+  await stage.press(stage.link("Next"));
+  await stage.shows("#jobs tbody tr", /record 25/);
+  await stage.press(stage.button("Drop job 25"));
+  // The question is about the old queue, so it must not change the new one.
+  await stage.send("DELETE", queue);
+  await stage.send("PUT", queue, {});
+  await page.locator("dialog [type=submit]").press("Enter");
+  await stage.shows("#result", /Nothing was changed\./);
+  expect(await stage.send("GET", queue)).toMatchObject({ delayed: 27 });
 });
 
 describe("the page of the cluster", () => {
@@ -309,7 +337,7 @@ describe("the page of the cluster", () => {
     const name = "n".repeat(63);
     const named = { name, httpAddr: `${name}.example:5000` };
     const most = Number.MAX_SAFE_INTEGER;
-    await rewrite<ClusterStatus>(/\/cluster$/, (status) => ({
+    await rewrite(/\/cluster$/, (status: ClusterStatus) => ({
       ...{ ...status, source: "local", endOffset: most, term: most },
       node: { ...status.node, name },
       leader: { ...status.leader, ...named },

@@ -15,7 +15,7 @@ import type { Problem, Sending } from "./requests.js";
 import { Signal } from "./signal.js";
 
 /** On average, a poll gets at most this many bytes in a millisecond. */
-const bytesPerMs = 80;
+const bytesPerMs = 60;
 const retryMsMax = 10_000;
 const hiddenMs = 20_000;
 
@@ -83,13 +83,15 @@ export interface Pace {
   readonly everyMs?: number;
   /** The longest pause after a large answer; half a minute by default. */
   readonly everyMsMax?: number;
+  /** How many times more a byte of these data costs the node than a byte of a list. */
+  readonly weight?: number;
   /** True: the first pause is the shortest, because a rate needs two samples. */
   readonly hasRates?: boolean;
   /** While this is true, nothing is fetched, and the data stay. */
   readonly isPaused?: boolean;
 }
 
-/** Polls while the component is shown. A new `key` means other data, so the old ones are dropped. */
+/** Polls while the component is shown. If `key` changes, the old data are dropped. */
 export function usePoll<Value>(key: string, load: Load<Value>, pace: Pace = {}): Polled<Value> {
   const [, draw] = useState({});
   const held = useRef<{ key: string; polled: Polled<Value> }>({ key, polled: {} });
@@ -108,7 +110,7 @@ export function usePoll<Value>(key: string, load: Load<Value>, pace: Pace = {}):
 /** Returns a function that ends the polling. */
 function poll<Value>(
   load: Load<Value>,
-  { everyMs = 2000, everyMsMax = 30_000, hasRates = false }: Pace,
+  { everyMs = 2000, everyMsMax = 30_000, weight = 1, hasRates = false }: Pace,
   polled: Polled<Value>,
   show: (polled: Polled<Value>) => void,
 ): () => void {
@@ -131,7 +133,8 @@ function poll<Value>(
     show((polled = next));
     failures = next.problem === undefined ? 0 : failures + 1;
     rounds += 1;
-    const forSize = hasRates && rounds === 1 ? 0 : Math.min(everyMsMax, round.bytes / bytesPerMs);
+    const costMs = Math.min(everyMsMax, (weight * round.bytes) / bytesPerMs);
+    const forSize = hasRates && rounds === 1 ? 0 : costMs;
     const least = failures > 0 ? Math.min(retryMsMax, 500 * 2 ** failures) : everyMs;
     const pauseMs = Math.max(least, forSize, document.hidden ? hiddenMs : 0);
     if (pauseMs < Infinity) timer = webClock.setTimer(pauseMs, () => void run());

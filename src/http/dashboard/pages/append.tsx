@@ -1,8 +1,8 @@
 /**
  * The form that appends a record.
  *
- * An append keeps its Idempotency-Key until it has succeeded or the form changes. If the answer is lost, the user
- * can press the button again, and the record is still appended only once.
+ * An append keeps its Idempotency-Key until it has succeeded or the form changes. If the answer is
+ * lost, the user can press the button again, and the record is still appended only once.
  */
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -39,7 +39,8 @@ export function AppendForm(props: {
     const body = bodyOf(form.current);
     if (typeof body !== "string") {
       focus(body.field);
-      return setResult(<p class="fault">{visible(body.fault)}</p>);
+      setResult(<p class="fault">{visible(body.fault)}</p>);
+      return;
     }
     setResult("busy");
     attempt.current ??= `dashboard-${webRandom.uuid()}`;

@@ -167,7 +167,7 @@ function Latency({ status }: OfCluster): VNode {
   const { value, problem } = usePoll<Latencies>(
     "metrics",
     async (round, before) => withMetrics(await round.text("metrics"), before),
-    { hasRates: true, isPaused: !isLeading },
+    { hasRates: true, weight: 4, isPaused: !isLeading },
   );
   const lines = [
     ["p50", "blue"],

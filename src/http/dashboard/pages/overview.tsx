@@ -60,7 +60,10 @@ const columns: readonly Column<LogRow>[] = [
 
 /** The first page. */
 export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode {
-  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>("cursors"));
+  // The cursors wait for the logs, so that they don't delay the first rows.
+  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>("cursors"), {
+    isPaused: logs.value === undefined,
+  });
   const queues = useQueues();
   const rows = useMemo(
     () => logs.value && logRows(logs.value.logs, cursors.value, queues.value),

@@ -71,8 +71,13 @@ export function Action(
   const { change, refusal, question } = props;
   const [isBusy, setBusy] = useState(false);
   const press = async (): Promise<void> => {
+    // A phone or a keyboard can't show the title.
+    if (refusal !== undefined) result.set({ tone: "bad", text: refusal });
     if (refusal !== undefined || isBusy) return;
-    if (question !== undefined) return asked.set({ ...question, change });
+    if (question !== undefined) {
+      asked.set({ ...question, change });
+      return;
+    }
     setBusy(true);
     await make(change, undefined);
     setBusy(false);
