@@ -5,14 +5,9 @@
  * The failed run here is a good run with a made-up violation at its end, because this file doesn't
  * test what breaks a promise.
  */
-import { execFile } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { promisify } from "node:util";
-
 import { beforeAll, describe, expect, test } from "vitest";
 
+import { openBrowser, whyNoBrowser } from "../support/browser.js";
 import { skipWithout } from "../support/needs.js";
 import { pageDataOf } from "../../scripts/viewer/html-model.js";
 import { htmlOf, scriptJson } from "../../scripts/viewer/html.js";
@@ -134,10 +129,6 @@ describe("the page", () => {
   });
 });
 
-const browser = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
-  .flatMap((name) => (process.env["PATH"] ?? "").split(":").map((path) => join(path, name)))
-  .find((path) => existsSync(path));
-
 /** Uses every control, once the page is drawn. */
 const presses = `
   const press = (id) => document.getElementById(id).click();
@@ -155,42 +146,30 @@ const presses = `
   if (document.getElementById("failing").hidden === false) press("failing");
   document.documentElement.dataset.pressed = "true";`;
 
-/** Opens the page in a browser, and returns its DOM after a while and its console output. */
-async function opened(page: string, size: string): Promise<{ dom: string; said: string }> {
-  const directory = mkdtempSync(join(tmpdir(), "page-"));
+/** Opens the page in a browser, uses its controls, and returns its DOM and its console output. */
+async function opened(html: string, width: number): Promise<{ dom: string; said: string }> {
+  const { page, said, close } = await openBrowser();
   try {
-    const path = join(directory, "run.html");
-    const after = `<script>addEventListener("load", () => { ${presses} });</script></body>`;
-    writeFileSync(path, page.replace("</body>", after));
-    const options = [
-      "--headless",
-      "--no-sandbox",
-      "--disable-gpu",
-      ...["--no-first-run", "--disable-background-networking", "--disable-component-update"],
-      "--enable-logging=stderr",
-    ].concat(
-      `--user-data-dir=${join(directory, "profile")}`,
-      ...[`--window-size=${size}`, "--virtual-time-budget=3000", "--dump-dom", `file://${path}`],
+    await page.setViewportSize({ width, height: 900 });
+    await page.setContent(html);
+    await page.evaluate(`{ ${presses} }`);
+    await page.evaluate(
+      "new Promise(requestAnimationFrame).then(() => new Promise(requestAnimationFrame))",
     );
-    const { stdout, stderr } = await promisify(execFile)(browser ?? "", options, {
-      maxBuffer: 64 * 1024 * 1024,
-      timeout: 60_000,
-    });
-    const said = stderr.split("\n").filter((line) => line.includes("CONSOLE"));
-    return { dom: stdout, said: said.join("\n") };
+    return { dom: await page.content(), said: said.join("\n") };
   } finally {
-    rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+    await close();
   }
 }
 
 describe("in a browser", { timeout: 90_000 }, () => {
   test.for([
-    ["failed", "1400,900"],
-    ["good", "500,800"],
+    ["failed", 1400],
+    ["good", 500],
   ] as const)("draws a %s run with working controls, at %s", async (run, context) => {
-    const [which, size] = run;
-    skipWithout(context, "browser", browser === undefined ? "no Chromium on the PATH" : undefined);
-    const { dom, said } = await opened(htmlOf(which === "failed" ? failed : good), size);
+    const [which, width] = run;
+    skipWithout(context, "browser", whyNoBrowser);
+    const { dom, said } = await opened(htmlOf(which === "failed" ? failed : good), width);
     expect(said).toBe("");
     expect(dom).toMatch(/<p id="trouble"[^>]* hidden/);
     expect(Number(/data-drawn="(\d+)"/.exec(dom)?.[1])).toBeGreaterThan(0);
