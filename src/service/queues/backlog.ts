@@ -215,9 +215,15 @@ export class Backlog {
   /** The job to start next. If there is none, `read` may find one. */
   get first(): ParkedJob | undefined {
     const job = this.#isLoaded ? this.lines.first : undefined;
+    if (job?.state === "delayed" && this.#isWaking(job.atMs)) return undefined;
     // A parked job may have earlier jobs of its key that aren't read yet.
     const isAhead = job !== undefined && job.offset > this.#unread;
     return isAhead && !this.#isFull && !this.isStalled ? undefined : job;
+  }
+
+  /** True if `wake` has left jobs for its next turn that were due by this time. */
+  #isWaking(byMs: number): boolean {
+    return (this.#delayed.peek()?.atMs ?? Infinity) <= Math.min(byMs, this.#parts.clock.wallNow());
   }
 
   /** Reading starts again only when it's worth it. */
