@@ -3,9 +3,14 @@
  *
  * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
+ *
+ * A worker starts the jobs of an answer in order, and one of them may kill it. So a job may lose an
+ * attempt without having run. Its last attempt then comes first in an answer. If the lost attempt
+ * was its only one, it gets another.
  */
 import type * as api from "../../common/api/queues.js";
 import type { Clock, Timer } from "../../common/clock.js";
+import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import { callWork } from "../../common/read-budget.js";
@@ -35,6 +40,8 @@ export interface DispatcherParts {
 /** A call that waits for jobs. */
 interface Waiting {
   readonly max: number;
+  /** True if the worker sends `turn`. Then its next call shows which jobs it has started. */
+  readonly isListing: boolean;
   readonly leases: Lease[];
   grantedMs: number;
   readonly end: () => void;
@@ -43,6 +50,9 @@ interface Waiting {
 type Failure = Omit<api.Failure, "lease">;
 
 const errorBytesMax = 1024;
+const expiry: Failure = { error: "The worker's lease has expired." };
+/** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
+const pausing = { waitMs: 1000, lookMs: 10 };
 /** The pause after a read or an entry has failed. */
 const retryMs = 1000;
 /** The wall clock may jump, so a due time is checked at least this often. */
@@ -183,13 +193,30 @@ export class Dispatcher {
     for (const [worker, call] of wanting) {
       const job = count < 5 * changeJobsMax ? this.backlog.first : undefined;
       if (job === undefined) break;
+      const mayWait = call.isListing && call.leases.length > 0;
+      if (mayWait && this.#mustStart(job)) continue;
       count += 1;
       call.grantedMs = call.leases.length === 0 ? clock.now() : call.grantedMs;
-      call.leases.push(this.holders.grant(worker, job.offset, job.attempts + 1, job.hash));
+      const lease = this.holders.grant(worker, job.offset, job.attempts + 1, job.hash);
+      lease.mayWait = mayWait;
+      call.leases.push(lease);
       if (call.leases.length < call.max) wanting.push([worker, call]);
     }
     for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
     if (count < wanting.length) this.#read();
+  }
+
+  /** True for the last attempt of a job that may never have run. */
+  #mustStart({ error, attempts }: ParkedJob): boolean {
+    return error === expiry.error && attempts + 1 >= this.queue.settings.attempts;
+  }
+
+  /** Waits until the workers have started or given back the jobs that they have taken. */
+  async whenStarted(): Promise<void> {
+    const { clock } = this.#parts;
+    const untilMs = clock.now() + pausing.waitMs;
+    while (this.#ended === undefined && this.holders.mayWait && clock.now() < untilMs)
+      await sleep(clock, pausing.lookMs);
   }
 
   #read(): void {
@@ -212,9 +239,7 @@ export class Dispatcher {
     this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
       this.#lookAtMs = Infinity;
       const { expired, nextMs } = this.holders.expire((worker) => this.#waiting.has(worker));
-      const failures = expired.map(
-        (lease) => [lease, { error: "The worker's lease has expired." }] as const,
-      );
+      const failures = expired.map((lease) => [lease, expiry] as const);
       this.#fail(failures).catch(() => this.#lookAt(clock.now() + retryMs));
       this.#lookAt(nextMs);
       this.#pump();
@@ -265,10 +290,11 @@ export class Dispatcher {
     const { max, waitMs = 0, holding } = request;
     if (!this.holders.has(worker)) return undefined;
     if (holding !== undefined) this.holders.report(worker, holding);
+    const isListing = request.turn !== undefined;
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
       this.#waiting.get(worker)?.end();
-      call = { max, leases: [], grantedMs: clock.now(), end: listener };
+      call = { max, isListing, leases: [], grantedMs: clock.now(), end: listener };
       this.#waiting.set(worker, call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.
@@ -336,8 +362,10 @@ export class Dispatcher {
       ),
     ];
     for (const lease of release.flatMap(open)) this.holders.release(lease);
-    for (const lease of renew.flatMap(open))
+    for (const lease of renew.flatMap(open)) {
       lease.untilMs = Math.max(lease.untilMs, clock.now() + leaseMs);
+      lease.mayWait = false;
+    }
     if (request.leave === true && worker !== undefined) {
       this.#waiting.get(worker)?.end();
       entries.push(this.holders.leave(worker));
@@ -383,7 +411,7 @@ export class Dispatcher {
   }
 
   /** What a job becomes after a failed attempt. */
-  #failed({ offset, attempt, hash }: Lease, failure: Failure): ParkedJob {
+  #failed({ offset, attempt, hash, mayWait }: Lease, failure: Failure): ParkedJob {
     const { clock, random } = this.#parts;
     const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
     const nowMs = clock.wallNow();
@@ -392,7 +420,8 @@ export class Dispatcher {
     if (failure.retryMs !== undefined && failure.giveUp !== true) {
       return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };
     }
-    if (failure.giveUp === true || attempt >= attempts) return { ...job, state: "dead" };
+    const isLast = attempt >= attempts && !(failure === expiry && attempt === 1 && mayWait);
+    if (failure.giveUp === true || isLast) return { ...job, state: "dead" };
     // Jobs that failed together shouldn't all come back together.
     const pauseMs = backoffMs * 2 ** Math.min(attempt - 1, 40) * (1 + random.next() / 5);
     return { ...job, atMs: nowMs + Math.round(Math.min(pauseMs, backoffMsMax)) };

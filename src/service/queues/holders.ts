@@ -46,6 +46,12 @@ export class Holders {
     return this.#awaited.size === 0;
   }
 
+  /** True if a worker may have a job that it hasn't started yet. */
+  get mayWait(): boolean {
+    for (const { mayWait, settling } of this.leases.values()) if (mayWait && !settling) return true;
+    return false;
+  }
+
   /** Notes that a worker is alive. */
   heard(id: string): Worker {
     const heardMs = this.#parts.clock.now();
@@ -110,7 +116,10 @@ export class Holders {
   /** Takes over the listed leases of earlier terms, and releases the worker's other leases. */
   report(worker: Worker, holding: readonly string[]): void {
     const texts = new Set(holding);
-    for (const lease of worker.leases.values()) if (!texts.has(lease.text)) this.release(lease);
+    for (const lease of worker.leases.values()) {
+      lease.mayWait = false;
+      if (!texts.has(lease.text)) this.release(lease);
+    }
     if (!this.#awaited.has(worker.id)) return;
     for (const text of holding) this.held(worker, text);
     this.#stopAwaiting(worker.id);

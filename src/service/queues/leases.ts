@@ -38,6 +38,8 @@ export interface Lease extends LeaseName {
   readonly worker: Worker;
   /** By the monotonic clock. */
   untilMs: number;
+  /** True if other jobs stood before this one in its answer, until the worker lists it. */
+  mayWait?: boolean;
   /** Resolves when the entry that ends the lease is applied, if there is such an entry. */
   settling?: Promise<unknown> | undefined;
 }

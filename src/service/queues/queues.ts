@@ -162,6 +162,7 @@ export class Queues {
       const change = { type: "set", queue: dispatcher.queue.queue, settings: given } as const;
       const { queue } = await replica.change("queues", change);
       if (queue === undefined) throw jobError("unknown-queue");
+      if (given.paused === true) await dispatcher.whenStarted();
     }
     await this.#scan([dispatcher]);
     return { queue: await this.#status(dispatcher, request.log), isNew };

@@ -140,6 +140,21 @@ describe("a delay", () => {
     }
   });
 
+  test("keeps the order of a key when very many jobs are due at once", async () => {
+    const { cluster, log, queue } = await start();
+    const headers = { "proglog-delay-ms": "5000" };
+    const keyOf = (n: number): string => ([600, 5000].includes(n) ? "rare" : "common");
+    await log.produceBatch(
+      Array.from({ length: 6000 }, (_, n) => ({ value: "", key: keyOf(n), headers })),
+    );
+    const offsets: number[] = [];
+    queue.work(async ({ key, offset }) => (key === "rare" ? offsets.push(offset) : never()), {
+      concurrency: 2,
+    });
+    await cluster.advance(6000);
+    expect(offsets).toEqual([600, 5000]);
+  });
+
   test("can be ended or cancelled", async () => {
     const { client, log, queue, until } = await start();
     await client.createLog("jobs", { keys: true });
@@ -279,6 +294,51 @@ describe("a worker", () => {
     await until("done", 39);
     expect(runs).toEqual(Array.from({ length: 40 }, (_, offset) => [offset, 1]));
     expect(errors).toEqual([]);
+  });
+
+  test.each([
+    { attempts: 1, concurrency: 1 },
+    { attempts: 1, concurrency: 8 },
+    { attempts: 3, concurrency: 8 },
+  ])("that a job kills leaves no job dead that hasn't run: %o", async (terms) => {
+    const { attempts, concurrency } = terms;
+    const { cluster, log, queue, onError } = await start({ attempts, leaseMs: 500 });
+    await log.produceBatch(Array.from({ length: 20 }, String));
+    const runs: number[] = [];
+    for (let life = 0; life < attempts + 2; life += 1) {
+      const client = cluster.client();
+      let isKilled = false;
+      const handler = ({ offset }: Job<ConsumedRecord>): void => {
+        if (isKilled) return;
+        runs.push(offset);
+        isKilled = offset === 10;
+        if (isKilled) for (const node of cluster.nodes) cluster.cut(client, node);
+      };
+      client.log("jobs").queue("q").work(handler, { concurrency, onError });
+      // The process is restarted only when all retries are due.
+      await cluster.advance(4000);
+      await client.close();
+    }
+    const dead = (await all(queue.dead())).map(({ offset }) => offset);
+    expect(dead).toContain(10);
+    expect(dead.filter((offset) => offset > 10)).toEqual([]);
+    expect(new Set(runs).size).toBe(20);
+    expect(runs.filter((offset) => offset === 10).length).toBeLessThanOrEqual(
+      Math.max(2, attempts),
+    );
+  });
+
+  test("starts no job that it has taken ahead once a pause is answered", async () => {
+    const { cluster, log, queue } = await start();
+    await log.produceBatch(Array.from({ length: 40 }, String));
+    let count = 0;
+    queue.work(async ({ offset }) => {
+      count += 1;
+      if (offset === 9) await queue.pause();
+    });
+    await cluster.advance(2000);
+    expect(count).toBe(10);
+    expect(await queue.status()).toMatchObject({ done: 10, active: 0, waiting: 30 });
   });
 
   test("finishes jobs within graceMs, and gives back the others at no cost", async () => {

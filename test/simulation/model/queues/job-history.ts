@@ -150,8 +150,11 @@ export class JobHistory {
     }
     if (parked.attempts !== attempt) return false;
     const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
-    if (attempt >= attempts) return parked.state === "dead";
-    if (parked.state === "dead") return tries.some(({ ending }) => ending?.type === "give-up");
+    const isLast = attempt >= attempts;
+    if (parked.state === "dead")
+      return isLast || tries.some(({ ending }) => ending?.type === "give-up");
+    // A job whose only lease has expired may never have started.
+    if (isLast && !(attempt === 1 && parked.error?.includes("lease has expired"))) return false;
     const pauseMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax);
     // A job that is in the way may be parked between its failure and that failure's entry.
     const sinceMs = before?.cause === "park" ? before.parked?.atMs : before?.wallMs;
