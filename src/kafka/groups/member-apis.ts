@@ -25,12 +25,13 @@ import type { Coordinator } from "./coordinator.js";
 
 const nowhere = { nodeId: -1, host: "", port: -1 };
 
+const keyTypes = { group: 0, transaction: 1 };
+
+/** InitProducerId refuses a transaction. If we did it here, kafkajs would hide the reason. */
 function locate(brokers: Leadership, keyType: number): typeof nowhere & Failure {
-  if (keyType !== 0) {
-    // Clients don't retry after this code.
-    const errorCode =
-      keyType === 1 ? codes.transactionalIdAuthorizationFailed : codes.invalidRequest;
-    return { ...nowhere, errorCode, errorMessage: "proglog has no transactions or share groups." };
+  if (keyType !== keyTypes.group && keyType !== keyTypes.transaction) {
+    const errorMessage = "proglog has no share groups.";
+    return { ...nowhere, errorCode: codes.invalidRequest, errorMessage };
   }
   const leader = brokers.leader();
   if (leader !== undefined) return { ...leader, ...noFailure };

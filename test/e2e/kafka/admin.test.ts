@@ -241,6 +241,14 @@ test("a follower creates a topic on demand, and refuses a name that no topic can
   ]);
 });
 
+test("kafkajs learns that a transaction is refused, and not that a coordinator is missing", async () => {
+  const producer = kafkaJs(brokersOf(cluster)).producer({ transactionalId: "once" });
+  const attempt = producer.connect().then(async () => producer.transaction());
+  await expect(attempt.finally(async () => producer.disconnect())).rejects.toMatchObject({
+    type: "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
+  });
+});
+
 test("kcat lists the brokers and the partitions", async (context) => {
   needKafkaTools(context);
   await create("listed", 2);
