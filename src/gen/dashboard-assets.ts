@@ -1675,41 +1675,41 @@ gs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 \
 zM8 7.5h.1M8 17.5h.1"]];function _p(){let{state:e,token:t}=Fn(vn),n=Fn(wo);r\
 eturn e!=="open"?u(Hu,{server:n,isRefused:e==="refused"}):u(yp,{server:n,has\
 Token:t!==""})}function yp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
-son("cluster",{timeoutMs:5e3}),{everyMs:1e3}),o=n.value&&Nr(n.value),r=n.pro\
-blem!==void 0,l=$e(null),s=t.join("/"),a=$e(s);return At(()=>{let f=r?"No an\
-swer":\`\${e.server}: \${o?.title??"Connecting"}\`;document.title=[f,...t.sl\
-ice(-1),"proglog"].join(" \\xB7 "),a.current!==s&&(a.current=s,l.current?.fo\
-cus(),scrollTo(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("b\
-utton",{type:"button",class:"skip",onClick:()=>l.current?.focus(),children:"\
-Skip to the content"}),u(wp,{...e,cluster:n,verdict:o}),u("main",{ref:l,tabI\
-ndex:-1,children:[r&&u(vp,{cluster:n}),!r&&o&&o.tone!=="good"&&s!=="cluster"\
-&&u("p",{class:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title\
-,"."]})," ",J(o.text)]}),u(bp,{status:n.value})]}),u("footer",{children:["cl\
-uster","metrics","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onCli\
-ck:Lr,children:["/",f.replace("?verbose","")]}))}),u(Tu,{}),u(Dr,{text:o&&!r\
-?\`\${o.title}. \${o.text}\`:"",everyMs:4e3})]})}function bp({status:e}){let\
-{path:t}=Ce.value,[n,o,r,l]=t,s=Te("logs",async(a,f)=>Ar(await a.list("logs"\
-),f),{hasRates:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===\
-void 0||n==="logs")return u(Su,{logs:s});if(n==="queues")return u(wu,{});if(\
-n==="cluster")return u(ku,{status:e,logs:s})}else if(n==="logs"){let a=t.joi\
-n("/");if(r===void 0)return u(Du,{name:o},a);if(r==="queues"&&l)return u(ju,\
-{log:o,name:l},a)}return u(vt,{title:"There is no such page",above:[["Logs",\
-je([])]]})}function wp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,\
-r=t[2]??(t[0]==="logs"?void 0:t[0]),l=o===void 0?"No answer":\`As of \${wn(o\
-)}\`;return u("header",{children:[u("a",{class:"brand",href:je([]),children:\
-[u("img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog\
-"]}),u("nav",{"aria-label":"Sections",children:gp.map(([s,a,f])=>u("a",{href\
-:je(a),"aria-current":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0\
- 24 24","aria-hidden":"true",children:u("path",{d:f})}),s]}))}),u("div",{cla\
-ss:"server",children:[u("span",{id:"server",children:e.server}),u("span",{id\
-:"health",children:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e\
-.verdict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",ch\
-ildren:l})}),e.hasToken&&u("button",{type:"button",onClick:Di,children:"Forg\
-et the token"})]})]})}function vp({cluster:{atMs:e,problem:t}}){return u("di\
-v",{class:"notice bad banner",role:"alert",children:[u("p",{children:[u("str\
-ong",{children:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message\
-??"",500)," The page keeps asking."," ",e!==void 0&&\`It shows data from \${\
-wn(e)}.\`]}),u("button",{type:"button",onClick:zn,children:"Retry now"})]})}\
-ci(u(_p,{}),document.getElementById("app")??document.body);
+son("cluster",{timeoutMs:5e3})),o=n.value&&Nr(n.value),r=n.problem!==void 0,\
+l=$e(null),s=t.join("/"),a=$e(s);return At(()=>{let f=r?"No answer":\`\${e.s\
+erver}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slice(-1),"progl\
+og"].join(" \\xB7 "),a.current!==s&&(a.current=s,l.current?.focus(),scrollTo\
+(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("button",{type:"\
+button",class:"skip",onClick:()=>l.current?.focus(),children:"Skip to the co\
+ntent"}),u(wp,{...e,cluster:n,verdict:o}),u("main",{ref:l,tabIndex:-1,childr\
+en:[r&&u(vp,{cluster:n}),!r&&o&&o.tone!=="good"&&s!=="cluster"&&u("p",{class\
+:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",J(\
+o.text)]}),u(bp,{status:n.value})]}),u("footer",{children:["cluster","metric\
+s","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick:Lr,children\
+:["/",f.replace("?verbose","")]}))}),u(Tu,{}),u(Dr,{text:o&&!r?\`\${o.title}\
+. \${o.text}\`:"",everyMs:4e3})]})}function bp({status:e}){let{path:t}=Ce.va\
+lue,[n,o,r,l]=t,s=Te("logs",async(a,f)=>Ar(await a.list("logs"),f),{hasRates\
+:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===void 0||n==="l\
+ogs")return u(Su,{logs:s});if(n==="queues")return u(wu,{});if(n==="cluster")\
+return u(ku,{status:e,logs:s})}else if(n==="logs"){let a=t.join("/");if(r===\
+void 0)return u(Du,{name:o},a);if(r==="queues"&&l)return u(ju,{log:o,name:l}\
+,a)}return u(vt,{title:"There is no such page",above:[["Logs",je([])]]})}fun\
+ction wp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
+=="logs"?void 0:t[0]),l=o===void 0?"No answer":\`As of \${wn(o)}\`;return u(\
+"header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{src:\
+"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{\
+"aria-label":"Sections",children:gp.map(([s,a,f])=>u("a",{href:je(a),"aria-c\
+urrent":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","aria-\
+hidden":"true",children:u("path",{d:f})}),s]}))}),u("div",{class:"server",ch\
+ildren:[u("span",{id:"server",children:e.server}),u("span",{id:"health",chil\
+dren:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Clu\
+ster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:l})}),e\
+.hasToken&&u("button",{type:"button",onClick:Di,children:"Forget the token"}\
+)]})]})}function vp({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
+ice bad banner",role:"alert",children:[u("p",{children:[u("strong",{children\
+:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," Th\
+e page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]}),u\
+("button",{type:"button",onClick:zn,children:"Retry now"})]})}ci(u(_p,{}),do\
+cument.getElementById("app")??document.body);
 `,
 };

@@ -1,7 +1,7 @@
 /**
  * The dashboard: the frame around the pages, and which page an address shows.
  *
- * The frame asks the node for the cluster's state once a second. If the node doesn't answer, the
+ * The frame asks the node for the cluster's state on every page. If the node doesn't answer, the
  * page keeps showing the last data, and says how old they are.
  */
 import { render } from "preact";
@@ -46,10 +46,8 @@ function App(): VNode {
 
 function Frame(props: { readonly server: string; readonly hasToken: boolean }): VNode {
   const { path } = useSignal(address);
-  const cluster = usePoll(
-    "cluster",
-    async (round) => round.json<ClusterStatus>("cluster", { timeoutMs: 5000 }),
-    { everyMs: 1000 },
+  const cluster = usePoll("cluster", async (round) =>
+    round.json<ClusterStatus>("cluster", { timeoutMs: 5000 }),
   );
   const verdict = cluster.value && verdictOf(cluster.value);
   const isLost = cluster.problem !== undefined;
