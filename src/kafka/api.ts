@@ -73,6 +73,8 @@ export interface KafkaCall {
    * @throws The signal's reason.
    */
   reserve(bytes: number): Promise<void>;
+  /** The most bytes that an answer should have now, if the rest can come with a later one. */
+  shareBytes(): number;
 }
 
 /** `silence` sends no answer. `close` ends the connection after the earlier answers. */

@@ -27,7 +27,8 @@ export type CloseCause = "malformed" | "unauthenticated" | "slow" | "overloaded"
 /** What all connections of a listener share. */
 export interface ConnectionParts {
   readonly apis: ReadonlyMap<number, Api | SessionApi>;
-  readonly requestMemory: SharedMemory;
+  /** Each kind has a line of its own, so ordinary producers never wait behind the other kinds. */
+  readonly requestMemory: Readonly<Record<"produce" | "hugeProduce" | "other", SharedMemory>>;
   readonly answerMemory: SharedMemory;
   readonly produceBytesMax: number;
   readonly turns: Turns;
@@ -41,6 +42,8 @@ const requestBytesMax = 2 * 1024 * 1024;
 /** The largest request of a caller that isn't known yet. */
 const greetingBytesMax = 4096;
 const ownBytesMax = 32 * 1024;
+/** The memory for an item of a request's lists, with what its handler keeps about it. */
+const itemBytes = 200;
 /** The most requests of a connection whose answers haven't been sent. */
 const underwayMax = 128;
 /** The size of a request, and the key of its API. */
@@ -53,7 +56,7 @@ const patienceMs = {
   halfClosed: 5000,
   /** The client doesn't finish a request, or doesn't take an answer. */
   stalled: 60_000,
-  /** The same, while other connections wait for the memory that this one holds. */
+  /** The same, or its request waits, while other connections lack the memory that it holds. */
   inTheWay: 5000,
   idle: 600_000,
 };
@@ -64,6 +67,13 @@ interface Exchange {
   sharedBytes: number;
   /** Undefined while the handler runs. */
   answer: readonly Buffer[] | "close" | undefined;
+}
+
+/** The memory that a request holds, until its handler has returned. */
+interface Holding {
+  readonly memory: SharedMemory;
+  sharedBytes: number;
+  sinceMs: number;
 }
 
 function isProduce(start: Buffer): boolean {
@@ -92,7 +102,9 @@ export class Connection {
   #activeMs: number;
   /** When the socket was last seen to make progress with the answers that it has. */
   #sentMs = 0;
-  #receiving: { readonly sinceMs: number; readonly isShared: boolean } | undefined;
+  #receiving: Holding | undefined;
+  /** The request whose handler runs. Produce isn't meant, because only the node makes it wait. */
+  #waiting: Holding | undefined;
   #halfClosedMs = Infinity;
   #wasKnown = false;
 
@@ -134,16 +146,19 @@ export class Connection {
 
   /** Closes the connection if it has been in its state for too long. */
   check(nowMs: number): void {
-    const { requestMemory, answerMemory } = this.#parts;
+    const { answerMemory } = this.#parts;
     const { stalled, inTheWay } = patienceMs;
     const receiving = this.#receiving;
+    const isInTheWay = ({ memory, sharedBytes, sinceMs }: Holding): boolean =>
+      sharedBytes > 0 && memory.isShort && nowMs - sinceMs > inTheWay;
     const holdsAnswers = [...this.#sending, ...this.#exchanges].some((one) => one.sharedBytes > 0);
-    const receiveMs = receiving?.isShared === true && requestMemory.isShort ? inTheWay : stalled;
     const sendMs = holdsAnswers && answerMemory.isShort ? inTheWay : stalled;
     if (!this.#wasKnown && nowMs - this.#openedMs > patienceMs.unknown && !this.#session.isKnown) {
       this.#fail("unauthenticated", this.#session.refusal);
-    } else if (receiving !== undefined && nowMs - receiving.sinceMs > receiveMs) {
+    } else if (receiving && (nowMs - receiving.sinceMs > stalled || isInTheWay(receiving))) {
       this.#fail("slow", "The client doesn't finish its request.");
+    } else if (this.#waiting !== undefined && isInTheWay(this.#waiting)) {
+      this.#fail("overloaded", "A large request waits, and others need its memory.");
     } else if (this.#sending.length > 0 && nowMs - this.#sentMs > sendMs) {
       this.#fail("slow", "The client doesn't read its answers.");
     } else if (nowMs - this.#halfClosedMs > patienceMs.halfClosed) {
@@ -190,14 +205,18 @@ export class Connection {
     const start = await this.#input.read(startBytes);
     if (start === undefined) return false;
     const size = this.#sizeIn(start);
-    const isShared = this.#ownRequestBytes + size > ownBytesMax;
-    if (isShared) await requestMemory.take(size, signal);
-    else this.#ownRequestBytes += size;
+    const produceKind = size > requestBytesMax ? "hugeProduce" : "produce";
+    const memory = requestMemory[isProduce(start) ? produceKind : "other"];
+    const ownBytes = this.#ownRequestBytes + size > ownBytesMax ? 0 : size;
+    if (ownBytes === 0) await memory.take(size, signal);
+    this.#ownRequestBytes += ownBytes;
+    const holding: Holding = { memory, sharedBytes: size - ownBytes, sinceMs: clock.now() };
     const release = (): void => {
-      if (isShared) requestMemory.give(size);
-      else this.#ownRequestBytes -= size;
+      memory.give(holding.sharedBytes);
+      this.#ownRequestBytes -= ownBytes;
+      if (this.#waiting === holding) this.#waiting = undefined;
     };
-    this.#receiving = { sinceMs: clock.now(), isShared };
+    this.#receiving = holding;
     const bytes = await this.#input.read(size, start.subarray(4));
     this.#receiving = undefined;
     // Records are only sliced here. Other requests may have an item in each byte.
@@ -206,9 +225,10 @@ export class Connection {
       release();
       return false;
     }
-    this.#activeMs = clock.now();
+    this.#activeMs = holding.sinceMs = clock.now();
+    if (!isProduce(start)) this.#waiting = holding;
     await new Promise<void>((proceed) => {
-      void this.#run(bytes, proceed).then(release).then(proceed);
+      void this.#run(bytes, holding, proceed).then(release).then(proceed);
     });
     return true;
   }
@@ -224,11 +244,11 @@ export class Connection {
     throw new MalformedError(`A request's size isn't between 2 and ${sizeMax} bytes.`);
   }
 
-  async #run(bytes: Buffer, proceed: () => void): Promise<void> {
+  async #run(bytes: Buffer, holding: Holding, proceed: () => void): Promise<void> {
     const { answerMemory } = this.#parts;
     const exchange: Exchange = { sharedBytes: 0, answer: undefined };
     this.#exchanges.push(exchange);
-    const answer = await this.#answer(bytes, exchange, proceed).catch((error: unknown) => {
+    const answer = await this.#answer(bytes, holding, exchange, proceed).catch((error: unknown) => {
       this.#failWith(error);
       return "close" as const;
     });
@@ -246,6 +266,7 @@ export class Connection {
 
   async #answer(
     bytes: Buffer,
+    holding: Holding,
     exchange: Exchange,
     proceed: () => void,
   ): Promise<readonly Buffer[] | "close"> {
@@ -261,9 +282,20 @@ export class Connection {
       session.expects = "end";
       return "close";
     }
+    if (!this.#holdItems(holding, decoded.itemCount)) return "close";
     const answer = await api.handle(request, this.#callOf(decoded, exchange, proceed));
     if (answer === "close") return answer;
     return answer === "silence" ? [] : encodeResponse(decoded, answer);
+  }
+
+  /** Counts the memory of a request's lists, which can be many times that of its bytes. */
+  #holdItems(holding: Holding, itemCount: number): boolean {
+    const bytes = itemCount * itemBytes;
+    if (bytes <= ownBytesMax) return true;
+    const fits = holding.memory.overdraw(bytes);
+    if (fits) holding.sharedBytes += bytes;
+    else this.#fail("overloaded", "Too many requests with long lists are under way.");
+    return fits;
   }
 
   #callOf(decoded: Decoded<Api | SessionApi>, exchange: Exchange, proceed: () => void): KafkaCall {
@@ -276,6 +308,7 @@ export class Connection {
       signal,
       may: (right, topic) => this.#session.may(right, topic),
       proceed,
+      shareBytes: () => answerMemory.shareBytes,
       async reserve(bytes) {
         const more = bytes - exchange.sharedBytes;
         if (more > 0) {

@@ -43,7 +43,7 @@ export interface KafkaListenerParts {
 }
 
 const mebibyte = 1024 * 1024;
-/** The shared memory for requests, and the same again for answers. */
+/** The shared memory for Produce requests, and as much for other requests and for answers. */
 const sharedBytes = 64 * mebibyte;
 const checkEveryMs = 1000;
 
@@ -64,7 +64,11 @@ export class KafkaListener {
     const brokers = new Brokers(parts.members);
     this.#shared = {
       apis: offeredApis({ ...parts, brokers, stopping: this.#stopping.signal }),
-      requestMemory: new SharedMemory(sharedBytes),
+      requestMemory: {
+        produce: new SharedMemory(sharedBytes / 2),
+        hugeProduce: new SharedMemory(sharedBytes / 2),
+        other: new SharedMemory(sharedBytes),
+      },
       answerMemory: new SharedMemory(sharedBytes),
       // A request with too large a batch should get an answer that says so.
       produceBytesMax: Math.max(16 * mebibyte, limits.appendBytesMax + mebibyte),
@@ -97,7 +101,9 @@ export class KafkaListener {
 
   /** The bytes of the shared memory that are in use. */
   get heldBytes(): number {
-    return this.#shared.requestMemory.usedBytes + this.#shared.answerMemory.usedBytes;
+    const { requestMemory, answerMemory } = this.#shared;
+    const all = [...Object.values(requestMemory), answerMemory];
+    return all.reduce((sum, { usedBytes }) => sum + usedBytes, 0);
   }
 
   async listen(host: string, port: number): Promise<void> {

@@ -28,6 +28,14 @@ export class SharedMemory {
   }
 
   /**
+   * How much a caller should take if it can also work with less. The shares shrink as the memory
+   * fills, and leave half of it for the smallest ones. So it takes 128 holders to make others wait.
+   */
+  get shareBytes(): number {
+    return Math.floor(Math.max(this.#bytesMax / 256, (this.#bytesMax / 2 - this.#usedBytes) / 4));
+  }
+
+  /**
    * Takes memory. More than the whole amount is granted when nothing else is used.
    *
    * @throws The signal's reason, if the signal aborts while the caller has to wait.

@@ -37,6 +37,8 @@ export interface Decoded<Api extends Tables> {
   readonly correlationId: number;
   readonly clientId: string;
   readonly request: unknown;
+  /** The number of items in all lists of the request. */
+  readonly itemCount: number;
 }
 
 function layoutOf({ flexibleFrom = Infinity }: Tables, version: number): Layout {
@@ -66,12 +68,13 @@ export function decodeRequest<Api extends Tables>(
   }
   const body = new Reader(bytes, layoutOf(api, isOffered ? version : 0), header.at);
   body.skipTags();
-  return { api, version, correlationId, clientId, request: api.request.read(body) };
+  const request = api.request.read(body);
+  return { api, version, correlationId, clientId, request, itemCount: body.itemCount };
 }
 
 /** The pieces of a response, with its size. @throws RangeError if it's too large. */
 export function encodeResponse(
-  { api, version, correlationId }: Omit<Decoded<Tables>, "clientId" | "request">,
+  { api, version, correlationId }: Pick<Decoded<Tables>, "api" | "version" | "correlationId">,
   response: unknown,
 ): Buffer[] {
   const writer = new Writer(layoutOf(api, version <= api.versions[1] ? Math.max(0, version) : 0));

@@ -41,6 +41,11 @@ export class Reader {
     return this.#at;
   }
 
+  /** The number of items in all lists so far. */
+  get itemCount(): number {
+    return itemCountMax - this.#itemsLeft;
+  }
+
   int8(): number {
     return this.#bytes.readInt8(this.#skip(1));
   }

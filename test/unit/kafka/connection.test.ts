@@ -10,7 +10,7 @@ import type { Answer, KafkaCall } from "../../../src/kafka/api.js";
 import { Connection } from "../../../src/kafka/connection.js";
 import { SharedMemory } from "../../../src/kafka/memory.js";
 import { Session } from "../../../src/kafka/session.js";
-import { bytes } from "../../../src/kafka/wire/types.js";
+import { bytes, int8, list } from "../../../src/kafka/wire/types.js";
 import { Access } from "../../../src/security/access.js";
 import { encodeRequest, framed } from "../../e2e/kafka/raw-client.js";
 import { accessContent } from "../../support/security/tokens.js";
@@ -24,7 +24,14 @@ const messages = {
   request: bytes,
   response: bytes,
 } as const;
+/** An API other than Produce, whose request is a list. */
+const listing = { ...messages, key: 1, request: list(int8) };
 const small = Buffer.alloc(1);
+
+function listOf(count: number, paddingBytes = 0): Buffer {
+  const request = encodeRequest(listing, 0, new Array<number>(count).fill(0));
+  return framed(Buffer.concat([request, Buffer.alloc(paddingBytes)]));
+}
 
 function requestOf(id: number, size = 1): Buffer {
   return framed(encodeRequest(messages, 0, Buffer.alloc(size), id));
@@ -69,15 +76,22 @@ function world({ proceeds = true } = {}) {
   const started: Started[] = [];
   const causes: string[] = [];
   const connections: Connection[] = [];
-  const handle = async (_: Buffer, call: KafkaCall): Promise<Answer<Buffer>> => {
+  const handle = async (_: unknown, call: KafkaCall): Promise<Answer<Buffer>> => {
     if (proceeds) call.proceed();
     return new Promise((answer) => started.push({ call, answer }));
   };
   const parts = {
-    apis: new Map([[0, api({ ...messages, handle })]]),
-    requestMemory: new SharedMemory(100 * kibibyte),
+    apis: new Map([
+      [0, api({ ...messages, handle })],
+      [1, api({ ...listing, handle })],
+    ]),
+    requestMemory: {
+      produce: new SharedMemory(100 * kibibyte),
+      hugeProduce: new SharedMemory(100 * kibibyte),
+      other: new SharedMemory(100 * kibibyte),
+    },
     answerMemory: new SharedMemory(100 * kibibyte),
-    produceBytesMax: 100 * kibibyte,
+    produceBytesMax: 4096 * kibibyte,
     turns: new Turns(clock),
     clock,
     onRequest: () => undefined,
@@ -87,7 +101,8 @@ function world({ proceeds = true } = {}) {
     started,
     causes,
     connections,
-    heldBytes: () => parts.requestMemory.usedBytes + parts.answerMemory.usedBytes,
+    heldBytes: () => 
+      [...Object.values(parts.requestMemory), parts.answerMemory].reduce((sum, { usedBytes }) => sum + usedBytes, 0),
     connect(access?: Access): Client {
       const client = new Client();
       connections.push(new Connection(client, "host", new Session(access, plainCaller), parts));
@@ -155,6 +170,43 @@ test("a client that doesn't finish a large request loses its place to one that w
   await connect().send(requestOf(1, 60 * kibibyte));
   await pass(1);
   expect([slow.destroyed, causes, started.length]).toEqual([true, ["slow"], 1]);
+});
+
+test("a producer waits neither for huge requests nor for those of other APIs", async () => {
+  const { connect, started } = world();
+  await connect().send(listOf(1, 90 * kibibyte));
+  await connect().send(requestOf(1, 3000 * kibibyte).subarray(0, 100));
+  await connect().send(requestOf(1, 60 * kibibyte));
+  expect(started).toHaveLength(2);
+});
+
+test("a large request that waits loses its place if another needs it, unless it produces", async () => {
+  const { connect, started, causes, pass } = world({ proceeds: false });
+  const requests = [listOf(1, 60 * kibibyte), requestOf(1, 60 * kibibyte), listOf(1)];
+  const clients = requests.map(() => connect());
+  for (const [at, client] of clients.entries()) await client.send(requests[at] ?? null);
+  await pass(6000);
+  expect(causes).toEqual([]);
+  for (const request of requests) await connect().send(request);
+  await pass(1);
+  expect(clients.map(({ destroyed }) => destroyed)).toEqual([true, false, false]);
+  expect([causes, started[0]?.call.signal.aborted]).toEqual([["overloaded"], true]);
+});
+
+test("the items of long lists count as memory", async () => {
+  const { connect, started, causes, heldBytes } = world({ proceeds: false });
+  for (const count of [400, 400, 400, 100]) await connect().send(listOf(count));
+  expect([started.length, causes]).toEqual([3, ["overloaded"]]);
+  for (const { answer } of started) answer(small);
+  await turns();
+  expect(heldBytes()).toBe(0);
+});
+
+test("a hundred answers that aren't read leave a share for the next one", async () => {
+  const memory = new SharedMemory(64 * 1024 * kibibyte);
+  expect(memory.shareBytes).toBe(8 * 1024 * kibibyte);
+  for (let left = 100; left >= 0; left -= 1) await memory.take(memory.shareBytes, AbortSignal.abort());
+  expect([memory.shareBytes, memory.isShort]).toEqual([256 * kibibyte, false]);
 });
 
 test("a client that doesn't read gets no more answers, and is closed after a minute", async () => {

@@ -70,7 +70,8 @@ class Node {
   async ask<Answer = Outcome>(name: string, request: object, terms: Terms = {}): Promise<Answer> {
     const call = {
       ...{ version: 3, clientId: "c", clientHost: "h", signal: new AbortController().signal },
-      ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined, ...terms },
+      ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined },
+      ...{ shareBytes: () => Infinity, ...terms },
     };
     const api = this.#apis.find((one) => one.name === name);
     return (await api?.handle({ groupId: "g", ...request }, call)) as Answer;

@@ -90,4 +90,5 @@ const anyCall = {
   may: () => true,
   proceed: () => undefined,
   reserve: async () => undefined,
+  shareBytes: () => Infinity,
 };
