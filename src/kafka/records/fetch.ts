@@ -4,9 +4,12 @@
  * There are no sessions, so each request names all its partitions. Invariants: a waiting request
  * holds no records. An offset counts as out of range only after the leader has confirmed its lead.
  */
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { randomInteger } from "../../common/random.js";
 import { Turns } from "../../common/read-budget.js";
 import { slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../../service/api.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
@@ -79,10 +82,20 @@ const smallBatchBytes = 64 * 1024;
 const waitMsMax = 300_000;
 /** The work of looking at a partition, and of starting to read it, in the units of `Turns`. */
 const [lookWork, readWork] = [0.5, 4];
+/** A read takes whole stored batches from the disk, however little its request asks for. */
+const readsMax = 16;
 const nothing = Buffer.alloc(0);
 
+/** What all requests share. */
+interface Shared {
+  readonly turns: Turns;
+  readonly reads: ConcurrencyLimit;
+}
+
 export function fetchApi(parts: RecordParts): Api {
-  const turns = new Turns(parts.clock);
+  // Each connection waits for at most one read.
+  const reads = new ConcurrencyLimit({ placesMax: readsMax, waitingMax: Infinity });
+  const shared = { turns: new Turns(parts.clock), reads };
   return api({
     key: 1,
     name: "Fetch",
@@ -92,7 +105,7 @@ export function fetchApi(parts: RecordParts): Api {
     response,
     async handle(asked, call) {
       if (asked.sessionId !== 0) return { errorCode: codes.fetchSessionIdNotFound, topics: [] };
-      const topics = await new FetchCall(parts, turns, asked, call).answer();
+      const topics = await new FetchCall(parts, shared, asked, call).answer();
       return { errorCode: codes.none, topics };
     },
   });
@@ -113,15 +126,17 @@ interface Place extends Partition {
 class FetchCall {
   readonly #parts: RecordParts;
   readonly #turns: Turns;
+  readonly #reads: ConcurrencyLimit;
   readonly #request: Request;
   readonly #call: KafkaCall;
   readonly #topics: readonly { readonly name: string; readonly places: readonly Place[] }[];
   readonly #places: readonly Place[];
   #countedBytes = 0;
 
-  constructor(parts: RecordParts, turns: Turns, asked: Request, call: KafkaCall) {
+  constructor(parts: RecordParts, { turns, reads }: Shared, asked: Request, call: KafkaCall) {
     this.#parts = parts;
     this.#turns = turns;
+    this.#reads = reads;
     this.#request = asked;
     this.#call = call;
     this.#topics = asked.topics.map(({ name, partitions }) => ({
@@ -193,14 +208,17 @@ class FetchCall {
 
   /** Counts a partition's new bytes, up to what is needed. @returns False if it has an error. */
   async #count(place: Place, bytesMin: number): Promise<boolean> {
-    if (place.found === undefined || this.#countedBytes >= bytesMin) return true;
+    const { found } = place;
+    if (found === undefined || this.#countedBytes >= bytesMin) return true;
     try {
-      for await (const batch of batchesFrom(place.found.service, place.countedTo)) {
+      await this.#reads.run(this.#call.signal, async () => {
+      for await (const batch of batchesFrom(found.service, place.countedTo)) {
         await this.#turns.take(1 + batch.records.length / 8192);
         place.countedTo = batch.offset + batch.count;
         this.#countedBytes += batch.records.length;
         if (this.#countedBytes >= bytesMin) break;
       }
+      });
       return true;
     } catch (error) {
       fail(place, error);
@@ -208,41 +226,54 @@ class FetchCall {
     }
   }
 
-  /** Reads the records of the partitions in their order, until the answer is full. */
+  /** Reads the records of the partitions in turn, until the answer is full. */
   async #fill(): Promise<void> {
     const places = this.#places.filter((place) => place.offset < endOf(place));
     if (places.length === 0) return;
     const allowed = places.reduce((sum, { bytesMax }) => sum + bytesMax, 0);
-    const bytesMax = Math.max(0, Math.min(allowed, this.#request.bytesMax, answerBytesMax));
+    const askedBytes = Math.max(0, Math.min(allowed, this.#request.bytesMax));
+    const bytesMax = Math.min(askedBytes, answerBytesMax, this.#call.shareBytes());
     await this.#call.reserve(bytesMax);
+    // A client doesn't expect our limit, so it may always name the same partitions first.
+    const first = bytesMax < askedBytes ? randomInteger(this.#parts.random, places.length) : 0;
     let filled = 0;
-    for (const place of places) {
+    for (const place of [...places.slice(first), ...places.slice(0, first)]) {
       if (filled > 0 && filled >= bytesMax) break;
       const room = {
         bytesMax: Math.min(place.bytesMax, bytesMax - filled),
         takesFirst: filled === 0,
       };
-      await this.#read(place, new BatchEncoder(room));
+      const isCut = await this.#read(place, new BatchEncoder(room));
+      // Otherwise, each further partition would be read only to find that nothing fits.
+      if (isCut && room.bytesMax === bytesMax - filled) break;
       filled += place.records.length;
     }
   }
 
-  async #read(place: Place, encoder: BatchEncoder): Promise<void> {
+  /** @returns True if records were left behind for lack of room. */
+  async #read(place: Place, encoder: BatchEncoder): Promise<boolean> {
     const { found, offset } = place;
-    if (found === undefined) return;
+    const { signal } = this.#call;
+    if (found === undefined || signal.aborted) return false;
+    let isCut = false;
+    const read = async (span: Span | undefined): Promise<void> => {
+      await this.#turns.take(readWork);
+      for await (const batch of batchesFrom(found.service, offset, span)) {
+        const hasEnough = !(await this.#add(batch, encoder));
+        isCut = hasEnough && offset + encoder.count < endOf(place);
+        if (hasEnough || signal.aborted) break;
+      }
+      span?.set({ "messaging.batch.message_count": encoder.count });
+    };
     try {
-      await traced(this.#parts, "Fetch", async (span) => {
-        await this.#turns.take(readWork);
-        for await (const batch of batchesFrom(found.service, offset, span)) {
-          if (!(await this.#add(batch, encoder)) || this.#call.signal.aborted) break;
-        }
-        span?.set({ "messaging.batch.message_count": encoder.count });
-      });
+      await this.#reads.run(signal, async () => traced(this.#parts, "Fetch", read));
     } catch (error) {
       // After some records, the next request finds the error.
       if (encoder.count === 0) fail(place, error);
     }
-    place.records = encoder.written;
+    // An empty view would keep the encoder's memory.
+    if (encoder.count > 0) place.records = encoder.written;
+    return isCut;
   }
 
   /** @returns False if the partition has enough. */

@@ -112,6 +112,7 @@ function failed(index: number, error: unknown): Result {
 interface Prepared {
   readonly log: number;
   readonly records: Buffer;
+  readonly count: number;
   readonly producer: ProducerSequence | undefined;
   readonly keepsTime: boolean;
 }
@@ -182,6 +183,8 @@ class ProduceCall {
     await this.#turns.take(2);
     this.#checkRequest();
     this.#checkLeader();
+    // A small request can hold thousands of batches that each decompress to the limit.
+    if (this.#isOver) throw new KafkaError("requestTimedOut");
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");
@@ -197,7 +200,7 @@ class ProduceCall {
       await this.#call.reserve(Math.min(bytesMax, reservedBytesMax));
     const keepsTime = config["message.timestamp.type"] !== "LogAppendTime";
     const records = await decodeRecords(batch, header, { keepsTime, bytesMax, turns: this.#turns });
-    return { log, records, producer, keepsTime };
+    return { log, records, count: header.count, producer, keepsTime };
   }
 
   /** Looks a topic up only once, because a lookup goes through all its partitions. */
@@ -207,10 +210,13 @@ class ProduceCall {
     return config;
   }
 
+  /** True if the client doesn't wait for the answer any more. */
+  get #isOver(): boolean {
+    return this.#parts.clock.now() >= this.#deadlineMs || this.#call.signal.aborted;
+  }
+
   #lacksRoom(length: number): boolean {
-    const { services, clock } = this.#parts;
-    const mayWait = clock.now() < this.#deadlineMs && !this.#call.signal.aborted;
-    return mayWait && !services.waits.hasRoom(length);
+    return !this.#isOver && !this.#parts.services.waits.hasRoom(length);
   }
 
   async #waitForRoom(length: number): Promise<void> {
@@ -220,7 +226,8 @@ class ProduceCall {
   }
 
   /** Proposes the batch before it returns. */
-  async #append(index: number, { log, records, producer, keepsTime }: Prepared): Promise<Result> {
+  async #append(index: number, prepared: Prepared): Promise<Result> {
+    const { log, records, count, producer, keepsTime } = prepared;
     const service = this.#parts.services.logs.records(log);
     const append = {
       records,
@@ -237,6 +244,8 @@ class ProduceCall {
       const fault = producer && error instanceof ProglogError && gaplessFault(error, producer);
       return failed(index, typeof fault === "string" ? new KafkaError(faultCodes[fault]) : error);
     }
+    // A retry may have new times, so only its count can show that it's another batch.
+    if (receipt.count !== count) return failed(index, new KafkaError(faultCodes.gap));
     const appendTimeMs = keepsTime ? -1 : receipt.timestampMs;
     const { startOffset } = service.bounds();
     return { index, errorCode: codes.none, offset: receipt.offset, appendTimeMs, startOffset };

@@ -26,7 +26,7 @@ const produceApi = {
   request: t.struct({
     transaction: t.since(3, t.nullableString),
     acks: t.int16,
-    timeoutMs: t.fixed(t.int32, 60_000),
+    timeoutMs: t.int32,
     topics: byTopic(t.struct({ index: t.int32, batch: t.bytes })),
   }),
   response: t.struct({
@@ -112,6 +112,7 @@ function produceRequest(name: string, batch: Buffer, { index = 0, acks = -1 } = 
   return {
     transaction: null as string | null,
     acks,
+    timeoutMs: 60_000,
     topics: [{ name, parts: [{ index, batch }] }],
   };
 }
@@ -210,6 +211,23 @@ test("applies a producer's batch once, and refuses gaps and old epochs", async (
   expect([await send(1, 0), await send(0, 4)]).toEqual(["at 4", codes.invalidProducerEpoch]);
 });
 
+test("refuses another batch with a sequence that was used, instead of dropping it", async () => {
+  await create("reused");
+  const producer = { id: 7, epoch: 0, sequence: 0 };
+  await produce("reused", batchOf([recordWith("a"), recordWith("b")], { producer }));
+  const other = await produce("reused", batchOf([recordWith("c")], { producer }));
+  expect(other?.code).toBe(codes.outOfOrderSequenceNumber);
+});
+
+test("a Produce stops decoding when its time is up", async () => {
+  await create("late");
+  const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], { attributes: 1, compress: gzipSync });
+  const parts = Array.from({ length: 200 }, () => ({ index: 0, batch: bomb }));
+  const request = { ...produceRequest("late", bomb), timeoutMs: 1, topics: [{ name: "late", parts }] };
+  const answer = await raw.ask(produceApi, 3, request);
+  expect(answer.topics[0]?.parts.at(-1)?.code).toBe(codes.requestTimedOut);
+});
+
 test("a topic's settings choose the time and limit the batches", async () => {
   await create("set", 1, { "message.timestamp.type": "LogAppendTime", "max.message.bytes": "100" });
   const { timeMs = 0 } = (await produce("set", small)) ?? {};
@@ -231,6 +249,49 @@ test("Fetch keeps to its limits, but always sends the first record", async () =>
   expect(await counts({ bytesMax: 0 })).toEqual([0, 1, 0]);
   const beyond = await fetch("limits", [1, -1, 10, 0], { waitMs: 600_000 });
   expect(beyond.map(({ code }) => code)).toEqual([1, 1, 0, 3]);
+});
+
+test("a Fetch that is full doesn't read its other partitions", async () => {
+  await create("full", 2);
+  await produce("full", batchOf([1, 2].map(() => recordWith(Buffer.alloc(1000)))));
+  await produce("full", small, { index: 1 });
+  expect(await fetch("full", [0, 0], { bytesMax: 1500 })).toMatchObject([{ count: 1 }, { count: 0 }]);
+  expect(await fetch("full", [1, 0], { bytesMax: 1500 })).toMatchObject([{ count: 1 }, { count: 1 }]);
+});
+
+/** Creates a topic whose first partition has more than an answer can hold. */
+async function createBacklog(name: string): Promise<void> {
+  await create(name, 2);
+  const batch = batchOf([recordWith(Buffer.alloc(1_000_000))]);
+  for (let left = 9; left > 0; left -= 1) await produce(name, batch);
+  await produce(name, batch, { index: 1 });
+}
+
+test("a partition with a backlog doesn't starve those that are named after it", async () => {
+  await createBacklog("backlog");
+  await until("a record of the second partition", async () => {
+    const [, second] = await fetch("backlog", [0, 0]);
+    return second?.count === 1 || undefined;
+  });
+});
+
+test("consumers that don't read their answers don't hold up another one", async () => {
+  await createBacklog("stalled");
+  const topics = [{ name: "stalled", parts: [{ index: 0, offset: 0, bytesMax: 2 ** 30 }] }];
+  const request = encodeRequest(fetchApi, 4, { waitMs: 0, bytesMin: 1, bytesMax: 2 ** 30, topics });
+  const stalled: RawClient[] = [];
+  while (stalled.length < 12) {
+    const client = await RawClient.connect(address);
+    stalled.push(client);
+    client.socket.write(framed(request));
+    await once(client.socket, "data");
+  }
+  expect((await fetch("stalled", [0]))[0]?.count).toBeGreaterThan(0);
+  // None had to be closed to make room.
+  for (const client of stalled) {
+    expect(await client.receive()).toBeDefined();
+    client.close();
+  }
 });
 
 test("Fetch waits until any partition has enough, its time is up, or its topic is gone", async () => {
