@@ -131,7 +131,8 @@ function routeOf(methods: RoutesByMethod, exchange: Exchange): Route {
 }
 
 function decodeSegment(segment: string): string {
-  if (segment.length > 300) throw notFound();
+  // The longest name is that of a group's cursor, with three characters for each of 249 bytes.
+  if (segment.length > 750) throw notFound();
   if (!segment.includes("%")) return segment;
   try {
     return decodeURIComponent(segment);

@@ -135,14 +135,15 @@ test("members share a topic as they come and go, and tools see and delete their 
 });
 
 test("a group's offsets are cursors, which show its lag, can be reset, and are backed up", async () => {
-  const [groupId, topic, name] = ["my group/é", "lagging", "my~20group~2F~C3~A9"];
+  const [groupId, topic] = [`my group/${"é".repeat(120)}`, "lagging"];
+  const name = `my~20group~2F${"~C3~A9".repeat(120)}`;
   await create(topic);
   for (const round of [0, 1, 2]) await fill(topic, round);
   const wanted = ["3", "1", "100"].map((offset, partition) => ({ partition, offset }));
   await admin.setOffsets({ groupId, topic, partitions: wanted });
   const log = ["--log", `${topic}~1`];
   const shown = await proglog("cursors", ...log, "--json");
-  expect(shown).toMatch(/"name": ?"my~20group~2F~C3~A9".*"offset": ?1,\s*"lag": ?2/s);
+  expect(shown).toMatch(/"name": ?"my~20group~2F(~C3~A9){120}".*"offset": ?1,\s*"lag": ?2/s);
   await proglog("cursors", "set", name, "2", "--reset", "--log", topic);
   const address = `${cluster.node(0).httpUrl}/logs/${topic}~1/cursors/${name}`;
   expect((await fetch(address, { method: "DELETE" })).status).toBe(204);
