@@ -1,5 +1,7 @@
 /** Consumer groups of real clients: rebalances, offsets as cursors, admin calls and dying leaders. */
+import { execFile } from "node:child_process";
 import { join } from "node:path";
+import { promisify } from "node:util";
 
 import type { Admin, Consumer, Kafka } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -161,6 +163,14 @@ test("a group's offsets are cursors, which show its lag, can be reset, and are b
   const other = kafkaJs([broker]).admin();
   onTestFinished(async () => other.disconnect());
   expect(await offsetsOf(groupId, topic, other)).toEqual(["2", "-1", "100"]);
+});
+
+test("a backup of one log says that its topic has other partitions", async () => {
+  await create("partly");
+  const words = ["backup", join(cluster.directory, "partly.backup"), "--log", "partly"];
+  const server = ["--server", cluster.node(0).rpcAddr];
+  const { stderr } = await promisify(execFile)(process.execPath, [bin, ...words, ...server]);
+  expect(stderr).toContain("only one partition of the topic partly");
 });
 
 test("kcat and both Python clients go on where the one before has stopped", async (context) => {

@@ -12,6 +12,7 @@ import { UsageError } from "../../../agent/options/usage-error.js";
 import { pauseBeforeTry } from "../../../client/core/try-pause.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
+import { topicOf } from "../../../common/api/log-description.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -210,6 +211,7 @@ async function saveLog(copying: Copying): Promise<Saved> {
     const origin = { clusterId, startOffset, takenMs: clock.wallNow() };
     const contents = { kind: "log", log: await source.describe() } as const;
     if (starts === 1 && options.logName === undefined) await warnOfOthers(copying);
+    else if (starts === 1) await warnOfPartitions(copying);
     try {
       return await target.keep(async (sink) => {
         const writer = new BackupWriter(sink, random, origin, contents);
@@ -232,6 +234,13 @@ async function warnOfOthers({ source, note }: Copying): Promise<void> {
   const some = `${names.slice(0, namesMax).join(", ")}${names.length > namesMax ? ", …" : ""}`;
   const left = `It leaves out ${count} (${some}) and all cursors and queues`;
   note(`This backup has only the log default. ${left}. Use --all to save the whole cluster.`);
+}
+
+async function warnOfPartitions({ options, source, note }: Copying): Promise<void> {
+  const topic = topicOf(options.logName ?? "");
+  const { names } = await source.others(`${topic}~`);
+  if (names.length === 0 && topic === options.logName) return;
+  note(`This backup has only one partition of the topic ${topic}. Use --all to save all of them.`);
 }
 
 interface Range {

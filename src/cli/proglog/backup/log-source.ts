@@ -149,8 +149,12 @@ export class LogSource {
   }
 
   /** Returns one page of the other logs' names. @throws ProglogError */
-  async others(): Promise<{ readonly names: readonly string[]; readonly hasMore: boolean }> {
-    const page = await this.#askCurrent(async (node, limits) => node.call("listLogs", {}, limits));
+  async others(
+    prefix = "",
+  ): Promise<{ readonly names: readonly string[]; readonly hasMore: boolean }> {
+    const page = await this.#askCurrent(async (node, limits) =>
+      node.call("listLogs", { prefix }, limits),
+    );
     const names = (page?.logs ?? []).map(({ name }) => name);
     return {
       names: names.filter((name) => name !== this.#logName),
