@@ -31,7 +31,10 @@ export interface ConnectionParts {
   readonly requestMemory: Readonly<Record<"produce" | "hugeProduce" | "other", SharedMemory>>;
   readonly answerMemory: SharedMemory;
   readonly produceBytesMax: number;
+  /** For reading requests. */
   readonly turns: Turns;
+  /** For the work of handlers, so that small requests don't wait behind it. */
+  readonly handlerTurns: Turns;
   readonly clock: Clock;
   readonly onRequest: (api: string) => void;
   readonly onClose: (cause: CloseCause, detail: string, host: string) => void;
@@ -299,7 +302,7 @@ export class Connection {
   }
 
   #callOf(decoded: Decoded<Api | SessionApi>, exchange: Exchange, proceed: () => void): KafkaCall {
-    const { answerMemory } = this.#parts;
+    const { answerMemory, handlerTurns } = this.#parts;
     const { signal } = this.#ending;
     return {
       version: decoded.version,
@@ -309,6 +312,7 @@ export class Connection {
       may: (right, topic) => this.#session.may(right, topic),
       proceed,
       shareBytes: () => answerMemory.shareBytes,
+      turn: (work) => handlerTurns.take(work),
       async reserve(bytes) {
         const more = bytes - exchange.sharedBytes;
         if (more > 0) {

@@ -73,6 +73,7 @@ export class KafkaListener {
       // A request with too large a batch should get an answer that says so.
       produceBytesMax: Math.max(16 * mebibyte, limits.appendBytesMax + mebibyte),
       turns: new Turns(clock),
+      handlerTurns: new Turns(clock),
       clock,
       onRequest,
       onClose: (cause, detail, host) => this.#report(cause, detail, host),

@@ -75,18 +75,22 @@ export function describeConfigsApi(parts: AdminParts): Api {
     }),
     async handle({ resources, includeSynonyms }, call) {
       const isCurrent = await catchUp(parts);
-      const results = resources.map(({ keys, ...resource }, at) => {
-        try {
-          if (at >= describedMax)
-            throw new KafkaError("invalidRequest", "Ask for fewer resources.");
-          const configs = settingsOf(parts, call, resource, isCurrent)
-            .filter(({ name }) => keys.length === 0 || keys.includes(name))
-            .map((setting) => ({ ...setting, synonyms: includeSynonyms ? [setting] : [] }));
-          return { ...resource, ...noFailure, configs };
-        } catch (error) {
-          return { ...resource, ...failureOf(error, "controller"), configs: [] };
-        }
-      });
+      const results = await mapEach(
+        [...resources.entries()],
+        call,
+        ([at, { keys, ...resource }]) => {
+          try {
+            if (at >= describedMax)
+              throw new KafkaError("invalidRequest", "Ask for fewer resources.");
+            const configs = settingsOf(parts, call, resource, isCurrent)
+              .filter(({ name }) => keys.length === 0 || keys.includes(name))
+              .map((setting) => ({ ...setting, synonyms: includeSynonyms ? [setting] : [] }));
+            return { ...resource, ...noFailure, configs };
+          } catch (error) {
+            return { ...resource, ...failureOf(error, "controller"), configs: [] };
+          }
+        },
+      );
       return { results };
     },
   });

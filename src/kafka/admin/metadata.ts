@@ -7,7 +7,7 @@
  */
 import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";
-import { api } from "../api.js";
+import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf } from "../wire/codes.js";
 import {
@@ -84,9 +84,12 @@ export function metadataApi(parts: AdminParts): Api {
       const isCurrent = await catchUp(parts);
       const wantsAll = topics === null || (call.version === 0 && topics.length === 0);
       const names = [...new Set(topics?.map(({ name }) => name))];
+      if (wantsAll) await call.turn(surveyWork);
       const found = wantsAll
         ? visibleTopics(services, call).map((topic): Found => [topic.name, topic])
         : await findTopics(parts, call, names, { isCurrent, mayCreate });
+      const counts = found.map(([, one]) => (typeof one === "number" ? 1 : one.partitions.length));
+      await call.turn(counts.reduce((sum, count) => sum + count / 4, 0));
       const { leader, replicas, inSync, ...view } = brokers.view();
       const leaderId = leader?.nodeId ?? -1;
       const partition = {
@@ -173,6 +176,7 @@ export function describeLogDirsApi({ services }: AdminParts): Api {
       const wanted = new Map(
         asked.topics?.map(({ name, partitions }) => [name, new Set(partitions)]),
       );
+      await call.turn(surveyWork);
       // The list only fails while a snapshot is being installed. The sizes are unknown then.
       const page = await services.logs.list({ limit: Infinity }).catch(() => undefined);
       const sizes = new Map(page?.logs.map(({ id, bytes }) => [id, bytes]));

@@ -28,6 +28,8 @@ export interface AdminParts extends ApiParts<AdminServices> {
 const catchUpMs = 500;
 /** How many changes of one request are under way at once. */
 const togetherMax = 32;
+/** Even an item that is refused at once takes this long, in the units of `Turns`. */
+const itemWork = 4;
 
 /** Waits briefly until this node knows all acknowledged changes. @returns False if it may not. */
 export async function catchUp({ services, clock }: AdminParts): Promise<boolean> {
@@ -53,13 +55,15 @@ export function checkTopic(call: KafkaCall, right: Right, name: string): void {
 /** Maps the items of a request, a few at a time. @throws The signal's reason. */
 export async function mapEach<Item, Result>(
   items: readonly Item[],
-  { signal }: KafkaCall,
-  map: (item: Item) => Promise<Result>,
+  call: Pick<KafkaCall, "signal" | "turn">,
+  map: (item: Item) => Result | Promise<Result>,
 ): Promise<Result[]> {
   const results: Result[] = [];
   for (let at = 0; at < items.length; at += togetherMax) {
-    signal.throwIfAborted();
-    results.push(...(await Promise.all(items.slice(at, at + togetherMax).map(map))));
+    const some = items.slice(at, at + togetherMax);
+    await call.turn(itemWork * some.length);
+    call.signal.throwIfAborted();
+    results.push(...(await Promise.all(some.map(async (item) => map(item)))));
   }
   return results;
 }

@@ -6,7 +6,7 @@
  */
 import { topicOf } from "../../common/api/log-description.js";
 import type { StoredOffset } from "../../service/cursors/group-offsets.js";
-import { api } from "../api.js";
+import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { KafkaError, codes } from "../wire/codes.js";
 import {
@@ -31,10 +31,11 @@ interface Survey {
   readonly stored: ReadonlyMap<string, readonly StoredOffset[]>;
 }
 
-async function survey({ coordinator, offsets }: GroupsParts): Promise<Survey> {
+async function survey({ coordinator, offsets }: GroupsParts, call: KafkaCall): Promise<Survey> {
   const errorCode = await codeAfter(async () => {
     coordinator.groups();
     await offsets.confirm();
+    await call.turn(surveyWork);
     coordinator.groups();
   });
   return { errorCode, stored: errorCode === codes.none ? offsets.all() : new Map() };
@@ -70,7 +71,7 @@ export function listGroups(parts: GroupsParts): Api {
     async handle({ states }, call) {
       // Clients add up the lists of all brokers.
       if (parts.offsets.leadingTerm === undefined) return { errorCode: codes.none, groups: [] };
-      const { errorCode, stored } = await survey(parts);
+      const { errorCode, stored } = await survey(parts, call);
       if (errorCode !== codes.none) return { errorCode: codes.coordinatorNotAvailable, groups: [] };
       const live = parts.coordinator.groups();
       const wanted = new Set(states.map((state) => state.toLowerCase()));
@@ -115,8 +116,9 @@ export function describeGroups(parts: GroupsParts): Api {
     request: struct({ groupIds: list(string), hasOperations: fixed(since(3, boolean)) }),
     response: struct({ throttleTimeMs: fixed(since(1, int32)), groups: list(described) }),
     async handle({ groupIds }, call) {
-      const { errorCode, stored } = await survey(parts);
-      const groups = Array.from(new Set(groupIds), (groupId) => {
+      const { errorCode, stored } = await survey(parts, call);
+      const describing = Array.from(new Set(groupIds), async (groupId) => {
+        await call.turn(1);
         if (errorCode !== codes.none) return { ...blank, groupId, errorCode };
         try {
           const group = parts.coordinator.findFor(call, groupId);
@@ -127,6 +129,7 @@ export function describeGroups(parts: GroupsParts): Api {
           return { ...blank, groupId, errorCode: codeOf(error) };
         }
       });
+      const groups = await Promise.all(describing);
       const members = groups.flatMap((group) => group.members);
       await reserveFor(
         call,
@@ -164,8 +167,9 @@ export function deleteGroups(parts: GroupsParts): Api {
       groups: list(struct({ groupId: string, errorCode: int16 })),
     }),
     async handle({ groupIds }, call) {
-      const all = await survey(parts);
+      const all = await survey(parts, call);
       const answers = Array.from(new Set(groupIds), async (groupId) => {
+        await call.turn(2);
         if (all.errorCode !== codes.none) return { groupId, errorCode: all.errorCode };
         return { groupId, errorCode: await codeAfter(async () => remove(call, groupId, all)) };
       });

@@ -7,7 +7,7 @@
 import { partitionName, topicOf } from "../../common/api/log-description.js";
 import type { OffsetFault, StoredOffset } from "../../service/cursors/group-offsets.js";
 import type { Topics } from "../../service/logs/topics.js";
-import { api } from "../api.js";
+import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { KafkaError, codes } from "../wire/codes.js";
 import {
@@ -141,6 +141,8 @@ export function offsetFetch(parts: GroupsParts): Api {
       const errorCode = await codeAfter(async () => {
         parts.coordinator.groups();
         await parts.offsets.confirm();
+        await call.turn(wanted.reduce((sum, { topics }) => sum + lookupWork(topics), 0));
+        parts.coordinator.groups();
       });
       const isAll = errorCode === codes.none && wanted.some(({ topics }) => topics === null);
       const all = isAll ? parts.offsets.all() : undefined;
@@ -158,6 +160,10 @@ export function offsetFetch(parts: GroupsParts): Api {
       return { topics: groups[0]?.topics ?? [], errorCode, groups };
     },
   });
+}
+
+function lookupWork(topics: ValueOf<typeof asked>): number {
+  return topics?.reduce((sum, { partitions }) => sum + 1 + partitions.length / 2, 0) ?? surveyWork;
 }
 
 /** The partitions of those offsets that the caller may see. */
@@ -205,6 +211,7 @@ export function offsetDelete(parts: GroupsParts, topics: Pick<Topics, "logOf">):
       try {
         coordinator.find(groupId);
         await offsets.confirm();
+        await call.turn(surveyWork);
         const group = coordinator.findFor(call, groupId);
         if (group === undefined && !offsets.all().has(groupId)) {
           throw new KafkaError("groupIdNotFound");

@@ -212,12 +212,12 @@ class FetchCall {
     if (found === undefined || this.#countedBytes >= bytesMin) return true;
     try {
       await this.#reads.run(this.#call.signal, async () => {
-      for await (const batch of batchesFrom(found.service, place.countedTo)) {
-        await this.#turns.take(1 + batch.records.length / 8192);
-        place.countedTo = batch.offset + batch.count;
-        this.#countedBytes += batch.records.length;
-        if (this.#countedBytes >= bytesMin) break;
-      }
+        for await (const batch of batchesFrom(found.service, place.countedTo)) {
+          await this.#turns.take(1 + batch.records.length / 8192);
+          place.countedTo = batch.offset + batch.count;
+          this.#countedBytes += batch.records.length;
+          if (this.#countedBytes >= bytesMin) break;
+        }
       });
       return true;
     } catch (error) {

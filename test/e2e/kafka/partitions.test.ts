@@ -221,9 +221,16 @@ test("refuses another batch with a sequence that was used, instead of dropping i
 
 test("a Produce stops decoding when its time is up", async () => {
   await create("late");
-  const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], { attributes: 1, compress: gzipSync });
+  const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], {
+    attributes: 1,
+    compress: gzipSync,
+  });
   const parts = Array.from({ length: 200 }, () => ({ index: 0, batch: bomb }));
-  const request = { ...produceRequest("late", bomb), timeoutMs: 1, topics: [{ name: "late", parts }] };
+  const request = {
+    ...produceRequest("late", bomb),
+    timeoutMs: 1,
+    topics: [{ name: "late", parts }],
+  };
   const answer = await raw.ask(produceApi, 3, request);
   expect(answer.topics[0]?.parts.at(-1)?.code).toBe(codes.requestTimedOut);
 });
@@ -255,8 +262,14 @@ test("a Fetch that is full doesn't read its other partitions", async () => {
   await create("full", 2);
   await produce("full", batchOf([1, 2].map(() => recordWith(Buffer.alloc(1000)))));
   await produce("full", small, { index: 1 });
-  expect(await fetch("full", [0, 0], { bytesMax: 1500 })).toMatchObject([{ count: 1 }, { count: 0 }]);
-  expect(await fetch("full", [1, 0], { bytesMax: 1500 })).toMatchObject([{ count: 1 }, { count: 1 }]);
+  expect(await fetch("full", [0, 0], { bytesMax: 1500 })).toMatchObject([
+    { count: 1 },
+    { count: 0 },
+  ]);
+  expect(await fetch("full", [1, 0], { bytesMax: 1500 })).toMatchObject([
+    { count: 1 },
+    { count: 1 },
+  ]);
 });
 
 /** Creates a topic whose first partition has more than an answer can hold. */

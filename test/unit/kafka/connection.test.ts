@@ -3,8 +3,10 @@ import { Duplex } from "node:stream";
 
 import { expect, test } from "vitest";
 
+import { present } from "../../../src/common/assert.js";
 import { plainCaller } from "../../../src/common/caller.js";
 import { Turns } from "../../../src/common/read-budget.js";
+import { mapEach } from "../../../src/kafka/admin/parts.js";
 import { api } from "../../../src/kafka/api.js";
 import type { Answer, KafkaCall } from "../../../src/kafka/api.js";
 import { Connection } from "../../../src/kafka/connection.js";
@@ -93,6 +95,7 @@ function world({ proceeds = true } = {}) {
     answerMemory: new SharedMemory(100 * kibibyte),
     produceBytesMax: 4096 * kibibyte,
     turns: new Turns(clock),
+    handlerTurns: new Turns(clock),
     clock,
     onRequest: () => undefined,
     onClose: (cause: string) => causes.push(cause),
@@ -101,8 +104,11 @@ function world({ proceeds = true } = {}) {
     started,
     causes,
     connections,
-    heldBytes: () => 
-      [...Object.values(parts.requestMemory), parts.answerMemory].reduce((sum, { usedBytes }) => sum + usedBytes, 0),
+    heldBytes: () =>
+      [...Object.values(parts.requestMemory), parts.answerMemory].reduce(
+        (sum, { usedBytes }) => sum + usedBytes,
+        0,
+      ),
     connect(access?: Access): Client {
       const client = new Client();
       connections.push(new Connection(client, "host", new Session(access, plainCaller), parts));
@@ -205,7 +211,8 @@ test("the items of long lists count as memory", async () => {
 test("a hundred answers that aren't read leave a share for the next one", async () => {
   const memory = new SharedMemory(64 * 1024 * kibibyte);
   expect(memory.shareBytes).toBe(8 * 1024 * kibibyte);
-  for (let left = 100; left >= 0; left -= 1) await memory.take(memory.shareBytes, AbortSignal.abort());
+  for (let left = 100; left >= 0; left -= 1)
+    await memory.take(memory.shareBytes, AbortSignal.abort());
   expect([memory.shareBytes, memory.isShort]).toEqual([256 * kibibyte, false]);
 });
 
@@ -292,6 +299,16 @@ test("a handler closes its connection after the earlier answers", async () => {
   started[1]?.answer("close");
   started[0]?.answer(small);
   expect([await client.answered(), client.destroyed, causes]).toEqual([[1], true, []]);
+});
+
+test("a handler with thousands of quick items lets other work in between", async () => {
+  const { connect, started } = world();
+  await connect().send(requestOf(1));
+  const { call } = present(started[0], "the request has started");
+  let isLater = false;
+  setImmediate(() => (isLater = true));
+  const seen = await mapEach(new Array<number>(1000).fill(0), call, () => isLater);
+  expect(seen.at(-1)).toBe(true);
 });
 
 test("a handler's bug closes only its connection", async () => {

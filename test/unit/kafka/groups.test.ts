@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
+import { surveyWork } from "../../../src/kafka/api.js";
 import type { KafkaCall } from "../../../src/kafka/api.js";
 import { groupApis } from "../../../src/kafka/groups/apis.js";
 import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
@@ -71,7 +72,7 @@ class Node {
     const call = {
       ...{ version: 3, clientId: "c", clientHost: "h", signal: new AbortController().signal },
       ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined },
-      ...{ shareBytes: () => Infinity, ...terms },
+      ...{ shareBytes: () => Infinity, turn: () => undefined, ...terms },
     };
     const api = this.#apis.find((one) => one.name === name);
     return (await api?.handle({ groupId: "g", ...request }, call)) as Answer;
@@ -370,6 +371,21 @@ test("offsets are deleted only if no member reads their topic", async () => {
   expect(await node.fetch()).toEqual(["1", "-1"]);
   expect(await node.code("OffsetDelete", { ...request, groupId: "h" })).toBe(69);
 });
+
+test.each(["ListGroups", "DescribeGroups", "DeleteGroups", "OffsetFetch", "OffsetDelete"])(
+  "%s asks for a turn, so that a flood doesn't stall the node",
+  async (name) => {
+    await start();
+    let work = 0;
+    const turn: KafkaCall["turn"] = (more) => {
+      work += more;
+      return undefined;
+    };
+    const topics = name === "OffsetFetch" ? null : [];
+    await node.ask(name, { states: [], groupIds: ["g"], topics }, { turn });
+    expect(work).toBeGreaterThanOrEqual(surveyWork);
+  },
+);
 
 test("each group has exactly one name for its cursors", () => {
   const groups = ["a.B-1_", "a b", "~20", "é/😀", "..", "\ufeff\0", "?".repeat(249)];

@@ -91,4 +91,5 @@ const anyCall = {
   proceed: () => undefined,
   reserve: async () => undefined,
   shareBytes: () => Infinity,
+  turn: () => undefined,
 };
