@@ -225,14 +225,16 @@ export class ProducerLink {
     if (log.isSure) return true;
     const { signal } = this.#closing;
     const onFailure = (error: ProglogError): void => void (this.#lastError = notApplied(error));
+    let isFound = false;
     try {
       await log.calls.lookups.run(signal, async () => {
         // The calls may have ended while this lookup waited. They must not create the log then.
         if (this.#isIdle) return;
         const deadlineMs = clock.now() + limits.readTimeoutMs;
         await log.find({ signal, deadlineMs, onFailure }, "linearizable", "append");
+        isFound = true;
       });
-      return log.isSure;
+      return isFound;
     } catch (thrown) {
       if (this.#isClosed) return false;
       const error = ProglogError.from(thrown);

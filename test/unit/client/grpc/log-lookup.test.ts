@@ -252,3 +252,25 @@ test("the producers of many logs take turns to look them up, and a missing log f
   expect(failed).toEqual([7]);
   expect(nodes.appendStreams.map(({ requests }) => requests.length)).toEqual([99]);
 });
+
+test("an append is sent although its lookup gets a late answer about an earlier log", async () => {
+  const { nodes, orders, client } = start(2);
+  const { calls } = nodes;
+  let answerLate: ((log: LogDescription) => void) | undefined;
+  nodes.calls = (address) => ({
+    ...calls(address),
+    ...(answerLate === undefined && {
+      read: async () =>
+        Promise.reject(refusal("offset-out-of-range", { fields: { endOffset: 0 } })),
+      findLog: async () => new Promise<LogDescription>((resolve) => (answerLate = resolve)),
+    }),
+  });
+  const log = client.log("orders");
+  watch(log.produce("a"));
+  await turns();
+  await log.endOffset({ consistency: "local" });
+  expect(orders.lookups).toBe(1);
+  answerLate?.({ id: 1 } as LogDescription);
+  await nodes.clock.advance(200);
+  expect(nodes.appends.requests.map((request) => request.log)).toEqual([2]);
+});
