@@ -3,7 +3,8 @@
  * DescribeLogDirs adds the sizes.
  *
  * Invariant: a topic is only called unknown once the leader has confirmed that this node knows all
- * topics. Until then it has no leader, which makes clients ask again.
+ * topics. Until then it has no leader, which makes clients ask again. A node that hasn't caught up
+ * since its start closes the connection instead.
  */
 import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";
@@ -73,6 +74,7 @@ const createdMax = 100;
 
 export function metadataApi(parts: AdminParts): Api {
   const { services, brokers } = parts;
+  let hasBeenCurrent = false;
   return api({
     key: 3,
     name: "Metadata",
@@ -82,8 +84,14 @@ export function metadataApi(parts: AdminParts): Api {
     response,
     async handle({ topics, mayCreate }, call) {
       const isCurrent = await catchUp(parts);
+      hasBeenCurrent ||= isCurrent;
       const wantsAll = topics === null || (call.version === 0 && topics.length === 0);
       const names = [...new Set(topics?.map(({ name }) => name))];
+      // After a start, topics may be missing for long. A list can't say so, and librdkafka tells
+      // its program that a topic without partitions is unknown. So the client must ask elsewhere.
+      const isMissing = (name: string): boolean =>
+        call.may("read", name) && services.topics.logOf(name, 0) === undefined;
+      if (!hasBeenCurrent && (wantsAll || names.some(isMissing))) return "close";
       if (wantsAll) await call.turn(surveyWork);
       const found = wantsAll
         ? visibleTopics(services, call).map((topic): Found => [topic.name, topic])

@@ -75,7 +75,7 @@ const partition = t.struct({
 });
 const metadata = {
   key: 3,
-  request: t.struct({ topics: t.list(t.string) }),
+  request: t.struct({ topics: t.nullableList(t.string) }),
   response: t.struct({
     brokers: t.list(t.struct({ id: t.int32, host: t.string, port: t.int32, rack: t.string })),
     controllerId: t.int32,
@@ -268,4 +268,15 @@ test("a member that stops isn't listed, and comes back with another address", as
   const address = kafkaAddrOf(moved).replace("127.0.0.1", "localhost");
   moved.restart(["--advertise-kafka-addr", address]);
   await untilListed([...others, address]);
+});
+
+test("a node that hasn't caught up since its start doesn't deny that a topic exists", async () => {
+  await create("recent");
+  await Promise.all(cluster.nodes.map(async (node) => node.kill9()));
+  const node = cluster.node(0);
+  node.start();
+  for (const topics of [null, ["recent"]]) {
+    const client = await until("the port", async () => RawClient.connect(kafkaAddrOf(node)));
+    await expect(client.ask(metadata, 1, { topics })).rejects.toThrow("closed the connection");
+  }
 });
