@@ -131,8 +131,8 @@ export class Proposals {
   }
 
   /**
-   * True if the waiting appends would make a small entry behind several others. An entry costs every
-   * node about as much as twenty small appends do.
+   * True if the waiting appends would make a small entry behind several others. Each entry costs
+   * every node a message and a sync, which is far more than a small append costs.
    */
   get shouldGather(): boolean {
     return this.#awaitingCommit.length >= gather.entriesMin && this.#waitingBytes < gather.bytesMax;
