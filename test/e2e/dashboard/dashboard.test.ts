@@ -61,6 +61,15 @@ async function rewrite(path: RegExp, change: (body: never) => object): Promise<v
   });
 }
 
+/** A double click, whose first click has its effect before the second comes. */
+async function clickTwice(button: string, effect: () => Promise<unknown>): Promise<void> {
+  await stage.button(button).click();
+  await effect();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await effect();
+}
+
 async function jump(kind: string, typed: string): Promise<void> {
   await page.getByLabel("Jump to").selectOption(kind);
   await page.locator(`input[aria-label=${kind}]`).fill(typed);
@@ -183,6 +192,50 @@ describe("the page of a log", () => {
     await stage.shows(firstRow, /after the trim$/);
   });
 
+  test("follows again after a pause and a look at older records", async () => {
+    await stage.makeLog("paused", numbered(2));
+    await stage.open("logs/paused");
+    await stage.press(stage.button("Pause"));
+    await stage.press(stage.link("Oldest"));
+    await stage.shows(firstRow, /record 0$/);
+    await stage.press(stage.link("Follow"));
+    await stage.shows("#records h2", /^Newest/);
+    await stage.shows(firstRow, /record 1$/);
+  });
+
+  test("starts at the newest records, and skips none, if only a few fit into a page", async () => {
+    await stage.send("PUT", "logs/large", { keys: true });
+    // Each character takes six bytes in JSON, so a page has two records.
+    const record = { message: "\u0001".repeat(300_000), key: "k" };
+    for (let at = 0; at < 6; at += 1) await stage.send("POST", "logs/large/data", record);
+    for (const view of ["logs/large?key=k", "logs/large"]) {
+      await stage.open(view);
+      expect(await stage.shows(`${firstRow} th`, /\d/)).toBe("5");
+    }
+    await stage.press(stage.link("Older"));
+    await stage.shows("#records h2", /^Records/);
+    await stage.shows(`${firstRow} th`, /\d/);
+    expect(await stage.texts(`${firstRow} th`)).toEqual(["2", "3"]);
+    await stage.send("DELETE", "logs/large");
+  });
+
+  test("appends once for a double click or a held key, and loses no header", async () => {
+    await stage.makeLog("clicks");
+    await stage.open("logs/clicks?append=1");
+    await page.locator("[name=headers]").fill("a: 1\na: 2");
+    await stage.append("one");
+    expect(await stage.shows(appended, /\.$/)).toMatch(/only once/);
+    await page.locator("[name=headers]").fill("");
+    await clickTwice("Append", async () => stage.shows(appended, /^Appended/));
+    await page.locator("[name=key]").focus();
+    for (let repeat = 0; repeat < 2; repeat += 1) {
+      await page.keyboard.down("Enter");
+      await stage.shows(appended, /^Appended/);
+    }
+    await page.keyboard.up("Enter");
+    expect(await stage.send("GET", "logs/clicks")).toMatchObject({ endOffset: 2 });
+  });
+
   test("never mixes the records of a deleted log and of a new one with its name", async () => {
     await stage.makeLog("twice", ["old 0", "old 1"]);
     await stage.open("logs/twice");
@@ -236,6 +289,16 @@ describe("the page of a log", () => {
     );
   });
 
+  test("formats the start of long JSON, and says that a header is cut", async () => {
+    await stage.makeLog("long", [numbered(3000)]);
+    await stage.send("POST", "logs/long/data", { message: "", headers: { a: "y".repeat(20_001) } });
+    await stage.open("logs/long?record=0&tab=unknown");
+    await stage.shows("#record pre", /^\[\n {2}"record 0",\n/);
+    await stage.shows("#record", /only a part/);
+    await stage.press(stage.link("Next"));
+    await stage.shows("#record dd code", /y…$/);
+  });
+
   test("doesn't reset a cursor that a reader holds, and says why", async () => {
     const cursor = "logs/default/cursors/held";
     await stage.send("PUT", cursor, { offset: 0 });
@@ -258,8 +321,11 @@ describe("the page of a log", () => {
     });
     await stage.append("sent twice");
     await stage.shows(appended, /didn't answer[^]*safe/);
+    // A slip of the finger that is taken back doesn't make it another record.
+    await page.locator("[name=message]").press("x");
+    await page.keyboard.press("Backspace");
     await stage.press(stage.button("Append"));
-    await stage.shows(appended, /^Already appended at offset 0/);
+    expect(await stage.shows(appended, /at offset/)).toMatch(/^Already appended at offset 0/);
     expect(await stage.send("GET", "logs/once")).toMatchObject({ endOffset: 1 });
   });
 });
@@ -275,6 +341,17 @@ test("makes every change on a follower, and asks before a destructive one", asyn
   await stage.press(page.getByLabel("Jobs as a table").locator("summary"));
   await stage.shows("details tbody tr", /^\d\d:\d\d:\d\d\s+0\s+0\s+4\s+4$/);
   await stage.changeEverything("mails");
+});
+
+test("a double click retries one job, not also the one that takes its place", async () => {
+  await stage.makeQueue("hasty");
+  await stage.open("logs/hasty/queues/senders");
+  await stage.shows("#jobs tbody tr", /mail 0/);
+  await clickTwice("Retry job 0", async () => {
+    await stage.shows("#jobs tbody tr", /mail [12]/);
+    await stage.shows("#result", /will run/);
+  });
+  expect(await stage.send("GET", "logs/hasty/queues/senders")).toMatchObject({ dead: 3 });
 });
 
 test("pages through jobs, and says why a change has failed", async () => {

@@ -5,6 +5,7 @@
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import { counted, duration } from "./format.js";
+import { sumOf } from "./samples.js";
 import type { Tone } from "./verdict.js";
 
 /** A reader needs attention if it is behind by this many records, and by this much time. */
@@ -32,15 +33,21 @@ export interface LogRow extends RatedLog {
   readonly isChecked: boolean;
 }
 
-/** What needs attention in a queue, most serious first. */
-export function queueConcerns(queue: QueueStatus): Concern[] {
-  const { dead, skipped, paused, waiting, workers, oldestMs } = queue;
+/** What needs attention in these queues together, most serious first. */
+export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
+  const dead = sumOf(queues, (queue) => queue.dead);
+  const skipped = sumOf(queues, (queue) => queue.skipped);
+  const running = queues.filter(({ paused }) => !paused);
+  const isUnserved = ({ waiting, workers }: QueueStatus): boolean =>
+    waiting > 0 && workers.length === 0;
+  const served = running.filter((queue) => !isUnserved(queue));
+  const oldestMs = Math.max(0, ...served.map((queue) => queue.oldestMs));
   const concerns: Concern[] = [];
   if (dead > 0) concerns.push({ tone: "bad", text: counted(dead, "dead job") });
   if (skipped > 0) concerns.push({ tone: "bad", text: counted(skipped, "skipped job") });
-  if (paused) concerns.push({ tone: "warn", text: "Paused" });
-  else if (waiting > 0 && workers.length === 0) concerns.push({ tone: "warn", text: "No workers" });
-  else if (oldestMs >= oldestWarnedMs) {
+  if (running.length < queues.length) concerns.push({ tone: "warn", text: "Paused" });
+  if (served.length < running.length) concerns.push({ tone: "warn", text: "No workers" });
+  if (oldestMs >= oldestWarnedMs) {
     concerns.push({ tone: "warn", text: `Jobs wait ${duration(oldestMs)}` });
   }
   return concerns;
@@ -70,11 +77,11 @@ export function logRows(
   for (const cursor of cursors ?? []) {
     if (cursor.lag > (slowestOf.get(cursor.log)?.lag ?? -1)) slowestOf.set(cursor.log, cursor);
   }
-  const worstOf = new Map<string, Concern[]>();
+  const queuesOf = new Map<string, QueueStatus[]>();
   for (const queue of queues ?? []) {
-    const concerns = queueConcerns(queue);
-    const isWorse = severityOf(concerns) > severityOf(worstOf.get(queue.log) ?? []);
-    if (isWorse) worstOf.set(queue.log, concerns);
+    const ofLog = queuesOf.get(queue.log) ?? [];
+    ofLog.push(queue);
+    queuesOf.set(queue.log, ofLog);
   }
   const isChecked = cursors !== undefined && queues !== undefined;
   return logs.map((log) => {
@@ -84,7 +91,7 @@ export function logRows(
       ...log,
       slowest,
       isChecked,
-      concerns: [...(worstOf.get(log.name) ?? []), ...ofReaders],
+      concerns: [...queueConcerns(...(queuesOf.get(log.name) ?? [])), ...ofReaders],
     };
   });
 }

@@ -96,14 +96,21 @@ export interface Piece {
   readonly text: string;
 }
 
-/** Indents a JSON text, and leaves each token as it is; undefined if the text isn't JSON. */
-export function formatted(text: string): Piece[] | undefined {
+/**
+ * Indents a JSON text up to this length, and leaves each token as it is; undefined if the text isn't
+ * JSON.
+ */
+export function formatted(text: string, lengthMax = Infinity): Piece[] | undefined {
   try {
     JSON.parse(text);
   } catch {
     return undefined;
   }
-  const all = text.match(tokens) ?? [];
+  const all: string[] = [];
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if (index >= lengthMax) break;
+    all.push(token.slice(0, lengthMax - index));
+  }
   let depth = 0;
   return all.map((token, at): Piece => {
     const change = depthChange(token);

@@ -1,8 +1,8 @@
 /**
  * The form that appends a record.
  *
- * An append keeps its Idempotency-Key until it has succeeded or the form changes. If the answer is
- * lost, the user can press the button again, and the record is still appended only once.
+ * An append keeps its Idempotency-Key until it has succeeded or another record is sent. If the
+ * answer is lost, the user can press the button again, and the record is still appended only once.
  */
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -14,6 +14,7 @@ import { count, duration } from "../data/format.js";
 import { refresh } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { problemOf, request } from "../data/requests.js";
+import { isSecondClick } from "../parts/actions.js";
 import { Card, fieldOf, Step } from "../parts/basics.js";
 
 const outcomes: Readonly<Record<string, string>> = {
@@ -22,6 +23,12 @@ const outcomes: Readonly<Record<string, string>> = {
   applied: "It was appended.",
 };
 
+/** A body with its Idempotency-Key. */
+interface Attempt {
+  readonly body: string;
+  readonly key: string;
+}
+
 /** A card with the form. */
 export function AppendForm(props: {
   readonly log: LogDescription;
@@ -29,7 +36,7 @@ export function AppendForm(props: {
 }): VNode {
   const { log, refusal } = props;
   const form = useRef<HTMLFormElement>(null);
-  const attempt = useRef<string | undefined>(undefined);
+  const attempt = useRef<Attempt | undefined>(undefined);
   const [result, setResult] = useState<VNode | "busy" | undefined>(undefined);
   const focus = (name: string): void =>
     form.current?.querySelector<HTMLElement>(`[name=${name}]`)?.focus();
@@ -43,8 +50,10 @@ export function AppendForm(props: {
       return;
     }
     setResult("busy");
-    attempt.current ??= `dashboard-${webRandom.uuid()}`;
-    const { said, isAppended } = await append(log, { body, attempt: attempt.current });
+    if (attempt.current?.body !== body) {
+      attempt.current = { body, key: `dashboard-${webRandom.uuid()}` };
+    }
+    const { said, isAppended } = await append(log, attempt.current);
     if (isAppended) attempt.current = undefined;
     setResult(said);
     refresh();
@@ -59,10 +68,7 @@ export function AppendForm(props: {
         ref={form}
         class="card-body"
         autocomplete="off"
-        onInput={() => (attempt.current = undefined)}
-        onKeyDown={({ key, ctrlKey, metaKey, isComposing }) => {
-          if (key === "Enter" && (ctrlKey || metaKey) && !isComposing) void send();
-        }}
+        onKeyDown={(event) => onEnter(event, send)}
         onSubmit={(event) => {
           event.preventDefault();
           void send();
@@ -75,6 +81,7 @@ export function AppendForm(props: {
             class="primary"
             aria-disabled={refusal !== undefined || result === "busy"}
             title={refusal}
+            onClick={(event) => isSecondClick(event) && event.preventDefault()}
           >
             Append
           </button>
@@ -84,6 +91,15 @@ export function AppendForm(props: {
       </form>
     </Card>
   );
+}
+
+/** Ctrl+Enter sends the form. A key that is held down does so only once. */
+function onEnter(event: KeyboardEvent, send: () => Promise<void>): void {
+  if (event.key !== "Enter" || event.isComposing) return;
+  const isShortcut = event.ctrlKey || event.metaKey;
+  if (!isShortcut && event.target instanceof HTMLTextAreaElement) return;
+  if (isShortcut || event.repeat) event.preventDefault();
+  if (isShortcut && !event.repeat) void send();
 }
 
 function Fields(): VNode {
@@ -125,6 +141,7 @@ function bodyOf(form: HTMLFormElement): string | { field: string; fault: string 
   for (const line of fieldOf(form, "headers").match(/\S.*/g) ?? []) {
     const [, name, value = ""] = /^([^:]+):\s*(.*)$/.exec(line) ?? [];
     if (name === undefined) return { field: "headers", fault: "Write each header as name: value." };
+    if (headers.has(name.trim())) return { field: "headers", fault: "Name each header only once." };
     headers.set(name.trim(), value);
   }
   const others = JSON.stringify({
@@ -138,12 +155,12 @@ function bodyOf(form: HTMLFormElement): string | { field: string; fault: string 
 
 async function append(
   { name, id }: LogDescription,
-  { body, attempt }: { readonly body: string; readonly attempt: string },
+  { body, key }: Attempt,
 ): Promise<{ said: VNode; isAppended: boolean }> {
   const path = id === 0 ? "dashboard/append" : pathOf(["logs", name, "data"], { id });
   const startMs = webClock.now();
   try {
-    const headers = { "Idempotency-Key": attempt };
+    const headers = { "Idempotency-Key": key };
     const text = await (await request(path, { method: "POST", headers, body })).text();
     const { offset, duplicate } = JSON.parse(text) as { offset: number; duplicate?: true };
     const took = ` in ${duration(webClock.now() - startMs)}, on the disks of a majority`;

@@ -97,6 +97,7 @@ function Target(props: {
         It is at offset {count(offset)}. If you move it back, its reader gets records again. If you
         move it forward, its reader skips records.
       </p>
+      <p>Stop its readers first. A running Kafka consumer would overwrite the new offset.</p>
       <label>
         New offset
         <input

@@ -60,7 +60,8 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
     round.list<CursorDescription>("logs", name, "cursors"),
   );
   const queues = useQueues(name);
-  const { tab = "records", append } = address.value.query;
+  const { tab: named, append } = address.value.query;
+  const tab = ["cursors", "queues", "settings"].find((one) => one === named) ?? "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
   return (
     <>

@@ -86,7 +86,8 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
 
 function Parts(props: History & { readonly refusal: string | undefined }): VNode {
   const { queue, refusal } = props;
-  const { tab = "dead" } = address.value.query;
+  const named = address.value.query.tab;
+  const tab = ["delayed", "workers", "settings"].find((one) => one === named) ?? "dead";
   const oldest = queue.waiting === 0 ? "–" : duration(queue.oldestMs);
   return (
     <>

@@ -3,12 +3,12 @@
  * With it, the table is one page, oldest first. `key` narrows both.
  */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { LogDescription } from "../../../common/api/log-description.js";
 import { address, go, linkWith } from "../data/address.js";
 import { count, offsetOf } from "../data/format.js";
-import { newestRecords, readPage } from "../data/logs.js";
+import { newestRecords, pageFrom } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
 import { visible } from "../data/record-text.js";
@@ -16,8 +16,6 @@ import { Card, Chip, fieldOf, Spoken, Step, Time, Trouble } from "../parts/basic
 import { Key, Preview, RecordCard } from "../parts/record.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
-
-const pageRecords = 50;
 
 const columns: readonly Column<ShownRecord>[] = [
   {
@@ -38,13 +36,14 @@ const columns: readonly Column<ShownRecord>[] = [
 export function Records({ log }: { readonly log: LogDescription }): VNode {
   const { from = "", key = "", record = "" } = address.value.query;
   const isFollowing = from === "";
-  const [pausedKey, pause] = useState<string | undefined>(undefined);
-  const isPaused = isFollowing && pausedKey === key;
+  const view = `${from} ${key}`;
+  const [pausedView, pause] = useState<string | undefined>(undefined);
+  // A view that the user comes back to has no records yet, so it must not be paused.
+  useLayoutEffect(() => pause(undefined), [view]);
+  const isPaused = pausedView === view;
   const polled = usePoll<RecordPage>(
-    `${from} ${key}`,
-    isFollowing
-      ? newestRecords(log, key)
-      : async (round) => readPage(round, log, { from, key, limit: pageRecords }),
+    view,
+    isFollowing ? newestRecords(log, key) : pageFrom(log, from, key),
     isFollowing ? { everyMs: 500, everyMsMax: 3000, isPaused } : { everyMs: Infinity },
   );
   const { value: page, problem } = polled;
@@ -53,7 +52,7 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
   const tools = isFollowing && (
     <>
       <Chip tone={state === "Live" ? "good" : "plain"}>{state}</Chip>
-      <button type="button" onClick={() => pause(isPaused ? undefined : key)}>
+      <button type="button" onClick={() => pause(isPaused ? undefined : view)}>
         {isPaused ? "Resume" : "Pause"}
       </button>
     </>
@@ -90,7 +89,7 @@ function Paging(props: {
   const { from = "", key = "" } = address.value.query;
   const { log, page } = props;
   const first = page?.records[0]?.offset ?? Math.min(page?.next ?? 0, log.endOffset);
-  const older = Math.max(log.startOffset, first - pageRecords);
+  const older = `before:${first}`;
   const next = page?.next ?? Infinity;
   return (
     <nav class="row" aria-label="Pages of records">

@@ -56,6 +56,14 @@ export function Refusal({ reason }: { readonly reason: string | undefined }): VN
   );
 }
 
+/**
+ * True for the second half of a double click. By then, the first half may have had its effect, and
+ * another job's button may be under the pointer.
+ */
+export function isSecondClick({ detail }: MouseEvent): boolean {
+  return detail > 1;
+}
+
 /** A button that makes a change, after a question if there is one. */
 export function Action(
   props: Parent & {
@@ -89,7 +97,8 @@ export function Action(
       aria-label={props.label}
       aria-disabled={refusal !== undefined || isBusy}
       title={refusal}
-      onClick={() => void press()}
+      onClick={(event) => isSecondClick(event) || void press()}
+      onKeyDown={(event) => event.repeat && event.key === "Enter" && event.preventDefault()}
     >
       {props.children}
     </button>

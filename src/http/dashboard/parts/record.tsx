@@ -31,7 +31,11 @@ export function Key({ record, max = 80 }: OfRecord & { readonly max?: number }):
   if (keyBytes !== undefined) return <Bytes base64={keyBytes} max={max / 4} />;
   if (key === undefined || key === "")
     return <span class="note">{key === "" ? "empty" : "–"}</span>;
-  return <code>{visible(key, max) + (key.length > max ? "…" : "")}</code>;
+  return <code>{startOf(key, max)}</code>;
+}
+
+function startOf(text: string, max: number): string {
+  return visible(text, max) + (text.length > max ? "…" : "");
 }
 
 function Bytes({ base64, max }: { readonly base64: string; readonly max: number }): VNode {
@@ -120,17 +124,17 @@ function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
 }
 
 function headerFact({ name, value, encoding }: Header): Fact {
-  const shown = visible(name, 1000);
+  const shown = startOf(name, 1000);
   if (value === null) return [shown, <Chip>no value</Chip>];
   if (encoding === "base64") return [shown, <Bytes base64={value} max={bytesMax} />];
-  return [shown, <code>{visible(value, lengthMax.card)}</code>];
+  return [shown, <code>{startOf(value, lengthMax.card)}</code>];
 }
 
 /** The value as formatted JSON, as text or as bytes, whichever it can be. */
 function Value({ record, path }: OfRecord & { readonly path: string }): VNode {
   const { message, form } = record;
   const pieces = useMemo(
-    () => (form === "bytes" || message.length > lengthMax.card ? undefined : formatted(message)),
+    () => (form === "bytes" ? undefined : formatted(message, lengthMax.card)),
     [record],
   );
   const views = [...(pieces ? ["JSON"] : []), ...(form === "bytes" ? [] : ["Text"]), "Bytes"];
