@@ -211,7 +211,7 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ue,oi,vc,_n,Pl,br,ri,hr,li,Tl,Cl,Sc,Io=Symbol.for("pv"),wr={},vr=[],kc=/\
+var ue,oi,vc,_n,Pl,br,ri,hr,li,Tl,Cl,kc,Io=Symbol.for("pv"),wr={},vr=[],Sc=/\
 ^m(i|n|o|s|text|space)$/,si=Array.isArray,ii=vr.slice,$n=Object.assign;funct\
 ion Vn(e){e&&e.parentNode&&e.remove()}function gr(e,t,n,o,r){var s={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Io,_\
@@ -228,23 +228,23 @@ e(n),Ml(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,s,o||jn(t),32&t.__u,l),\
 n.__v=t.__v,n.__.__k[n.__i]=n,di(s,n,l),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(f){return f&&(n.__e\
 =f.__e)})}finally{(br=_n.length)&&(Pl||queueMicrotask)(ai)}}function ui(e,t,\
-n,o,r,s,l,a,f,p,h){var g,b,y,k,T,M,A,v=o.__k||vr;for(si(t)||(t=[t]),f=xc(n,t\
+n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||vr;for(si(t)||(t=[t]),f=xc(n,t\
 ,v,f,M=t.length),g=0;g<M;g++)(y=n.__k[g])!=null&&(b=~y.__i&&v[y.__i]||wr,y._\
-_i=g,A=Ml(e,y,b,r,s,l,a,f,p,h),k=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Rl(b\
-.ref,null,y,b),y.ref&&h.push(y.ref,y.__c||k,y)),T=T||k,!(4&y.__u)||y.__v&&f&\
+_i=g,A=Ml(e,y,b,r,s,l,a,f,p,h),S=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Rl(b\
+.ref,null,y,b),y.ref&&h.push(y.ref,y.__c||S,y)),T=T||S,!(4&y.__u)||y.__v&&f&\
 &f==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&A!==void 0?f\
-=A:k&&(f=k.nextSibling):f=ci(y,f,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
-1);return n.__e=T,f}function xc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,k=n.length,\
-T=k,M=0,A=0,v=e.__k=Array(r);for(s=0;s<r;s++)(l=t[s])!=null&&typeof l!="bool\
+=A:S&&(f=S.nextSibling):f=ci(y,f,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
+1);return n.__e=T,f}function xc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,S=n.length,\
+T=S,M=0,A=0,v=e.__k=Array(r);for(s=0;s<r;s++)(l=t[s])!=null&&typeof l!="bool\
 ean"&&typeof l!="function"?(typeof l!="object"||l.constructor===String?l=v[s\
 ]=gr(null,l):si(l)?l=v[s]=gr(X,{children:l}):l.constructor===Io&&l.__b?l=v[s\
 ]=gr(l.type,l.props,l.key,l.ref,l.__v):v[s]=l,f=s+M,l.__=e,l.__b=e.__b+1,a=n\
 ull,~(p=l.__i=Pc(l,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,p\
-==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,A=1)):(~p||(r>k?M--:r<k&&M++),typeof\
+==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,A=1)):(~p||(r>S?M--:r<S&&M++),typeof\
  l.type!="function"&&(l.__u|=4))):v[s]=null;if(A){for(h=[],g=[],s=0;s<r;s++)\
 if((l=v[s])&&16&l.__u){for(M=0,b=h.length;M<b;)h[y=M+b>>1]<l.__i?M=y+1:b=y;h\
 [M]=l.__i,g[s]=M+1}for(M=h.length;s--;)g[s]&&(g[s]==M?M--:v[s].__u|=4)}if(T)\
-for(s=0;s<k;s++)!(a=n[s])||2&a.__u||(a.__e==o&&(o=jn(a)),Ll(a,a));return o}f\
+for(s=0;s<S;s++)!(a=n[s])||2&a.__u||(a.__e==o&&(o=jn(a)),Ll(a,a));return o}f\
 unction ci(e,t,n,o){var r,s,l,a,f;if(typeof e.type=="function"){if(e.props._\
 _P)return t;if(r=e.__k)for(s=0;s<r.length;s++)(l=r[s])&&(l.__=e,t=ci(l,t,n,!\
 1));return t}for(t&&!t.parentNode&&(t=jn(e))&&!t.parentNode&&(t=null),a=e.__\
@@ -270,7 +270,7 @@ colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 (t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Cc(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[hr]==null)t[hr]=Tl++;else if(t[hr]<thi\
 s.__a[e])return;return n(ue.event?ue.event(t):t)}}}function Ml(e,t,n,o,r,s,l\
-,a,f,p){var h,g,b,y,k,T,M,A,v,L,x,K,V,Y,q,ee,z,R,B=t.type;if(t.constructor!=\
+,a,f,p){var h,g,b,y,S,T,M,A,v,L,x,K,V,Y,q,ee,z,R,B=t.type;if(t.constructor!=\
 =Io)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,g=s=[],h.node\
 Type==8?a=yr(h,s):s.push(h),a=s[0]||a),(h=ue.__b)&&h(t);e:if(typeof B=="func\
 tion"){b=l.length;try{if(A=t.props,v=(h=B.prototype)&&h.render,L=(h=B.contex\
@@ -278,21 +278,21 @@ tType)&&o[h.__c],x=h?L?L.props.value:h.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y._\
 _g|=1)):(v?t.__c=y=new B(A,x):(t.__c=y=new _r(A,x),y.constructor=B,y.render=\
 Mc),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
 &(y.__s||(y.__s=y.state),B.getDerivedStateFromProps&&(y.__s==y.state&&(y.__s\
-=$n({},y.__s)),$n(y.__s,B.getDerivedStateFromProps(A,y.__s)))),k=y.props,T=y\
-.state,y.__v=t,n.__c){if(A!==k&&v&&!B.getDerivedStateFromProps&&y.componentW\
+=$n({},y.__s)),$n(y.__s,B.getDerivedStateFromProps(A,y.__s)))),S=y.props,T=y\
+.state,y.__v=t,n.__c){if(A!==S&&v&&!B.getDerivedStateFromProps&&y.componentW\
 illReceiveProps&&y.componentWillReceiveProps(A,x),t.__v==n.__v&&!(8&y.__g)||\
 !(4&y.__g)&&y.shouldComponentUpdate&&y.shouldComponentUpdate(A,y.__s,x)===!1\
 ){t.__v!=n.__v&&(y.props=A,y.state=y.__s,y.__g&=-9),t.__e=n.__e,t.__k=n.__k,\
 t.__k.some(function(O){O&&(O.__=t)}),vr.push.apply(y.__h,y.__k),y.__k=[],y._\
 _h.length&&l.push(y),a=jn(n);break e}y.componentWillUpdate&&y.componentWillU\
 pdate(A,y.__s,x),v&&y.componentDidUpdate&&y.__h.push(function(){y.componentD\
-idUpdate(k,T,M)})}else v&&!B.getDerivedStateFromProps&&y.componentWillMount&\
+idUpdate(S,T,M)})}else v&&!B.getDerivedStateFromProps&&y.componentWillMount&\
 &y.componentWillMount(),v&&y.componentDidMount&&y.__h.push(y.componentDidMou\
 nt);y.context=x,y.props=A,y.__P=e,y.__g&=-5,K=ue.__r,V=v?1:25;do y.__g&=-9,K\
 &&K(t),h=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--V);v&&(v\
 r.push.apply(y.__h,y.__k),y.__k=[]),y.state=y.__s,y.getChildContext&&(o=$n({\
 },o,y.getChildContext())),v&&n.__c&&y.getSnapshotBeforeUpdate&&(M=y.getSnaps\
-hotBeforeUpdate(k,T)),Y=h&&h.type===X&&h.key==null?h.props.children:h,A.__P&\
+hotBeforeUpdate(S,T)),Y=h&&h.type===X&&h.key==null?h.props.children:h,A.__P&\
 &(h=a,r=(e=A.__P).namespaceURI,f=s=null,n.props&&n.props.__P!=e&&(n.__k.some\
 (function(O){O&&Ll(O,O)}),n.__k=null),a=n.__k&&jn(n,0)),a=ui(e,Y,t,n,o,r,s,l\
 ,a,f,p),A.__P&&(t.__e=null,a=h),t.__u&=-161,g&&g.some(Vn),y.__h.length&&l.pu\
@@ -311,21 +311,21 @@ extSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.data\
 .__c.__g|=4),e.__k&&e.__k.some(fi))}function di(e,t,n){for(var o=0;o<n.lengt\
 h;)Rl(n[o++],n[o++],n[o++]);ue.__c&&ue.__c(t,e),e.some(function(r){try{e=r._\
 _h,r.__h=[],e.some(function(s){s.call(r)})}catch(s){ue.__e(s,r.__v)}})}funct\
-ion Tc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,k,T,M,A,v=n.props||wr,L=t.props,x=t.\
+ion Tc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||wr,L=t.props,x=t.\
 type;if(x=="svg"?r="http://www.w3.org/2000/svg":x=="math"?r="http://www.w3.o\
 rg/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),s){for(h=0;h<s.le\
-ngth;h++)if((k=s[h])&&(x?k.localName==x:k.nodeType==3)){e=k,s[h]=null;break}\
+ngth;h++)if((S=s[h])&&(x?S.localName==x:S.nodeType==3)){e=S,s[h]=null;break}\
 }if(!e){if(A=p.ownerDocument||document,!x)return A.createTextNode(L);e=A.cre\
 ateElementNS(r,x,L.is?L:p),a&&(ue.__m&&ue.__m(t,s),a=!1),s=null}if(x){if(p=x\
 =="template"&&e.content||e,s=x=="textarea"&&L.defaultValue!=null?null:s&&ii.\
-call(p.childNodes),!a&&s)for(v={},h=0;h<e.attributes.length;h++)v[(k=e.attri\
-butes[h]).name]=k.value;for(h in v)k=v[h],h=="dangerouslySetInnerHTML"?b=k:h\
+call(p.childNodes),!a&&s)for(v={},h=0;h<e.attributes.length;h++)v[(S=e.attri\
+butes[h]).name]=S.value;for(h in v)S=v[h],h=="dangerouslySetInnerHTML"?b=S:h\
 =="children"||h in L||h=="value"&&"defaultValue"in L||h=="checked"&&"default\
-Checked"in L||mr(e,h,null,k,r);for(h in L)k=L[h],h=="children"?y=k:h=="dange\
-rouslySetInnerHTML"?g=k:h=="value"?T=k:h=="checked"?M=k:a&&typeof k!="functi\
-on"||v[h]===k||mr(e,h,k,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
+Checked"in L||mr(e,h,null,S,r);for(h in L)S=L[h],h=="children"?y=S:h=="dange\
+rouslySetInnerHTML"?g=S:h=="value"?T=S:h=="checked"?M=S:a&&typeof S!="functi\
+on"||v[h]===S||mr(e,h,S,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
 nerHTML)||(e.innerHTML=g.__html),t.__k=[]):(b&&(e.textContent=""),(x=="forei\
-gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&kc.test(x))&&(r="http://\
+gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Sc.test(x))&&(r="http://\
 www.w3.org/1999/xhtml"),ui(p,y,t,n,o,r,s,l,s?s[0]:n.__k&&jn(n,0),a,f),s&&s.s\
 ome(Vn)),a&&x!="textarea"||(h="value",x=="progress"&&T==null?e.removeAttribu\
 te(h):T==null||T===e[h]&&(x!="progress"||T)||mr(e,h,T,v[h],r),h="checked",M!\
@@ -352,11 +352,11 @@ ll&&e.constructor===Io},_r.prototype.setState=function(e,t){var n=this.__s;n\
 n({},n),this.props)),e&&($n(n,e),this.__v&&(t&&this.__k.push(t),ti(this)))},\
 _r.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
 (e),ti(this))},_r.prototype.render=X,_n=[],br=0,ri=function(e,t){return e.__\
-v.__b-t.__v.__b},hr=Symbol(),li=/(PointerCapture)$|Capture$/i,Tl=0,Cl={},Sc=\
-0;var vi,ht,mi,Al=Object.is,Sr=0,Si=[],kr=[],Je=ue,hi=Je.__r,gi=Je.diffed,_i\
-=Je.__c,yi=Je.unmount;function Wo(e){var t=vi++;Je.__h&&Je.__h(ht,t,Sr||e),S\
+v.__b-t.__v.__b},hr=Symbol(),li=/(PointerCapture)$|Capture$/i,Tl=0,Cl={},kc=\
+0;var vi,ht,mi,Al=Object.is,kr=0,ki=[],Sr=[],Je=ue,hi=Je.__r,gi=Je.diffed,_i\
+=Je.__c,yi=Je.unmount;function Wo(e){var t=vi++;Je.__h&&Je.__h(ht,t,kr||e),k\
 r=0;var n=ht.__H||(ht.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}funct\
-ion Ve(e){return Sr=1,Rc(Pi,e)}function Rc(e,t,n){var o,r=Wo(2);return r.t=e\
+ion Ne(e){return kr=1,Rc(Pi,e)}function Rc(e,t,n){var o,r=Wo(2);return r.t=e\
 ,r.__c||(r.__=[n?n(t):Pi(void 0,t),function(s){var l=(r.__N||r.__)[0],a=r.t(\
 l,s);Al(l,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=ht,ht.__f||(ht.\
 __f=!0,ht.shouldComponentUpdate=(o=ht.shouldComponentUpdate,function(s,l,a){\
@@ -365,23 +365,23 @@ var f=this.__H;if(!f)return!0;var p=!1,h=this.props!=s;if(f.__.some(function\
 ;return p?g||h:g}return!p||h}))),r.__}function Nt(e,t){var n=Wo(3);!Je.__s&&\
 Ol(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,ht.__H.__h.push(n))}function en(e,t){var\
  n=Wo(4);!Je.__s&&Ol(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ht.__h.push(n))}functi\
-on $e(e){return Sr=5,Hn(function(){return{current:e}},[])}function Hn(e,t){v\
-ar n=Wo(7);return Ol(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function ki(){for(var\
+on $e(e){return kr=5,Hn(function(){return{current:e}},[])}function Hn(e,t){v\
+ar n=Wo(7);return Ol(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Si(){for(var\
  e=Wo(11),t=ht.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o\
 &&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function xi(e){for(var t,n=[],o=\
 function(){try{zo(t)}catch(r){e?Je.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
-ion(){throw r},n.push(t))}};t=kr.shift();)o();kr=n}function Lc(){var e;do fo\
-r(xi(1);e=Si.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
-(Nl),t.__h=[]}catch(n){t.__h=[],Je.__e(n,e.__v)}}while(kr.length)}Je.__k=xi,\
+ion(){throw r},n.push(t))}};t=Sr.shift();)o();Sr=n}function Lc(){var e;do fo\
+r(xi(1);e=ki.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
+(Nl),t.__h=[]}catch(n){t.__h=[],Je.__e(n,e.__v)}}while(Sr.length)}Je.__k=xi,\
 Je.__r=function(e){hi&&hi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
 ome(zo),n.__h.some(Nl)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o\
 .u=o.__N=void 0})),ht=t,vi=0},Je.diffed=function(e){gi&&gi(e);var t=e.__c;t&\
-&t.__H&&(t.__H.__h.length&&wi(Si.push(t)),t.__H.__.some(function(n){n.u&&(n.\
+&t.__H&&(t.__H.__h.length&&wi(ki.push(t)),t.__H.__.some(function(n){n.u&&(n.\
 __H=n.u)})),ht=null},Je.__c=function(e,t){t.some(function(n){try{n.__h.some(\
 zo),n.__h=n.__h.filter(function(o){return!o.__||Nl(o)})}catch(o){n.__h=[func\
 tion(){throw o}]}}),_i&&_i(e,t)},Je.unmount=function(e){yi&&yi(e);var t,n,o=\
 e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void \
-0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,wi(kr.push(\
+0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,wi(Sr.push(\
 r))}else zo(r)}catch(s){t=s}}),o.__H=void 0,t&&Je.__e(t,o.__v))};var bi=type\
 of requestAnimationFrame=="function";function Ac(e){var t=function(){clearTi\
 meout(n),bi&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=bi&\
@@ -392,7 +392,7 @@ meout(n),bi&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=bi&\
 ction Pi(e,t){return typeof t=="function"?t(e):t}var Ot=class{#e;#t=new Set;\
 constructor(t){this.#e=t}get value(){return this.#e}set(t){this.#e=t;for(let\
  n of this.#t)n()}listen(t){return this.#t.add(t),()=>this.#t.delete(t)}};fu\
-nction Fn(e){let[,t]=Ve({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
+nction Fn(e){let[,t]=Ne({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
 ar Ce=new Ot(Dl());addEventListener("hashchange",()=>Ce.set(Dl()));function \
 Dl(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s.exec(location.hash)??[];return{p\
 ath:e.split("/").filter(o=>o!=="").map(Nc),query:Object.fromEntries(new URLS\
@@ -511,14 +511,14 @@ id 0);document.addEventListener("visibilitychange",()=>{document.hidden||Wn(\
 .bytes+=o.size,o}async text(t,n){return(await this.blob(t,n)).text()}async j\
 son(t,n){return JSON.parse(await this.text(t,n))}async list(...t){let n=[],o\
 ;do{let r=await this.json(Ye(t,{after:o}));n.push(...r[t.at(-1)??""]??[]),o=\
-r.next??void 0}while(o!==void 0);return n}};function Te(e,t,n={}){let[,o]=Ve\
+r.next??void 0}while(o!==void 0);return n}};function Te(e,t,n={}){let[,o]=Ne\
 ({}),r=$e({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}}\
 );let s=r.current;return Nt(()=>{if(n.isPaused!==!0)return Hc(t,n,s.polled,l\
 =>{s.polled=l,o({})})},[s,n.isPaused]),s.polled}function Hc(e,{everyMs:t=2e3\
 ,everyMsMax:n=3e4,weight:o=1,hasRates:r=!1},s,l){let a,f,[p,h]=[0,0],g=()=>{\
-a?.cancel(),f?.abort()},b=async()=>{g();let{signal:k}=f=new AbortController,\
-T=new $l(k),M=await e(T,s.value).then(K=>({value:K,atMs:Ze.wallNow()}),K=>({\
-...s,problem:In(K)}));if(k.aborted)return;l(s=M),p=M.problem===void 0?0:p+1,\
+a?.cancel(),f?.abort()},b=async()=>{g();let{signal:S}=f=new AbortController,\
+T=new $l(S),M=await e(T,s.value).then(K=>({value:K,atMs:Ze.wallNow()}),K=>({\
+...s,problem:In(K)}));if(S.aborted)return;l(s=M),p=M.problem===void 0?0:p+1,\
 h+=1;let A=Math.min(n,o*T.bytes/Vc),v=r&&h===1?0:A,L=p>0?Math.min($c,500*2**\
 p):t,x=Math.max(L,v,document.hidden?jc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
 )};b();let y=Ui.listen(()=>{b()});return()=>{y(),g()}}function Nr(e){let{lea\
@@ -541,18 +541,18 @@ ol}//\${e}/#/cluster\`:void 0}var Fc=Symbol.for("pv"),Ic=0;function u(e,t,n,\
 o,r,s){t||(t={});var l,a,f=t;if("ref"in f&&typeof e!="function")for(a in f={\
 },t)a=="ref"?l=t[a]:f[a]=t[a];var p={type:e,props:f,key:n,ref:l,__k:null,__:\
 null,__b:0,__e:null,__c:null,constructor:Fc,__v:--Ic,__i:-1,__u:0};return(r|\
-|s)&&(p.__source=r,p.__self=s),ue.vnode&&ue.vnode(p),p}function St(e){return\
+|s)&&(p.__source=r,p.__self=s),ue.vnode&&ue.vnode(p),p}function kt(e){return\
  u("div",{class:"heading",children:[u("div",{children:[e.above&&u("nav",{cla\
 ss:"crumbs","aria-label":"Breadcrumb",children:e.above.map(([t,n])=>u("a",{h\
 ref:n,children:J(t)}))}),u("div",{class:"row",children:[u("h1",{children:J(e\
 .title)}),e.beside]})]}),u("div",{class:"row",children:e.children})]})}funct\
-ion Ne(e){let t=ki();return u("section",{class:"card",id:e.id,"aria-labelled\
+ion Oe(e){let t=Si();return u("section",{class:"card",id:e.id,"aria-labelled\
 by":t,children:[u("div",{class:"card-head",children:[u("h2",{id:t,children:e\
 .title}),e.tools&&u("div",{class:"row",children:e.tools})]}),e.children]})}f\
 unction ut(e){return u("dl",{class:e.as,children:e.facts.map(([t,n,o])=>u("d\
 iv",{children:[u("dt",{children:t}),u("dd",{class:o||void 0,children:n})]}))\
 })}function ct({tone:e="plain",children:t}){return u("span",{class:\`chip \$\
-{e}\`,children:t})}function Sn({of:e}){let t=e.length>0?e:[{tone:"good",text\
+{e}\`,children:t})}function kn({of:e}){let t=e.length>0?e:[{tone:"good",text\
 :"OK"}];return u("span",{class:"chips",children:t.map(({tone:n,text:o})=>u(c\
 t,{tone:n,children:o}))})}function Or(e){let t={from:"",key:"",record:"",as:\
 "",page:"",sort:"",search:""};return u("nav",{class:"tabs","aria-label":"Par\
@@ -564,8 +564,8 @@ ed":"true",children:t}):u("a",{class:"button",href:e,children:t})}function I\
 e(e){let{problem:t,value:n}=e.of;return t===void 0||t.code==="no-answer"&&n!\
 ==void 0?null:u("p",{class:"notice warn",role:"status",children:[u("strong",\
 {children:["Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",J(t.mes\
-sage,500)]})}function kn({at:e}){return u("time",{dateTime:e,title:e,childre\
-n:Pr(Date.parse(e))})}function Dr(e){let[t,n]=Ve(""),o=$e(-1/0);return Nt(()\
+sage,500)]})}function Sn({at:e}){return u("time",{dateTime:e,title:e,childre\
+n:Pr(Date.parse(e))})}function Dr(e){let[t,n]=Ne(""),o=$e(-1/0);return Nt(()\
 =>{let r=Math.max(0,o.current+e.everyMs-Ze.now()),s=Ze.setTimer(r,()=>{e.tex\
 t!==""&&(o.current=Ze.now()),n(e.text)});return()=>s.cancel()},[e.text]),u("\
 p",{class:"hidden","aria-live":"polite",children:t})}function zt(e,t){let n=\
@@ -576,17 +576,17 @@ n="u-off",Jc="u-select",Yc="u-cursor-x",Zc="u-cursor-y",Xc="u-cursor-pt",ef=\
 ",lf="u-value",Qo="width",Jo="height";var Qi="bottom",vo="left",jl="right",t\
 s="#000",Ji=ts+"0",Hl="mousemove",Yi="mousedown",Fl="mouseup",Zi="mouseenter\
 ",Xi="mouseleave",ea="dblclick",sf="resize",af="scroll",ta="change",Hr="dppx\
-change",ns="--",Mo=typeof window<"u",Bl=Mo?document:null,ko=Mo?window:null,u\
+change",ns="--",Mo=typeof window<"u",Bl=Mo?document:null,So=Mo?window:null,u\
 f=Mo?navigator:null,fe,Er;function Ul(){let e=devicePixelRatio;fe!=e&&(fe=e,\
 Er&&Kl(ta,Er,Ul),Er=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
-resolution: \${fe+.001}dppx)\`),Gn(ta,Er,Ul),ko.dispatchEvent(new CustomEven\
-t(Hr)))}function kt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add\
+resolution: \${fe+.001}dppx)\`),Gn(ta,Er,Ul),So.dispatchEvent(new CustomEven\
+t(Hr)))}function St(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add\
 (t)}}function Gl(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function \
-Se(e,t,n){e.style[t]=n+"px"}function Wt(e,t,n,o){let r=Bl.createElement(e);r\
-eturn t!=null&&kt(r,t),n?.insertBefore(r,o),r}function Dt(e,t){return Wt("di\
+ke(e,t,n){e.style[t]=n+"px"}function Wt(e,t,n,o){let r=Bl.createElement(e);r\
+eturn t!=null&&St(r,t),n?.insertBefore(r,o),r}function Dt(e,t){return Wt("di\
 v",e,t)}var na=new WeakMap;function on(e,t,n,o,r){let s="translate("+t+"px,"\
 +n+"px)",l=na.get(e);s!=l&&(e.style.transform=s,na.set(e,s),t<0||n<0||t>o||n\
->r?kt(e,Un):Gl(e,Un))}var oa=new WeakMap;function ra(e,t,n){let o=t+n,r=oa.g\
+>r?St(e,Un):Gl(e,Un))}var oa=new WeakMap;function ra(e,t,n){let o=t+n,r=oa.g\
 et(e);o!=r&&(oa.set(e,o),e.style.background=t,e.style.borderColor=n)}var la=\
 new WeakMap;function sa(e,t,n,o){let r=t+""+n,s=la.get(e);r!=s&&(la.set(e,r)\
 ,e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0\
@@ -610,8 +610,8 @@ urn Br(n)?aa(e,t,n):(Zo.pad=n,Zo.soft=o?0:null,Zo.mode=o?3:0,aa(e,t,pf))}fun\
 ction ie(e,t){return e??t}function mf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
 );t<=n;){if(e[t]!=null)return!0;t++}return!1}function aa(e,t,n){let o=n.min,\
 r=n.max,s=ie(o.pad,0),l=ie(r.pad,0),a=ie(o.hard,-ge),f=ie(r.hard,ge),p=ie(o.\
-soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,k=un(y),T=ft(W\
-e(e),We(t)),M=un(T),A=We(M-k);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
+soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(W\
+e(e),We(t)),M=un(T),A=We(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
 ==2&&p!=ge&&(s=0),b==2&&h!=-ge&&(l=0)));let v=y||T||1e3,L=un(v),x=xo(10,xt(L\
 )),K=v*(y==0?e==0?.1:1:s),V=_e(Ia(e-K,x/10),24),Y=e>=p&&(g==1||g==3&&V<=p||g\
 ==2&&V>=p)?p:ge,q=ft(a,V<Y&&e>=Y?Y:Bt(Y,V)),ee=v*(y==0?t==0?.1:1:l),z=_e(qr(\
@@ -636,13 +636,13 @@ for(let p=0;p<o.length;p++){let h=e==10?+\`\${o[p]}e\${l}\`:o[p]*f,g=(l>=0?0\
 o={},is=[],Po=[null,null],xn=Array.isArray,Wa=Number.isInteger,wf=e=>e===voi\
 d 0;function pa(e){return typeof e=="string"}function Br(e){let t=!1;if(e!=n\
 ull){let n=e.constructor;t=n==null||n==Object}return t}function vf(e){return\
- e!=null&&typeof e=="object"}var Sf=Object.getPrototypeOf(Uint8Array),qa="__\
+ e!=null&&typeof e=="object"}var kf=Object.getPrototypeOf(Uint8Array),qa="__\
 proto__";function Co(e,t=Br){let n;if(xn(e)){let o=e.find(r=>r!=null);if(xn(\
 o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=Co(e[r],t)}else \
-n=e.slice()}else if(e instanceof Sf)n=e.slice();else if(t(e)){n={};for(let o\
- in e)o!=qa&&(n[o]=Co(e[o],t))}else n=e;return n}function Oe(e){let t=argume\
-nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=qa&&(Br(e[r])?O\
-e(e[r],Co(o[r])):e[r]=Co(o[r]))}return e}var kf=0,xf=1,Pf=2;function Cf(e,t,\
+n=e.slice()}else if(e instanceof kf)n=e.slice();else if(t(e)){n={};for(let o\
+ in e)o!=qa&&(n[o]=Co(e[o],t))}else n=e;return n}function De(e){let t=argume\
+nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=qa&&(Br(e[r])?D\
+e(e[r],Co(o[r])):e[r]=Co(o[r]))}return e}var Sf=0,xf=1,Pf=2;function Cf(e,t,\
 n){for(let o=0,r,s=-1;o<t.length;o++){let l=t[o];if(l>s){for(r=l-1;r>=0&&e[r\
 ]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[s=r++]=null}}}function Tf(\
 e,t){if(Lf(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].\
@@ -650,8 +650,8 @@ slice(1));return Af(l[0])||(l=Rf(l)),l}let n=new Set;for(let l=0;l<e.length;\
 l++){let f=e[l][0],p=f.length;for(let h=0;h<p;h++)n.add(f[h])}let o=[Array.f\
 rom(n).sort((l,a)=>l-a)],r=o[0].length,s=new Map;for(let l=0;l<r;l++)s.set(o\
 [0][l],l);for(let l=0;l<e.length;l++){let a=e[l],f=a[0];for(let p=1;p<a.leng\
-th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:xf,y=[];for(let k=0;k\
-<h.length;k++){let T=h[k],M=s.get(f[k]);T===null?b!=kf&&(g[M]=T,b==Pf&&y.pus\
+th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:xf,y=[];for(let S=0;S\
+<h.length;S++){let T=h[S],M=s.get(f[S]);T===null?b!=Sf&&(g[M]=T,b==Pf&&y.pus\
 h(M)):g[M]=T}Cf(g,y,r),o.push(g)}}return o}var Mf=typeof queueMicrotask>"u"?\
 e=>Promise.resolve().then(e):queueMicrotask;function Rf(e){let t=e[0],n=t.le\
 ngth,o=Array(n);for(let s=0;s<o.length;s++)o[s]=s;o.sort((s,l)=>t[s]-t[l]);l\
@@ -684,28 +684,28 @@ ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ka=\
 e=>e%1==0,Ir=[1,2,2.5,5],Hf=er(10,-32,0,Ir),Qa=er(10,0,32,Ir),Ff=Qa.filter(K\
 a),Bn=Hf.concat(Qa),us=\`
 \`,Ja="{YYYY}",ma=us+Ja,Ya="{M}/{D}",Yo=us+Ya,Vr=Yo+"/{YY}",Za="{aa}",If="{h\
-}:{mm}",So=If+Za,ha=us+So,ga=":{ss}",pe=null;function Xa(e){let t=e*1e3,n=t*\
+}:{mm}",ko=If+Za,ha=us+ko,ga=":{ss}",pe=null;function Xa(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,s=r*30,l=r*365,f=(e==1?er(10,0,3,Ir).filter(Ka):er(10,-3,0,\
 Ir)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,s,s*2,s*3,s*4,s*6,l,l*2,l*\
 5,l*10,l*25,l*50,l*100]),p=[[l,Ja,pe,pe,pe,pe,pe,pe,1],[r*28,"{MMM}",ma,pe,p\
 e,pe,pe,pe,1],[r,Ya,ma,pe,pe,pe,pe,pe,1],[o,"{h}"+Za,Vr,pe,Yo,pe,pe,pe,1],[n\
-,So,Vr,pe,Yo,pe,pe,pe,1],[t,ga,Vr+" "+So,pe,Yo+" "+So,pe,ha,pe,1],[e,ga+".{f\
-ff}",Vr+" "+So,pe,Yo+" "+So,pe,ha,pe,1]];function h(g){return(b,y,k,T,M,A)=>\
-{let v=[],L=M>=l,x=M>=s&&M<l,K=g(k),V=_e(K*e,3),Y=zl(K.getFullYear(),L?0:K.g\
+,ko,Vr,pe,Yo,pe,pe,pe,1],[t,ga,Vr+" "+ko,pe,Yo+" "+ko,pe,ha,pe,1],[e,ga+".{f\
+ff}",Vr+" "+ko,pe,Yo+" "+ko,pe,ha,pe,1]];function h(g){return(b,y,S,T,M,A)=>\
+{let v=[],L=M>=l,x=M>=s&&M<l,K=g(S),V=_e(K*e,3),Y=zl(K.getFullYear(),L?0:K.g\
 etMonth(),x||L?1:K.getDate()),q=_e(Y*e,3);if(x||L){let ee=x?M/s:0,z=L?M/l:0,\
 R=V==q?V:_e(zl(Y.getFullYear()+z,Y.getMonth()+ee,1)*e,3),B=new Date(ze(R/e))\
 ,O=B.getFullYear(),G=B.getMonth();for(let I=0;R<=T;I++){let re=zl(O+z*I,G+ee\
 *I,1),F=re-g(_e(re*e,3));R=_e((+re+F)*e,3),R<=T&&v.push(R)}}else{let ee=M>=r\
-?r:M,z=xt(k)-xt(V),R=q+z+qr(V-q,ee);v.push(R);let B=g(R),O=B.getHours()+B.ge\
+?r:M,z=xt(S)-xt(V),R=q+z+qr(V-q,ee);v.push(R);let B=g(R),O=B.getHours()+B.ge\
 tMinutes()/n+B.getSeconds()/o,G=M/o,I=b.axes[y]._space,re=A/I;for(;R=_e(R+M,\
 e==1?0:3),!(R>T);)if(G>1){let F=xt(_e(O+G,6))%24,le=g(R).getHours()-F;le>1&&\
 (le=-1),R-=le*o,O=(O+G)%24;let me=v[v.length-1];_e((R-me)/M,3)*re>=.7&&v.pus\
 h(R)}else v.push(R)}return v}}return[f,p,h]}var[zf,Wf,qf]=Xa(1),[Bf,Uf,Gf]=X\
 a(.001);er(2,-53,53,[1]);function _a(e,t){return e.map(n=>n.map((o,r)=>r==0|\
 |r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function ya(e,t){return(n,o,r,s\
-,l)=>{let a=t.find(k=>l>=k[0])||t[t.length-1],f,p,h,g,b,y;return o.map(k=>{l\
-et T=e(k),M=T.getFullYear(),A=T.getMonth(),v=T.getDate(),L=T.getHours(),x=T.\
+,l)=>{let a=t.find(S=>l>=S[0])||t[t.length-1],f,p,h,g,b,y;return o.map(S=>{l\
+et T=e(S),M=T.getFullYear(),A=T.getMonth(),v=T.getDate(),L=T.getHours(),x=T.\
 getMinutes(),K=T.getSeconds(),V=M!=f&&a[2]||A!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
 5]||x!=b&&a[6]||K!=y&&a[7]||a[1];return f=M,p=A,h=v,g=L,b=x,y=K,V(T)})}}func\
 tion Kf(e,t){let n=as(t);return(o,r,s,l,a)=>r.map(f=>n(e(f)))}function zl(e,\
@@ -715,8 +715,8 @@ ction Jf(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
 n.points.stroke(e,t):null}function Yf(e,t){return e.series[t].fill(e,t)}var \
 Zf={show:!0,live:!0,isolate:!1,mount:_f,markers:{show:!0,width:2,stroke:Jf,f\
 ill:Yf,dash:"solid"},idx:null,idxs:null,values:[]};function Xf(e,t){let n=e.\
-cursor.points,o=Dt(),r=n.size(e,t);Se(o,Qo,r),Se(o,Jo,r);let s=r/-2;Se(o,"ma\
-rginLeft",s),Se(o,"marginTop",s);let l=n.width(e,t,r);return l&&Se(o,"border\
+cursor.points,o=Dt(),r=n.size(e,t);ke(o,Qo,r),ke(o,Jo,r);let s=r/-2;ke(o,"ma\
+rginLeft",s),ke(o,"marginTop",s);let l=n.width(e,t,r);return l&&ke(o,"border\
 Width",l),o}function ed(e,t){let n=e.series[t].points;return n._fill||n._str\
 oke}function td(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
 tion nd(e,t){return e.series[t].points.size}var Wl=[0,0];function od(e,t,n){\
@@ -728,13 +728,13 @@ ck:$r,mousemove:ql,mouseleave:ql,mouseenter:ql},drag:{setScale:!0,x:!0,y:!1,\
 dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation\
 ()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias:0},hover:{skip:[v\
 oid 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,ev\
-ent:null},eu={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},cs=Oe({},eu,{filter\
-:Fa}),tu=Oe({},cs,{size:10}),nu=Oe({},eu,{show:!1}),fs='12px system-ui, -app\
+ent:null},eu={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},cs=De({},eu,{filter\
+:Fa}),tu=De({},cs,{size:10}),nu=De({},eu,{show:!1}),fs='12px system-ui, -app\
 le-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-se\
 rif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color E\
 moji"',ou="bold "+fs,ru=1.5,va={show:!0,scale:"x",stroke:ts,space:50,gap:5,a\
 lignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ou,side:2,grid:cs,ticks:t\
-u,border:nu,font:fs,lineGap:ru,rotate:0},ld="Value",sd="Time",Sa={show:!0,sc\
+u,border:nu,font:fs,lineGap:ru,rotate:0},ld="Value",sd="Time",ka={show:!0,sc\
 ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function id(e,t,n,o,r){retu\
 rn t.map(s=>s==null?"":ss(s))}function ad(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
 )||0;n=l?n:_e(qr(n,r),f);for(let p=n;p<=o;p=_e(p+r,f))a.push(Object.is(p,-0)\
@@ -744,11 +744,11 @@ r*f;f==10&&(b=Bn[qt(b,Bn)]);do a.push(g),g=g+r,f==10&&!Pn.has(g)&&(g=_e(g,Pn\
 .get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Bn[qt(b,Bn)]));while(g<=o);return a}fun\
 ction ud(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Jl(e,t,f\
 t(f,n),o,r):[f],h=o>=0&&n<=0?[0]:[];return(n<-f?Jl(e,t,ft(f,-o),-n,r):[f]).r\
-everse().map(b=>-b).concat(h,p)}var lu=/./,cd=/[12357]/,fd=/[125]/,ka=/1/,Yl\
+everse().map(b=>-b).concat(h,p)}var lu=/./,cd=/[12357]/,fd=/[125]/,Sa=/1/,Yl\
 =(e,t,n,o)=>e.map((r,s)=>t==4&&r==0||s%o==0&&n.test(r.toExponential()[r<0?1:\
 0])?r:null);function dd(e,t,n,o,r){let s=e.axes[n],l=s.scale,a=e.scales[l],f\
 =e.valToPos,p=s._space,h=f(10,l),g=f(9,l)-h>=p?lu:f(7,l)-h>=p?cd:f(5,l)-h>=p\
-?fd:ka;if(g==ka){let b=We(f(1,l)-h);if(b<p)return Yl(t.slice().reverse(),a.d\
+?fd:Sa;if(g==Sa){let b=We(f(1,l)-h);if(b<p)return Yl(t.slice().reverse(),a.d\
 istr,g,Et(p/b)).reverse()}return Yl(t,a.distr,g,1)}function pd(e,t,n,o,r){le\
 t s=e.axes[n],l=s.scale,a=s._space,f=e.valToPos,p=We(f(1,l)-f(2,l));return p\
 <a?Yl(t.slice().reverse(),3,lu,Et(a/p)).reverse():t}function md(e,t,n,o){ret\
@@ -759,27 +759,27 @@ urn o==null?ns:t==null?"":ss(t)}var xa={show:!0,scale:"y",stroke:ts,space:30\
 ._data[0],s=e.valToPos(r[o[0]],n,!0),l=e.valToPos(r[o[1]],n,!0),a=We(l-s),f=\
 e.series[t],p=a/(f.points.space*fe);return o[1]-o[0]<=p}var Pa={scale:null,a\
 uto:!0,sorted:0,min:ge,max:-ge},su=(e,t,n,o,r)=>r,Ca={show:!0,auto:!0,sorted\
-:0,gaps:su,alpha:1,facets:[Oe({},Pa,{scale:"x"}),Oe({},Pa,{scale:"y"})]},Ta=\
+:0,gaps:su,alpha:1,facets:[De({},Pa,{scale:"x"}),De({},Pa,{scale:"y"})]},Ta=\
 {scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:su,alpha:1,points:{show\
 :gd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
 ction _d(e,t,n,o,r){return n/10}var iu={time:!0,auto:!0,distr:1,log:10,asinh\
-:1,min:null,max:null,dir:1,ori:0},yd=Oe({},iu,{time:!1,ori:1}),Ma={};functio\
+:1,min:null,max:null,dir:1,ori:0},yd=De({},iu,{time:!1,ori:1}),Ma={};functio\
 n au(e,t){let n=Ma[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},u\
 nsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,s,l,a,f,p){for(let h=0;h<n.\
 plots.length;h++)n.plots[h]!=r&&n.plots[h].pub(o,r,s,l,a,f,p)}},e!=null&&(Ma\
 [e]=n)),n}var To=1,Zl=2;function Qn(e,t,n){let o=e.mode,r=e.series[t],s=o==2\
 ?e._data[t]:e._data,l=e.scales,a=e.bbox,f=s[0],p=o==2?s[1]:s[t],h=o==2?l[r.f\
 acets[0].scale]:l[e.series[0].scale],g=o==2?l[r.facets[1].scale]:l[r.scale],\
-b=a.left,y=a.top,k=a.width,T=a.height,M=e.valToPosH,A=e.valToPosV;return h.o\
-ri==0?n(r,f,p,h,g,M,A,b,y,k,T,Gr,Ro,Qr,cu,du):n(r,f,p,h,g,A,M,y,b,T,k,Kr,Lo,\
+b=a.left,y=a.top,S=a.width,T=a.height,M=e.valToPosH,A=e.valToPosV;return h.o\
+ri==0?n(r,f,p,h,g,M,A,b,y,S,T,Gr,Ro,Qr,cu,du):n(r,f,p,h,g,A,M,y,b,T,S,Kr,Lo,\
 ms,fu,pu)}function ds(e,t){let n=0,o=0,r=ie(e.bands,is);for(let s=0;s<r.leng\
 th;s++){let l=r[s];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1:o|=\
 2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function bd(e,t,n,o,r){let s=e.mode,l=e\
 .series[t],a=s==2?l.facets[1].scale:l.scale,f=e.scales[a];return r==-1?f.min\
 :r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function cn(e,t,n,o,r,s){retur\
-n Qn(e,t,(l,a,f,p,h,g,b,y,k,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
+n Qn(e,t,(l,a,f,p,h,g,b,y,S,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
 =p.ori==0?Ro:Lo,x,K;v==1?(x=n,K=o):(x=o,K=n);let V=A(g(a[x],p,T,y)),Y=A(b(f[\
-x],h,M,k)),q=A(g(a[K],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,k)),z=new Path2D(r\
+x],h,M,S)),q=A(g(a[K],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,S)),z=new Path2D(r\
 );return L(z,q,ee),L(z,V,ee),L(z,V,Y),z})}function Ur(e,t,n,o,r,s){let l=nul\
 l;if(e.length>0){l=new Path2D;let a=t==0?Qr:ms,f=n;for(let g=0;g<e.length;g+\
 +){let b=e[g];if(b[1]>b[0]){let y=b[0]-f;y>0&&a(l,f,o,y,o+s),f=b[1]}}let p=n\
@@ -787,8 +787,8 @@ l;if(e.length>0){l=new Path2D;let a=t==0?Qr:ms,f=n;for(let g=0;g<e.length;g+\
 ngth-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function ps(e,t,n,o,r,s,l){let a=[],\
 f=e.length;for(let p=r==1?n:o;p>=n&&p<=o;p+=r)if(t[p]===null){let g=p,b=p;if\
 (r==1)for(;++p<=o&&t[p]===null;)b=p;else for(;--p>=n&&t[p]===null;)b=p;let y\
-=s(e[g]),k=b==g?y:s(e[b]),T=g-r;y=l<=0&&T>=0&&T<f?s(e[T]):y;let A=b+r;k=l>=0\
-&&A>=0&&A<f?s(e[A]):k,k>=y&&a.push([y,k])}return a}function Ra(e){return e==\
+=s(e[g]),S=b==g?y:s(e[b]),T=g-r;y=l<=0&&T>=0&&T<f?s(e[T]):y;let A=b+r;S=l>=0\
+&&A>=0&&A<f?s(e[A]):S,S>=y&&a.push([y,S])}return a}function Ra(e){return e==\
 0?Ha:e==1?ze:t=>qn(t,e)}function uu(e){let t=e==0?Gr:Kr,n=e==0?(r,s,l,a,f,p)\
 =>{r.arcTo(s,l,a,f,p)}:(r,s,l,a,f,p)=>{r.arcTo(l,s,f,a,p)},o=e==0?(r,s,l,a,f\
 )=>{r.rect(s,l,a,f)}:(r,s,l,a,f)=>{r.rect(l,s,f,a)};return(r,s,l,a,f,p=0,h=0\
@@ -799,84 +799,84 @@ e,t,n)=>{e.lineTo(t,n)},Lo=(e,t,n)=>{e.lineTo(n,t)},Qr=uu(0),ms=uu(1),cu=(e,\
 t,n,o,r,s)=>{e.arc(t,n,o,r,s)},fu=(e,t,n,o,r,s)=>{e.arc(n,t,o,r,s)},du=(e,t,\
 n,o,r,s,l)=>{e.bezierCurveTo(t,n,o,r,s,l)},pu=(e,t,n,o,r,s,l)=>{e.bezierCurv\
 eTo(n,t,r,o,l,s)};function mu(e){return(t,n,o,r,s)=>Qn(t,n,(l,a,f,p,h,g,b,y,\
-k,T,M)=>{let{pxRound:A,points:v}=l,L,x;p.ori==0?(L=Gr,x=cu):(L=Kr,x=fu);let \
+S,T,M)=>{let{pxRound:A,points:v}=l,L,x;p.ori==0?(L=Gr,x=cu):(L=Kr,x=fu);let \
 K=_e(v.width*fe,3),V=(v.size-v.width)/2*fe,Y=_e(V*2,3),q=new Path2D,ee=new P\
 ath2D,{left:z,top:R,width:B,height:O}=t.bbox;Qr(ee,z-Y,R-Y,B+Y*2,O+Y*2);let \
-G=I=>{if(f[I]!=null){let re=A(g(a[I],p,T,y)),F=A(b(f[I],h,M,k));L(q,re+V,F),\
+G=I=>{if(f[I]!=null){let re=A(g(a[I],p,T,y)),F=A(b(f[I],h,M,S));L(q,re+V,F),\
 x(q,re,F,V,0,jr*2)}};if(s)s.forEach(G);else for(let I=o;I<=r;I++)G(I);return\
 {stroke:K>0?q:null,fill:q,clip:ee,flags:To|Zl}})}function hu(e){return(t,n,o\
 ,r,s,l)=>{o!=r&&(s!=o&&l!=o&&e(t,n,o),s!=r&&l!=r&&e(t,n,r),e(t,n,l))}}var vd\
-=hu(Ro),Sd=hu(Lo);function gu(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>Q\
-n(n,o,(l,a,f,p,h,g,b,y,k,T,M)=>{[r,s]=zr(f,r,s);let A=l.pxRound,v=O=>A(g(O,p\
-,T,y)),L=O=>A(b(O,h,M,k)),x,K;p.ori==0?(x=Ro,K=vd):(x=Lo,K=Sd);let V=p.dir*(\
+=hu(Ro),kd=hu(Lo);function gu(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>Q\
+n(n,o,(l,a,f,p,h,g,b,y,S,T,M)=>{[r,s]=zr(f,r,s);let A=l.pxRound,v=O=>A(g(O,p\
+,T,y)),L=O=>A(b(O,h,M,S)),x,K;p.ori==0?(x=Ro,K=vd):(x=Lo,K=kd);let V=p.dir*(\
 p.ori==0?1:-1),Y={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,\
 flags:To},q=Y.stroke,ee=!1;if(s-r>=T*4){let O=j=>n.posToVal(j,p.key,!0),G=nu\
-ll,I=null,re,F,dt,ke=v(a[V==1?r:s]),le=v(a[r]),me=v(a[s]),te=O(V==1?le+1:me-\
-1);for(let j=V==1?r:s;j>=r&&j<=s;j+=V){let De=a[j],xe=(V==1?De<te:De>te)?ke:\
-v(De),de=f[j];xe==ke?de!=null?(F=de,G==null?(x(q,xe,L(F)),re=G=I=F):F<G?G=F:\
-F>I&&(I=F)):de===null&&(ee=!0):(G!=null&&K(q,ke,L(G),L(I),L(re),L(F)),de!=nu\
-ll?(F=de,x(q,xe,L(F)),G=I=re=F):(G=I=null,de===null&&(ee=!0)),ke=xe,te=O(ke+\
-V))}G!=null&&G!=I&&dt!=ke&&K(q,ke,L(G),L(I),L(re),L(F))}else for(let O=V==1?\
+ll,I=null,re,F,dt,Se=v(a[V==1?r:s]),le=v(a[r]),me=v(a[s]),te=O(V==1?le+1:me-\
+1);for(let j=V==1?r:s;j>=r&&j<=s;j+=V){let Ee=a[j],xe=(V==1?Ee<te:Ee>te)?Se:\
+v(Ee),de=f[j];xe==Se?de!=null?(F=de,G==null?(x(q,xe,L(F)),re=G=I=F):F<G?G=F:\
+F>I&&(I=F)):de===null&&(ee=!0):(G!=null&&K(q,Se,L(G),L(I),L(re),L(F)),de!=nu\
+ll?(F=de,x(q,xe,L(F)),G=I=re=F):(G=I=null,de===null&&(ee=!0)),Se=xe,te=O(Se+\
+V))}G!=null&&G!=I&&dt!=Se&&K(q,Se,L(G),L(I),L(re),L(F))}else for(let O=V==1?\
 r:s;O>=r&&O<=s;O+=V){let G=f[O];G===null?ee=!0:G!=null&&x(q,v(a[O]),L(G))}le\
 t[R,B]=ds(n,o);if(l.fill!=null||R!=0){let O=Y.fill=new Path2D(q),G=l.fillTo(\
 n,o,l.min,l.max,R),I=L(G),re=v(a[r]),F=v(a[s]);V==-1&&([F,re]=[re,F]),x(O,F,\
 I),x(O,re,I)}if(!l.spanGaps){let O=[];ee&&O.push(...ps(a,f,r,s,V,v,t)),Y.gap\
-s=O=l.gaps(n,o,r,s,O),Y.clip=Ur(O,p.ori,y,k,T,M)}return B!=0&&(Y.band=B==2?[\
-cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function kd(e){let t=\
+s=O=l.gaps(n,o,r,s,O),Y.clip=Ur(O,p.ori,y,S,T,M)}return B!=0&&(Y.band=B==2?[\
+cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Sd(e){let t=\
 ie(e.align,1),n=ie(e.ascDesc,!1),o=ie(e.alignGaps,0),r=ie(e.extend,!1);retur\
-n(s,l,a,f)=>Qn(s,l,(p,h,g,b,y,k,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
-,{left:K,width:V}=s.bbox,Y=le=>x(k(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
+n(s,l,a,f)=>Qn(s,l,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
+,{left:K,width:V}=s.bbox,Y=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
 =0?Ro:Lo,z={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:\
 To},R=z.stroke,B=b.dir*(b.ori==0?1:-1),O=q(g[B==1?a:f]),G=Y(h[B==1?a:f]),I=G\
 ,re=G;r&&t==-1&&(re=K,ee(R,re,O)),ee(R,G,O);for(let le=B==1?a:f;le>=a&&le<=f\
 ;le+=B){let me=g[le];if(me==null)continue;let te=Y(h[le]),j=q(me);t==1?ee(R,\
 te,O):ee(R,I,j),ee(R,te,j),O=j,I=te}let F=I;r&&t==1&&(F=K+V,ee(R,F,O));let[d\
-t,ke]=ds(s,l);if(p.fill!=null||dt!=0){let le=z.fill=new Path2D(R),me=p.fillT\
+t,Se]=ds(s,l);if(p.fill!=null||dt!=0){let le=z.fill=new Path2D(R),me=p.fillT\
 o(s,l,p.min,p.max,dt),te=q(me);ee(le,F,te),ee(le,re,te)}if(!p.spanGaps){let \
 le=[];le.push(...ps(h,g,a,f,B,Y,o));let me=p.width*fe/2,te=n||t==1?me:-me,j=\
-n||t==-1?-me:me;le.forEach(De=>{De[0]+=te,De[1]+=j}),z.gaps=le=p.gaps(s,l,a,\
-f,le),z.clip=Ur(le,b.ori,M,A,v,L)}return ke!=0&&(z.band=ke==2?[cn(s,l,a,f,R,\
--1),cn(s,l,a,f,R,1)]:cn(s,l,a,f,R,ke)),z})}function La(e,t,n,o,r,s,l=ge){if(\
+n||t==-1?-me:me;le.forEach(Ee=>{Ee[0]+=te,Ee[1]+=j}),z.gaps=le=p.gaps(s,l,a,\
+f,le),z.clip=Ur(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[cn(s,l,a,f,R,\
+-1),cn(s,l,a,f,R,1)]:cn(s,l,a,f,R,Se)),z})}function La(e,t,n,o,r,s,l=ge){if(\
 e.length>1){let a=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if\
 (a!=null){let h=We(e[f]-e[a]);h<p&&(p=h,l=We(n(e[f],o,r,s)-n(e[a],o,r,s)))}a\
 =f}}return l}function xd(e){e=e||Xo;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
 o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let s=oe(r)\
 ,l=1-t[0],a=ie(t[1],ge),f=ie(t[2],1),p=ie(e.disp,Xo),h=ie(e.each,y=>{}),{fil\
-l:g,stroke:b}=p;return(y,k,T,M)=>Qn(y,k,(A,v,L,x,K,V,Y,q,ee,z,R)=>{let B=A.p\
-xRound,O=n,G=o*fe,I=a*fe,re=f*fe,F,dt;x.ori==0?[F,dt]=s(y,k):[dt,F]=s(y,k);l\
-et ke=x.dir*(x.ori==0?1:-1),le=x.ori==0?Qr:ms,me=x.ori==0?h:(E,ye,Ee,oo,Mn,K\
-t,Rn)=>{h(E,ye,Ee,Mn,oo,Rn,Kt)},te=ie(y.bands,is).find(E=>E.series[0]==k),j=\
-te!=null?te.dir:0,De=A.fillTo(y,k,A.min,A.max,j),ot=B(Y(De,K,R,ee)),xe,de,Vt\
+l:g,stroke:b}=p;return(y,S,T,M)=>Qn(y,S,(A,v,L,x,K,V,Y,q,ee,z,R)=>{let B=A.p\
+xRound,O=n,G=o*fe,I=a*fe,re=f*fe,F,dt;x.ori==0?[F,dt]=s(y,S):[dt,F]=s(y,S);l\
+et Se=x.dir*(x.ori==0?1:-1),le=x.ori==0?Qr:ms,me=x.ori==0?h:(E,ye,Ve,oo,Mn,K\
+t,Rn)=>{h(E,ye,Ve,Mn,oo,Rn,Kt)},te=ie(y.bands,is).find(E=>E.series[0]==S),j=\
+te!=null?te.dir:0,Ee=A.fillTo(y,S,A.min,A.max,j),ot=B(Y(Ee,K,R,ee)),xe,de,Vt\
 ,gt=z,Me=B(A.width*fe),Gt=!1,rn=null,Ct=null,fn=null,eo=null;g!=null&&(Me==0\
-||b!=null)&&(Gt=!0,rn=g.values(y,k,T,M),Ct=new Map,new Set(rn).forEach(E=>{E\
-!=null&&Ct.set(E,new Path2D)}),Me>0&&(fn=b.values(y,k,T,M),eo=new Map,new Se\
+||b!=null)&&(Gt=!0,rn=g.values(y,S,T,M),Ct=new Map,new Set(rn).forEach(E=>{E\
+!=null&&Ct.set(E,new Path2D)}),Me>0&&(fn=b.values(y,S,T,M),eo=new Map,new Se\
 t(fn).forEach(E=>{E!=null&&eo.set(E,new Path2D)})));let{x0:to,size:Oo}=p;if(\
-to!=null&&Oo!=null){O=1,v=to.values(y,k,T,M),to.unit==2&&(v=v.map(Ee=>y.posT\
-oVal(q+Ee*z,x.key,!0)));let E=Oo.values(y,k,T,M);Oo.unit==2?de=E[0]*z:de=V(E\
+to!=null&&Oo!=null){O=1,v=to.values(y,S,T,M),to.unit==2&&(v=v.map(Ve=>y.posT\
+oVal(q+Ve*z,x.key,!0)));let E=Oo.values(y,S,T,M);Oo.unit==2?de=E[0]*z:de=V(E\
 [0],x,z,q)-V(0,x,z,q),gt=La(v,L,V,x,z,q,gt),Vt=gt-de+G}else gt=La(v,L,V,x,z,\
 q,gt),Vt=gt*l+G,de=gt-Vt;Vt<1&&(Vt=0),Me>=de/2&&(Me=0),Vt<5&&(B=Ha);let rr=V\
-t>0,Cn=gt-Vt-(rr?Me:0);de=B(Ql(Cn,re,I)),xe=(O==0?de/2:O==ke?0:de)-O*ke*((O=\
+t>0,Cn=gt-Vt-(rr?Me:0);de=B(Ql(Cn,re,I)),xe=(O==0?de/2:O==Se?0:de)-O*Se*((O=\
 =0?G/2:0)+(rr?Me/2:0));let rt={stroke:null,fill:null,clip:null,band:null,gap\
 s:null,flags:0},no=Gt?null:new Path2D,ln=null;if(te!=null)ln=y.data[te.serie\
-s[1]];else{let{y0:E,y1:ye}=p;E!=null&&ye!=null&&(L=ye.values(y,k,T,M),ln=E.v\
-alues(y,k,T,M))}let Tn=F*de,Z=dt*de;for(let E=ke==1?T:M;E>=T&&E<=M;E+=ke){le\
+s[1]];else{let{y0:E,y1:ye}=p;E!=null&&ye!=null&&(L=ye.values(y,S,T,M),ln=E.v\
+alues(y,S,T,M))}let Tn=F*de,Z=dt*de;for(let E=Se==1?T:M;E>=T&&E<=M;E+=Se){le\
 t ye=L[E];if(ye==null)continue;if(ln!=null){let pt=ln[E]??0;if(ye-pt==0)cont\
-inue;ot=Y(pt,K,R,ee)}let Ee=x.distr!=2||p!=null?v[E]:E,oo=V(Ee,x,z,q),Mn=Y(i\
-e(ye,De),K,R,ee),Kt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
+inue;ot=Y(pt,K,R,ee)}let Ve=x.distr!=2||p!=null?v[E]:E,oo=V(Ve,x,z,q),Mn=Y(i\
+e(ye,Ee),K,R,ee),Kt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
 =null){let pt=ye<0?Z:Tn,$t=ye<0?Tn:Z;Gt?(Me>0&&fn[E]!=null&&le(eo.get(fn[E])\
 ,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),rn[E]!=null&&le(Ct.get(rn[E]),Kt,_t+xt\
 (Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
-y,k,E,Kt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
+y,S,E,Kt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
 idth==0?A._fill:A._stroke??A._fill,rt.width=0),rt.fill=Gt?Ct:no,rt})}functio\
-n Pd(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Qn(o,r,(a,f,p,h,g,b,y,k,\
-T,M,A)=>{[s,l]=zr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,k)),x=F=>v(y(F,g,A,T\
+n Pd(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Qn(o,r,(a,f,p,h,g,b,y,S,\
+T,M,A)=>{[s,l]=zr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
 )),K,V,Y;h.ori==0?(K=Gr,Y=Ro,V=du):(K=Kr,Y=Lo,V=pu);let q=h.dir*(h.ori==0?1:\
 -1),ee=L(f[q==1?s:l]),z=ee,R=[],B=[];for(let F=q==1?s:l;F>=s&&F<=l;F+=q)if(p\
-[F]!=null){let ke=f[F],le=L(ke);R.push(z=le),B.push(x(p[F]))}let O={stroke:e\
+[F]!=null){let Se=f[F],le=L(Se);R.push(z=le),B.push(x(p[F]))}let O={stroke:e\
 (R,B,K,Y,V,v),fill:null,clip:null,band:null,gaps:null,flags:To},G=O.stroke,[\
 I,re]=ds(o,r);if(a.fill!=null||I!=0){let F=O.fill=new Path2D(G),dt=a.fillTo(\
-o,r,a.min,a.max,I),ke=x(dt);Y(F,z,ke),Y(F,ee,ke)}if(!a.spanGaps){let F=[];F.\
-push(...ps(f,p,s,l,q,L,n)),O.gaps=F=a.gaps(o,r,s,l,F),O.clip=Ur(F,h.ori,k,T,\
+o,r,a.min,a.max,I),Se=x(dt);Y(F,z,Se),Y(F,ee,Se)}if(!a.spanGaps){let F=[];F.\
+push(...ps(f,p,s,l,q,L,n)),O.gaps=F=a.gaps(o,r,s,l,F),O.clip=Ur(F,h.ori,S,T,\
 M,A)}return re!=0&&(O.band=re==2?[cn(o,r,s,l,G,-1),cn(o,r,s,l,G,1)]:cn(o,r,s\
 ,l,G,re)),O})}function Cd(e){return Pd(Td,e)}function Td(e,t,n,o,r,s){let l=\
 e.length;if(l<2)return null;let a=new Path2D;if(n(a,e[0],t[0]),l==2)o(a,e[1]\
@@ -886,11 +886,11 @@ et b=1;b<l-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(g[b-\
 1]+g[b])/((2*g[b]+g[b-1])/p[b-1]+(g[b]+2*g[b-1])/p[b]),isFinite(f[b])||(f[b]\
 =0));f[l-1]=p[l-2];for(let b=0;b<l-1;b++)r(a,e[b]+g[b]/3,t[b]+f[b]*g[b]/3,e[\
 b+1]-g[b]/3,t[b+1]-f[b+1]*g[b]/3,e[b+1],t[b+1])}return a}var Xl=new Set;func\
-tion Aa(){for(let e of Xl)e.syncRect(!0)}Mo&&(Gn(sf,ko,Aa),Gn(af,ko,Aa,!0),G\
-n(Hr,ko,()=>{tt.pxRatio=fe}));var Md=gu(),Rd=mu();function Na(e,t,n,o){retur\
+tion Aa(){for(let e of Xl)e.syncRect(!0)}Mo&&(Gn(sf,So,Aa),Gn(af,So,Aa,!0),G\
+n(Hr,So,()=>{tt.pxRatio=fe}));var Md=gu(),Rd=mu();function Na(e,t,n,o){retur\
 n(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((s,l)=>es(\
-s,l,t,n))}function Ld(e,t){return e.map((n,o)=>o==0?{}:Oe({},t,n))}function \
-es(e,t,n,o){return Oe({},t==0?n:o,e)}function _u(e,t,n){return t==null?Po:[t\
+s,l,t,n))}function Ld(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
+es(e,t,n,o){return De({},t==0?n:o,e)}function _u(e,t,n){return t==null?Po:[t\
 ,n]}var Ad=_u;function Nd(e,t,n){return t==null?Po:Fr(t,n,ls,!0)}function yu\
 (e,t,n,o){return t==null?Po:Wr(t,n,e.scales[o].log,!1)}var Od=yu;function bu\
 (e,t,n,o){return t==null?Po:rs(t,n,e.scales[o].log,!1)}var Dd=bu;function Ed\
@@ -903,41 +903,41 @@ e,t,n){let o={mode:ie(e.mode,1)},r=o.mode;function s(i,c,d,m){let _=c.valToP\
 ct(i);return m+d*(c.dir==-1?1-_:_)}function l(i,c,d,m){let _=c.valToPct(i);r\
 eturn m+d*(c.dir==-1?_:1-_)}function a(i,c,d,m){return c.ori==0?s(i,c,d,m):l\
 (i,c,d,m)}o.valToPosH=s,o.valToPosV=l;let f=!1;o.status=0;let p=o.root=Dt(zc\
-);if(e.id!=null&&(p.id=e.id),kt(p,e.class),e.title){let i=Dt(Bc,p);i.textCon\
+);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Bc,p);i.textCon\
 tent=e.title}let h=Wt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Uc,p);Gn("cl\
-ick",b,i=>{i.target===k&&(be!=ho||Pe!=go)&&et.click(o,i)},!0);let y=o.under=\
-Dt(Gc,b);b.appendChild(h);let k=o.over=Dt(Kc,b);e=Co(e);let T=+ie(e.pxAlign,\
+ick",b,i=>{i.target===S&&(be!=ho||Pe!=go)&&et.click(o,i)},!0);let y=o.under=\
+Dt(Gc,b);b.appendChild(h);let S=o.over=Dt(Kc,b);e=Co(e);let T=+ie(e.pxAlign,\
 1),M=Ra(T);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let A=e.\
-ms||.001,v=o.series=r==1?Na(e.series||[],Sa,Ta,!1):Ld(e.series||[null],Ca),L\
+ms||.001,v=o.series=r==1?Na(e.series||[],ka,Ta,!1):Ld(e.series||[null],Ca),L\
 =o.axes=Na(e.axes||[],va,xa,!0),x=o.scales={},K=o.bands=e.bands||[];K.forEac\
 h(i=>{i.fill=oe(i.fill||null),i.dir=ie(i.dir,-1)});let V=r==2?v[1].facets[0]\
 .scale:v[0].scale,Y={axes:sc,series:tc},q=(e.drawOrder||["axes","series"]).m\
 ap(i=>Y[i]);function ee(i){let c=i.distr==3?d=>un(d>0?d:i.clamp(o,d,i.min,i.\
 max,i.key)):i.distr==4?d=>Il(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
- d=>{let m=c(d),{_min:_,_max:w}=i,S=w-_;return(m-_)/S}}function z(i){let c=x\
+ d=>{let m=c(d),{_min:_,_max:w}=i,k=w-_;return(m-_)/k}}function z(i){let c=x\
 [i];if(c==null){let d=(e.scales||Xo)[i]||Xo;if(d.from!=null){z(d.from);let m\
-=Oe({},x[d.from],d,{key:i});m.valToPct=ee(m),x[i]=m}else{c=x[i]=Oe({},i==V?i\
+=De({},x[d.from],d,{key:i});m.valToPct=ee(m),x[i]=m}else{c=x[i]=De({},i==V?i\
 u:yd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
 ]==null||_[1]==null)&&(_={min:_[0]==null?ia:{mode:1,hard:_[0],soft:_[0]},max\
-:_[1]==null?ia:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&Br(_))){let S=_;_=(P,\
-C,N)=>C==null?Po:Fr(C,N,S)}c.range=oe(_||(m?Ad:i==V?c.distr==3?Od:c.distr==4\
+:_[1]==null?ia:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&Br(_))){let k=_;_=(P,\
+C,N)=>C==null?Po:Fr(C,N,k)}c.range=oe(_||(m?Ad:i==V?c.distr==3?Od:c.distr==4\
 ?Dd:_u:c.distr==3?yu:c.distr==4?bu:Nd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
 clamp||_d),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
 ch(i=>{z(i.scale)}),L.forEach(i=>{z(i.scale)});for(let i in e.scales)z(i);le\
-t R=x[V],B=R.distr,O,G;R.ori==0?(kt(p,Wc),O=s,G=l):(kt(p,qc),O=l,G=s);let I=\
+t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Wc),O=s,G=l):(St(p,qc),O=l,G=s);let I=\
 {};for(let i in x){let c=x[i];(c.min!=null||c.max!=null)&&(I[i]={min:c.min,m\
 ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(ze(i/A))),F=e.fmtD\
-ate||as,dt=A==1?qf(re):Gf(re),ke=ya(re,_a(A==1?Wf:Uf,F)),le=wa(re,ba(Qf,F)),\
-me=[],te=o.legend=Oe({},Zf,e.legend),j=o.cursor=Oe({},rd,{drag:{y:r==2}},e.c\
-ursor),De=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
+ate||as,dt=A==1?qf(re):Gf(re),Se=ya(re,_a(A==1?Wf:Uf,F)),le=wa(re,ba(Qf,F)),\
+me=[],te=o.legend=De({},Zf,e.legend),j=o.cursor=De({},rd,{drag:{y:r==2}},e.c\
+ursor),Ee=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
 e.dash=oe(xe.dash),xe.stroke=oe(xe.stroke),xe.fill=oe(xe.fill);let de,Vt,gt,\
 Me=[],Gt=[],rn,Ct=!1,fn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
-l,rn=Ct?i(o,1,0):{_:0};for(let c in rn)fn[c]=ns}if(De)if(de=Wt("table",ef,p)\
+l,rn=Ct?i(o,1,0):{_:0};for(let c in rn)fn[c]=ns}if(Ee)if(de=Wt("table",ef,p)\
 ,gt=Wt("tbody",null,de),te.mount(o,de),Ct){Vt=Wt("thead",null,de,gt);let i=W\
 t("tr",null,Vt);Wt("th",null,i);for(var eo in rn)Wt("th",Ki,i).textContent=e\
-o}else kt(de,nf),te.live&&kt(de,tf);let to={show:!0},Oo={show:!1};function r\
+o}else St(de,nf),te.live&&St(de,tf);let to={show:!0},Oo={show:!1};function r\
 r(i,c){if(c==0&&(Ct||!te.live||r==2))return Po;let d=[],m=Wt("tr",of,gt,gt.c\
-hildNodes[c]);kt(m,i.class),i.show||kt(m,Un);let _=Wt("th",null,m);if(xe.sho\
+hildNodes[c]);St(m,i.class),i.show||St(m,Un);let _=Wt("th",null,m);if(xe.sho\
 w){let P=Dt(rf,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
 dash(o,c)+" "+xe.stroke(o,c)),P.style.background=xe.fill(o,c)}}let w=Dt(Ki,_\
 );i.label instanceof HTMLElement?w.appendChild(i.label):w.textContent=i.labe\
@@ -946,68 +946,68 @@ lick",_,P=>{if(j._lock)return;An(P);let C=v.indexOf(i);if((P.ctrlKey||P.meta\
 Key)!=te.isolate){let N=v.some((D,$)=>$>0&&$!=C&&D.show);v.forEach((D,$)=>{$\
 >0&&Jt($,N?$==C?to:Oo:to,!0,Ae.setSeries)})}else Jt(C,{show:!i.show},!0,Ae.s\
 etSeries)},!1),lo&&rt(Zi,_,P=>{j._lock||(An(P),Jt(v.indexOf(i),yo,!0,Ae.setS\
-eries))},!1));for(var S in rn){let P=Wt("td",lf,m);P.textContent="--",d.push\
+eries))},!1));for(var k in rn){let P=Wt("td",lf,m);P.textContent="--",d.push\
 (P)}return[m,d]}let Cn=new Map;function rt(i,c,d,m=!0){let _=Cn.get(c)||{},w\
 =j.bind[i](o,c,d,m);w&&(Gn(i,c,_[i]=w),Cn.set(c,_))}function no(i,c,d){let m\
 =Cn.get(c)||{};for(let _ in m)(i==null||_==i)&&(Kl(_,c,m[_]),delete m[_]);i=\
-=null&&Cn.delete(c)}let ln=0,Tn=0,Z=0,E=0,ye=0,Ee=0,oo=ye,Mn=Ee,Kt=Z,Rn=E,_t\
+=null&&Cn.delete(c)}let ln=0,Tn=0,Z=0,E=0,ye=0,Ve=0,oo=ye,Mn=Ve,Kt=Z,Rn=E,_t\
 =0,Tt=0,pt=0,$t=0;o.bbox={};let nl=!1,lr=!1,ro=!1,Ln=!1,sr=!1,Mt=!1;function\
  ol(i,c,d){(d||i!=o.width||c!=o.height)&&Ps(i,c),co(!1),ro=!0,lr=!0,fo()}fun\
-ction Ps(i,c){o.width=ln=Z=i,o.height=Tn=E=c,ye=Ee=0,Ku(),Qu();let d=o.bbox;\
-_t=d.left=qn(ye*fe,.5),Tt=d.top=qn(Ee*fe,.5),pt=d.width=qn(Z*fe,.5),$t=d.hei\
+ction Ps(i,c){o.width=ln=Z=i,o.height=Tn=E=c,ye=Ve=0,Ku(),Qu();let d=o.bbox;\
+_t=d.left=qn(ye*fe,.5),Tt=d.top=qn(Ve*fe,.5),pt=d.width=qn(Z*fe,.5),$t=d.hei\
 ght=qn(E*fe,.5)}let Bu=3;function Uu(){let i=!1,c=0;for(;!i;){c++;let d=rc(c\
 ),m=lc(c);i=c==Bu||d&&m,i||(Ps(o.width,o.height),lr=!0)}}function Gu({width:\
 i,height:c}){ol(i,c)}o.setSize=Gu;function Ku(){let i=!1,c=!1,d=!1,m=!1;L.fo\
-rEach((_,w)=>{if(_.show&&_._show){let{side:S,_size:P}=_,C=S%2,N=_.label!=nul\
-l?_.labelSize:0,D=P+N;D>0&&(C?(Z-=D,S==3?(ye+=D,m=!0):d=!0):(E-=D,S==0?(Ee+=\
+rEach((_,w)=>{if(_.show&&_._show){let{side:k,_size:P}=_,C=k%2,N=_.label!=nul\
+l?_.labelSize:0,D=P+N;D>0&&(C?(Z-=D,k==3?(ye+=D,m=!0):d=!0):(E-=D,k==0?(Ve+=\
 D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,Z-=dn[1]+dn[3],ye+=dn[3],E\
--=dn[2]+dn[0],Ee+=dn[0]}function Qu(){let i=ye+Z,c=Ee+E,d=ye,m=Ee;function _\
-(w,S){switch(w){case 1:return i+=S,i-S;case 2:return c+=S,c-S;case 3:return \
-d-=S,d+S;case 0:return m-=S,m+S}}L.forEach((w,S)=>{if(w.show&&w._show){let P\
+-=dn[2]+dn[0],Ve+=dn[0]}function Qu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
+(w,k){switch(w){case 1:return i+=k,i-k;case 2:return c+=k,c-k;case 3:return \
+d-=k,d+k;case 0:return m-=k,m+k}}L.forEach((w,k)=>{if(w.show&&w._show){let P\
 =w.side;w._pos=_(P,w._size),w.label!=null&&(w._lpos=_(P,w.labelSize))}})}if(\
 j.dataIdx==null){let i=j.hover,c=i.skip=new Set(i.skip??[]);c.add(void 0);le\
-t d=i.prox=oe(i.prox),m=i.bias??=0;j.dataIdx=(_,w,S,P)=>{if(w==0)return S;le\
-t C=S,N=d(_,w,S,P)??ge,D=N>=0&&N<ge,$=R.ori==0?Z:E,Q=j.left,ae=t[0],se=t[w];\
-if(c.has(se[S])){C=null;let ne=null,U=null,H;if(m==0||m==-1)for(H=S;ne==null\
-&&H-- >0;)c.has(se[H])||(ne=H);if(m==0||m==1)for(H=S;U==null&&H++<se.length;\
+t d=i.prox=oe(i.prox),m=i.bias??=0;j.dataIdx=(_,w,k,P)=>{if(w==0)return k;le\
+t C=k,N=d(_,w,k,P)??ge,D=N>=0&&N<ge,$=R.ori==0?Z:E,Q=j.left,ae=t[0],se=t[w];\
+if(c.has(se[k])){C=null;let ne=null,U=null,H;if(m==0||m==-1)for(H=k;ne==null\
+&&H-- >0;)c.has(se[H])||(ne=H);if(m==0||m==1)for(H=k;U==null&&H++<se.length;\
 )c.has(se[H])||(U=H);if(ne!=null||U!=null)if(D){let ve=ne==null?-1/0:O(ae[ne\
 ],R,$,0),Re=U==null?1/0:O(ae[U],R,$,0),Qe=Q-ve,he=Re-Q;Qe<=he?Qe<=N&&(C=ne):\
-he<=N&&(C=U)}else C=U==null?ne:ne==null?U:S-ne<=U-S?ne:U}else D&&We(Q-O(ae[S\
+he<=N&&(C=U)}else C=U==null?ne:ne==null?U:k-ne<=U-k?ne:U}else D&&We(Q-O(ae[k\
 ],R,$,0))>N&&(C=null);return C}}let An=i=>{j.event=i};j.idxs=me,j._lock=!1;l\
 et nt=j.points;nt.show=oe(nt.show),nt.size=oe(nt.size),nt.stroke=oe(nt.strok\
-e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Qt=o.focus=Oe({},e.focus||{\
+e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Qt=o.focus=De({},e.focus||{\
 alpha:.3},j.focus),lo=Qt.prox>=0,so=lo&&nt.one,Rt=[],io=[],ao=[];function Cs\
-(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return kt(d,Xc),kt(d,i.\
-class),on(d,-10,-10,Z,E),k.insertBefore(d,Rt[c]),d}function Ts(i,c){if(r==1|\
+(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,Xc),St(d,i.\
+class),on(d,-10,-10,Z,E),S.insertBefore(d,Rt[c]),d}function Ts(i,c){if(r==1|\
 |c>0){let d=r==1&&x[i.scale].time,m=i.value;i.value=d?pa(m)?wa(re,ba(m,F)):m\
 ||le:m||md,i.label=i.label||(d?sd:ld)}if(so||c>0){i.width=i.width==null?1:i.\
 width,i.paths=i.paths||Md||yf,i.fillTo=oe(i.fillTo||bd),i.pxAlign=+ie(i.pxAl\
 ign,T),i.pxRound=Ra(i.pxAlign),i.stroke=oe(i.stroke||null),i.fill=oe(i.fill|\
 |null),i._stroke=i._fill=i._paths=i._focus=null;let d=hd(ft(1,i.width),1),m=\
-i.points=Oe({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Rd,_\
+i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Rd,_\
 stroke:null,_fill:null},i.points);m.show=oe(m.show),m.filter=oe(m.filter),m.\
 fill=oe(m.fill),m.stroke=oe(m.stroke),m.paths=oe(m.paths),m.pxAlign=i.pxAlig\
-n}if(De){let d=rr(i,c);Me.splice(c,0,d[0]),Gt.splice(c,0,d[1]),te.values.pus\
+n}if(Ee){let d=rr(i,c);Me.splice(c,0,d[0]),Gt.splice(c,0,d[1]),te.values.pus\
 h(null)}if(ot){me.splice(c,0,null);let d=null;so?c==0&&(d=Cs(i,c)):c>0&&(d=C\
 s(i,c)),Rt.splice(c,0,d),io.splice(c,0,0),ao.splice(c,0,0)}Ke("addSeries",c)\
-}function Ju(i,c){c=c??v.length,i=r==1?es(i,c,Sa,Ta):es(i,c,{},Ca),v.splice(\
-c,0,i),Ts(v[c],c)}o.addSeries=Ju;function Yu(i){if(v.splice(i,1),De){te.valu\
+}function Ju(i,c){c=c??v.length,i=r==1?es(i,c,ka,Ta):es(i,c,{},Ca),v.splice(\
+c,0,i),Ts(v[c],c)}o.addSeries=Ju;function Yu(i){if(v.splice(i,1),Ee){te.valu\
 es.splice(i,1),Gt.splice(i,1);let c=Me.splice(i,1)[0];no(null,c.firstChild),\
 c.remove()}ot&&(me.splice(i,1),Rt.splice(i,1)[0].remove(),io.splice(i,1),ao.\
 splice(i,1)),Ke("delSeries",i)}o.delSeries=Yu;let Nn=[!1,!1,!1,!1];function \
 Zu(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
 ale=d?v[1].scale:V,m=x[i.scale]);let _=m.time;i.size=oe(i.size),i.space=oe(i\
-.space),i.rotate=oe(i.rotate),xn(i.incrs)&&i.incrs.forEach(S=>{!Pn.has(S)&&P\
-n.set(S,za(S))}),i.incrs=oe(i.incrs||(m.distr==2?Ff:_?A==1?zf:Bf:Bn)),i.spli\
+.space),i.rotate=oe(i.rotate),xn(i.incrs)&&i.incrs.forEach(k=>{!Pn.has(k)&&P\
+n.set(k,za(k))}),i.incrs=oe(i.incrs||(m.distr==2?Ff:_?A==1?zf:Bf:Bn)),i.spli\
 ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Jl:m.distr==4?ud:ad)),i.stroke=\
 oe(i.stroke),i.grid.stroke=oe(i.grid.stroke),i.ticks.stroke=oe(i.ticks.strok\
 e),i.border.stroke=oe(i.border.stroke);let w=i.values;i.values=xn(w)&&!xn(w[\
-0])?oe(w):_?xn(w)?ya(re,_a(w,F)):pa(w)?Kf(re,w):w||ke:w||id,i.filter=oe(i.fi\
+0])?oe(w):_?xn(w)?ya(re,_a(w,F)):pa(w)?Kf(re,w):w||Se:w||id,i.filter=oe(i.fi\
 lter||(m.distr>=3&&m.log==10?dd:m.distr==3&&m.log==2?pd:Fa)),i.font=Oa(i.fon\
 t),i.labelFont=Oa(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
 =i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(Qc\
-,b))}}function Do(i,c,d,m){let[_,w,S,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
-c==0&&!_||c==2&&!S?ze(va.size/3):0),C==1&&(_||S)&&(N=c==1&&!w||c==3&&!P?ze(x\
+,b))}}function Do(i,c,d,m){let[_,w,k,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
+c==0&&!_||c==2&&!k?ze(va.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?ze(x\
 a.size/2):0),N}let Ms=o.padding=(e.padding||[Do,Do,Do,Do]).map(i=>oe(ie(i,Do\
 ))),dn=o._padding=Ms.map((i,c)=>i(o,c,Nn,0)),Xe,qe=null,Be=null,ir=r==1?v[0]\
 .idxs:null,jt=null,Eo=!1;function Rs(i,c){if(t=i??[],o.data=o._data=t,r==2){\
@@ -1025,28 +1025,28 @@ l,il,al,ul,cl,fl,mt;function Ls(i,c,d,m,_,w){i??=Ji,d??=is,m??="butt",_??=Ji\
 etLineDash(sl=d)}function As(i,c,d,m){c!=uo&&(g.fillStyle=uo=c),i!=ul&&(g.fo\
 nt=ul=i),d!=cl&&(g.textAlign=cl=d),m!=fl&&(g.textBaseline=fl=m)}function dl(\
 i,c,d,m,_=0){if(m.length>0&&i.auto(o,Eo)&&(c==null||c.min==null)){let w=ie(q\
-e,0),S=ie(Be,m.length-1),P=d.min==null?df(m,w,S,_,i.distr==3):[d.min,d.max];\
+e,0),k=ie(Be,m.length-1),P=d.min==null?df(m,w,k,_,i.distr==3):[d.min,d.max];\
 i.min=Bt(i.min,d.min=P[0]),i.max=ft(i.max,d.max=P[1])}}let Ns={min:null,max:\
 null};function Xu(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
 ]!=null&&_.auto(o,Eo))&&(I[m]=Ns)}for(let m in x){let _=x[m];I[m]==null&&_.f\
 rom!=null&&I[_.from]!=null&&(I[m]=Ns)}I[V]!=null&&co(!0);let i={};for(let m \
-in I){let _=I[m];if(_!=null){let w=i[m]=Co(x[m],vf);if(_.min!=null)Oe(w,_);e\
-lse if(m!=V||r==2)if(Xe==0&&w.from==null){let S=w.range(o,null,null,m);w.min\
-=S[0],w.max=S[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,_)=>{if(r==1\
-){let w=m.scale,S=I[w];if(S==null)return;let P=i[w];if(_==0){let C=P.range(o\
+in I){let _=I[m];if(_!=null){let w=i[m]=Co(x[m],vf);if(_.min!=null)De(w,_);e\
+lse if(m!=V||r==2)if(Xe==0&&w.from==null){let k=w.range(o,null,null,m);w.min\
+=k[0],w.max=k[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,_)=>{if(r==1\
+){let w=m.scale,k=I[w];if(k==null)return;let P=i[w];if(_==0){let C=P.range(o\
 ,P.min,P.max,w);P.min=C[0],P.max=C[1],qe=qt(P.min,t[0]),Be=qt(P.max,t[0]),Be\
 -qe>1&&(t[0][qe]<P.min&&qe++,t[0][Be]>P.max&&Be--),m.min=jt[qe],m.max=jt[Be]\
-}else m.show&&m.auto&&dl(P,S,m,t[_],m.sorted);m.idxs[0]=qe,m.idxs[1]=Be}else\
- if(_>0&&m.show&&m.auto){let[w,S]=m.facets,P=w.scale,C=S.scale,[N,D]=t[_],$=\
-i[P],Q=i[C];$!=null&&dl($,I[P],w,N,w.sorted),Q!=null&&dl(Q,I[C],S,D,S.sorted\
-),m.min=S.min,m.max=S.max}});for(let m in i){let _=i[m],w=I[m];if(_.from==nu\
-ll&&(w==null||w.min==null)){let S=_.range(o,_.min==ge?null:_.min,_.max==-ge?\
-null:_.max,m);_.min=S[0],_.max=S[1]}}}for(let m in i){let _=i[m];if(_.from!=\
-null){let w=i[_.from];if(w.min==null)_.min=_.max=null;else{let S=_.range(o,w\
-.min,w.max,m);_.min=S[0],_.max=S[1]}}}let c={},d=!1;for(let m in i){let _=i[\
-m],w=x[m];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let S=w.dis\
-tr;w._min=S==3?un(w.min):S==4?Il(w.min,w.asinh):S==100?w.fwd(w.min):w.min,w.\
-_max=S==3?un(w.max):S==4?Il(w.max,w.asinh):S==100?w.fwd(w.max):w.max,c[m]=d=\
+}else m.show&&m.auto&&dl(P,k,m,t[_],m.sorted);m.idxs[0]=qe,m.idxs[1]=Be}else\
+ if(_>0&&m.show&&m.auto){let[w,k]=m.facets,P=w.scale,C=k.scale,[N,D]=t[_],$=\
+i[P],Q=i[C];$!=null&&dl($,I[P],w,N,w.sorted),Q!=null&&dl(Q,I[C],k,D,k.sorted\
+),m.min=k.min,m.max=k.max}});for(let m in i){let _=i[m],w=I[m];if(_.from==nu\
+ll&&(w==null||w.min==null)){let k=_.range(o,_.min==ge?null:_.min,_.max==-ge?\
+null:_.max,m);_.min=k[0],_.max=k[1]}}}for(let m in i){let _=i[m];if(_.from!=\
+null){let w=i[_.from];if(w.min==null)_.min=_.max=null;else{let k=_.range(o,w\
+.min,w.max,m);_.min=k[0],_.max=k[1]}}}let c={},d=!1;for(let m in i){let _=i[\
+m],w=x[m];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.dis\
+tr;w._min=k==3?un(w.min):k==4?Il(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
+_max=k==3?un(w.max):k==4?Il(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
 !0}}if(d){v.forEach((m,_)=>{r==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
 aths=null)});for(let m in c)ro=!0,Ke("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
 }for(let m in I)I[m]=null}function ec(i){let c=Ql(qe-1,0,Xe-1),d=Ql(Be+1,0,X\
@@ -1057,44 +1057,44 @@ tion tc(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Qt.alpha;i&&(g.globalAlpha\
 0].length-1]:ec(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
 mt=m)}}),v.forEach((c,d)=>{if(d>0&&c.show){let m=mt;mt!=c.alpha&&(g.globalAl\
 pha=mt=c.alpha),c._paths!=null&&Ds(d,!1);{let _=c._paths!=null?c._paths.gaps\
-:null,w=c.points.show(o,d,qe,Be,_),S=c.points.filter(o,d,w,_);(w||S)&&(c.poi\
-nts._paths=c.points.paths(o,d,qe,Be,S),Ds(d,!0))}mt!=m&&(g.globalAlpha=mt=m)\
+:null,w=c.points.show(o,d,qe,Be,_),k=c.points.filter(o,d,w,_);(w||k)&&(c.poi\
+nts._paths=c.points.paths(o,d,qe,Be,k),Ds(d,!0))}mt!=m&&(g.globalAlpha=mt=m)\
 ,Ke("drawSeries",d)}}),i&&(g.globalAlpha=mt=1)}}function Os(i,c){let d=c?v[i\
 ].points:v[i];d._stroke=d.stroke(o,i),d._fill=d.fill(o,i)}function Ds(i,c){l\
-et d=c?v[i].points:v[i],{stroke:m,fill:_,clip:w,flags:S,_stroke:P=d._stroke,\
+et d=c?v[i].points:v[i],{stroke:m,fill:_,clip:w,flags:k,_stroke:P=d._stroke,\
 _fill:C=d._fill,_width:N=d.width}=d._paths;N=_e(N*fe,3);let D=null,$=N%2/2;c\
 &&C==null&&(C=N>0?"#fff":P);let Q=d.pxAlign==1&&$>0;if(Q&&g.translate($,$),!\
 c){let ae=_t-N/2,se=Tt-N/2,ne=pt+N,U=$t+N;D=new Path2D,D.rect(ae,se,ne,U)}c?\
-pl(P,N,d.dash,d.cap,C,m,_,S,w):nc(i,P,N,d.dash,d.cap,C,m,_,S,D,w),Q&&g.trans\
-late(-$,-$)}function nc(i,c,d,m,_,w,S,P,C,N,D){let $=!1;C!=0&&K.forEach((Q,a\
+pl(P,N,d.dash,d.cap,C,m,_,k,w):nc(i,P,N,d.dash,d.cap,C,m,_,k,D,w),Q&&g.trans\
+late(-$,-$)}function nc(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&K.forEach((Q,a\
 e)=>{if(Q.series[0]==i){let se=v[Q.series[1]],ne=t[Q.series[1]],U=(se._paths\
 ||Xo).band;xn(U)&&(U=Q.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&mf(ne,qe,\
-Be)?(ve=Q.fill(o,ae)||w,H=se._paths.clip):U=null,pl(c,d,m,_,ve,S,P,C,N,D,H,U\
-),$=!0}}),$||pl(c,d,m,_,w,S,P,C,N,D)}let Es=To|Zl;function pl(i,c,d,m,_,w,S,\
+Be)?(ve=Q.fill(o,ae)||w,H=se._paths.clip):U=null,pl(c,d,m,_,ve,k,P,C,N,D,H,U\
+),$=!0}}),$||pl(c,d,m,_,w,k,P,C,N,D)}let Es=To|Zl;function pl(i,c,d,m,_,w,k,\
 P,C,N,D,$){Ls(i,c,d,m,_),(C||N||$)&&(g.save(),C&&g.clip(C),N&&g.clip(N)),$?(\
-P&Es)==Es?(g.clip($),D&&g.clip(D),cr(_,S),ur(i,w,c)):P&Zl?(cr(_,S),g.clip($)\
-,ur(i,w,c)):P&To&&(g.save(),g.clip($),D&&g.clip(D),cr(_,S),g.restore(),ur(i,\
-w,c)):(cr(_,S),ur(i,w,c)),(C||N||$)&&g.restore()}function ur(i,c,d){d>0&&(c \
+P&Es)==Es?(g.clip($),D&&g.clip(D),cr(_,k),ur(i,w,c)):P&Zl?(cr(_,k),g.clip($)\
+,ur(i,w,c)):P&To&&(g.save(),g.clip($),D&&g.clip(D),cr(_,k),g.restore(),ur(i,\
+w,c)):(cr(_,k),ur(i,w,c)),(C||N||$)&&g.restore()}function ur(i,c,d){d>0&&(c \
 instanceof Map?c.forEach((m,_)=>{g.strokeStyle=ar=_,g.stroke(m)}):c!=null&&i\
 &&g.stroke(c))}function cr(i,c){c instanceof Map?c.forEach((d,m)=>{g.fillSty\
 le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function oc(i,c,d,m){let _=L[i],w;\
-if(m<=0)w=[0,0];else{let S=_._space=_.space(o,i,c,d,m),P=_._incrs=_.incrs(o,\
-i,c,d,m,S);w=Ed(c,d,P,m,S)}return _._found=w}function ml(i,c,d,m,_,w,S,P,C,N\
-){let D=S%2/2;T==1&&g.translate(D,D),Ls(P,S,C,N,P),g.beginPath();let $,Q,ae,\
+if(m<=0)w=[0,0];else{let k=_._space=_.space(o,i,c,d,m),P=_._incrs=_.incrs(o,\
+i,c,d,m,k);w=Ed(c,d,P,m,k)}return _._found=w}function ml(i,c,d,m,_,w,k,P,C,N\
+){let D=k%2/2;T==1&&g.translate(D,D),Ls(P,k,C,N,P),g.beginPath();let $,Q,ae,\
 se,ne=_+(m==0||m==3?-w:w);d==0?(Q=_,se=ne):($=_,ae=ne);for(let U=0;U<i.lengt\
 h;U++)c[U]!=null&&(d==0?$=ae=i[U]:Q=se=i[U],g.moveTo($,Q),g.lineTo(ae,se));g\
 .stroke(),T==1&&g.translate(-D,-D)}function rc(i){let c=!0;return L.forEach(\
 (d,m)=>{if(!d.show)return;let _=x[d.scale];if(_.min==null){d._show&&(c=!1,d.\
 _show=!1,co(!1));return}else d._show||(c=!1,d._show=!0,co(!1));let w=d.side,\
-S=w%2,{min:P,max:C}=_,[N,D]=oc(m,P,C,S==0?Z:E);if(D==0)return;let $=_.distr=\
+k=w%2,{min:P,max:C}=_,[N,D]=oc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
 =2,Q=d._splits=d.splits(o,m,P,C,N,D,$),ae=_.distr==2?Q.map(H=>jt[H]):Q,se=_.\
 distr==2?jt[Q[1]]-jt[Q[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
 ,D,se);d._rotate=w==2?d.rotate(o,ne,m,D):0;let U=d._size;d._size=Et(d.size(o\
 ,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function lc(i){let c=!0;return Ms.\
 forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function sc()\
 {for(let i=0;i<L.length;i++){let c=L[i];if(!c.show||!c._show)continue;let d=\
-c.side,m=d%2,_,w,S=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
-!=null){let st=c.labelGap*P,wt=ze((c._lpos+st)*fe);As(c.labelFont[0],S,"cent\
+c.side,m=d%2,_,w,k=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
+!=null){let st=c.labelGap*P,wt=ze((c._lpos+st)*fe);As(c.labelFont[0],k,"cent\
 er",d==2?"top":Qi),g.save(),m==1?(_=w=0,g.translate(wt,ze(Tt+$t/2)),g.rotate\
 ((d==3?-jr:jr)/2)):(_=ze(_t+pt/2),w=wt);let En=ja(c.label)?c.label(o,i,C,N):\
 c.label;g.fillText(En,_,w),g.restore()}if(N==0)continue;let D=x[c.scale],$=m\
@@ -1103,7 +1103,7 @@ c.label;g.fillText(En,_,w),g.restore()}if(N==0)continue;let D=x[c.scale],$=m\
 e(ve*fe),Qe=ze((c.alignTo==2?c._size-ve-c.gap:c.gap)*fe),he=c._rotate*-jr/18\
 0,Le=M(c._pos*fe),yt=(Re+Qe)*P,lt=Le+yt;w=m==0?lt:0,_=m==1?lt:0;let Lt=c.fon\
 t[0],Ht=c.align==1?vo:c.align==2?jl:he>0?vo:he<0?jl:m==0?"center":d==3?jl:vo\
-,Zt=he||m==1?"middle":d==2?"top":Qi;As(Lt,S,Ht,Zt);let bt=c.font[1]*c.lineGa\
+,Zt=he||m==1?"middle":d==2?"top":Qi;As(Lt,k,Ht,Zt);let bt=c.font[1]*c.lineGa\
 p,At=ae.map(st=>M(a(st,D,$,Q))),Ft=c._values;for(let st=0;st<Ft.length;st++)\
 {let wt=Ft[st];if(wt!=null){m==0?_=At[st]:w=At[st],wt=""+wt;let En=wt.indexO\
 f(\`
@@ -1119,18 +1119,18 @@ x=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}let fr=!1,hl=!1,Vo=\
 [];function ic(){hl=!1;for(let i=0;i<Vo.length;i++)Ke(...Vo[i]);Vo.length=0}\
 function fo(){fr||(Mf(Vs),fr=!0)}function ac(i,c=!1){fr=!0,hl=c,i(o),Vs(),c&\
 &Vo.length>0&&queueMicrotask(ic)}o.batch=ac;function Vs(){if(nl&&(Xu(),nl=!1\
-),ro&&(Uu(),ro=!1),lr){if(Se(y,vo,ye),Se(y,"top",Ee),Se(y,Qo,Z),Se(y,Jo,E),S\
-e(k,vo,ye),Se(k,"top",Ee),Se(k,Qo,Z),Se(k,Jo,E),Se(b,Qo,ln),Se(b,Jo,Tn),h.wi\
+),ro&&(Uu(),ro=!1),lr){if(ke(y,vo,ye),ke(y,"top",Ve),ke(y,Qo,Z),ke(y,Jo,E),k\
+e(S,vo,ye),ke(S,"top",Ve),ke(S,Qo,Z),ke(S,Jo,E),ke(b,Qo,ln),ke(b,Jo,Tn),h.wi\
 dth=ze(ln*fe),h.height=ze(Tn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
-de:_})=>{if(i!=null)if(c){let w=_===3||_===0?d:0,S=_%2==1;Se(i,S?"left":"top\
-",m-w),Se(i,S?"width":"height",d),Se(i,S?"top":"left",S?Ee:ye),Se(i,S?"heigh\
-t":"width",S?E:Z),Gl(i,Un)}else kt(i,Un)}),ar=uo=ll=il=al=ul=cl=fl=sl=null,m\
-t=1,Ho(!0),ye!=oo||Ee!=Mn||Z!=Kt||E!=Rn){co(!1);let i=Z/Kt,c=E/Rn;if(ot&&!Ln\
+de:_})=>{if(i!=null)if(c){let w=_===3||_===0?d:0,k=_%2==1;ke(i,k?"left":"top\
+",m-w),ke(i,k?"width":"height",d),ke(i,k?"top":"left",k?Ve:ye),ke(i,k?"heigh\
+t":"width",k?E:Z),Gl(i,Un)}else St(i,Un)}),ar=uo=ll=il=al=ul=cl=fl=sl=null,m\
+t=1,Ho(!0),ye!=oo||Ve!=Mn||Z!=Kt||E!=Rn){co(!1);let i=Z/Kt,c=E/Rn;if(ot&&!Ln\
 &&j.left>=0){j.left*=i,j.top*=c,po&&on(po,ze(j.left),0,Z,E),mo&&on(mo,0,ze(j\
 .top),Z,E);for(let d=0;d<Rt.length;d++){let m=Rt[d];m!=null&&(io[d]*=i,ao[d]\
 *=c,on(m,Et(io[d]),Et(ao[d]),Z,E))}}if(we.show&&!sr&&we.left>=0&&we.width>0)\
-{we.left*=i,we.width*=i,we.top*=c,we.height*=c;for(let d in vl)Se(_o,d,we[d]\
-)}oo=ye,Mn=Ee,Kt=Z,Rn=E}Ke("setSize"),lr=!1}ln>0&&Tn>0&&(g.clearRect(0,0,h.w\
+{we.left*=i,we.width*=i,we.top*=c,we.height*=c;for(let d in vl)ke(_o,d,we[d]\
+)}oo=ye,Mn=Ve,Kt=Z,Rn=E}Ke("setSize"),lr=!1}ln>0&&Tn>0&&(g.clearRect(0,0,h.w\
 idth,h.height),Ke("drawClear"),q.forEach(i=>i()),Ke("draw")),we.show&&sr&&(d\
 r(we),sr=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(bl(),Mt=!\
 1),f||(f=!0,o.status=1,Ke("ready")),Eo=!1,fr=!1}o.redraw=(i,c)=>{ro=c||!1,i!\
@@ -1140,42 +1140,42 @@ r(we),sr=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(bl(),Mt=!\
 min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=qt(c.min,t[0]),c.max=qt(c.ma\
 x,t[0]),c.min==c.max&&c.max++),I[i]=c,nl=!0,fo()}}o.setScale=gl;let _l,yl,po\
 ,mo,$s,js,ho,go,Hs,Fs,be,Pe,pn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(_l=Dt\
-(Yc,k)),j.y&&(yl=Dt(Zc,k)),R.ori==0?(po=_l,mo=yl):(po=yl,mo=_l),be=j.left,Pe\
-=j.top);let we=o.select=Oe({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
-.select),_o=we.show?Dt(Jc,we.over?k:y):null;function dr(i,c){if(we.show){for\
-(let d in i)we[d]=i[d],d in vl&&Se(_o,d,i[d]);c!==!1&&Ke("setSelect")}}o.set\
-Select=dr;function uc(i){if(v[i].show)De&&Gl(Me[i],Un);else if(De&&kt(Me[i],\
+(Yc,S)),j.y&&(yl=Dt(Zc,S)),R.ori==0?(po=_l,mo=yl):(po=yl,mo=_l),be=j.left,Pe\
+=j.top);let we=o.select=De({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
+.select),_o=we.show?Dt(Jc,we.over?S:y):null;function dr(i,c){if(we.show){for\
+(let d in i)we[d]=i[d],d in vl&&ke(_o,d,i[d]);c!==!1&&Ke("setSelect")}}o.set\
+Select=dr;function uc(i){if(v[i].show)Ee&&Gl(Me[i],Un);else if(Ee&&St(Me[i],\
 Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&on(d,-10,-10,Z,E)}}function mn(i,c,d){\
 gl(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&mc(i),c.show!=null&&\
 v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,uc(w),r==2?(mn(_.face\
 ts[0].scale,null,null),mn(_.facets[1].scale,null,null)):mn(_.scale,null,null\
 ),fo())}),d!==!1&&Ke("setSeries",i,c),m&&Fo("setSeries",o,i,c)}o.setSeries=J\
-t;function cc(i,c){Oe(K[i],c)}function fc(i,c){i.fill=oe(i.fill||null),i.dir\
+t;function cc(i,c){De(K[i],c)}function fc(i,c){i.fill=oe(i.fill||null),i.dir\
 =ie(i.dir,-1),c=c??K.length,K.splice(c,0,i)}function dc(i){i==null?K.length=\
 0:K.splice(i,1)}o.addBand=fc,o.setBand=cc,o.delBand=dc;function pc(i,c){v[i]\
-.alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),De&&Me[i]&&(Me[i].style.op\
+.alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),Ee&&Me[i]&&(Me[i].style.op\
 acity=c)}let sn,hn,On,yo={focus:!0};function mc(i){if(i!=On){let c=i==null,d\
 =Qt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
-null:w,d&&pc(_,w?1:Qt.alpha)}}),On=i,d&&fo()}}De&&lo&&rt(Xi,de,i=>{j._lock||\
+null:w,d&&pc(_,w?1:Qt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(Xi,de,i=>{j._lock||\
 (An(i),On!=null&&Jt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
-];d&&(i=i/fe-(m.ori==1?Ee:ye));let _=Z;m.ori==1&&(_=E,i=_-i),m.dir==-1&&(i=_\
--i);let w=m._min,S=m._max,P=i/_,C=w+(S-w)*P,N=m.distr;return N==3?xo(10,C):N\
+];d&&(i=i/fe-(m.ori==1?Ve:ye));let _=Z;m.ori==1&&(_=E,i=_-i),m.dir==-1&&(i=_\
+-i);let w=m._min,k=m._max,P=i/_,C=w+(k-w)*P,N=m.distr;return N==3?xo(10,C):N\
 ==4?gf(C,m.asinh):N==100?m.bwd(C):C}function hc(i,c){let d=Yt(i,V,c);return \
 qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=hc,o.posToVal=Yt,o.valT\
 oPos=(i,c,d)=>x[c].ori==0?s(i,x[c],d?pt:Z,d?_t:0):l(i,x[c],d?$t:E,d?Tt:0),o.\
-setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function Is(i,c){Se(_o,\
-vo,we.left=i),Se(_o,Qo,we.width=c)}function zs(i,c){Se(_o,"top",we.top=i),Se\
+setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function Is(i,c){ke(_o,\
+vo,we.left=i),ke(_o,Qo,we.width=c)}function zs(i,c){ke(_o,"top",we.top=i),ke\
 (_o,Jo,we.height=c)}let $o=R.ori==0?Is:zs,jo=R.ori==1?Is:zs;function gc(){if\
-(De&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
+(Ee&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
 e.values[i],d=0;for(let m in c)Gt[i][d++].firstChild.nodeValue=c[m]}}functio\
 n bl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):wf(i.idx)||me\
-.fill(i.idx),te.idx=me[0]),De&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
+.fill(i.idx),te.idx=me[0]),Ee&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
 1&&!Ct)&&_c(d,me[d]);gc()}Mt=!1,c!==!1&&Ke("setLegend")}o.setLegend=bl;funct\
 ion _c(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
 value(o,c==null?null:m[c],i,c),_=_==null?fn:{_}),te.values[i]=_}function Dn(\
 i,c,d){Hs=be,Fs=Pe,[be,Pe]=j.move(o,be,Pe),j.left=be,j.top=Pe,ot&&(po&&on(po\
 ,ze(be),0,Z,E),mo&&on(mo,0,ze(Pe),Z,E));let m,_=qe>Be;sn=ge,hn=null;let w=R.\
-ori==0?Z:E,S=R.ori==1?Z:E;if(be<0||Xe==0||_){m=j.idx=null;for(let P=0;P<v.le\
+ori==0?Z:E,k=R.ori==1?Z:E;if(be<0||Xe==0||_){m=j.idx=null;for(let P=0;P<v.le\
 ngth;P++){let C=Rt[P];C!=null&&on(C,-10,-10,Z,E)}lo&&Jt(null,yo,!0,i==null&&\
 Ae.setSeries),te.live&&(me.fill(m),Mt=!0)}else{let P,C,N;r==1&&(P=R.ori==0?b\
 e:Pe,C=Yt(P,V),m=j.idx=qt(C,t[0],qe,Be),N=O(t[0][m],R,w,0));let D=-10,$=-10,\
@@ -1183,7 +1183,7 @@ Q=0,ae=0,se=!0,ne="",U="";for(let H=r==2?1:0;H<v.length;H++){let ve=v[H],Re=\
 me[H],Qe=Re==null?null:r==1?t[H][Re]:t[H][1][Re],he=j.dataIdx(o,H,m,C),Le=he\
 ==null?null:r==1?t[H][he]:t[H][1][he];if(Mt=Mt||Le!=Qe||he!=Re,me[H]=he,H>0&\
 &ve.show){let yt=he==null?-10:he==m?N:O(r==1?t[0][he]:t[H][0][he],R,w,0),lt=\
-Le==null?-10:G(Le,r==1?x[ve.scale]:x[ve.facets[1].scale],S,0);if(lo&&Le!=nul\
+Le==null?-10:G(Le,r==1?x[ve.scale]:x[ve.facets[1].scale],k,0);if(lo&&Le!=nul\
 l){let Lt=R.ori==1?be:Pe,Ht=We(Qt.dist(o,H,he,lt,Lt));if(Ht<sn){let Zt=Qt.bi\
 as;if(Zt!=0){let bt=Yt(Lt,ve.scale),At=Le>=0?1:-1,Ft=bt>=0?1:-1;Ft==At&&(Ft=\
 =1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(sn=Ht,hn=H)}else sn=Ht,hn=H}}i\
@@ -1200,22 +1200,22 @@ ae._x,Ge=ae._y,Ue||Ge){let{left:se,top:ne,width:U,height:H}=i.select,ve=i.sc\
 ales[$].ori,Re=i.posToVal,Qe,he,Le,yt,lt,Lt=P!=null&&N(P,$),Ht=C!=null&&D(C,\
 Q);Lt&&Ue?(ve==0?(Qe=se,he=U):(Qe=ne,he=H),Le=x[P],yt=O(Re(Qe,$),Le,w,0),lt=\
 O(Re(Qe+he,$),Le,w,0),$o(Bt(yt,lt),We(lt-yt))):$o(0,w),Ht&&Ge?(ve==1?(Qe=se,\
-he=U):(Qe=ne,he=H),Le=x[C],yt=G(Re(Qe,Q),Le,S,0),lt=G(Re(Qe+he,Q),Le,S,0),jo\
-(Bt(yt,lt),We(lt-yt))):jo(0,S)}else Sl()}else{let P=We(Hs-$s),C=We(Fs-js);if\
+he=U):(Qe=ne,he=H),Le=x[C],yt=G(Re(Qe,Q),Le,k,0),lt=G(Re(Qe+he,Q),Le,k,0),jo\
+(Bt(yt,lt),We(lt-yt))):jo(0,k)}else kl()}else{let P=We(Hs-$s),C=We(Fs-js);if\
 (R.ori==1){let Q=P;P=C,C=Q}Ue=et.x&&P>=et.dist,Ge=et.y&&C>=et.dist;let N=et.\
 uni;N!=null?Ue&&Ge&&(Ue=P>=N,Ge=C>=N,!Ue&&!Ge&&(C>P?Ge=!0:Ue=!0)):et.x&&et.y\
 &&(Ue||Ge)&&(Ue=Ge=!0);let D,$;Ue&&(R.ori==0?(D=ho,$=be):(D=go,$=Pe),$o(Bt(D\
-,$),We($-D)),Ge||jo(0,S)),Ge&&(R.ori==1?(D=ho,$=be):(D=go,$=Pe),jo(Bt(D,$),W\
+,$),We($-D)),Ge||jo(0,k)),Ge&&(R.ori==1?(D=ho,$=be):(D=go,$=Pe),jo(Bt(D,$),W\
 e($-D)),Ue||$o(0,w)),!Ue&&!Ge&&($o(0,0),jo(0,0))}if(et._x=Ue,et._y=Ge,i==nul\
 l){if(d){if(Xs!=null){let[P,C]=Ae.scales;Ae.values[0]=P!=null?Yt(R.ori==0?be\
 :Pe,P):null,Ae.values[1]=C!=null?Yt(R.ori==1?be:Pe,C):null}Fo(Hl,o,be,Pe,Z,E\
 ,m)}if(lo){let P=d&&Ae.setSeries,C=Qt.prox;On==null?sn<=C&&Jt(hn,yo,!0,P):sn\
 >C?Jt(null,yo,!0,P):hn!=On&&Jt(hn,yo,!0,P)}}Mt&&(te.idx=m,bl()),c!==!1&&Ke("\
 setCursor")}let gn=null;Object.defineProperty(o,"rect",{get(){return gn==nul\
-l&&Ho(!1),gn}});function Ho(i=!1){i?gn=null:(gn=k.getBoundingClientRect(),Ke\
-("syncRect",gn))}function Ws(i,c,d,m,_,w,S){j._lock||pn&&i!=null&&i.movement\
-X==0&&i.movementY==0||(wl(i,c,d,m,_,w,S,!1,i!=null),i!=null?Dn(null,!0,!0):D\
-n(c,!0,!1))}function wl(i,c,d,m,_,w,S,P,C){if(gn==null&&Ho(!1),An(i),i!=null\
+l&&Ho(!1),gn}});function Ho(i=!1){i?gn=null:(gn=S.getBoundingClientRect(),Ke\
+("syncRect",gn))}function Ws(i,c,d,m,_,w,k){j._lock||pn&&i!=null&&i.movement\
+X==0&&i.movementY==0||(wl(i,c,d,m,_,w,k,!1,i!=null),i!=null?Dn(null,!0,!0):D\
+n(c,!0,!1))}function wl(i,c,d,m,_,w,k,P,C){if(gn==null&&Ho(!1),An(i),i!=null\
 )d=i.clientX-gn.left,m=i.clientY-gn.top;else{if(d<0||m<0){be=-10,Pe=-10;retu\
 rn}let[N,D]=Ae.scales,$=c.cursor.sync,[Q,ae]=$.values,[se,ne]=$.scales,[U,H]\
 =Ae.match,ve=c.axes[0].side%2==1,Re=R.ori==0?Z:E,Qe=R.ori==1?Z:E,he=ve?w:_,L\
@@ -1223,41 +1223,41 @@ e=ve?_:w,yt=ve?m:d,lt=ve?d:m;if(se!=null?d=U(N,se)?a(Q,x[N],Re,0):-10:d=Re*(\
 yt/he),ne!=null?m=H(D,ne)?a(ae,x[D],Qe,0):-10:m=Qe*(lt/Le),R.ori==1){let Lt=\
 d;d=m,m=Lt}}C&&(c==null||c.cursor.event.type==Hl)&&((d<=1||d>=Z-1)&&(d=qn(d,\
 Z)),(m<=1||m>=E-1)&&(m=qn(m,E))),P?($s=d,js=m,[ho,go]=j.move(o,d,m)):(be=d,P\
-e=m)}let vl={width:0,height:0,left:0,top:0};function Sl(){dr(vl,!1)}let qs,B\
-s,Us,Gs;function Ks(i,c,d,m,_,w,S){pn=!0,Ue=Ge=et._x=et._y=!1,wl(i,c,d,m,_,w\
-,S,!0,!1),i!=null&&(rt(Fl,Bl,Qs,!1),Fo(Yi,o,ho,go,Z,E,null));let{left:P,top:\
-C,width:N,height:D}=we;qs=P,Bs=C,Us=N,Gs=D}function Qs(i,c,d,m,_,w,S){pn=et.\
-_x=et._y=!1,wl(i,c,d,m,_,w,S,!1,!0);let{left:P,top:C,width:N,height:D}=we,$=\
+e=m)}let vl={width:0,height:0,left:0,top:0};function kl(){dr(vl,!1)}let qs,B\
+s,Us,Gs;function Ks(i,c,d,m,_,w,k){pn=!0,Ue=Ge=et._x=et._y=!1,wl(i,c,d,m,_,w\
+,k,!0,!1),i!=null&&(rt(Fl,Bl,Qs,!1),Fo(Yi,o,ho,go,Z,E,null));let{left:P,top:\
+C,width:N,height:D}=we;qs=P,Bs=C,Us=N,Gs=D}function Qs(i,c,d,m,_,w,k){pn=et.\
+_x=et._y=!1,wl(i,c,d,m,_,w,k,!1,!0);let{left:P,top:C,width:N,height:D}=we,$=\
 N>0||D>0,Q=qs!=P||Bs!=C||Us!=N||Gs!=D;if($&&Q&&dr(we),et.setScale&&$&&Q){let\
  ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&mn(V,Yt(ae,V),Yt(a\
 e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&mn(\
-H,Yt(ne+U,H),Yt(ne,H))}Sl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
-;i!=null&&(no(Fl,Bl),Fo(Fl,o,be,Pe,Z,E,null))}function yc(i,c,d,m,_,w,S){if(\
+H,Yt(ne+U,H),Yt(ne,H))}kl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
+;i!=null&&(no(Fl,Bl),Fo(Fl,o,be,Pe,Z,E,null))}function yc(i,c,d,m,_,w,k){if(\
 j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,Q;R.ori==0?($=Ue,Q\
 =Ge):($=Ge,Q=Ue),$&&Q&&(C=be<=D||be>=Z-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
 :Z),Q&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
-(null,!0,!0),P&&(pn=P)}function Js(i,c,d,m,_,w,S){j._lock||(An(i),rl(),Sl(),\
+(null,!0,!0),P&&(pn=P)}function Js(i,c,d,m,_,w,k){j._lock||(An(i),rl(),kl(),\
 i!=null&&Fo(ea,o,be,Pe,Z,E,null))}function Ys(){L.forEach(Vd),ol(o.width,o.h\
-eight,!0)}Gn(Hr,ko,Ys);let bo={};bo.mousedown=Ks,bo.mousemove=Ws,bo.mouseup=\
+eight,!0)}Gn(Hr,So,Ys);let bo={};bo.mousedown=Ks,bo.mousemove=Ws,bo.mouseup=\
 Qs,bo.dblclick=Js,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
-1&&Jt(d,m,!0,!1)},ot&&(rt(Yi,k,Ks),rt(Hl,k,Ws),rt(Zi,k,i=>{An(i),Ho(!1)}),rt\
-(Xi,k,yc),rt(ea,k,Js),Xl.add(o),o.syncRect=Ho);let pr=o.hooks=e.hooks||{};fu\
+1&&Jt(d,m,!0,!1)},ot&&(rt(Yi,S,Ks),rt(Hl,S,Ws),rt(Zi,S,i=>{An(i),Ho(!1)}),rt\
+(Xi,S,yc),rt(ea,S,Js),Xl.add(o),o.syncRect=Ho);let pr=o.hooks=e.hooks||{};fu\
 nction Ke(i,c,d){hl?Vo.push([i,c,d]):i in pr&&pr[i].forEach(m=>{m.call(null,\
 o,c,d)})}(e.plugins||[]).forEach(i=>{for(let c in i.hooks)pr[c]=(pr[c]||[]).\
-concat(i.hooks[c])});let Zs=(i,c,d)=>d,Ae=Oe({key:null,setSeries:!1,filters:\
+concat(i.hooks[c])});let Zs=(i,c,d)=>d,Ae=De({key:null,setSeries:!1,filters:\
 {pub:fa,sub:fa},scales:[V,v[1]?v[1].scale:null],match:[da,da,Zs],values:[nul\
 l,null]},j.sync);Ae.match.length==2&&Ae.match.push(Zs),j.sync=Ae;let Xs=Ae.k\
-ey,kl=au(Xs);function Fo(i,c,d,m,_,w,S){Ae.filters.pub(i,c,d,m,_,w,S)&&kl.pu\
-b(i,c,d,m,_,w,S)}kl.sub(o);function bc(i,c,d,m,_,w,S){Ae.filters.sub(i,c,d,m\
-,_,w,S)&&bo[i](null,c,d,m,_,w,S)}o.pub=bc;function wc(){kl.unsub(o),Xl.delet\
-e(o),Cn.clear(),Kl(Hr,ko,Ys),p.remove(),de?.remove(),Ke("destroy")}o.destroy\
+ey,Sl=au(Xs);function Fo(i,c,d,m,_,w,k){Ae.filters.pub(i,c,d,m,_,w,k)&&Sl.pu\
+b(i,c,d,m,_,w,k)}Sl.sub(o);function bc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
+,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=bc;function wc(){Sl.unsub(o),Xl.delet\
+e(o),Cn.clear(),Kl(Hr,So,Ys),p.remove(),de?.remove(),Ke("destroy")}o.destroy\
 =wc;function xl(){Ke("init",e,t),Rs(t||e.data,!1),I[V]?gl(V,I[V]):rl(),sr=we\
 .show&&(we.width>0||we.height>0),Ln=Mt=!0,ol(e.width,e.height)}return v.forE\
 ach(Ts),L.forEach(Zu),n?n instanceof HTMLElement?(n.appendChild(p),xl()):n(o\
-,xl):xl(),o}tt.assign=Oe;tt.fmtNum=ss;tt.rangeNum=Fr;tt.rangeLog=Wr;tt.range\
+,xl):xl(),o}tt.assign=De;tt.fmtNum=ss;tt.rangeNum=Fr;tt.rangeLog=Wr;tt.range\
 Asinh=rs;tt.orient=Qn;tt.pxRatio=fe;tt.join=Tf;tt.fmtDate=as,tt.tzDate=jf;tt\
 .sync=au;{tt.addGap=wd,tt.clipGaps=Ur;let e=tt.paths={points:mu};e.linear=gu\
-,e.stepped=kd,e.bars=xd,e.spline=Cd}var hs=50,$d=new Intl.Collator("en",{num\
+,e.stepped=Sd,e.bars=xd,e.spline=Cd}var hs=50,$d=new Intl.Collator("en",{num\
 eric:!0});function Ut(e){let{title:t,columns:n,rows:o,idOf:r,head:s=wu}=e;re\
 turn o===void 0&&e.hasFailed===!0?null:o?.length?u("table",{"aria-label":t,c\
 hildren:[u("thead",{children:u("tr",{children:n.map(s)})}),u("tbody",{childr\
@@ -1267,11 +1267,11 @@ en:o.map(l=>u("tr",{class:r(l)===e.chosenId?"chosen":void 0,children:n.map((\
 "empty",children:o===void 0?"Loading\\u2026":e.empty})}function wu({title:e,\
 kind:t}){return u("th",{scope:"col",class:t,children:e})}function Ao(e){let{\
 title:t,columns:n,rows:o,textOf:r}=e,{search:s="",sort:l=e.order,page:a=""}=\
-Ce.value.query,f=Hn(()=>{let b=s.trim().toLowerCase(),y=o?.filter(k=>r(k).to\
+Ce.value.query,f=Hn(()=>{let b=s.trim().toLowerCase(),y=o?.filter(S=>r(S).to\
 LowerCase().includes(b));return y&&jd(y,n,l)},[o,s,l]),p=Math.ceil((f?.lengt\
 h??0)/hs),h=Math.max(1,Math.min(qo(a)??1,p)),g=u("input",{type:"search",plac\
 eholder:"Search","aria-label":\`Search \${t.toLowerCase()}\`,value:s,onInput\
-:b=>xr(ce({search:b.currentTarget.value,page:""}),"replace")});return u(Ne,{\
+:b=>xr(ce({search:b.currentTarget.value,page:""}),"replace")});return u(Oe,{\
 title:t,tools:g,children:[u(Ut,{...e,rows:f?.slice((h-1)*hs,h*hs),empty:o?.l\
 ength===0?e.empty:"Nothing matches the search.",head:b=>Hd(b,l)}),p>1&&u("di\
 v",{class:"card-foot",children:[u("span",{class:"note",children:["Page ",W(h\
@@ -1284,22 +1284,22 @@ map(l=>({row:l,place:o(l)})).sort((l,a)=>r*s(l.place,a.place)).map(({row:l})\
 );let l=t===n==(n==="Name")?"ascending":"descending",a=t===n||t===\`-\${n}\`\
 ;return u("th",{scope:"col",class:\`sorts \${o??""}\`,"aria-sort":a?l:void 0\
 ,children:u("a",{href:ce({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})}v\
-ar Su=150,Fd=3e4,vu=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
+ar ku=150,Fd=3e4,vu=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
 ){let{title:t,lines:n,points:o=[],format:r}=e,s=$e(null),l=$e(void 0),[a,f]=\
-Ve(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(zd(e,f)\
-,[[]],s.current),k=new ResizeObserver(([M])=>{y.setSize({width:M?.contentRec\
-t.width??0,height:Su})});k.observe(s.current);let T=()=>y.redraw();return vu\
-.addEventListener("change",T),()=>{vu.removeEventListener("change",T),k.disc\
-onnect(),y.destroy()}},[]),Nt(()=>{let y=n.map((k,T)=>o.map(M=>M.values[T]??\
-null));l.current?.setData([o.map(({atMs:k})=>k),...y])},[o]);let p=o[a??o.le\
-ngth-1],h=n.map(([y,k],T)=>u("span",{class:\`key \${k}\`,children:[y," ",u("\
+Ne(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(zd(e,f)\
+,[[]],s.current),S=new ResizeObserver(([M])=>{y.setSize({width:M?.contentRec\
+t.width??0,height:ku})});S.observe(s.current);let T=()=>y.redraw();return vu\
+.addEventListener("change",T),()=>{vu.removeEventListener("change",T),S.disc\
+onnect(),y.destroy()}},[]),Nt(()=>{let y=n.map((S,T)=>o.map(M=>M.values[T]??\
+null));l.current?.setData([o.map(({atMs:S})=>S),...y])},[o]);let p=o[a??o.le\
+ngth-1],h=n.map(([y,S],T)=>u("span",{class:\`key \${S}\`,children:[y," ",u("\
 b",{children:He(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"note\
-",children:wn(p.atMs)}),b=o.every(({values:y})=>y.every(k=>k===null));return\
- u(Ne,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
+",children:wn(p.atMs)}),b=o.every(({values:y})=>y.every(S=>S===null));return\
+ u(Oe,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
 ia-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:s}),b&&u\
 ("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",{c\
 lass:"note below",children:e.children}),u(Id,{...e})]})}function Id({title:e\
-,lines:t,points:n=[],format:o}){let[r,s]=Ve(!1),l=[{title:"Time",cell:({atMs\
+,lines:t,points:n=[],format:o}){let[r,s]=Ne(!1),l=[{title:"Time",cell:({atMs\
 :a})=>wn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
 (p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggle:\
 a=>s(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
@@ -1307,14 +1307,14 @@ a=>s(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
 l,rows:Ii(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}functi\
 on zd({lines:e,format:t},n){let o=s=>getComputedStyle(document.body).getProp\
 ertyValue(\`--\${s}\`),r={stroke:()=>o("muted"),font:\`11px \${o("sans")}\`,\
-ticks:{show:!1}};return{width:300,height:Su,ms:1,padding:[10,28,0,0],legend:\
+ticks:{show:!1}};return{width:300,height:ku,ms:1,padding:[10,28,0,0],legend:\
 {show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:s})=>n(s\
 .idx??void 0)]},scales:{x:{range:({data:[s]})=>{let l=s[s.length-1]??0;retur\
 n[Math.min(s[0]??0,l-Fd),l]}},y:{range:(s,l,a)=>[0,Fi(Math.max(2,a))]}},axes\
 :[{...r,size:26,space:90,grid:{show:!1},values:(s,l)=>l.map(wn)},{...r,size:\
 62,grid:{stroke:()=>o("line"),width:1},splits:(s,l,a,f)=>[0,f/2,f],values:(s\
 ,l)=>l.map(t)}],series:[{},...e.map(([,s])=>({stroke:()=>o(s),width:2,points\
-:{show:!1},...e.length===1&&{fill:()=>\`\${o(s)}22\`}}))]}}var ku={records:1\
+:{show:!1},...e.length===1&&{fill:()=>\`\${o(s)}22\`}}))]}}var Su={records:1\
 00,seconds:5},Wd=6e4;function No(...e){let t=vt(e,f=>f.dead),n=vt(e,f=>f.ski\
 pped),o=e.filter(({paused:f})=>!f),r=({waiting:f,workers:p})=>f>0&&p.length=\
 ==0,s=o.filter(f=>!r(f)),l=Math.max(0,...s.map(f=>f.oldestMs)),a=[];return t\
@@ -1323,7 +1323,7 @@ tn(n,"skipped job")}),o.length<e.length&&a.push({tone:"warn",text:"Paused"})\
 ,s.length<o.length&&a.push({tone:"warn",text:"No workers"}),l>=Wd&&a.push({t\
 one:"warn",text:\`Jobs wait \${at(l)}\`}),a}function gs(e,t){return e.offset\
 <t.startOffset&&e.lag>t.endOffset-t.startOffset?[{tone:"bad",text:"Unread re\
-cords deleted"}]:e.lag>=Math.max(ku.records,ku.seconds*(t.rate??0))?[{tone:"\
+cords deleted"}]:e.lag>=Math.max(Su.records,Su.seconds*(t.rate??0))?[{tone:"\
 warn",text:"Reader behind"}]:[]}function Jr(e){return e.some(({tone:t})=>t==\
 ="bad")?2:Math.min(1,e.length)}function xu(e,t,n){let o=new Map;for(let l of\
  t??[])l.lag>(o.get(l.log)?.lag??-1)&&o.set(l.log,l);let r=new Map;for(let l\
@@ -1335,11 +1335,11 @@ urn{...l,slowest:a,isChecked:s,concerns:[...No(...r.get(l.name)??[]),...f]}}\
 ({workers:e})=>e.length]],qd=[{title:"Name",cell:({log:e,name:t})=>u(X,{chil\
 dren:[u("a",{href:je(["logs",e,"queues",t]),children:J(t)}),u("span",{class:\
 "sub",children:J(e)})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cel\
-l:e=>u(Sn,{of:No(e)}),rank:e=>Jr(No(e))},...Pu.map(([e,t])=>({title:e,kind:"\
+l:e=>u(kn,{of:No(e)}),rank:e=>Jr(No(e))},...Pu.map(([e,t])=>({title:e,kind:"\
 number",cell:n=>W(t(n)),rank:t}))];function tr(e){let t=e===void 0?["queues"\
 ]:["logs",e,"queues"];return Te(t.join("/"),async n=>n.list(...t))}function \
 _s(e){return Pu.map(([t,n])=>{let o=e&&vt(e,n);return[t,He(o,W),t==="Dead"&&\
-!!o&&"bad"]})}function Cu(){let e=tr();return u(X,{children:[u(St,{title:"Qu\
+!!o&&"bad"]})}function Cu(){let e=tr();return u(X,{children:[u(kt,{title:"Qu\
 eues"}),u(ut,{as:"tiles",facts:_s(e.value)}),u(ys,{queues:e})]})}function ys\
 ({queues:e}){return u(X,{children:[u(Ie,{of:e,what:"the queues"}),u(Ao,{titl\
 e:"All queues",columns:qd,rows:e.value,hasFailed:e.problem!==void 0,idOf:({i\
@@ -1348,7 +1348,7 @@ e are no queues. A queue appears when a worker first uses it."})]})}var bs=(\
 {startOffset:e,endOffset:t})=>t-e,Tu=({slowest:e})=>e?.lag??-1,Bd=[{title:"N\
 ame",cell:({name:e})=>u("a",{href:je(["logs",e]),children:J(e)}),rank:({name\
 :e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.l\
-ength>0?u(Sn,{of:e}):"\\u2013",rank:e=>Jr(e.concerns)*1e15+(e.concerns.lengt\
+ength>0?u(kn,{of:e}):"\\u2013",rank:e=>Jr(e.concerns)*1e15+(e.concerns.lengt\
 h>0?Tu(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>He(e,yn),ran\
 k:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>W(bs(e)),rank:bs}\
 ,{title:"Size",kind:"number",cell:({bytes:e})=>bn(e),rank:({bytes:e})=>e},{t\
@@ -1358,7 +1358,7 @@ itle:"Slowest reader",cell:({name:e,slowest:t})=>t?u("a",{href:je(["logs",e]\
 cursors",async a=>a.list("cursors"),{isPaused:e.value===void 0}),n=tr(),o=Hn\
 (()=>e.value&&xu(e.value.logs,t.value,n.value),[e.value,t.value,n.value]),r=\
 t.value&&o?.filter(({concerns:a})=>a.length>0).length,s=t.value&&vt(t.value,\
-a=>a.lag),l=n.value&&vt(n.value,a=>a.dead);return u(X,{children:[u(St,{title\
+a=>a.lag),l=n.value&&vt(n.value,a=>a.dead);return u(X,{children:[u(kt,{title\
 :"Logs"}),u(Ie,{of:e,what:"the logs"}),u(Ie,{of:t,what:"the cursors"}),u(Ie,\
 {of:n,what:"the queues"}),u("div",{class:"summary",children:[u(ut,{as:"tiles\
 ",facts:[["Logs",He(o?.length,W)],["Records",He(o&&vt(o,bs),W)],["Size",He(o\
@@ -1369,8 +1369,8 @@ problem!==void 0,idOf:({id:a})=>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?\
 .name??""}\`,order:"Status",empty:"There are no logs that you may read."})]}\
 )}function ws(e){let t=[["Records/s","blue"]];return u(Jn,{title:e.title,lin\
 es:t,points:e.of?.points,format:yn})}var Ud=1e3,Gd=5e3;function Ru(e){let{st\
-atus:t}=e;if(t===void 0)return u(St,{title:"Cluster"});let{tone:n,title:o,te\
-xt:r}=Nr(t),s=t.readOnly||t.leader===null;return u(X,{children:[u(St,{title:\
+atus:t}=e;if(t===void 0)return u(kt,{title:"Cluster"});let{tone:n,title:o,te\
+xt:r}=Nr(t),s=t.readOnly||t.leader===null;return u(X,{children:[u(kt,{title:\
 "Cluster",children:u("span",{class:"note",children:["Id ",u("code",{children\
 :t.clusterId??"none yet"})]})}),u("p",{id:"verdict",class:\`notice \${n}\`,c\
 hildren:[u("strong",{children:[o,"."]})," ",J(r)]}),u(ut,{as:"tiles",facts:[\
@@ -1393,7 +1393,7 @@ warn",children:vs(e)})},{title:"Match index",kind:"number",cell:({matchIndex\
 e)})}];function Qd({status:e}){let{members:t,node:n,leader:o,source:r}=e,s=\`\
 As only \${J(n.name)} sees them, because it has no contact with a leader\`,l\
 =r==="leader"?"As the leader sees them":s,a=Yr(e,o?.id)?"As this node, the l\
-eader, sees them":l;return u(Ne,{id:"members",title:"Members",tools:u("span"\
+eader, sees them":l;return u(Oe,{id:"members",title:"Members",tools:u("span"\
 ,{class:"note",children:a}),children:u(Ut,{title:"Members",columns:[{title:"\
 Member",cell:p=>{let h=Object.entries(p.tags??{}).map(g=>g.join("="));return\
  u(X,{children:[Yr(e,p.id)?J(p.name):u(Lu,{...p}),Yr(e,p.id)&&u("span",{clas\
@@ -1411,7 +1411,7 @@ oints:o?.points,format:at,children:[n?r?.message??"Appends that this node an\
 swered, estimated from buckets.":"Only the leader measures appends.",!n&&t&&\
 u(X,{children:[" See ",u(Lu,{...t}),"."]})]})}function Zd(){let e="cluster/e\
 xplain",{value:t}=Te(e,async o=>o.json(e),{everyMs:1e4});if(!t?.findings.len\
-gth)return null;let n={error:"bad",warning:"warn",info:"plain"};return u(Ne,\
+gth)return null;let n={error:"bad",warning:"warn",info:"plain"};return u(Oe,\
 {title:"Findings",children:u("ul",{class:"card-body",children:t.findings.map\
 (({code:o,severity:r,detail:s,action:l})=>u("li",{children:[u(ct,{tone:n[r],\
 children:o})," ",J(s),u("span",{class:"sub",children:J(l)})]}))})})}var Zr=n\
@@ -1421,12 +1421,12 @@ ng was changed.",unknown:"The change may have been made."};function Xr(e){le\
 t t=Ye(["logs",e,"rights"]),{value:n}=Te(t,async o=>o.json(t),{everyMs:3e4})\
 ;return n===void 0?Au:n.reason??void 0}function el({reason:e}){return e===vo\
 id 0||e===Au?null:u("p",{class:"notice plain",children:[u("strong",{children\
-:"You can't change anything here."})," ",e]})}function Ss({detail:e}){return\
- e>1}function Zn(e){let{change:t,refusal:n,question:o}=e,[r,s]=Ve(!1),l=asyn\
+:"You can't change anything here."})," ",e]})}function ks({detail:e}){return\
+ e>1}function Zn(e){let{change:t,refusal:n,question:o}=e,[r,s]=Ne(!1),l=asyn\
 c()=>{if(n!==void 0&&Yn.set({tone:"bad",text:n}),!(n!==void 0||r)){if(o!==vo\
 id 0){Zr.set({...o,change:t});return}s(!0),await Nu(t,void 0),s(!1)}};return\
  u("button",{type:"button",class:e.isDangerous?"danger":void 0,"aria-label":\
-e.label,"aria-disabled":n!==void 0||r,title:n,onClick:a=>Ss(a)||void l(),onK\
+e.label,"aria-disabled":n!==void 0||r,title:n,onClick:a=>ks(a)||void l(),onK\
 eyDown:a=>a.repeat&&a.key==="Enter"&&a.preventDefault(),children:e.children}\
 )}async function Nu(e,t){Yn.set(void 0);try{Yn.set({tone:"good",text:await e\
 (t)})}catch(n){let{message:o,outcome:r}=In(n);Yn.set({tone:"bad",text:\`\${o\
@@ -1442,148 +1442,151 @@ ion",children:e}),t,u("div",{class:"row end",children:[u("button",{type:"but\
 ton",onClick:()=>r.current?.close(),children:"Cancel"}),u("button",{type:"su\
 bmit",class:"primary danger",children:n})]})]})})}var tp={not_applied:"Nothi\
 ng was appended.",unknown:"It may have been appended. It's safe to press App\
-end again: nothing is appended twice.",applied:"It was appended."};function \
-Du(e){let{log:t,refusal:n}=e,o=$e(null),r=$e(void 0),[s,l]=Ve(void 0),a=p=>o\
-.current?.querySelector(\`[name=\${p}]\`)?.focus();en(()=>a("message"),[]);l\
-et f=async()=>{if(o.current===null||n!==void 0||s==="busy")return;let p=rp(o\
-.current);if(typeof p!="string"){a(p.field),l(u("p",{class:"fault",children:\
-J(p.fault)}));return}l("busy"),r.current?.body!==p&&(r.current={body:p,key:\`\
-dashboard-\${Ti.uuid()}\`});let{said:h,isAppended:g}=await lp(t,r.current);g\
-&&(r.current=void 0),l(h),Wn()};return u(Ne,{id:"append",title:"Append a rec\
-ord",tools:u(Fe,{to:ce({append:""}),children:"Close"}),children:u("form",{re\
-f:o,class:"card-body",autocomplete:"off",onKeyDown:p=>np(p,f),onSubmit:p=>{p\
-.preventDefault(),f()},children:[u(op,{}),u("div",{class:"row",children:[u("\
-button",{type:"submit",class:"primary","aria-disabled":n!==void 0||s==="busy\
-",title:n,onClick:p=>Ss(p)&&p.preventDefault(),children:"Append"}),u("span",\
-{class:"note",children:n??"or press Ctrl+Enter"})]}),u("div",{role:"status",\
-children:s==="busy"?"Appending\\u2026":s})]})})}function np(e,t){if(e.key!==\
-"Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.target instan\
-ceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t\
-())}function op(){return u("div",{class:"fields",children:[u("label",{class:\
-"whole",children:["Value",u("textarea",{name:"message",rows:4,spellcheck:!1}\
-)]}),u("label",{children:["Store as",u("select",{name:"form",children:[u("op\
-tion",{children:"Text"}),u("option",{children:"JSON"})]})]}),u("label",{chil\
-dren:["Key (optional)",u("input",{name:"key",type:"text",spellcheck:!1})]}),\
-u("label",{children:["Headers (optional)",u("textarea",{name:"headers",rows:\
-1,spellcheck:!1,placeholder:"name: value"})]})]})}function rp(e){let t=zt(e,\
-"message"),n=zt(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(s){return{fiel\
-d:"message",fault:\`This isn't JSON: \${s.message}\`}}let o=new Map;for(let \
-s of zt(e,"headers").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.\
-exec(s)??[];if(l===void 0)return{field:"headers",fault:"Write each header as\
- name: value."};if(o.has(l.trim()))return{field:"headers",fault:"Name each h\
-eader only once."};o.set(l.trim(),a)}let r=JSON.stringify({json:n,key:zt(e,"\
-key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});return\`{"mess\
-age":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}async function lp({name:e,id\
-:t},{body:n,key:o}){let r=t===0?"dashboard/append":Ye(["logs",e,"data"],{id:\
-t}),s=Ze.now();try{let a=await(await It(r,{method:"POST",headers:{"Idempoten\
-cy-Key":o},body:n})).text(),{offset:f,duplicate:p}=JSON.parse(a),h=\` in \${\
-at(Ze.now()-s)}, on the disks of a majority\`;return{said:u("p",{class:"noti\
-ce good",children:[p?"Already appended":"Appended"," at offset"," ",u("a",{h\
-ref:ce({tab:"",record:f}),children:W(f)}),p?"":h,"."]}),isAppended:!0}}catch\
-(l){let{message:a,outcome:f}=In(l);return{said:u("p",{class:"notice bad",chi\
-ldren:\`\${J(a)} \${tp[f??""]??""}\`}),isAppended:!1}}}function Eu(e){let{lo\
-g:t,cursors:n}=e;return u(X,{children:[u(Ie,{of:n,what:"the cursors"}),u(Ao,\
-{title:"Cursors",columns:[{title:"Name",cell:({name:r})=>J(r),rank:({name:r}\
-)=>r},{title:"Status",kind:"wide",cell:r=>u(Sn,{of:gs(r,t)})},{title:"Offset\
-",kind:"number",cell:({offset:r})=>u("a",{href:je(["logs",t.name],{from:r}),\
-children:W(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:({lag:\
-r})=>W(r),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>J(r??"\\u201\
-3")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>u(kn,{at:r})},{tit\
-le:"Actions",kind:"actions",cell:r=>u(sp,{...e,cursor:r})}],rows:n.value,has\
-Failed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,holder:s})=>\`\${\
-r} \${s??""}\`,order:"Lag",empty:"This log has no cursors. A cursor appears \
-when a reader first saves its place."})]})}function sp({log:e,refusal:t,curs\
-or:n}){let o=J(n.name),r=async a=>{let f=Number(a&&zt(a,"offset")),p=JSON.st\
-ringify({offset:f,reset:!0,id:n.id,logId:e.id});return await It(Ye(["logs",e\
-.name,"cursors",n.name]),{method:"PUT",body:p}),\`The cursor \${o} is at off\
-set \${W(f)} now.\`},s=n.holder===null?void 0:"A reader holds this cursor. S\
-top it first.",l=u(ip,{log:e,cursor:n});return u(Zn,{change:r,refusal:t??s,l\
-abel:\`Reset \${o}\`,question:{title:\`Reset the cursor \${o}?\`,body:l,verb\
-:"Reset"},children:"Reset"})}function ip(e){let{startOffset:t}=e.log,{offset\
-:n,lag:o}=e.cursor,r=Math.max(e.log.endOffset,n+o),[s,l]=Ve(String(n));retur\
-n u(X,{children:[u("p",{children:["It is at offset ",W(n),". If you move it \
-back, its reader gets records again. If you move it forward, its reader skip\
-s records."]}),u("p",{children:"Stop its readers first. A running Kafka cons\
-umer would overwrite the new offset."}),u("label",{children:["New offset",u(\
-"input",{name:"offset",type:"number",required:!0,min:t,max:r,value:s,onInput\
-:a=>l(a.currentTarget.value)})]}),u("div",{class:"row",children:[u("button",\
-{type:"button",onClick:()=>l(String(t)),children:["Start: ",W(t)]}),u("butto\
-n",{type:"button",onClick:()=>l(String(r)),children:["End: ",W(r)]})]})]})}v\
-ar Xn={row:300,card:2e4},tl=4096,Vu=200;function nr({record:e,max:t=80}){let\
-{key:n,keyBytes:o}=e;return o!==void 0?u(xs,{base64:o,max:t/4}):n===void 0||\
-n===""?u("span",{class:"note",children:n===""?"empty":"\\u2013"}):u("code",{\
-children:ks(n,t)})}function ks(e,t){return J(e,t)+(e.length>t?"\\u2026":"")}\
-function xs({base64:e,max:t}){return u(X,{children:[u(ct,{children:"bytes"})\
-," ",u("code",{children:Ei(e,t)})]})}function or({record:{message:e,form:t}}\
-){if(t==="null")return u(ct,{children:"no value"});if(t==="bytes")return u(x\
-s,{base64:e,max:16});if(e==="")return u("span",{class:"note",children:"empty\
-"});let n=e.length-Xn.row;return u(X,{children:[u("code",{class:"preview",ch\
-ildren:J(e,Xn.row)}),n>0&&u("span",{class:"note",children:tn(n,"more charact\
-er")})]})}function $u(e){let{log:t,offset:n}=e,o=Vl(t,{offset:n}),r=Te(o,asy\
-nc a=>Ri(await a.text(o)),{everyMs:1/0}),s=$e(null);Nt(()=>{let a=document.a\
-ctiveElement;return()=>{a instanceof HTMLElement&&a.focus({preventScroll:!0}\
-)}},[]),Nt(()=>{s.current?.contains(document.activeElement)||s.current?.focu\
-s()},[n]);let l=u(Fe,{to:ce({record:"",as:""}),children:"Close"});return u("\
-div",{class:"beside",ref:s,tabIndex:-1,children:u(Ne,{id:"record",title:\`Re\
-cord \${W(n)}\`,tools:l,children:[u(Ie,{of:r,what:"this record"}),r.value&&u\
-(ap,{record:r.value,path:o}),u("div",{class:"card-foot",children:[u(Fe,{to:n\
->t.startOffset&&ce({record:n-1}),children:"Previous"}),u(Fe,{to:n+1<t.endOff\
-set&&ce({record:n+1}),children:"Next"}),u(Fe,{to:t.endOffset>0&&ce({record:t\
-.endOffset-1}),children:"Newest"})]})]})})}function ap({record:e,path:t}){le\
-t{timestamp:n,producedAtMs:o,form:r,message:s,headers:l={}}=e,a=Object.entri\
-es(l).map(([g,b])=>({name:g,value:b})),f=e.headerList??a,p=[["Time",u(kn,{at\
-:n})]];o!==void 0&&p.push(["Producer's time",Pr(o)]),p.push(["Key",u(nr,{rec\
-ord:e,max:Xn.card})]);let h=r==="bytes"?bn(atob(s).length):tn(s.length,"char\
-acter");return p.push(["Value",r==="null"?u(or,{record:e}):\`\${r}, \${h}\`]\
-),u("div",{class:"card-body",children:[u(ut,{as:"list",facts:p}),f.length>0&\
-&u("h3",{children:"Headers"}),f.length>0&&u(ut,{as:"list",facts:f.slice(0,Vu\
-).map(up)}),r!=="null"&&u(cp,{record:e,path:t}),u("p",{class:"note",children\
-:[s.length>Xn.card||f.length>Vu?"This is only a part. ":"",u("a",{href:t,onC\
-lick:Rr,children:"Show all as JSON"})]})]})}function up({name:e,value:t,enco\
-ding:n}){let o=ks(e,1e3);return t===null?[o,u(ct,{children:"no value"})]:n==\
-="base64"?[o,u(xs,{base64:t,max:tl})]:[o,u("code",{children:ks(t,Xn.card)})]\
-}function cp({record:e,path:t}){let{message:n,form:o}=e,r=Hn(()=>o==="bytes"\
-?void 0:Ni(n,Xn.card),[e]),s=[...r?["JSON"]:[],...o==="bytes"?[]:["Text"],"B\
-ytes"],l=s.find(p=>p===Ce.value.query.as)??s[0],a={Accept:"application/octet\
--stream"},f=Te(t,async p=>{let h=await p.blob(t,{headers:a}),g=Oi(new Uint8A\
-rray(await h.slice(0,tl).arrayBuffer()));return h.size>tl?\`\${g}
+end again: nothing is appended twice.",applied:"It was appended."},np="The l\
+og was deleted and created again. To append to it, open this form again.";fu\
+nction Du(e){let[t]=Ne(e.log),n=e.refusal??(t.id===e.log.id?void 0:np),o=$e(\
+null),r=$e(void 0),[s,l]=Ne(void 0),a=p=>o.current?.querySelector(\`[name=\$\
+{p}]\`)?.focus();en(()=>a("message"),[]);let f=async()=>{if(o.current===null\
+||n!==void 0||s==="busy")return;let p=lp(o.current);if(typeof p!="string"){a\
+(p.field),l(u("p",{class:"fault",children:J(p.fault)}));return}l("busy"),r.c\
+urrent?.body!==p&&(r.current={body:p,key:\`dashboard-\${Ti.uuid()}\`});let{s\
+aid:h,isAppended:g}=await sp(t,r.current);g&&(r.current=void 0),l(h),Wn()};r\
+eturn u(Oe,{id:"append",title:"Append a record",tools:u(Fe,{to:ce({append:""\
+}),children:"Close"}),children:u("form",{ref:o,class:"card-body",autocomplet\
+e:"off",onKeyDown:p=>op(p,f),onSubmit:p=>{p.preventDefault(),f()},children:[\
+u(rp,{}),u("div",{class:"row",children:[u("button",{type:"submit",class:"pri\
+mary","aria-disabled":n!==void 0||s==="busy",title:n,onClick:p=>ks(p)&&p.pre\
+ventDefault(),children:"Append"}),u("span",{class:"note",children:n??"or pre\
+ss Ctrl+Enter"})]}),u("div",{role:"status",children:s==="busy"?"Appending\\u\
+2026":s})]})})}function op(e,t){if(e.key!=="Enter"||e.isComposing)return;let\
+ n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((n||e.\
+repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function rp(){return u("div",\
+{class:"fields",children:[u("label",{class:"whole",children:["Value",u("text\
+area",{name:"message",rows:4,spellcheck:!1})]}),u("label",{children:["Store \
+as",u("select",{name:"form",children:[u("option",{children:"Text"}),u("optio\
+n",{children:"JSON"})]})]}),u("label",{children:["Key (optional)",u("input",\
+{name:"key",type:"text",spellcheck:!1})]}),u("label",{children:["Headers (op\
+tional)",u("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:"name\
+: value"})]})]})}function lp(e){let t=zt(e,"message"),n=zt(e,"form")==="JSON\
+";try{n&&JSON.parse(t)}catch(s){return{field:"message",fault:\`This isn't JS\
+ON: \${s.message}\`}}let o=new Map;for(let s of zt(e,"headers").match(/\\S.*\
+/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(s)??[];if(l===void 0)return{\
+field:"headers",fault:"Write each header as name: value."};if(o.has(l.trim()\
+))return{field:"headers",fault:"Name each header only once."};o.set(l.trim()\
+,a)}let r=JSON.stringify({json:n,key:zt(e,"key")||void 0,headers:o.size>0?Ob\
+ject.fromEntries(o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\$\
+{r.slice(1)}\`}async function sp({name:e,id:t},n){let o=t===0?"dashboard/app\
+end":Ye(["logs",e,"data"],{id:t}),{body:r,key:s}=n,l=Ze.now();try{let f=awai\
+t(await It(o,{method:"POST",headers:{"Idempotency-Key":s},body:r})).text(),{\
+offset:p,duplicate:h}=JSON.parse(f),g=\` in \${at(Ze.now()-l)}, on the disks\
+ of a majority\`;return{said:u("p",{class:"notice good",children:[h?"Already\
+ appended":"Appended"," at offset"," ",u("a",{href:ce({tab:"",record:p}),chi\
+ldren:W(p)}),h?"":g,"."]}),isAppended:!0}}catch(a){let{message:f,outcome:p}=\
+In(a);n.isInDoubt||=p==="unknown";let h=n.isInDoubt&&p!=="applied"?"unknown"\
+:p;return{said:u("p",{class:"notice bad",children:\`\${J(f)} \${tp[h??""]??"\
+"}\`}),isAppended:!1}}}function Eu(e){let{log:t,cursors:n}=e;return u(X,{chi\
+ldren:[u(Ie,{of:n,what:"the cursors"}),u(Ao,{title:"Cursors",columns:[{title\
+:"Name",cell:({name:r})=>J(r),rank:({name:r})=>r},{title:"Status",kind:"wide\
+",cell:r=>u(kn,{of:gs(r,t)})},{title:"Offset",kind:"number",cell:({offset:r}\
+)=>u("a",{href:je(["logs",t.name],{from:r}),children:W(r)}),rank:({offset:r}\
+)=>r},{title:"Lag",kind:"number",cell:({lag:r})=>W(r),rank:({lag:r})=>r},{ti\
+tle:"Holder",cell:({holder:r})=>J(r??"\\u2013")},{title:"Last moved",kind:"t\
+ight",cell:({movedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell\
+:r=>u(ip,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:(\
+{id:r})=>r,textOf:({name:r,holder:s})=>\`\${r} \${s??""}\`,order:"Lag",empty\
+:"This log has no cursors. A cursor appears when a reader first saves its pl\
+ace."})]})}function ip({log:e,refusal:t,cursor:n}){let o=J(n.name),r=async a\
+=>{let f=Number(a&&zt(a,"offset")),p=JSON.stringify({offset:f,reset:!0,id:n.\
+id,logId:e.id});return await It(Ye(["logs",e.name,"cursors",n.name]),{method\
+:"PUT",body:p}),\`The cursor \${o} is at offset \${W(f)} now.\`},s=n.holder=\
+==null?void 0:"A reader holds this cursor. Stop it first.",l=u(ap,{log:e,cur\
+sor:n});return u(Zn,{change:r,refusal:t??s,label:\`Reset \${o}\`,question:{t\
+itle:\`Reset the cursor \${o}?\`,body:l,verb:"Reset"},children:"Reset"})}fun\
+ction ap(e){let{startOffset:t}=e.log,{offset:n,lag:o}=e.cursor,r=Math.max(e.\
+log.endOffset,n+o),[s,l]=Ne(String(n));return u(X,{children:[u("p",{children\
+:["It is at offset ",W(n),". If you move it back, its reader gets records ag\
+ain. If you move it forward, its reader skips records."]}),u("p",{children:"\
+Stop its readers first. A running Kafka consumer would overwrite the new off\
+set."}),u("label",{children:["New offset",u("input",{name:"offset",type:"num\
+ber",required:!0,min:t,max:r,value:s,onInput:a=>l(a.currentTarget.value)})]}\
+),u("div",{class:"row",children:[u("button",{type:"button",onClick:()=>l(Str\
+ing(t)),children:["Start: ",W(t)]}),u("button",{type:"button",onClick:()=>l(\
+String(r)),children:["End: ",W(r)]})]})]})}var Xn={row:300,card:2e4},tl=4096\
+,Vu=200;function nr({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==\
+void 0?u(xs,{base64:o,max:t/4}):n===void 0||n===""?u("span",{class:"note",ch\
+ildren:n===""?"empty":"\\u2013"}):u("code",{children:Ss(n,t)})}function Ss(e\
+,t){return J(e,t)+(e.length>t?"\\u2026":"")}function xs({base64:e,max:t}){re\
+turn u(X,{children:[u(ct,{children:"bytes"})," ",u("code",{children:Ei(e,t)}\
+)]})}function or({record:{message:e,form:t}}){if(t==="null")return u(ct,{chi\
+ldren:"no value"});if(t==="bytes")return u(xs,{base64:e,max:16});if(e==="")r\
+eturn u("span",{class:"note",children:"empty"});let n=e.length-Xn.row;return\
+ u(X,{children:[u("code",{class:"preview",children:J(e,Xn.row)}),n>0&&u("spa\
+n",{class:"note",children:tn(n,"more character")})]})}function $u(e){let{log\
+:t,offset:n}=e,o=Vl(t,{offset:n}),r=Te(o,async a=>Ri(await a.text(o)),{every\
+Ms:1/0}),s=$e(null);Nt(()=>{let a=document.activeElement;return()=>{a instan\
+ceof HTMLElement&&a.focus({preventScroll:!0})}},[]),Nt(()=>{s.current?.conta\
+ins(document.activeElement)||s.current?.focus()},[n]);let l=u(Fe,{to:ce({rec\
+ord:"",as:""}),children:"Close"});return u("div",{class:"beside",ref:s,tabIn\
+dex:-1,children:u(Oe,{id:"record",title:\`Record \${W(n)}\`,tools:l,children\
+:[u(Ie,{of:r,what:"this record"}),r.value&&u(up,{record:r.value,path:o}),u("\
+div",{class:"card-foot",children:[u(Fe,{to:n>t.startOffset&&ce({record:n-1})\
+,children:"Previous"}),u(Fe,{to:n+1<t.endOffset&&ce({record:n+1}),children:"\
+Next"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Newest"\
+})]})]})})}function up({record:e,path:t}){let{timestamp:n,producedAtMs:o,for\
+m:r,message:s,headers:l={}}=e,a=Object.entries(l).map(([g,b])=>({name:g,valu\
+e:b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push(["Prod\
+ucer's time",Pr(o)]),p.push(["Key",u(nr,{record:e,max:Xn.card})]);let h=r===\
+"bytes"?bn(atob(s).length):tn(s.length,"character");return p.push(["Value",r\
+==="null"?u(or,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body",chi\
+ldren:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"}),f.\
+length>0&&u(ut,{as:"list",facts:f.slice(0,Vu).map(cp)}),r!=="null"&&u(fp,{re\
+cord:e,path:t}),u("p",{class:"note",children:[s.length>Xn.card||f.length>Vu?\
+"This is only a part. ":"",u("a",{href:t,onClick:Rr,children:"Show all as JS\
+ON"})]})]})}function cp({name:e,value:t,encoding:n}){let o=Ss(e,1e3);return \
+t===null?[o,u(ct,{children:"no value"})]:n==="base64"?[o,u(xs,{base64:t,max:\
+tl})]:[o,u("code",{children:Ss(t,Xn.card)})]}function fp({record:e,path:t}){\
+let{message:n,form:o}=e,r=Hn(()=>o==="bytes"?void 0:Ni(n,Xn.card),[e]),s=[..\
+.r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=s.find(p=>p===Ce.value.\
+query.as)??s[0],a={Accept:"application/octet-stream"},f=Te(t,async p=>{let h\
+=await p.blob(t,{headers:a}),g=Oi(new Uint8Array(await h.slice(0,tl).arrayBu\
+ffer()));return h.size>tl?\`\${g}
 \${tn(h.size-tl,"more byte")}\`:g},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n u(X,{children:[u("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:s.map(p=>u("a",{href:ce({as:p}),"aria-current":p===l?"true":void 0,ch\
 ildren:p}))}),u(Ie,{of:f,what:"the bytes"}),u("pre",{tabIndex:0,role:"group"\
 ,"aria-label":"Value",class:l==="Bytes"?"dump":"",children:[l==="JSON"&&r?.m\
 ap(({kind:p,text:h})=>u("span",{class:p,children:J(h)})),l==="Text"&&J(n,Xn.\
-card),l==="Bytes"&&f.value]})]})}var fp=[{title:"Offset",kind:"tight",cell:(\
+card),l==="Bytes"&&f.value]})]})}var dp=[{title:"Offset",kind:"tight",cell:(\
 {offset:e})=>u("a",{href:ce({record:e}),"aria-label":\`Read offset \${e}\`,c\
-hildren:W(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(kn,{at:e}\
+hildren:W(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(Sn,{at:e}\
 )},{title:"Key",cell:e=>u(nr,{record:e})},{title:"Value",kind:"wide",cell:e=\
 >u(or,{record:e})}];function ju({log:e}){let{from:t="",key:n="",record:o=""}\
-=Ce.value.query,r=t==="",s=\`\${t} \${n}\`,[l,a]=Ve(void 0);en(()=>a(void 0)\
+=Ce.value.query,r=t==="",s=\`\${t} \${n}\`,[l,a]=Ne(void 0);en(()=>a(void 0)\
 ,[s]);let f=l===s,p=Te(s,r?Bi(e,n):qi(e,t,n),r?{everyMs:500,everyMsMax:3e3,i\
 sPaused:f}:{everyMs:1/0}),{value:h,problem:g}=p,b=f?"Paused":h&&!g?"Live":"C\
-onnecting",y=qo(o),k=r&&u(X,{children:[u(ct,{tone:b==="Live"?"good":"plain",\
+onnecting",y=qo(o),S=r&&u(X,{children:[u(ct,{tone:b==="Live"?"good":"plain",\
 children:b}),u("button",{type:"button",onClick:()=>a(f?void 0:s),children:f?\
 "Resume":"Pause"})]}),T=r?h?.records.at(-1)?.offset:void 0;return u("div",{c\
 lass:y===void 0?"split":"split open",children:[y!==void 0&&u($u,{log:e,offse\
-t:y}),u(Ne,{id:"records",title:r?"Newest records":"Records",tools:k,children\
-:[u("div",{class:"toolbar",children:[u(mp,{}),u(dp,{log:e,page:h})]}),u(Ie,{\
+t:y}),u(Oe,{id:"records",title:r?"Newest records":"Records",tools:S,children\
+:[u("div",{class:"toolbar",children:[u(hp,{}),u(pp,{log:e,page:h})]}),u(Ie,{\
 of:p,what:"the records"}),u(Ut,{title:r?"Records, newest first":"Records, ol\
-dest first",columns:fp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
+dest first",columns:dp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
 et:M})=>M,chosenId:y,empty:r?"There are no records yet.":"There are no recor\
 ds on this page.",hasFailed:g!==void 0})]}),u(Dr,{text:T===void 0?"":\`Newes\
-t offset: \${T}.\`,everyMs:2e4})]})}function dp(e){let{from:t="",key:n=""}=C\
+t offset: \${T}.\`,everyMs:2e4})]})}function pp(e){let{from:t="",key:n=""}=C\
 e.value.query,{log:o,page:r}=e,s=r?.records[0]?.offset??Math.min(r?.next??0,\
 o.endOffset),l=\`before:\${s}\`,a=r?.next??1/0;return u("nav",{class:"row","\
 aria-label":"Pages of records",children:[n!==""&&u(Fe,{to:ce({key:"",from:""\
 }),children:["Clear key ",J(n,30)]}),u(Fe,{to:t!=="earliest"&&ce({from:"earl\
 iest"}),children:"Oldest"}),u(Fe,{to:n===""&&s>o.startOffset&&ce({from:l}),c\
 hildren:"Older"}),u(Fe,{to:t!==""&&a<o.endOffset&&ce({from:a}),children:"New\
-er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function pp(e,t)\
+er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function mp(e,t)\
 {if(e==="Key")return ce({key:t,from:"",record:""});if(e==="Offset"){let o=qo\
 (t);return o===void 0?void 0:ce({key:"",from:o,record:o})}let n=new Date(t);\
 if(!Number.isNaN(n.getTime()))return ce({from:\`timestamp:\${n.toISOString()\
-}\`,record:""})}function mp(){let[e,t]=Ve(Ce.value.query.key?"Key":"Offset")\
-,[n,o]=Ve(!1),r=l=>{let a=pp(e,zt(l,"place"));o(a===void 0),a!==void 0&&xr(a\
+}\`,record:""})}function hp(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
+,[n,o]=Ne(!1),r=l=>{let a=mp(e,zt(l,"place"));o(a===void 0),a!==void 0&&xr(a\
 )},s={name:"place","aria-label":e,"aria-invalid":n};return u("form",{class:"\
 row",autocomplete:"off",onSubmit:l=>{l.preventDefault(),r(l.currentTarget)},\
 children:[u("select",{"aria-label":"Jump to",value:e,onChange:l=>{t(l.curren\
@@ -1592,139 +1595,139 @@ lue:l,children:l}))}),e==="Time"?u("input",{...s,type:"datetime-local",step:\
 1},e):u("input",{...s,type:"text",placeholder:e==="Key"?"order-7":"0"},e),u(\
 "button",{type:"submit",children:"Go"}),n&&u("p",{class:"fault",role:"alert"\
 ,children:e==="Time"?"Enter a day and a time.":"An offset is a whole number \
-from 0."})]})}function Hu({name:e}){let t=Ye(["logs",e]),n=Te(t,async(p,h)=>\
-Ar([await p.json(t)],h)),o=Xr(e),r=n.problem?.code==="unknown-log",s=r?void \
-0:n.value?.logs[0],[,l,a]=/^(.+)~(\\d+)$/.exec(e)??[],f=Ce.value.query.appen\
-d!==void 0;return u(X,{children:[u(St,{title:e,above:[["Logs",je([])]],besid\
-e:l&&u(ct,{children:["Partition ",a," of a Kafka topic"]}),children:s&&u("a"\
-,{class:"button primary",href:ce({append:f?"":1}),"aria-expanded":f,children\
-:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}),u(\
-el,{reason:o}),s&&u(hp,{log:s,refusal:o},s.id)]})}function hp(e){let{log:t}=\
-e,{name:n,startOffset:o,endOffset:r}=t,s=Te(n,async g=>g.list("logs",n,"curs\
-ors")),l=tr(n),{tab:a,append:f}=Ce.value.query,p=["cursors","queues","settin\
-gs"].find(g=>g===a)??"records",h=s.value?.length?Math.max(...s.value.map(g=>\
-g.lag)):void 0;return u(X,{children:[f!==void 0&&u(Du,{...e}),u(ut,{as:"tile\
-s",facts:[["Records/s",He(t.rate,yn)],["Records",W(r-o)],["Size",bn(t.bytes)\
-],["Start offset",W(o)],["End offset",W(r)],["Largest lag",He(h,W)]]}),u(Or,\
-{current:p,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.leng\
-th,W)],["queues","Queues",He(l.value?.length,W)],["settings","Settings"]]}),\
-p==="records"&&u(ju,{log:t}),p==="cursors"&&u(Eu,{...e,cursors:s}),p==="queu\
-es"&&u(ys,{queues:l}),p==="settings"&&u(gp,{log:t})]})}function gp({log:e}){\
-let{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Ne,{title:"Settin\
-gs",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Re\
-tention by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit\
-":bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var _p=25,Iu={de\
-ad:{title:"Dead jobs",time:"Died",run:"Retry",route:"retry"},delayed:{title:\
-"Delayed jobs",time:"Due",run:"Run",route:"run"}};function zu(e){let{queue:t\
-,state:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:_p},s=Ye(["logs"\
-,t.log,"queues",t.name,n],r),l=Te(s,async g=>Cr(await g.text(s))),{title:a,t\
-ime:f}=Iu[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u("a",{href:\
-je(["logs",t.log],{from:g,record:g}),children:W(g)})},{title:"Key",cell:g=>u\
-(nr,{record:g})},{title:"Value and last error",kind:"wide",cell:g=>u(X,{chil\
-dren:[u(or,{record:g}),g.error!=null&&u("code",{class:"error",children:J(g.e\
-rror)})]})},{title:"Attempts",kind:"number",cell:({attempt:g=0})=>W(g)},{tit\
-le:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(kn,{at:g??b})},{title:"Act\
-ions",kind:"actions",cell:({offset:g})=>u(Fu,{...e,offset:g})}],h=l.value?.n\
-ext??void 0;return u(Ne,{id:"jobs",title:a,tools:t[n]>0&&u(Fu,{...e}),childr\
-en:[u(Ie,{of:l,what:"the jobs"}),u(Ut,{title:a,columns:p,rows:l.value?.recor\
-ds,hasFailed:l.problem!==void 0,idOf:({offset:g})=>g,empty:\`There are no \$\
-{o===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==void 0)&&u("div",{cl\
-ass:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""}),children:"First\
-"}),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})]})}function Fu({q\
-ueue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=Iu[t],l=o===void 0,a=\
-l?\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues",e.name,t],p=asyn\
-c(y,k)=>{let T=await It(Ye(k,{id:e.id,offsets:o}),{method:y});return tn(JSON\
-.parse(await T.text()).count,"job")},h=l?\`The queue has \${tn(e[t],\`\${t} \
-job\`)}. \`:"",g=u("p",{children:[h,"Workers get them as soon as they are fr\
-ee."]}),b=u("p",{children:[h,"A dropped job never runs again. Its record sta\
-ys in the log."]});return u(X,{children:[u(Zn,{change:async()=>\`\${await p(\
-"POST",[...f,s])} will run now.\`,refusal:n,label:\`\${r} \${a}\`,...l&&{que\
-stion:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:l?\`\${r} all\`:r}),u\
-(Zn,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,refusal:n,label:\`\
-Drop \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Drop"},isDangerous\
-:!0,children:l?"Drop all":"Drop"})]})}var yp=[["Waiting","blue"],["Active","\
-green"],["Delayed","amber"],["Dead","red"]];function bp(e,t){let n=t?.queue.\
-id===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:s,delayed:l,dead:a,done:\
-f}=e,p=Bo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));return{queue:e,\
-jobs:zn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:zn(n?.rates,{atMs:o,values:\
-[p]})}}function Wu({log:e,name:t}){let n=Ye(["logs",e,"queues",t]),o=Te(n,as\
-ync(h,g)=>bp(await h.json(n),g)),r=Xr(e),s=o.problem?.code.startsWith("unkno\
-wn-")===!0,l=s?void 0:o.value,a=l?.queue,f=async()=>{let h=JSON.stringify({i\
-d:a?.id,paused:!a?.paused});return await It(n,{method:"PUT",body:h}),a?.paus\
-ed?"The queue runs again.":"The queue is paused. Active jobs finish."},p=[["\
-Queues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return u(X,{child\
-ren:[u(St,{title:t,above:p,beside:a&&u(Sn,{of:No(a)}),children:a&&u(Zn,{chan\
-ge:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:s?{problem:o.\
-problem}:o,what:"this queue"}),u(el,{reason:r}),l&&u(wp,{...l,refusal:r},a?.\
-id)]})}function wp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.tab,r=["dela\
-yed","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?"\\u2013":\
-at(t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[..._s([t]).slic\
-e(0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Jn,{title:\
-"Jobs",lines:yp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines:[["Jobs/s\
-","green"]],points:e.rates,format:yn})]}),u(Or,{current:r,tabs:[["dead","Dea\
-d",W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Workers",W(t.wo\
-rkers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(zu,\
-{queue:t,state:r,refusal:n}),r==="workers"&&u(Ne,{title:"Workers",children:u\
-(Ut,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>J(l)},{title:"A\
-ctive jobs",kind:"number",cell:({active:l})=>W(l)}],rows:t.workers.map((l,a)\
-=>({...l,at:a})),idOf:({at:l})=>l,empty:"No worker is connected."})}),r==="s\
-ettings"&&u(vp,{queue:t})]})}function vp({queue:e}){return u(Ne,{title:"Sett\
-ings",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["\
-Attempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longest backoff\
-",at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at(e.deadMs)\
-],["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}function qu(e\
-){let t=$e(null);return en(()=>{document.title=\`\${e.server}: Token needed \
-\\xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"sign-in",ch\
-ildren:u("form",{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.pr\
-eventDefault(),Vi(zt(n.currentTarget,"token").trim())},children:[u("img",{sr\
-c:"dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{children:[e.s\
-erver," needs a token"]}),u("p",{class:"note",id:"token-note",children:"A to\
-ken is a secret from the cluster's access file. This page keeps it until you\
- close the tab."}),u("label",{children:["Token",u("input",{ref:t,name:"token\
-",type:"password",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,\
-"aria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p",{id:"tok\
-en-fault",class:"fault",children:"The node doesn't accept this token."}),u("\
-button",{type:"submit",class:"primary",children:"Continue"})]})})}var Sp=[["\
-Logs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM\
-3 12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7\
-H4zM8 7.5h.1M8 17.5h.1"]];function kp(){let{state:e,token:t}=Fn(vn),n=Fn(wo)\
-;return e!=="open"?u(qu,{server:n,isRefused:e==="refused"}):u(xp,{server:n,h\
-asToken:t!==""})}function xp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f\
-.json("cluster",{timeoutMs:5e3})),o=n.value&&Nr(n.value),r=n.problem!==void \
-0,s=$e(null),l=t.join("/"),a=$e(l);return Nt(()=>{let f=r?"No answer":\`\${e\
-.server}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slice(-1),"pro\
-glog"].join(" \\xB7 "),a.current!==l&&(a.current=l,s.current?.focus(),scroll\
-To(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("button",{type\
-:"button",class:"skip",onClick:()=>s.current?.focus(),children:"Skip to the \
-content"}),u(Cp,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabIndex:-1,chil\
-dren:[r&&u(Tp,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&u("p",{cla\
-ss:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",\
-J(o.text)]}),u(Pp,{status:n.value})]}),u("footer",{children:["cluster","metr\
-ics","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick:Rr,childr\
-en:["/",f.replace("?verbose","")]}))}),u(Ou,{}),u(Dr,{text:o&&!r?\`\${o.titl\
-e}. \${o.text}\`:"",everyMs:4e3})]})}function Pp({status:e}){let{path:t}=Ce.\
-value,[n,o,r,s]=t,l=Te("logs",async(a,f)=>Ar(await a.list("logs"),f),{hasRat\
-es:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===void 0||n===\
-"logs")return u(Mu,{logs:l});if(n==="queues")return u(Cu,{});if(n==="cluster\
-")return u(Ru,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r=\
-==void 0)return u(Hu,{name:o},a);if(r==="queues"&&s)return u(Wu,{log:o,name:\
-s},a)}return u(St,{title:"There is no such page",above:[["Logs",je([])]]})}f\
-unction Cp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0\
-]==="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`;return \
-u("header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{sr\
-c:"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav"\
-,{"aria-label":"Sections",children:Sp.map(([l,a,f])=>u("a",{href:je(a),"aria\
--current":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","ari\
-a-hidden":"true",children:u("path",{d:f})}),l]}))}),u("div",{class:"server",\
-children:[u("span",{id:"server",children:e.server}),u("span",{id:"health",ch\
-ildren:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`C\
-luster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:s})})\
-,e.hasToken&&u("button",{type:"button",onClick:$i,children:"Forget the token\
-"})]})]})}function Tp({cluster:{atMs:e,problem:t}}){return u("div",{class:"n\
-otice bad banner",role:"alert",children:[u("p",{children:[u("strong",{childr\
-en:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," \
-The page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]})\
-,u("button",{type:"button",onClick:Wn,children:"Retry now"})]})}pi(u(kp,{}),\
-document.getElementById("app")??document.body);
+from 0."})]})}function Hu({name:e}){let t=Ye(["logs",e]),n=Te(t,async(h,g)=>\
+Ar([await h.json(t)],g)),o=Xr(e),r=n.problem?.code==="unknown-log",s=n.value\
+?.logs[0],l=r?void 0:s,[,a,f]=/^(.+)~(\\d+)$/.exec(e)??[],p=Ce.value.query.a\
+ppend!==void 0;return u(X,{children:[u(kt,{title:e,above:[["Logs",je([])]],b\
+eside:a&&u(ct,{children:["Partition ",f," of a Kafka topic"]}),children:l&&u\
+("a",{class:"button primary",href:ce({append:p?"":1}),"aria-expanded":p,chil\
+dren:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}\
+),u(el,{reason:o}),p&&s&&u(Du,{log:s,refusal:o}),l&&u(gp,{log:l,refusal:o},l\
+.id)]})}function gp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,s=T\
+e(n,async h=>h.list("logs",n,"cursors")),l=tr(n),a=Ce.value.query.tab,f=["cu\
+rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
+.max(...s.value.map(h=>h.lag)):void 0;return u(X,{children:[u(ut,{as:"tiles"\
+,facts:[["Records/s",He(t.rate,yn)],["Records",W(r-o)],["Size",bn(t.bytes)],\
+["Start offset",W(o)],["End offset",W(r)],["Largest lag",He(p,W)]]}),u(Or,{c\
+urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.length\
+,W)],["queues","Queues",He(l.value?.length,W)],["settings","Settings"]]}),f=\
+=="records"&&u(ju,{log:t}),f==="cursors"&&u(Eu,{...e,cursors:s}),f==="queues\
+"&&u(ys,{queues:l}),f==="settings"&&u(_p,{log:t})]})}function _p({log:e}){le\
+t{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Oe,{title:"Settings\
+",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Rete\
+ntion by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit":\
+bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var yp=25,Iu={dead\
+:{title:"Dead jobs",time:"Died",run:"Retry",route:"retry"},delayed:{title:"D\
+elayed jobs",time:"Due",run:"Run",route:"run"}};function zu(e){let{queue:t,s\
+tate:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:yp},s=Ye(["logs",t\
+.log,"queues",t.name,n],r),l=Te(s,async g=>Cr(await g.text(s))),{title:a,tim\
+e:f}=Iu[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u("a",{href:je\
+(["logs",t.log],{from:g,record:g}),children:W(g)})},{title:"Key",cell:g=>u(n\
+r,{record:g})},{title:"Value and last error",kind:"wide",cell:g=>u(X,{childr\
+en:[u(or,{record:g}),g.error!=null&&u("code",{class:"error",children:J(g.err\
+or)})]})},{title:"Attempts",kind:"number",cell:({attempt:g=0})=>W(g)},{title\
+:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(Sn,{at:g??b})},{title:"Actio\
+ns",kind:"actions",cell:({offset:g})=>u(Fu,{...e,offset:g})}],h=l.value?.nex\
+t??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u(Fu,{...e}),children\
+:[u(Ie,{of:l,what:"the jobs"}),u(Ut,{title:a,columns:p,rows:l.value?.records\
+,hasFailed:l.problem!==void 0,idOf:({offset:g})=>g,empty:\`There are no \${o\
+===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==void 0)&&u("div",{clas\
+s:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""}),children:"First"}\
+),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})]})}function Fu({que\
+ue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=Iu[t],l=o===void 0,a=l?\
+\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues",e.name,t],p=async(\
+y,S)=>{let T=await It(Ye(S,{id:e.id,offsets:o}),{method:y});return tn(JSON.p\
+arse(await T.text()).count,"job")},h=l?\`The queue has \${tn(e[t],\`\${t} jo\
+b\`)}. \`:"",g=u("p",{children:[h,"Workers get them as soon as they are free\
+."]}),b=u("p",{children:[h,"A dropped job never runs again. Its record stays\
+ in the log."]});return u(X,{children:[u(Zn,{change:async()=>\`\${await p("P\
+OST",[...f,s])} will run now.\`,refusal:n,label:\`\${r} \${a}\`,...l&&{quest\
+ion:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:l?\`\${r} all\`:r}),u(Z\
+n,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,refusal:n,label:\`Dr\
+op \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Drop"},isDangerous:!\
+0,children:l?"Drop all":"Drop"})]})}var bp=[["Waiting","blue"],["Active","gr\
+een"],["Delayed","amber"],["Dead","red"]];function wp(e,t){let n=t?.queue.id\
+===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:s,delayed:l,dead:a,done:f}\
+=e,p=Bo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));return{queue:e,jo\
+bs:zn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:zn(n?.rates,{atMs:o,values:[p\
+]})}}function Wu({log:e,name:t}){let n=Ye(["logs",e,"queues",t]),o=Te(n,asyn\
+c(h,g)=>wp(await h.json(n),g)),r=Xr(e),s=o.problem?.code.startsWith("unknown\
+-")===!0,l=s?void 0:o.value,a=l?.queue,f=async()=>{let h=JSON.stringify({id:\
+a?.id,paused:!a?.paused});return await It(n,{method:"PUT",body:h}),a?.paused\
+?"The queue runs again.":"The queue is paused. Active jobs finish."},p=[["Qu\
+eues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return u(X,{childre\
+n:[u(kt,{title:t,above:p,beside:a&&u(kn,{of:No(a)}),children:a&&u(Zn,{change\
+:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:s?{problem:o.pr\
+oblem}:o,what:"this queue"}),u(el,{reason:r}),l&&u(vp,{...l,refusal:r},a?.id\
+)]})}function vp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.tab,r=["delaye\
+d","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?"\\u2013":at\
+(t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[..._s([t]).slice(\
+0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Jn,{title:"J\
+obs",lines:bp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines:[["Jobs/s",\
+"green"]],points:e.rates,format:yn})]}),u(Or,{current:r,tabs:[["dead","Dead"\
+,W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Workers",W(t.work\
+ers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(zu,{q\
+ueue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",children:u(U\
+t,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>J(l)},{title:"Act\
+ive jobs",kind:"number",cell:({active:l})=>W(l)}],rows:t.workers.map((l,a)=>\
+({...l,at:a})),idOf:({at:l})=>l,empty:"No worker is connected."})}),r==="set\
+tings"&&u(kp,{queue:t})]})}function kp({queue:e}){return u(Oe,{title:"Settin\
+gs",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["At\
+tempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longest backoff",\
+at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at(e.deadMs)],\
+["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}function qu(e){\
+let t=$e(null);return en(()=>{document.title=\`\${e.server}: Token needed \\\
+xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"sign-in",chil\
+dren:u("form",{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.prev\
+entDefault(),Vi(zt(n.currentTarget,"token").trim())},children:[u("img",{src:\
+"dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{children:[e.ser\
+ver," needs a token"]}),u("p",{class:"note",id:"token-note",children:"A toke\
+n is a secret from the cluster's access file. This page keeps it until you c\
+lose the tab."}),u("label",{children:["Token",u("input",{ref:t,name:"token",\
+type:"password",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"a\
+ria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p",{id:"token\
+-fault",class:"fault",children:"The node doesn't accept this token."}),u("bu\
+tton",{type:"submit",class:"primary",children:"Continue"})]})})}var Sp=[["Lo\
+gs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 \
+12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7H4\
+zM8 7.5h.1M8 17.5h.1"]];function xp(){let{state:e,token:t}=Fn(vn),n=Fn(wo);r\
+eturn e!=="open"?u(qu,{server:n,isRefused:e==="refused"}):u(Pp,{server:n,has\
+Token:t!==""})}function Pp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
+son("cluster",{timeoutMs:5e3})),o=n.value&&Nr(n.value),r=n.problem!==void 0,\
+s=$e(null),l=t.join("/"),a=$e(l);return Nt(()=>{let f=r?"No answer":\`\${e.s\
+erver}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slice(-1),"progl\
+og"].join(" \\xB7 "),a.current!==l&&(a.current=l,s.current?.focus(),scrollTo\
+(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("button",{type:"\
+button",class:"skip",onClick:()=>s.current?.focus(),children:"Skip to the co\
+ntent"}),u(Tp,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabIndex:-1,childr\
+en:[r&&u(Mp,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&u("p",{class\
+:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",J(\
+o.text)]}),u(Cp,{status:n.value})]}),u("footer",{children:["cluster","metric\
+s","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick:Rr,children\
+:["/",f.replace("?verbose","")]}))}),u(Ou,{}),u(Dr,{text:o&&!r?\`\${o.title}\
+. \${o.text}\`:"",everyMs:4e3})]})}function Cp({status:e}){let{path:t}=Ce.va\
+lue,[n,o,r,s]=t,l=Te("logs",async(a,f)=>Ar(await a.list("logs"),f),{hasRates\
+:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===void 0||n==="l\
+ogs")return u(Mu,{logs:l});if(n==="queues")return u(Cu,{});if(n==="cluster")\
+return u(Ru,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r===\
+void 0)return u(Hu,{name:o},a);if(r==="queues"&&s)return u(Wu,{log:o,name:s}\
+,a)}return u(kt,{title:"There is no such page",above:[["Logs",je([])]]})}fun\
+ction Tp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
+=="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`;return u(\
+"header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{src:\
+"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{\
+"aria-label":"Sections",children:Sp.map(([l,a,f])=>u("a",{href:je(a),"aria-c\
+urrent":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","aria-\
+hidden":"true",children:u("path",{d:f})}),l]}))}),u("div",{class:"server",ch\
+ildren:[u("span",{id:"server",children:e.server}),u("span",{id:"health",chil\
+dren:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Clu\
+ster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:s})}),e\
+.hasToken&&u("button",{type:"button",onClick:$i,children:"Forget the token"}\
+)]})]})}function Mp({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
+ice bad banner",role:"alert",children:[u("p",{children:[u("strong",{children\
+:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," Th\
+e page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]}),u\
+("button",{type:"button",onClick:Wn,children:"Retry now"})]})}pi(u(xp,{}),do\
+cument.getElementById("app")??document.body);
 `,
 };

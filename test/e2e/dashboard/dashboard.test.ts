@@ -230,7 +230,7 @@ describe("the page of a log", () => {
     await page.locator("[name=key]").focus();
     for (let repeat = 0; repeat < 2; repeat += 1) {
       await page.keyboard.down("Enter");
-      await stage.shows(appended, /^Appended/);
+      await stage.shows(appended, /^Appended at offset [1-9]/);
     }
     await page.keyboard.up("Enter");
     expect(await stage.send("GET", "logs/clicks")).toMatchObject({ endOffset: 2 });
@@ -238,12 +238,18 @@ describe("the page of a log", () => {
 
   test("never mixes the records of a deleted log and of a new one with its name", async () => {
     await stage.makeLog("twice", ["old 0", "old 1"]);
-    await stage.open("logs/twice");
+    await stage.open("logs/twice?append=1");
     await stage.shows(firstRow, /old 1$/);
+    await page.locator("[name=message]").fill("for the old log");
     await stage.send("DELETE", "logs/twice");
-    await stage.shows("main", /Can't show this log\. There is no log "twice"\.$/);
+    await stage.shows("main", /Can't show this log\. There is no log "twice"\.$/m);
+    expect(await page.locator(".tiles, #records").count()).toBe(0);
     await stage.makeLog("twice", ["new 0"]);
     expect(await stage.shows("#records tbody", /new 0$/)).not.toContain("old");
+    // The form keeps what was typed, and still belongs to the old log.
+    expect(await page.locator("[name=message]").inputValue()).toBe("for the old log");
+    await stage.shows("#append .note", /created again/);
+    expect(await stage.button("Append").isDisabled()).toBe(true);
   });
 
   test("appends JSON as it was typed, and shows it formatted and as bytes", async () => {
@@ -315,12 +321,17 @@ describe("the page of a log", () => {
     await stage.open("logs/once?append=1");
     let losses = 0;
     await page.route(/once\/data\?id=\d+$/, async (route) => {
-      if (losses++ > 0) return route.continue();
+      losses += 1;
+      if (losses > 2) return route.continue();
+      const json = { code: "no-leader", detail: "No leader.", outcome: "not_applied" };
+      if (losses === 2) return route.fulfill({ status: 503, json });
       await route.fetch();
       return route.abort("connectionreset");
     });
     await stage.append("sent twice");
     await stage.shows(appended, /didn't answer[^]*safe/);
+    await stage.press(stage.button("Append"));
+    expect(await stage.shows(appended, /^No leader/)).toMatch(/may have been appended/);
     // A slip of the finger that is taken back doesn't make it another record.
     await page.locator("[name=message]").press("x");
     await page.keyboard.press("Backspace");

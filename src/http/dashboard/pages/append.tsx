@@ -23,10 +23,14 @@ const outcomes: Readonly<Record<string, string>> = {
   applied: "It was appended.",
 };
 
+const replaced = "The log was deleted and created again. To append to it, open this form again.";
+
 /** A body with its Idempotency-Key. */
 interface Attempt {
   readonly body: string;
   readonly key: string;
+  /** True once a try may have appended the record. */
+  isInDoubt?: boolean;
 }
 
 /** A card with the form. */
@@ -34,7 +38,9 @@ export function AppendForm(props: {
   readonly log: LogDescription;
   readonly refusal: string | undefined;
 }): VNode {
-  const { log, refusal } = props;
+  // The form belongs to the log for which it was opened.
+  const [log] = useState(props.log);
+  const refusal = props.refusal ?? (log.id === props.log.id ? undefined : replaced);
   const form = useRef<HTMLFormElement>(null);
   const attempt = useRef<Attempt | undefined>(undefined);
   const [result, setResult] = useState<VNode | "busy" | undefined>(undefined);
@@ -155,9 +161,10 @@ function bodyOf(form: HTMLFormElement): string | { field: string; fault: string 
 
 async function append(
   { name, id }: LogDescription,
-  { body, key }: Attempt,
+  attempt: Attempt,
 ): Promise<{ said: VNode; isAppended: boolean }> {
   const path = id === 0 ? "dashboard/append" : pathOf(["logs", name, "data"], { id });
+  const { body, key } = attempt;
   const startMs = webClock.now();
   try {
     const headers = { "Idempotency-Key": key };
@@ -174,8 +181,10 @@ async function append(
     return { said, isAppended: true };
   } catch (error) {
     const { message, outcome } = problemOf(error);
-    const said = <p class="notice bad">{`${visible(message)} ${outcomes[outcome ?? ""] ?? ""}`}</p>;
-    // A refusal says nothing about an earlier try with this key, so the key stays.
+    // A refusal says nothing about an earlier try with this key, so the key and the doubt stay.
+    attempt.isInDoubt ||= outcome === "unknown";
+    const known = attempt.isInDoubt && outcome !== "applied" ? "unknown" : outcome;
+    const said = <p class="notice bad">{`${visible(message)} ${outcomes[known ?? ""] ?? ""}`}</p>;
     return { said, isAppended: false };
   }
 }

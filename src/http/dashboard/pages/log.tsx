@@ -1,6 +1,7 @@
 /**
  * The page of one log: its records, cursors, queues and settings.
- * If another log gets its name, everything that belonged to the old one is dropped.
+ * If another log gets its name, everything that belonged to the old one is dropped, except for
+ * what the user has typed.
  */
 import type { VNode } from "preact";
 
@@ -26,7 +27,8 @@ export function LogPage({ name }: { readonly name: string }): VNode {
   );
   const refusal = useRefusal(name);
   const isGone = polled.problem?.code === "unknown-log";
-  const log = isGone ? undefined : polled.value?.logs[0];
+  const lastSeen = polled.value?.logs[0];
+  const log = isGone ? undefined : lastSeen;
   const [, topic, partition] = /^(.+)~(\d+)$/.exec(name) ?? [];
   const isAppending = address.value.query.append !== undefined;
   return (
@@ -48,6 +50,7 @@ export function LogPage({ name }: { readonly name: string }): VNode {
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
       <Refusal reason={refusal} />
+      {isAppending && lastSeen && <AppendForm log={lastSeen} refusal={refusal} />}
       {log && <Parts key={log.id} log={log} refusal={refusal} />}
     </>
   );
@@ -60,12 +63,11 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
     round.list<CursorDescription>("logs", name, "cursors"),
   );
   const queues = useQueues(name);
-  const { tab: named, append } = address.value.query;
+  const named = address.value.query.tab;
   const tab = ["cursors", "queues", "settings"].find((one) => one === named) ?? "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
   return (
     <>
-      {append !== undefined && <AppendForm {...props} />}
       <Facts
         as="tiles"
         facts={[
