@@ -97,8 +97,8 @@ export interface Piece {
 }
 
 /**
- * Indents a JSON text up to this length, and leaves each token as it is; undefined if the text isn't
- * JSON.
+ * Indents a JSON text up to this length, and leaves each token as it is; undefined if the text
+ * isn't JSON.
  */
 export function formatted(text: string, lengthMax = Infinity): Piece[] | undefined {
   try {
