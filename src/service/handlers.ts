@@ -8,6 +8,7 @@
 import { requireAdded } from "../common/api/cluster-change.js";
 import { operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
+import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
 import { fits } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
@@ -163,8 +164,15 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
     return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });
   };
   return async (name, request, context) => {
-    const answer = run(name, request, context);
-    if (name !== "takeJobs" && name !== "settleJobs") return answer;
-    return answer.catch(async (error: unknown) => services.queues.holdBack(error, context.signal));
+    if (name !== "takeJobs" && name !== "settleJobs") return run(name, request, context);
+    const tried = otherLeader()?.id;
+    return run(name, request, context).catch(async (error: unknown) => {
+      const code = error instanceof ProglogError ? error.code : undefined;
+      const hasNewLeader = (otherLeader()?.id ?? tried) !== tried;
+      if ((code === "no-leader" || code === "unavailable") && !hasNewLeader) {
+        await services.queues.holdBack(context.signal);
+      }
+      throw error;
+    });
   };
 }

@@ -297,7 +297,7 @@ export class Queues {
    * Holds back the error of a worker's call until there is a new leader, or for a moment. So
    * workers come back at once, and don't slow down the election with their retries.
    */
-  async holdBack(error: unknown, signal: AbortSignal | undefined): Promise<never> {
+  async holdBack(signal: AbortSignal | undefined): Promise<void> {
     const { replica, clock } = this.#parts;
     const { term } = replica;
     const before = replica.contact().leaderId;
@@ -306,10 +306,8 @@ export class Queues {
         const { leaderId } = replica.contact();
         if (leaderId !== null && (leaderId !== before || replica.term !== term)) end();
       });
-    const code = error instanceof ProglogError ? error.code : undefined;
-    if ((code === "no-leader" || code === "unavailable") && !replica.isLeader && !this.#isClosed)
-      await waitForCall(clock, subscribe, { timeoutMs: electionWaitMs, signal });
-    throw error;
+    if (replica.isLeader || this.#isClosed) return;
+    await waitForCall(clock, subscribe, { timeoutMs: electionWaitMs, signal });
   }
 
   async listJobs(request: api.ListJobsRequest): Promise<api.JobsPage> {

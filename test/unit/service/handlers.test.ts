@@ -1,8 +1,9 @@
 /** What a node does with each operation of the table before a service gets it. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 
 import { operationNames, operations } from "../../../src/common/api/operations.js";
 import type { In, Name } from "../../../src/common/api/operations.js";
+import { ProglogError } from "../../../src/common/errors.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import { anybody, servicesOf } from "./calls.js";
 import { ClusterWorld, memberOf } from "./cluster-world.js";
@@ -61,4 +62,24 @@ test("without a leader, a change of the members says so", async () => {
   world.leaderId = null;
   const removed = call("removeMember", { id: "c" }, anybody);
   await expect(removed).rejects.toMatchObject({ code: "no-leader", outcome: "not_applied" });
+});
+
+test.each([
+  { code: "unavailable", leaderId: "b", holdCount: 1 },
+  { code: "unavailable", leaderId: null, holdCount: 1 },
+  { code: "unavailable", leaderId: "c", holdCount: 0 },
+  { code: "invalid-request", leaderId: "b", holdCount: 0 },
+] as const)("a worker's error waits for an election only if one is due: %o", async (row) => {
+  const world = new ClusterWorld();
+  world.leaderId = "b";
+  const error = new ProglogError(row.code, "The relay has failed.");
+  const relay = async (): Promise<never> => {
+    world.leaderId = row.leaderId;
+    return Promise.reject(error);
+  };
+  const holdBack = vi.fn(async () => Promise.resolve());
+  const node = { replica: world.replica, peers: { call: relay } };
+  const { call } = servicesOf(node, { queues: { holdBack } } as never);
+  await expect(call("takeJobs", request as never, anybody)).rejects.toBe(error);
+  expect(holdBack).toHaveBeenCalledTimes(row.holdCount);
 });

@@ -353,7 +353,7 @@ describe("exactly once", () => {
     const node = cluster.node(0);
     // On a busy machine, the node would seem to be silent, and would get the append again.
     const setTimer = (ms: number, fire: () => void) =>
-      systemClock.setTimer(ms === 400 ? 60_000 : ms, fire);
+      systemClock.setTimer(ms >= 400 ? 60_000 : ms, fire);
     const client = clientOf(cluster, { clock: { ...systemClock, setTimer } });
     await client.produce("first");
     node.ignoresReads = true;
@@ -362,14 +362,17 @@ describe("exactly once", () => {
     await until("the append is there", () => node.requests.length === 2);
     for (let round = 0; round < 3; round += 1) {
       const stop = new AbortController();
-      const { reads } = node;
       const { signal } = stop;
-      const count = 700;
-      const calls = Array.from({ length: count }, async () => client.read(9, { signal }));
-      const ended = Promise.allSettled(calls);
-      await until("the reads are there", () => node.reads >= reads + count);
+      const ended: Promise<unknown>[] = [];
+      // On a busy machine, starting all 700 in one turn would outlast the timeout of a ping.
+      for (let part = 0; part < 14; part += 1) {
+        const { reads } = node;
+        const calls = Array.from({ length: 50 }, async () => client.read(9, { signal }));
+        ended.push(Promise.allSettled(calls));
+        await until("the reads are there", () => node.reads >= reads + calls.length);
+      }
       stop.abort();
-      await ended;
+      await Promise.all(ended);
     }
     node.ignoresReads = false;
     await client.read(0);

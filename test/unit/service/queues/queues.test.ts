@@ -444,15 +444,13 @@ test("a follower holds back a worker's error for a moment, or until a new leader
   const { cluster, run } = await start({}, 3);
   const follower = cluster.nodes.find((node) => node !== cluster.leader())?.life?.core;
   if (follower === undefined) throw new Error("a node follows");
-  const heldMs = async (error: ProglogError): Promise<number> => {
+  const heldMs = async (): Promise<number> => {
     const startMs = cluster.nowMs;
-    await expect(run(follower.queues.holdBack(error, undefined))).rejects.toBe(error);
+    await run(follower.queues.holdBack(undefined));
     return cluster.nowMs - startMs;
   };
-  const unavailable = new ProglogError("unavailable", "The leader doesn't answer.");
-  expect(await heldMs(new ProglogError("invalid-request", "max is wrong."))).toBeLessThan(100);
-  expect(await heldMs(unavailable)).toBeGreaterThanOrEqual(400);
+  expect(await heldMs()).toBeGreaterThanOrEqual(400);
   const transfer = cluster.leader()?.life?.core.replica.transfer();
-  expect(await heldMs(unavailable)).toBeLessThan(400);
+  expect(await heldMs()).toBeLessThan(400);
   await run(Promise.resolve(transfer));
 });
