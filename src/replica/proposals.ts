@@ -83,14 +83,12 @@ export interface ProposalLimits {
  * Rough memory use of an append besides its records, so that many small appends are limited too.
  */
 const overheadBytes = 256;
-const gather = { entriesMin: 2, bytesMax: 64 * 1024 };
 
 export class Proposals {
   readonly #clock: Clock;
   readonly #limits: ProposalLimits;
   readonly #stampMs: () => number;
   #waiting: Pending[] = [];
-  #waitingBytes = 0;
   #pendingBytes = 0;
   /** No append runs out of time before this. */
   #nextDeadline = Infinity;
@@ -130,14 +128,6 @@ export class Proposals {
     return count;
   }
 
-  /**
-   * True if the waiting appends would make a small entry behind several others. Each entry costs
-   * every node a message and a sync, which is far more than a small append costs.
-   */
-  get shouldGather(): boolean {
-    return this.#awaitingCommit.length >= gather.entriesMin && this.#waitingBytes < gather.bytesMax;
-  }
-
   get isEmpty(): boolean {
     return this.#waiting.length === 0 && this.#proposed.size === 0 && this.#placed.size === 0;
   }
@@ -166,7 +156,6 @@ export class Proposals {
     const deadline = arrivedMs + timeoutMs;
     this.#nextDeadline = Math.min(this.#nextDeadline, deadline);
     const pending = { append, done, onDurable, arrivedMs, deadline, firstRecord: 0, isDone: false };
-    this.#waitingBytes = bytes + (this.#waiting.length === 0 ? 0 : this.#waitingBytes);
     this.#waiting.push(pending);
     return this.#waiting.length === 1;
   }

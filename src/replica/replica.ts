@@ -52,9 +52,6 @@ interface Batch {
 /** Keeps an entry quick to apply. */
 const entryWeightMax = 2000;
 
-/** The longest time for which an append waits for others. */
-const gatherMsMax = 2;
-
 export class Replica {
   readonly formats: Formats;
   /** Resolves if the node must stop: the disk has failed, or an invariant is broken. */
@@ -310,29 +307,13 @@ export class Replica {
         this.#loop.diskWatch.take(append.records.length);
       this.#gathered += 1;
       if (!isFirst) return;
-      const go = (): void => this.#proposeSoon();
+      const go = (): void => this.#proposeTaken();
       if (isAlone && this.#mayHurry) process.nextTick(go);
       else this.#parts.clock.defer(go);
     }
   }
 
-  /** While several entries wait for their commit, further appends join those of this turn. */
-  #proposeSoon(): void {
-    if (!this.#loop.proposals.shouldGather) {
-      this.#proposeTaken();
-      return;
-    }
-    const { clock } = this.#parts;
-    const go = (): void => {
-      timer.cancel();
-      end();
-      clock.defer(() => this.#proposeTaken());
-    };
-    const timer = clock.setTimer(gatherMsMax, go);
-    const end = this.onApplied(go);
-  }
-
-  /** Proposes all waiting appends together. */
+  /** Proposes all appends of one turn together. */
   #proposeTaken(): void {
     try {
       if (this.formats.applied < 3 && this.#loop.proposals.hasSince) {
