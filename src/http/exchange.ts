@@ -5,8 +5,7 @@
  * name, its term and the end of its log. If the request's body hasn't arrived whole, the answer
  * closes the connection, but only after a moment in which the client can read why.
  */
-import { IncomingMessage, ServerResponse } from "node:http";
-import type { OutgoingHttpHeaders } from "node:http";
+import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 
 import { operations, waitMsOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
@@ -47,38 +46,17 @@ export const largeAnswerBytes = 16 * 1024;
 const lingerBytesMax = 32 * 1024 * 1024;
 const lingerMs = 2_000;
 
-/** A request that the fast path has read, with its body. No header is given twice. */
-export interface WholeRequest extends Pick<
-  IncomingMessage,
-  "method" | "url" | "httpVersion" | "headers" | "socket" | "complete"
-> {
-  readonly body: Buffer;
-}
-
-export type HttpRequest = IncomingMessage | WholeRequest;
-
-/** What an answer in one piece needs. Both node:http and the fast path offer it. */
-export interface Reply {
-  readonly statusCode: number;
-  readonly headersSent: boolean;
-  readonly writableFinished: boolean;
-  writeHead(status: number, headers: OutgoingHttpHeaders): unknown;
-  end(body?: string | Buffer): unknown;
-  /** Only the server listens. Everything else uses `Exchange.whenClosed`. */
-  on(event: "close", listener: () => void): unknown;
-}
-
 interface ExchangeParts {
-  readonly request: HttpRequest;
-  readonly reply: Reply;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
   readonly expectsContinue: boolean;
   readonly caller: Caller;
 }
 
 export class Exchange {
   readonly caller: Caller;
-  readonly request: HttpRequest;
-  readonly reply: Reply;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
   readonly host: ExchangeHost;
   readonly path: string;
   /** The path and query as they came. */
@@ -108,12 +86,12 @@ export class Exchange {
   #isClosed = false;
   readonly #whenClosed: (() => void)[] = [];
 
-  constructor(host: ExchangeHost, { request, reply, expectsContinue, caller }: ExchangeParts) {
+  constructor(host: ExchangeHost, { request, response, expectsContinue, caller }: ExchangeParts) {
     this.host = host;
     this.log = host.log;
     this.caller = caller;
     this.request = request;
-    this.reply = reply;
+    this.response = response;
     this.#expectsContinue = expectsContinue;
     this.target = originForm(request.url ?? "/");
     const mark = this.target.indexOf("?");
@@ -121,23 +99,14 @@ export class Exchange {
     this.query = mark < 0 ? "" : this.target.slice(mark + 1);
   }
 
-  /** For an answer in several pieces. Appends don't have one, because of the fast path. */
-  get response(): ServerResponse {
-    assert(this.reply instanceof ServerResponse, "only node:http answers in pieces");
-    return this.reply as ServerResponse;
-  }
-
   /**
    * Notes that the request is about a named log, which `findLog` then looks up. With `?id=`, only
    * the log with this id will do, because the name may belong to another log by now.
    */
   nameLog(name: string): void {
-    let id: string | undefined;
-    if (this.query !== "") {
-      const parts = this.query.split("&");
-      id = parts.find((part) => part.startsWith("id="))?.slice(3);
-      this.query = parts.filter((part) => !part.startsWith("id=")).join("&");
-    }
+    const parts = this.query.split("&");
+    const id = parts.find((part) => part.startsWith("id="))?.slice(3);
+    this.query = parts.filter((part) => !part.startsWith("id=")).join("&");
     this.logName = name;
     this.dataPath = `/logs/${encodeURIComponent(name)}/data`;
     this.#wanted = { name, id };
@@ -244,7 +213,7 @@ export class Exchange {
       const gone = new AbortController();
       this.#gone = gone;
       this.whenClosed(() => {
-        if (!this.reply.writableFinished) gone.abort(clientGone);
+        if (!this.response.writableFinished) gone.abort(clientGone);
       });
     }
     return this.#gone.signal;
@@ -326,13 +295,11 @@ export class Exchange {
 
   /** Answers with JSON text. */
   sendJson(status: number, text: string | Buffer, headers: OutgoingHttpHeaders = {}): void {
-    // Spreading the headers would take several times as long.
-    const own: OutgoingHttpHeaders = {
-      "Content-Type": "application/json",
-      "Cache-Control": "no-store",
-    };
-    for (const name in headers) own[name] = headers[name];
-    this.send(status, own, text);
+    this.send(
+      status,
+      { "Content-Type": "application/json", "Cache-Control": "no-store", ...headers },
+      text,
+    );
   }
 
   /**
@@ -341,7 +308,7 @@ export class Exchange {
    * @throws ProglogError `overloaded` if too many large answers wait for their readers.
    */
   send(status: number, headers: OutgoingHttpHeaders, body: string | Buffer): void {
-    assert(!this.reply.headersSent, "an exchange is answered once");
+    assert(!this.response.headersSent, "an exchange is answered once");
     if (this.#isClosed) return;
     const bytes = typeof body === "string" ? Buffer.byteLength(body) : body.length;
     const isLarge = bytes > largeAnswerBytes && !this.isHead;
@@ -351,16 +318,16 @@ export class Exchange {
     const payload = isLarge && typeof body === "string" ? Buffer.from(body) : body;
     const all = this.headers(headers);
     if (status !== 204 && status !== 304) all["Content-Length"] = bytes;
-    this.reply.writeHead(status, all);
+    this.response.writeHead(status, all);
     if (this.#isBodyUnread()) {
       if (!this.isHead) this.response.write(payload);
       this.#linger();
     } else if (this.isHead) {
-      this.reply.end();
+      this.response.end();
     } else {
       const turn = this.host.callTurns.take(callWork);
-      if (turn === undefined) this.reply.end(payload);
-      else void turn.then(() => this.reply.end(payload));
+      if (turn === undefined) this.response.end(payload);
+      else void turn.then(() => this.response.end(payload));
     }
   }
 
@@ -399,7 +366,6 @@ export class Exchange {
    */
   #linger(): void {
     const { request, response } = this;
-    assert(request instanceof IncomingMessage, "only node:http leaves a body unread");
     let bytes = 0;
     let timer: Timer | undefined = undefined;
     const end = (): void => {

@@ -1,6 +1,5 @@
 /**
- * The HTTP server of a node or a gateway. It passes each request to its route, whether node:http or
- * the fast path for appends has read it (ADR-0034).
+ * The HTTP server of a node or a gateway. It passes each request to its route.
  *
  * A client must never be able to stop the node. An error ends only the exchange in which it
  * happens, and a broken connection ends only its own exchanges. The server uses the node only
@@ -20,10 +19,6 @@ import { tlsByte, TlsListener } from "../wire/tls-listener.js";
 import { createHost } from "./exchange-host.js";
 import type { ExchangeHost, HttpServices } from "./exchange-host.js";
 import { addPosition, ClientGoneError, Exchange, stopping } from "./exchange.js";
-import type { HttpRequest, Reply } from "./exchange.js";
-import { PlainConnection } from "./fast-path/plain-connection.js";
-import type { PlainServer } from "./fast-path/plain-connection.js";
-import { HeadLines } from "./fast-path/plain-reply.js";
 import { resolveHttpOptions } from "./options.js";
 import type { GivenHttpOptions } from "./options.js";
 import { preflightHeaders } from "./request/cors.js";
@@ -116,8 +111,15 @@ export class HttpServer {
     // Finds clients that have stopped reading, even if the answers are small. Each successful write
     // renews this timeout.
     server.timeout = options.stallTimeoutMs;
-    server.on("timeout", (socket: Socket) => this.#onTimeout(socket));
-    const plain = this.#takeConnections(server);
+    server.on("timeout", (socket: Socket) => {
+      const connection = this.#connections.get(socket);
+      if (connection === undefined) return;
+      const leftMs = options.keepAliveTimeoutMs - this.#quietMs(connection);
+      // A client that is only waiting for its answer doesn't count as stalled.
+      const isAwaited = connection.exchanges.size > 0;
+      if (socket.writableLength > 0 || (!isAwaited && leftMs <= 0)) socket.destroy();
+      else if (!isAwaited) socket.setTimeout(Math.ceil(leftMs));
+    });
     server.on("connection", (socket: Socket) => {
       const exchanges = new Set<Exchange>();
       const caller = this.#port.callerOf(socket);
@@ -127,7 +129,6 @@ export class HttpServer {
         this.#connections.delete(socket);
         for (const exchange of exchanges) exchange.markClosed();
       });
-      new PlainConnection(socket, plain).start();
     });
     server.on("request", (request, response) => {
       this.#handle(request, response, false);
@@ -142,33 +143,6 @@ export class HttpServer {
       this.#refuseBroken(error, socket);
     });
     return server;
-  }
-
-  /** Keeps new connections from node:http, until the fast path hands them over. */
-  #takeConnections(server: Server): PlainServer {
-    const { options, clock } = this.#host;
-    const listeners = server.listeners("connection");
-    server.removeAllListeners("connection");
-    return {
-      options,
-      lines: new HeadLines(clock, options.keepAliveToldMs),
-      serve: (request, reply) => this.#handle(request, reply, false),
-      onTimeout: (socket) => this.#onTimeout(socket),
-      handOver(socket) {
-        for (const listener of listeners) Reflect.apply(listener, server, [socket]);
-      },
-    };
-  }
-
-  /** Closes a quiet connection if its client has stopped reading, or has been idle for too long. */
-  #onTimeout(socket: Socket): void {
-    const connection = this.#connections.get(socket);
-    if (connection === undefined) return;
-    const leftMs = this.#host.options.keepAliveTimeoutMs - this.#quietMs(connection);
-    // A client that is only waiting for its answer doesn't count as stalled.
-    const isAwaited = connection.exchanges.size > 0;
-    if (socket.writableLength > 0 || (!isAwaited && leftMs <= 0)) socket.destroy();
-    else if (!isAwaited) socket.setTimeout(Math.ceil(leftMs));
   }
 
   /** Closes connections that have waited for a request for too long, to make room for others. */
@@ -251,12 +225,12 @@ export class HttpServer {
     timer.cancel();
   }
 
-  #handle(request: HttpRequest, reply: Reply, expectsContinue: boolean): void {
+  #handle(request: IncomingMessage, response: ServerResponse, expectsContinue: boolean): void {
     const connection = this.#connections.get(request.socket);
     // The client has gone.
     if (connection === undefined) return;
     const { caller, exchanges } = connection;
-    const exchange = new Exchange(this.#host, { request, reply, expectsContinue, caller });
+    const exchange = new Exchange(this.#host, { request, response, expectsContinue, caller });
     const isCrowded = exchanges.size >= pipelinedMax;
     this.#track(connection, exchange);
     if (request.headers.host === undefined && request.httpVersion === "1.1") {
@@ -278,9 +252,7 @@ export class HttpServer {
   /** Passes a request to its route, in a later turn if this one is full. The order is kept. */
   #dispatch(exchange: Exchange): Promise<void> {
     const later = async (): Promise<void> => {
-      const { request } = exchange;
-      const isGone = "body" in request ? request.socket.destroyed : request.destroyed;
-      if (!exchange.isClosed && !isGone) await this.#routes.dispatch(exchange);
+      if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
     };
     return this.#host.callTurns.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
   }
@@ -288,7 +260,7 @@ export class HttpServer {
   #track(connection: Connection, exchange: Exchange): void {
     const { exchanges } = connection;
     exchanges.add(exchange);
-    exchange.reply.on("close", () => {
+    exchange.response.on("close", () => {
       exchanges.delete(exchange);
       connection.quietSinceMs = this.#host.clock.now();
       exchange.markClosed();
@@ -309,7 +281,7 @@ export class HttpServer {
       const fields = { method, path: exchange.path, traceId: traceIdOf(exchange) };
       logger.error({ error: thrown, ...fields }, "http-request-failed");
     }
-    if (exchange.reply.headersSent) {
+    if (exchange.response.headersSent) {
       exchange.cut();
       return;
     }
@@ -360,7 +332,7 @@ export class HttpServer {
     // If an earlier request still waits for its answer, the client would mistake this error for
     // that answer, and believe that the earlier append wasn't applied.
     const isOwed = [...exchanges].some(
-      ({ request, reply }) => request.complete || reply.headersSent,
+      ({ request, response }) => request.complete || response.headersSent,
     );
     // Browsers open connections before they need them. If an error were sent on an unused
     // connection, the browser would mistake it for the answer to its first request.

@@ -6,6 +6,7 @@
  * refused, because decoding it could make it equal to another client's name.
  */
 import { isUtf8 } from "node:buffer";
+import type { IncomingMessage } from "node:http";
 
 import {
   keyedProducer,
@@ -13,7 +14,6 @@ import {
   producerNameBytesMax,
 } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
-import type { HttpRequest } from "../exchange.js";
 import { integer } from "../openapi/description.js";
 import { producerId } from "../openapi/schemas.js";
 import { integerField, invalid, isText } from "./json-body.js";
@@ -42,12 +42,10 @@ export const idempotencyKey = {
  *
  * @throws ProglogError `invalid-request` if it is given twice, isn't UTF-8 or has a wrong length.
  */
-export function idempotencyKeyOf(request: HttpRequest): string | undefined {
+export function idempotencyKeyOf(request: IncomingMessage): string | undefined {
   const value = request.headers["idempotency-key"];
   if (typeof value !== "string") return undefined;
-  // Node.js joins repeated headers with a comma. Only then is the slow look-up needed.
-  const mayRepeat = value.includes(",") && "headersDistinct" in request;
-  if (mayRepeat && request.headersDistinct["idempotency-key"]?.length !== 1) {
+  if (request.headersDistinct["idempotency-key"]?.length !== 1) {
     throw invalid(`The header ${headerName} is given twice.`, headerName);
   }
   // Node.js has decoded the header as Latin-1, but clients send UTF-8. This gets the bytes back.

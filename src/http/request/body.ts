@@ -4,11 +4,8 @@
  * Invariant: the budget counts the bytes that arrive, not those that Content-Length announces. The
  * bytes are given back when reading fails, or when the caller releases the body.
  */
-import type { IncomingMessage } from "node:http";
-
 import { ProglogError } from "../../common/errors.js";
 import { ClientGoneError, type Exchange } from "../exchange.js";
-import type { Budget } from "./budget.js";
 
 /** A whole body; `release` gives its bytes back to the budget. */
 export interface Body {
@@ -17,25 +14,18 @@ export interface Body {
 }
 
 /**
- * Reads the body. If the request came with its body, the result isn't a promise.
+ * Reads the body.
  *
  * @throws ProglogError `record-too-large`, `overloaded`, `unsupported-media-type`.
  * @throws ClientGoneError if the connection closes, or times out, before the body is whole.
  */
-export function readBody(exchange: Exchange, bytesMax: number): Body | Promise<Body> {
+export async function readBody(exchange: Exchange, bytesMax: number): Promise<Body> {
   refuseEncoding(exchange);
   const { request, host } = exchange;
   const announced = Number(request.headers["content-length"] ?? 0);
   if (announced > bytesMax) throw tooLarge("The body", bytesMax);
   exchange.inviteBody();
   const budget = host.bodyBytes;
-  if (!("body" in request)) return collect(request, budget, bytesMax);
-  const bytes = request.body;
-  if (!budget.take(bytes.length)) throw tooManyBodies();
-  return { bytes, release: () => budget.giveBack(bytes.length) };
-}
-
-async function collect(request: IncomingMessage, budget: Budget, bytesMax: number): Promise<Body> {
   // The listeners below keep this array in memory for as long as the request lives. So it's emptied
   // as soon as possible.
   let chunks: Buffer[] = [];

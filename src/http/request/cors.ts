@@ -20,7 +20,7 @@ const preflightSeconds = "7200";
 /** Adds headers that let a page read the answer, if the page's origin is allowed. */
 export function allowReading(
   headers: OutgoingHttpHeaders,
-  request: Pick<IncomingMessage, "headers">,
+  request: IncomingMessage,
   allowed: readonly string[],
 ): void {
   if (allowed.length === 0) return;
@@ -42,7 +42,7 @@ export function allowReading(
  * allowed. The origin of a write is checked again when the write itself arrives.
  */
 export function preflightHeaders(
-  { headers, method }: Pick<IncomingMessage, "headers" | "method">,
+  { headers, method }: IncomingMessage,
   allowed: readonly string[],
 ): OutgoingHttpHeaders | undefined {
   const { origin = "" } = headers;

@@ -20,7 +20,7 @@ export interface TracedRoute {
 
 /** Starts the span of the request, which ends with the exchange. */
 export function traceRequest(exchange: Exchange, route: TracedRoute): void {
-  const { request, reply, host, caller } = exchange;
+  const { request, response, host, caller } = exchange;
   const span = host.tracer?.begin({
     name: `${route.method} ${route.path}`,
     traceparents: [headerOf(exchange)],
@@ -35,7 +35,7 @@ export function traceRequest(exchange: Exchange, route: TracedRoute): void {
     "url.scheme": caller.isSecure ? "https" : "http",
   });
   exchange.whenClosed(() => {
-    const { statusCode, headersSent } = reply;
+    const { statusCode, headersSent } = response;
     if (headersSent) span.set({ "http.response.status_code": statusCode });
     span.end(
       headersSent && statusCode >= 500 ? (exchange.failure ?? String(statusCode)) : undefined,

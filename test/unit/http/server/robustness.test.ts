@@ -374,7 +374,7 @@ describe("close", () => {
 describe("an exchange", () => {
   const exchange = (isClosing: boolean): Exchange => {
     const request = { url: "/Data", headers: {}, method: "GET" };
-    const parts = { request, reply: { writableFinished: false }, expectsContinue: false };
+    const parts = { request, response: { writableFinished: false }, expectsContinue: false };
     return new Exchange({ isClosing: () => isClosing } as never, parts as never);
   };
 
