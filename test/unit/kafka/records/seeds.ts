@@ -2,6 +2,8 @@
  * Runs a property for many seeds. `PROGLOG_FUZZ_SECONDS` makes each property run for that long, with
  * new seeds, and limits the memory of the process. `PROGLOG_FUZZ_SEED` chooses the first seed.
  */
+import { setImmediate } from "node:timers/promises";
+
 import { expect } from "vitest";
 
 import { KafkaError } from "../../../../src/kafka/wire/codes.js";
@@ -22,7 +24,10 @@ export async function forSeeds(
     await property(new SeededRandom(seed)).catch((cause: unknown) => {
       throw new Error(`fails with PROGLOG_FUZZ_SEED=${seed}`, { cause });
     });
-    if (fuzzMs > 0) expect(process.memoryUsage.rss()).toBeLessThan(residentBytesMax);
+    if (fuzzMs === 0) continue;
+    expect(process.memoryUsage.rss()).toBeLessThan(residentBytesMax);
+    // Lets the test report that it has started. Otherwise it would count as stuck.
+    await setImmediate();
   }
 }
 
