@@ -63,13 +63,9 @@ export function pointGroups({ isQuick, window, only, set }: BenchOptions): Point
         yardstick: "keys: consume() all",
       },
     ],
-    [
-      clientPoint("logs: produce() to 1", "produce to one log"),
-      {
-        ...clientPoint("logs: produce() to 1000", "produce to many logs"),
-        yardstick: "logs: produce() to 1",
-      },
-    ],
+    // These don't take turns, because the files of many logs would be synced in the other's rounds.
+    [clientPoint("logs: produce() to 1", "produce to one log")],
+    [clientPoint("logs: produce() to 1000", "produce to many logs")],
   ];
   const groups: Point[][] = set === "costs" ? costs : usual;
   const wanted = selected(groups.flat(), only);
