@@ -45,7 +45,7 @@ export function pack(directory: string): Packed {
 }
 
 /** Writes the files of a format below a directory. */
-export function unpackFormat(format: number, directory: string): void {
+export function unpackFormat(format: number | string, directory: string): void {
   const path = join(import.meta.dirname, `format-${String(format)}.json`);
   unpack(JSON.parse(readFileSync(path, "utf8")) as Packed, directory);
 }
