@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { NodeCore } from "../../../../src/agent/node-core.js";
 import type * as api from "../../../../src/common/api/queues.js";
-import { ProglogError } from "../../../../src/common/errors.js";
+import type { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { Queues } from "../../../../src/service/queues/queues.js";
 import { TestCluster } from "../../../../src/testing/index.js";
