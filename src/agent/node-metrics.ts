@@ -1,7 +1,7 @@
 /**
  * Reads what a node's metrics show. This runs once for each scrape.
  *
- * What a leader knows about the other members is only read on the leader.
+ * Only the leader reads the figures about the other members.
  */
 import type { QueueStatus } from "../common/api/queues.js";
 import type { Clock } from "../common/clock.js";

@@ -17,7 +17,7 @@ export interface TableOptions extends CallOptions {
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
-/** What a table needs of a record. */
+/** The fields of a record that a table needs. */
 export interface Keyed {
   readonly offset: number;
   readonly key: string | undefined;

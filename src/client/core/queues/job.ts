@@ -12,7 +12,7 @@ import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
 import { invalid } from "../errors.js";
 
-/** What every job has, whichever client has taken it. */
+/** The members of every job, whichever client has taken it. */
 export interface AnyJob {
   readonly offset: number;
   /** The number of this attempt, from 1. */
@@ -52,7 +52,7 @@ export class GiveUp extends Error {
   }
 }
 
-/** What the queue is told about an error of a handler. It keeps 1 KiB of the text. */
+/** The text that the queue gets for a handler's error. The queue keeps 1 KiB of it. */
 export function failureOf(lease: string, thrown: unknown): Failure {
   const { message = thrown } = Object(thrown) as { readonly message?: unknown };
   const text = typeof message === "string" ? message : shownValue(thrown);
