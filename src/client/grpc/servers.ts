@@ -118,6 +118,11 @@ export class Servers {
     return this.#leader;
   }
 
+  /** The newest term that a node has told. */
+  get term(): number | undefined {
+    return this.#newest?.term;
+  }
+
   /** Every address that the client may connect to. */
   addresses(): string[] {
     const { seeds, discovery } = this.#parts;

@@ -99,8 +99,8 @@ export class ProducerLink {
   #watch: Timer | undefined;
   #idle: Timer | undefined;
   #heardMs = 0;
-  /** The leader that the client knew when it sent the last frame. */
-  #leaderAtSend: string | undefined;
+  /** The leader and its term, as the client knew them when it began to wait for the node. */
+  #knownLead: Pick<Servers, "leader" | "term"> | undefined;
   #silences = 0;
   /** Failed tries since the last success. */
   #failures = 0;
@@ -217,6 +217,7 @@ export class ProducerLink {
       },
     });
     this.#stream = stream;
+    this.#beginToWait();
   }
 
   /** Finds the id of the log. @returns False if nothing can be sent now. */
@@ -334,13 +335,11 @@ export class ProducerLink {
       ? Math.max(1, Math.ceil(Math.min(limits.requestTimeoutMs, leftMs)))
       : copiesMs(leftMs);
     const id = this.#nextId++;
-    if (this.#sent.size === 0) this.#heardMs = nowMs;
-    this.#leaderAtSend = this.#parts.servers.leader;
+    if (this.#sent.size === 0) this.#beginToWait();
     frame.isSent = true;
     frame.tries += 1;
     this.#sent.set(id, frame);
     stream.send(requestOf(frame, { id, producerId, timeoutMs }, whichLog(log)));
-    this.#watch ??= clock.setTimer(silenceMs.baseMs, () => this.#listen());
   }
 
   #receive(response: BatchResponse): void {
@@ -593,18 +592,28 @@ export class ProducerLink {
     }
   }
 
+  /** Called when the node begins to owe an answer: to a new stream, or to a frame. */
+  #beginToWait(): void {
+    const { clock, servers } = this.#parts;
+    this.#heardMs = clock.now();
+    this.#knownLead = { leader: servers.leader, term: servers.term };
+    this.#watch ??= clock.setTimer(silenceMs.baseMs, () => this.#listen());
+  }
+
   /** Checks whether the node has fallen silent. If so, asks other nodes for the leader. */
   #listen(): void {
     this.#watch = undefined;
-    if (this.#isClosed || this.#sent.size === 0) return;
+    const isWaiting = this.#sent.size > 0 || this.#stream?.isAccepted === false;
+    if (this.#isClosed || !isWaiting) return;
     const { clock } = this.#parts;
     const patience = Math.max(0, this.#silences - promptSilences);
     const waitMs = Math.min(silenceMs.maxMs, silenceMs.baseMs * 2 ** patience);
-    if (clock.now() - this.#heardMs >= waitMs) {
+    const leftMs = Math.ceil(this.#heardMs + waitMs - clock.now());
+    if (leftMs <= 0) {
       this.#silences = Math.min(this.#silences + 1, promptSilences + 4);
       void this.#suspect();
     }
-    this.#watch = clock.setTimer(waitMs, () => this.#listen());
+    this.#watch = clock.setTimer(leftMs > 0 ? leftMs : waitMs, () => this.#listen());
   }
 
   async #suspect(): Promise<void> {
@@ -619,9 +628,12 @@ export class ProducerLink {
     if (leader === stream.address) {
       // If the node became the leader after the frame was sent, it may have relayed the frame to
       // the old leader, and may still wait for that leader's answer. Only in this case does it help
-      // to send the frame again.
-      if (leader === this.#leaderAtSend) return;
+      // to send the frame again. The term tells this from a node that has led all the time.
+      const hasLed = leader === this.#knownLead?.leader && servers.term === this.#knownLead.term;
+      if (hasLed || this.#sent.size === 0) return;
     } else {
+      // The leader may be out of reach. Then this node keeps its time to accept the stream.
+      if (!stream.isAccepted && servers.writeTarget() !== leader) return;
       servers.passOver(stream.address);
     }
     this.#drop();

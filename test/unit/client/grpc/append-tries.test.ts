@@ -3,11 +3,16 @@ import { describe, expect, test } from "vitest";
 
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
-import { HandNodes, leaderIs, watch } from "./hand-nodes.js";
+import { AppendStream, HandNodes, leaderIs, watch } from "./hand-nodes.js";
+
+function summaryOf({ address, isCancelled, texts }: AppendStream) {
+  return [address, isCancelled ? "cancelled" : "open", texts];
+}
 
 describe("a stream of appends", () => {
   test("is given more time with each try until the node accepts it, and carries nothing before", async () => {
     const nodes = new HandNodes();
+    nodes.members = ["a:1"];
     nodes.acceptMs = 3000;
     watch(nodes.client().produce("a"));
     await nodes.clock.advance(7000);
@@ -30,6 +35,44 @@ describe("a stream of appends", () => {
     await nodes.clock.advance(20_000);
     expect(nodes.appendStreams).toMatchObject([{ isCancelled: false }]);
     expect(nodes.appends.texts).toEqual([["a"], ["b"]]);
+  });
+
+  test("is given up before it is accepted if the other nodes have elected another leader", async () => {
+    const nodes = new HandNodes();
+    nodes.acceptMs = 60_000;
+    watch(nodes.client().produce("a"));
+    await turns();
+    Object.assign(nodes, { leader: "b:1", term: 2, acceptMs: 0 });
+    await nodes.clock.advance(500);
+    expect(nodes.appendStreams.map(summaryOf)).toEqual([
+      ["a:1", "cancelled", []],
+      ["b:1", "open", [["a"]]],
+    ]);
+  });
+
+  test("reaches a slow follower if the leader never accepts one", async () => {
+    const nodes = new HandNodes();
+    nodes.acceptMs = 1500;
+    nodes.calls = (address) =>
+      address === "a:1" ? { produceBatch: () => new AppendStream(address) } : {};
+    watch(nodes.client().produce("a", { timeoutMs: 60_000 }));
+    await nodes.clock.advance(25_000);
+    expect(nodes.appendStreams.flatMap(({ texts }) => texts)).toContainEqual(["a"]);
+  });
+
+  // Meanwhile, the node may have relayed the append to another leader, which hangs.
+  test("is opened again, once, if its silent node has been elected again", async () => {
+    const nodes = new HandNodes();
+    watch(nodes.client().produce("a"));
+    await turns();
+    nodes.term = 3;
+    await nodes.clock.advance(500);
+    expect(nodes.appendStreams).toHaveLength(2);
+    await nodes.clock.advance(5000);
+    expect(nodes.appendStreams.map(summaryOf)).toEqual([
+      ["a:1", "cancelled", [["a"]]],
+      ["a:1", "open", [["a"]]],
+    ]);
   });
 
   test("is closed ten seconds after its last answer, not after its first", async () => {

@@ -142,6 +142,7 @@ export class HandNodes implements ClientChannels {
   readonly readStreams: ReadStream[] = [];
   members = ["a:1", "b:1", "c:1"];
   leader = "a:1";
+  term = 1;
   /** How long a node takes to accept a stream of appends. */
   acceptMs = 0;
   /** The calls of the node at an address, apart from its streams. */
@@ -170,6 +171,7 @@ export class HandNodes implements ClientChannels {
   status(): ClusterStatus {
     return statusOf(
       this.members.map((id) => ({ ...hintOf(id), voter: true, isLeader: id === this.leader })),
+      this.term,
     );
   }
 
