@@ -211,7 +211,7 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ue,oi,vc,_n,Pl,br,ri,hr,li,Tl,Cl,kc,Io=Symbol.for("pv"),wr={},vr=[],Sc=/\
+var ue,oi,vc,yn,Pl,br,ri,hr,li,Tl,Cl,kc,Io=Symbol.for("pv"),wr={},vr=[],Sc=/\
 ^m(i|n|o|s|text|space)$/,si=Array.isArray,ii=vr.slice,$n=Object.assign;funct\
 ion Vn(e){e&&e.parentNode&&e.remove()}function gr(e,t,n,o,r){var s={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Io,_\
@@ -219,15 +219,15 @@ _v:r||++oi,__i:-1,__u:0};return!r&&ue.vnode&&ue.vnode(s),s}function X(e){ret\
 urn e.children}function _r(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion jn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
 return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.\
-__&&jn(e.__,e.__i+1)}function ti(e){(8&e.__g||(e.__g|=8,_n.push(e),br++))&&P\
+__&&jn(e.__,e.__i+1)}function ti(e){(8&e.__g||(e.__g|=8,yn.push(e),br++))&&P\
 l==ue.debounceRendering||((Pl=ue.debounceRendering)||queueMicrotask)(ai)}fun\
-ction ai(){try{for(var e,t,n,o,r,s,l,a=1;_n.length;)if(ue.__k&&ue.__k(),_n.l\
-ength>a&&_n.sort(ri),e=_n.shift(),a=_n.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
+ction ai(){try{for(var e,t,n,o,r,s,l,a=1;yn.length;)if(ue.__k&&ue.__k(),yn.l\
+ength>a&&yn.sort(ri),e=yn.shift(),a=yn.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
 .__v).__e,s=[],l=[],(n=$n({constructor:Io},t)).__v=t.__v+1,ue.vnode&&ue.vnod\
 e(n),Ml(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,s,o||jn(t),32&t.__u,l),\
 n.__v=t.__v,n.__.__k[n.__i]=n,di(s,n,l),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(f){return f&&(n.__e\
-=f.__e)})}finally{(br=_n.length)&&(Pl||queueMicrotask)(ai)}}function ui(e,t,\
+=f.__e)})}finally{(br=yn.length)&&(Pl||queueMicrotask)(ai)}}function ui(e,t,\
 n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||vr;for(si(t)||(t=[t]),f=xc(n,t\
 ,v,f,M=t.length),g=0;g<M;g++)(y=n.__k[g])!=null&&(b=~y.__i&&v[y.__i]||wr,y._\
 _i=g,A=Ml(e,y,b,r,s,l,a,f,p,h),S=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Rl(b\
@@ -351,7 +351,7 @@ ll&&e.constructor===Io},_r.prototype.setState=function(e,t){var n=this.__s;n\
 &&n!=this.state||(n=this.__s=$n({},this.state)),typeof e=="function"&&(e=e($\
 n({},n),this.props)),e&&($n(n,e),this.__v&&(t&&this.__k.push(t),ti(this)))},\
 _r.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
-(e),ti(this))},_r.prototype.render=X,_n=[],br=0,ri=function(e,t){return e.__\
+(e),ti(this))},_r.prototype.render=X,yn=[],br=0,ri=function(e,t){return e.__\
 v.__b-t.__v.__b},hr=Symbol(),li=/(PointerCapture)$|Capture$/i,Tl=0,Cl={},kc=\
 0;var vi,ht,mi,Al=Object.is,kr=0,ki=[],Sr=[],Je=ue,hi=Je.__r,gi=Je.diffed,_i\
 =Je.__c,yi=Je.unmount;function Wo(e){var t=vi++;Je.__h&&Je.__h(ht,t,kr||e),k\
@@ -404,18 +404,18 @@ e,t={}){return\`#/\${Ye(e,t)}\`}function ce(e){let{path:t,query:n}=Ce.value;\
 return je(t,{...n,...e})}function xr(e,t="push"){history[\`\${t}State\`](nul\
 l,"",e),Ce.set(Dl())}var Oc=new Intl.NumberFormat("en",{maximumFractionDigit\
 s:0});function W(e){return Oc.format(e).replaceAll(",","\\u202F")}function t\
-n(e,t){return\`\${W(e)} \${t}\${e===1?"":"s"}\`}function yn(e){return e>=1e6\
+n(e,t){return\`\${W(e)} \${t}\${e===1?"":"s"}\`}function bn(e){return e>=1e6\
 ?\`\${an(e/1e6)}M\`:e>=1e4?\`\${an(e/1e3)}k\`:an(e)}function an(e){return e>\
-=100?W(e):String(Number(e.toFixed(1)))}function bn(e){let t=["B","KiB","MiB"\
+=100?W(e):String(Number(e.toFixed(1)))}function wn(e){let t=["B","KiB","MiB"\
 ,"GiB","TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\
 \${an(e/1024**n)} \${t[n]??""}\`}function at(e){if(e>0&&e<1)return\`\${an(e*\
 1e3)} \\xB5s\`;if(e<1e3)return\`\${an(e)} ms\`;let t=e/1e3;return t<120?\`\$\
 {an(t)} s\`:t<7200?\`\${W(t/60)} min\`:t<172800?\`\${an(t/3600)} h\`:\`\${an\
 (t/86400)} days\`}function He(e,t){return e==null?"\\u2013":t(e)}var Ci=e=>S\
-tring(e).padStart(2,"0");function wn(e){let t=new Date(e);return[t.getHours(\
+tring(e).padStart(2,"0");function vn(e){let t=new Date(e);return[t.getHours(\
 ),t.getMinutes(),t.getSeconds()].map(Ci).join(":")}function Pr(e){let t=new \
 Date(e);return Number.isNaN(t.getTime())?\`\${e} ms since 1970\`:\`\${[t.get\
-FullYear(),t.getMonth()+1,t.getDate()].map(Ci).join("-")} \${wn(e)}.\${Strin\
+FullYear(),t.getMonth()+1,t.getDate()].map(Ci).join("-")} \${vn(e)}.\${Strin\
 g(t.getMilliseconds()).padStart(3,"0")}\`}function qo(e){let t=e.replace(/\\\
 s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Number(t))?Number(t):vo\
 id 0}var Ze={now:()=>performance.now(),wallNow:()=>Date.now(),setTimer(e,t){\
@@ -449,32 +449,32 @@ harCodeAt(0));return Di(o)+(n.length>t?" \\u2026":"")}var Dc=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function J(e,t=1/0){return e.slice(0,t\
 ).replace(Dc,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
 UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Tr="prog\
-log-token",vn=new Ot({token:Mr(e=>e.getItem(Tr))??"",state:"open"}),wo=new O\
+log-token",un=new Ot({token:Mr(e=>e.getItem(Tr))??"",state:"open"}),wo=new O\
 t(""),nn=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
 "The node didn't answer."),this.code=t.code??"no-answer",this.outcome=t.outc\
 ome===void 0?"unknown":t.outcome}};function In(e){return e instanceof nn?e:n\
 ew nn({detail:\`The page can't use the answer: \${String(e)}\`,code:"page"})\
-}function Mr(e){try{return e(sessionStorage)}catch{return}}function Vi(e){vn\
-.set({token:e,state:"open"})}function $i(){Mr(e=>e.removeItem(Tr)),location.\
-reload()}async function It(e,t={}){let{token:n,state:o}=vn.value;if(o!=="ope\
-n")throw new nn;let{timeoutMs:r=15e3,...s}=t,l=new Headers(s.headers);s.body\
-!==void 0&&l.set("Content-Type","application/json"),n!==""&&l.set("Authoriza\
-tion",\`Bearer \${encodeURI(n)}\`);let a=new AbortController,f=()=>a.abort()\
-,p=Ze.setTimer(r,f);s.signal?.addEventListener("abort",f);try{let h={cache:"\
-no-store",redirect:"error",signal:a.signal},g=await fetch(e,{...s,...h,heade\
-rs:l});if(n===vn.value.token&&Ec(g,n),g.ok)return await g.blob();throw new n\
-n(await g.json())}catch(h){throw h instanceof nn?h:new nn}finally{p.cancel()\
-,s.signal?.removeEventListener("abort",f)}}function Ec({status:e,ok:t,header\
-s:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==wo.value&&wo.set(r),t&&o\
-!==""&&Mr(s=>s.setItem(Tr,o)),!(e!==401||vn.value.state!=="open")&&(Mr(s=>s.\
-removeItem(Tr)),vn.set({token:"",state:o===""?"asking":"refused"}))}function\
- Rr(e){vn.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefa\
-ult(),It(e.currentTarget.href).catch(t=>new Blob([In(t).message],{type:"text\
-/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}function zn(e=[\
-],t){let{atMs:n,values:o}=t,s=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o\
-.map(()=>null)}]:[];return[...e.filter(l=>l.atMs>=n-3e5),...s,t]}function Bo\
-(e,t){return e>=0&&t>0&&t<=45e3?1e3*e/t:null}function ji(e){let t=[],n=[];fo\
-r(let o of e.split(\`
+}function Mr(e){try{return e(sessionStorage)}catch{return}}function Vi(e){un\
+.set({token:e,state:"open"})}function $i(){un.set({token:"",state:"open"}),M\
+r(e=>e.removeItem(Tr)),location.reload()}async function It(e,t={}){let{token\
+:n,state:o}=un.value;if(o!=="open")throw new nn;let{timeoutMs:r=15e3,...s}=t\
+,l=new Headers(s.headers);s.body!==void 0&&l.set("Content-Type","application\
+/json"),n!==""&&l.set("Authorization",\`Bearer \${encodeURI(n)}\`);let a=new\
+ AbortController,f=()=>a.abort(),p=Ze.setTimer(r,f);s.signal?.addEventListen\
+er("abort",f);try{let h={cache:"no-store",redirect:"error",signal:a.signal},\
+g=await fetch(e,{...s,...h,headers:l});if(n===un.value.token&&Ec(g,n),g.ok)r\
+eturn await g.blob();throw new nn(await g.json())}catch(h){throw h instanceo\
+f nn?h:new nn}finally{p.cancel(),s.signal?.removeEventListener("abort",f)}}f\
+unction Ec({status:e,ok:t,headers:n},o){let r=n.get("X-Proglog-Node");r!==nu\
+ll&&r!==wo.value&&wo.set(r),t&&o!==""&&Mr(s=>s.setItem(Tr,o)),!(e!==401||un.\
+value.state!=="open")&&(Mr(s=>s.removeItem(Tr)),un.set({token:"",state:o==="\
+"?"asking":"refused"}))}function Rr(e){un.value.token===""||e.ctrlKey||e.met\
+aKey||e.shiftKey||(e.preventDefault(),It(e.currentTarget.href).catch(t=>new \
+Blob([In(t).message],{type:"text/plain"})).then(t=>location.assign(URL.creat\
+eObjectURL(t))))}function zn(e=[],t){let{atMs:n,values:o}=t,s=n-(e.at(-1)?.a\
+tMs??n)>45e3?[{atMs:n-1,values:o.map(()=>null)}]:[];return[...e.filter(l=>l.\
+atMs>=n-3e5),...s,t]}function Bo(e,t){return e>=0&&t>0&&t<=45e3?1e3*e/t:null\
+}function ji(e){let t=[],n=[];for(let o of e.split(\`
 \`)){if(!o.startsWith("proglog_append_seconds_bucket{"))continue;let r=/[{,]\
 le="([^"]+)".*\\} (\\d+)/.exec(o);r===null||!o.includes('outcome="applied"')\
 ||(t.push(r[1]==="+Inf"?1/0:Number(r[1])),n.push(Number(r[2])))}return{bound\
@@ -601,7 +601,7 @@ Va);function df(e,t,n,o=0,r=!1){let s=r?ff:zr,l=r?Va:Ea;[t,n]=s(e,t,n);let a\
 =e[t],f=e[t];if(t>-1)if(o==1)a=e[t],f=e[n];else if(o==-1)a=e[n],f=e[t];else \
 for(let p=t;p<=n;p++){let h=e[p];l(h)&&(h<a?a=h:h>f&&(f=h))}return[a??ge,f??\
 -ge]}function Wr(e,t,n,o){let r=ua(e),s=ua(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n\
-,t*=n));let l=n==10?un:$a,a=r==1?xt:Et,f=s==1?Et:xt,p=a(l(We(e))),h=f(l(We(t\
+,t*=n));let l=n==10?cn:$a,a=r==1?xt:Et,f=s==1?Et:xt,p=a(l(We(e))),h=f(l(We(t\
 ))),g=xo(n,p),b=xo(n,h);return n==10&&(p<0&&(g=_e(g,-p)),h<0&&(b=_e(b,-h))),\
 o||n==2?(e=g*r,t=b*s):(e=Ia(e,g),t=qr(t,b)),[e,t]}function rs(e,t,n,o){let r\
 =Wr(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var ls=.1,ia={mode:3,pad\
@@ -610,17 +610,17 @@ urn Br(n)?aa(e,t,n):(Zo.pad=n,Zo.soft=o?0:null,Zo.mode=o?3:0,aa(e,t,pf))}fun\
 ction ie(e,t){return e??t}function mf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
 );t<=n;){if(e[t]!=null)return!0;t++}return!1}function aa(e,t,n){let o=n.min,\
 r=n.max,s=ie(o.pad,0),l=ie(r.pad,0),a=ie(o.hard,-ge),f=ie(r.hard,ge),p=ie(o.\
-soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(W\
-e(e),We(t)),M=un(T),A=We(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
-==2&&p!=ge&&(s=0),b==2&&h!=-ge&&(l=0)));let v=y||T||1e3,L=un(v),x=xo(10,xt(L\
+soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=cn(y),T=ft(W\
+e(e),We(t)),M=cn(T),A=We(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
+==2&&p!=ge&&(s=0),b==2&&h!=-ge&&(l=0)));let v=y||T||1e3,L=cn(v),x=xo(10,xt(L\
 )),K=v*(y==0?e==0?.1:1:s),V=_e(Ia(e-K,x/10),24),Y=e>=p&&(g==1||g==3&&V<=p||g\
 ==2&&V>=p)?p:ge,q=ft(a,V<Y&&e>=Y?Y:Bt(Y,V)),ee=v*(y==0?t==0?.1:1:l),z=_e(qr(\
 t+ee,x/10),24),R=t<=h&&(b==1||b==3&&z>=h||b==2&&z<=h)?h:-ge,B=Bt(f,z>R&&t<=R\
 ?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var hf=new Intl.NumberFormat(Mo\
 ?uf.language:"en-US"),ss=e=>hf.format(e),Pt=Math,jr=Pt.PI,We=Pt.abs,xt=Pt.fl\
-oor,ze=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,xo=Pt.pow,ua=Pt.sign,un=Pt.lo\
+oor,ze=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,xo=Pt.pow,ua=Pt.sign,cn=Pt.lo\
 g10,$a=Pt.log2,gf=(e,t=1)=>Pt.sinh(e)*t,Il=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
-ction ca(e){return(un((e^e>>31)-(e>>31))|0)+1}function Ql(e,t,n){return Bt(f\
+ction ca(e){return(cn((e^e>>31)-(e>>31))|0)+1}function Ql(e,t,n){return Bt(f\
 t(e,t),n)}function ja(e){return typeof e=="function"}function oe(e){return j\
 a(e)?e:()=>e}var _f=()=>{},Ha=e=>e,Fa=(e,t)=>t,yf=e=>null,fa=e=>!0,da=(e,t)=\
 >e==t,bf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Kn=e=>{if(Wa(e)||Pn.has(e))return e;let\
@@ -739,7 +739,7 @@ ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function id(e,t,n,o,r){retu\
 rn t.map(s=>s==null?"":ss(s))}function ad(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
 )||0;n=l?n:_e(qr(n,r),f);for(let p=n;p<=o;p=_e(p+r,f))a.push(Object.is(p,-0)\
 ?0:p);return a}function Jl(e,t,n,o,r,s,l){let a=[],f=e.scales[e.axes[t].scal\
-e].log,p=f==10?un:$a,h=xt(p(n));r=xo(f,h),f==10&&(r=Bn[qt(r,Bn)]);let g=n,b=\
+e].log,p=f==10?cn:$a,h=xt(p(n));r=xo(f,h),f==10&&(r=Bn[qt(r,Bn)]);let g=n,b=\
 r*f;f==10&&(b=Bn[qt(b,Bn)]);do a.push(g),g=g+r,f==10&&!Pn.has(g)&&(g=_e(g,Pn\
 .get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Bn[qt(b,Bn)]));while(g<=o);return a}fun\
 ction ud(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Jl(e,t,f\
@@ -776,7 +776,7 @@ ms,fu,pu)}function ds(e,t){let n=0,o=0,r=ie(e.bands,is);for(let s=0;s<r.leng\
 th;s++){let l=r[s];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1:o|=\
 2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function bd(e,t,n,o,r){let s=e.mode,l=e\
 .series[t],a=s==2?l.facets[1].scale:l.scale,f=e.scales[a];return r==-1?f.min\
-:r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function cn(e,t,n,o,r,s){retur\
+:r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function fn(e,t,n,o,r,s){retur\
 n Qn(e,t,(l,a,f,p,h,g,b,y,S,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
 =p.ori==0?Ro:Lo,x,K;v==1?(x=n,K=o):(x=o,K=n);let V=A(g(a[x],p,T,y)),Y=A(b(f[\
 x],h,M,S)),q=A(g(a[K],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,S)),z=new Path2D(r\
@@ -822,7 +822,7 @@ t[R,B]=ds(n,o);if(l.fill!=null||R!=0){let O=Y.fill=new Path2D(q),G=l.fillTo(\
 n,o,l.min,l.max,R),I=L(G),re=v(a[r]),F=v(a[s]);V==-1&&([F,re]=[re,F]),x(O,F,\
 I),x(O,re,I)}if(!l.spanGaps){let O=[];ee&&O.push(...ps(a,f,r,s,V,v,t)),Y.gap\
 s=O=l.gaps(n,o,r,s,O),Y.clip=Ur(O,p.ori,y,S,T,M)}return B!=0&&(Y.band=B==2?[\
-cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Sd(e){let t=\
+fn(n,o,r,s,q,-1),fn(n,o,r,s,q,1)]:fn(n,o,r,s,q,B)),Y})}function Sd(e){let t=\
 ie(e.align,1),n=ie(e.ascDesc,!1),o=ie(e.alignGaps,0),r=ie(e.extend,!1);retur\
 n(s,l,a,f)=>Qn(s,l,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
 ,{left:K,width:V}=s.bbox,Y=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
@@ -835,8 +835,8 @@ t,Se]=ds(s,l);if(p.fill!=null||dt!=0){let le=z.fill=new Path2D(R),me=p.fillT\
 o(s,l,p.min,p.max,dt),te=q(me);ee(le,F,te),ee(le,re,te)}if(!p.spanGaps){let \
 le=[];le.push(...ps(h,g,a,f,B,Y,o));let me=p.width*fe/2,te=n||t==1?me:-me,j=\
 n||t==-1?-me:me;le.forEach(Ee=>{Ee[0]+=te,Ee[1]+=j}),z.gaps=le=p.gaps(s,l,a,\
-f,le),z.clip=Ur(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[cn(s,l,a,f,R,\
--1),cn(s,l,a,f,R,1)]:cn(s,l,a,f,R,Se)),z})}function La(e,t,n,o,r,s,l=ge){if(\
+f,le),z.clip=Ur(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[fn(s,l,a,f,R,\
+-1),fn(s,l,a,f,R,1)]:fn(s,l,a,f,R,Se)),z})}function La(e,t,n,o,r,s,l=ge){if(\
 e.length>1){let a=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if\
 (a!=null){let h=We(e[f]-e[a]);h<p&&(p=h,l=We(n(e[f],o,r,s)-n(e[a],o,r,s)))}a\
 =f}}return l}function xd(e){e=e||Xo;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
@@ -847,10 +847,10 @@ xRound,O=n,G=o*fe,I=a*fe,re=f*fe,F,dt;x.ori==0?[F,dt]=s(y,S):[dt,F]=s(y,S);l\
 et Se=x.dir*(x.ori==0?1:-1),le=x.ori==0?Qr:ms,me=x.ori==0?h:(E,ye,Ve,oo,Mn,K\
 t,Rn)=>{h(E,ye,Ve,Mn,oo,Rn,Kt)},te=ie(y.bands,is).find(E=>E.series[0]==S),j=\
 te!=null?te.dir:0,Ee=A.fillTo(y,S,A.min,A.max,j),ot=B(Y(Ee,K,R,ee)),xe,de,Vt\
-,gt=z,Me=B(A.width*fe),Gt=!1,rn=null,Ct=null,fn=null,eo=null;g!=null&&(Me==0\
+,gt=z,Me=B(A.width*fe),Gt=!1,rn=null,Ct=null,dn=null,eo=null;g!=null&&(Me==0\
 ||b!=null)&&(Gt=!0,rn=g.values(y,S,T,M),Ct=new Map,new Set(rn).forEach(E=>{E\
-!=null&&Ct.set(E,new Path2D)}),Me>0&&(fn=b.values(y,S,T,M),eo=new Map,new Se\
-t(fn).forEach(E=>{E!=null&&eo.set(E,new Path2D)})));let{x0:to,size:Oo}=p;if(\
+!=null&&Ct.set(E,new Path2D)}),Me>0&&(dn=b.values(y,S,T,M),eo=new Map,new Se\
+t(dn).forEach(E=>{E!=null&&eo.set(E,new Path2D)})));let{x0:to,size:Oo}=p;if(\
 to!=null&&Oo!=null){O=1,v=to.values(y,S,T,M),to.unit==2&&(v=v.map(Ve=>y.posT\
 oVal(q+Ve*z,x.key,!0)));let E=Oo.values(y,S,T,M);Oo.unit==2?de=E[0]*z:de=V(E\
 [0],x,z,q)-V(0,x,z,q),gt=La(v,L,V,x,z,q,gt),Vt=gt-de+G}else gt=La(v,L,V,x,z,\
@@ -863,7 +863,7 @@ alues(y,S,T,M))}let Tn=F*de,Z=dt*de;for(let E=Se==1?T:M;E>=T&&E<=M;E+=Se){le\
 t ye=L[E];if(ye==null)continue;if(ln!=null){let pt=ln[E]??0;if(ye-pt==0)cont\
 inue;ot=Y(pt,K,R,ee)}let Ve=x.distr!=2||p!=null?v[E]:E,oo=V(Ve,x,z,q),Mn=Y(i\
 e(ye,Ee),K,R,ee),Kt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
-=null){let pt=ye<0?Z:Tn,$t=ye<0?Tn:Z;Gt?(Me>0&&fn[E]!=null&&le(eo.get(fn[E])\
+=null){let pt=ye<0?Z:Tn,$t=ye<0?Tn:Z;Gt?(Me>0&&dn[E]!=null&&le(eo.get(dn[E])\
 ,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),rn[E]!=null&&le(Ct.get(rn[E]),Kt,_t+xt\
 (Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
 y,S,E,Kt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
@@ -877,7 +877,7 @@ T,M,A)=>{[s,l]=zr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
 I,re]=ds(o,r);if(a.fill!=null||I!=0){let F=O.fill=new Path2D(G),dt=a.fillTo(\
 o,r,a.min,a.max,I),Se=x(dt);Y(F,z,Se),Y(F,ee,Se)}if(!a.spanGaps){let F=[];F.\
 push(...ps(f,p,s,l,q,L,n)),O.gaps=F=a.gaps(o,r,s,l,F),O.clip=Ur(F,h.ori,S,T,\
-M,A)}return re!=0&&(O.band=re==2?[cn(o,r,s,l,G,-1),cn(o,r,s,l,G,1)]:cn(o,r,s\
+M,A)}return re!=0&&(O.band=re==2?[fn(o,r,s,l,G,-1),fn(o,r,s,l,G,1)]:fn(o,r,s\
 ,l,G,re)),O})}function Cd(e){return Pd(Td,e)}function Td(e,t,n,o,r,s){let l=\
 e.length;if(l<2)return null;let a=new Path2D;if(n(a,e[0],t[0]),l==2)o(a,e[1]\
 ,t[1]);else{let f=Array(l),p=Array(l-1),h=Array(l-1),g=Array(l-1);for(let b=\
@@ -912,7 +912,7 @@ ms||.001,v=o.series=r==1?Na(e.series||[],ka,Ta,!1):Ld(e.series||[null],Ca),L\
 =o.axes=Na(e.axes||[],va,xa,!0),x=o.scales={},K=o.bands=e.bands||[];K.forEac\
 h(i=>{i.fill=oe(i.fill||null),i.dir=ie(i.dir,-1)});let V=r==2?v[1].facets[0]\
 .scale:v[0].scale,Y={axes:sc,series:tc},q=(e.drawOrder||["axes","series"]).m\
-ap(i=>Y[i]);function ee(i){let c=i.distr==3?d=>un(d>0?d:i.clamp(o,d,i.min,i.\
+ap(i=>Y[i]);function ee(i){let c=i.distr==3?d=>cn(d>0?d:i.clamp(o,d,i.min,i.\
 max,i.key)):i.distr==4?d=>Il(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
  d=>{let m=c(d),{_min:_,_max:w}=i,k=w-_;return(m-_)/k}}function z(i){let c=x\
 [i];if(c==null){let d=(e.scales||Xo)[i]||Xo;if(d.from!=null){z(d.from);let m\
@@ -931,8 +931,8 @@ ate||as,dt=A==1?qf(re):Gf(re),Se=ya(re,_a(A==1?Wf:Uf,F)),le=wa(re,ba(Qf,F)),\
 me=[],te=o.legend=De({},Zf,e.legend),j=o.cursor=De({},rd,{drag:{y:r==2}},e.c\
 ursor),Ee=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
 e.dash=oe(xe.dash),xe.stroke=oe(xe.stroke),xe.fill=oe(xe.fill);let de,Vt,gt,\
-Me=[],Gt=[],rn,Ct=!1,fn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
-l,rn=Ct?i(o,1,0):{_:0};for(let c in rn)fn[c]=ns}if(Ee)if(de=Wt("table",ef,p)\
+Me=[],Gt=[],rn,Ct=!1,dn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
+l,rn=Ct?i(o,1,0):{_:0};for(let c in rn)dn[c]=ns}if(Ee)if(de=Wt("table",ef,p)\
 ,gt=Wt("tbody",null,de),te.mount(o,de),Ct){Vt=Wt("thead",null,de,gt);let i=W\
 t("tr",null,Vt);Wt("th",null,i);for(var eo in rn)Wt("th",Ki,i).textContent=e\
 o}else St(de,nf),te.live&&St(de,tf);let to={show:!0},Oo={show:!1};function r\
@@ -960,8 +960,8 @@ ght=qn(E*fe,.5)}let Bu=3;function Uu(){let i=!1,c=0;for(;!i;){c++;let d=rc(c\
 i,height:c}){ol(i,c)}o.setSize=Gu;function Ku(){let i=!1,c=!1,d=!1,m=!1;L.fo\
 rEach((_,w)=>{if(_.show&&_._show){let{side:k,_size:P}=_,C=k%2,N=_.label!=nul\
 l?_.labelSize:0,D=P+N;D>0&&(C?(Z-=D,k==3?(ye+=D,m=!0):d=!0):(E-=D,k==0?(Ve+=\
-D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,Z-=dn[1]+dn[3],ye+=dn[3],E\
--=dn[2]+dn[0],Ve+=dn[0]}function Qu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
+D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,Z-=pn[1]+pn[3],ye+=pn[3],E\
+-=pn[2]+pn[0],Ve+=pn[0]}function Qu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
 (w,k){switch(w){case 1:return i+=k,i-k;case 2:return c+=k,c-k;case 3:return \
 d-=k,d+k;case 0:return m-=k,m+k}}L.forEach((w,k)=>{if(w.show&&w._show){let P\
 =w.side;w._pos=_(P,w._size),w.label!=null&&(w._lpos=_(P,w.labelSize))}})}if(\
@@ -1009,16 +1009,16 @@ t),i.labelFont=Oa(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
 ,b))}}function Do(i,c,d,m){let[_,w,k,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
 c==0&&!_||c==2&&!k?ze(va.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?ze(x\
 a.size/2):0),N}let Ms=o.padding=(e.padding||[Do,Do,Do,Do]).map(i=>oe(ie(i,Do\
-))),dn=o._padding=Ms.map((i,c)=>i(o,c,Nn,0)),Xe,qe=null,Be=null,ir=r==1?v[0]\
+))),pn=o._padding=Ms.map((i,c)=>i(o,c,Nn,0)),Xe,qe=null,Be=null,ir=r==1?v[0]\
 .idxs:null,jt=null,Eo=!1;function Rs(i,c){if(t=i??[],o.data=o._data=t,r==2){\
 Xe=0;for(let d=1;d<v.length;d++)Xe+=t[d][0].length}else{t.length==0&&(o.data\
 =o._data=t=[[]]),jt=t[0],Xe=jt.length;let d=t;if(B==2){d=t.slice();let m=d[0\
 ]=Array(Xe);for(let _=0;_<Xe;_++)m[_]=_}o._data=t=d}if(co(!0),Ke("setData"),\
-B==2&&(ro=!0),c!==!1){let d=R;d.auto(o,Eo)?rl():mn(V,d.min,d.max),Ln=Ln||j.l\
+B==2&&(ro=!0),c!==!1){let d=R;d.auto(o,Eo)?rl():hn(V,d.min,d.max),Ln=Ln||j.l\
 eft>=0,Mt=!0,fo()}}o.setData=Rs;function rl(){Eo=!0;let i,c;r==1&&(Xe>0?(qe=\
 ir[0]=0,Be=ir[1]=Xe-1,i=t[0][qe],c=t[0][Be],B==2?(i=qe,c=Be):i==c&&(B==3?[i,\
 c]=Wr(i,i,R.log,!1):B==4?[i,c]=rs(i,i,R.log,!1):R.time?c=i+ze(86400/A):[i,c]\
-=Fr(i,c,ls,!0))):(qe=ir[0]=i=null,Be=ir[1]=c=null)),mn(V,i,c)}let ar,uo,ll,s\
+=Fr(i,c,ls,!0))):(qe=ir[0]=i=null,Be=ir[1]=c=null)),hn(V,i,c)}let ar,uo,ll,s\
 l,il,al,ul,cl,fl,mt;function Ls(i,c,d,m,_,w){i??=Ji,d??=is,m??="butt",_??=Ji\
 ,w??="round",i!=ar&&(g.strokeStyle=ar=i),_!=uo&&(g.fillStyle=uo=_),c!=ll&&(g\
 .lineWidth=ll=c),w!=il&&(g.lineJoin=il=w),m!=al&&(g.lineCap=al=m),d!=sl&&g.s\
@@ -1045,8 +1045,8 @@ null:_.max,m);_.min=k[0],_.max=k[1]}}}for(let m in i){let _=i[m];if(_.from!=\
 null){let w=i[_.from];if(w.min==null)_.min=_.max=null;else{let k=_.range(o,w\
 .min,w.max,m);_.min=k[0],_.max=k[1]}}}let c={},d=!1;for(let m in i){let _=i[\
 m],w=x[m];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.dis\
-tr;w._min=k==3?un(w.min):k==4?Il(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
-_max=k==3?un(w.max):k==4?Il(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
+tr;w._min=k==3?cn(w.min):k==4?Il(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
+_max=k==3?cn(w.max):k==4?Il(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
 !0}}if(d){v.forEach((m,_)=>{r==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
 aths=null)});for(let m in c)ro=!0,Ke("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
 }for(let m in I)I[m]=null}function ec(i){let c=Ql(qe-1,0,Xe-1),d=Ql(Be+1,0,X\
@@ -1091,7 +1091,7 @@ k=w%2,{min:P,max:C}=_,[N,D]=oc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
 distr==2?jt[Q[1]]-jt[Q[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
 ,D,se);d._rotate=w==2?d.rotate(o,ne,m,D):0;let U=d._size;d._size=Et(d.size(o\
 ,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function lc(i){let c=!0;return Ms.\
-forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function sc()\
+forEach((d,m)=>{let _=d(o,m,Nn,i);_!=pn[m]&&(c=!1),pn[m]=_}),c}function sc()\
 {for(let i=0;i<L.length;i++){let c=L[i];if(!c.show||!c._show)continue;let d=\
 c.side,m=d%2,_,w,k=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
 !=null){let st=c.labelGap*P,wt=ze((c._lpos+st)*fe);As(c.labelFont[0],k,"cent\
@@ -1134,27 +1134,27 @@ t=1,Ho(!0),ye!=oo||Ve!=Mn||Z!=Kt||E!=Rn){co(!1);let i=Z/Kt,c=E/Rn;if(ot&&!Ln\
 idth,h.height),Ke("drawClear"),q.forEach(i=>i()),Ke("draw")),we.show&&sr&&(d\
 r(we),sr=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(bl(),Mt=!\
 1),f||(f=!0,o.status=1,Ke("ready")),Eo=!1,fr=!1}o.redraw=(i,c)=>{ro=c||!1,i!\
-==!1?mn(V,R.min,R.max):fo()};function gl(i,c){let d=x[i];if(d.from==null){if\
+==!1?hn(V,R.min,R.max):fo()};function gl(i,c){let d=x[i];if(d.from==null){if\
 (Xe==0){let m=d.range(o,c.min,c.max,i);c.min=m[0],c.max=m[1]}if(c.min>c.max)\
 {let m=c.min;c.min=c.max,c.max=m}if(Xe>1&&c.min!=null&&c.max!=null&&c.max-c.\
 min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=qt(c.min,t[0]),c.max=qt(c.ma\
 x,t[0]),c.min==c.max&&c.max++),I[i]=c,nl=!0,fo()}}o.setScale=gl;let _l,yl,po\
-,mo,$s,js,ho,go,Hs,Fs,be,Pe,pn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(_l=Dt\
+,mo,$s,js,ho,go,Hs,Fs,be,Pe,mn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(_l=Dt\
 (Yc,S)),j.y&&(yl=Dt(Zc,S)),R.ori==0?(po=_l,mo=yl):(po=yl,mo=_l),be=j.left,Pe\
 =j.top);let we=o.select=De({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
 .select),_o=we.show?Dt(Jc,we.over?S:y):null;function dr(i,c){if(we.show){for\
 (let d in i)we[d]=i[d],d in vl&&ke(_o,d,i[d]);c!==!1&&Ke("setSelect")}}o.set\
 Select=dr;function uc(i){if(v[i].show)Ee&&Gl(Me[i],Un);else if(Ee&&St(Me[i],\
-Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&on(d,-10,-10,Z,E)}}function mn(i,c,d){\
+Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&on(d,-10,-10,Z,E)}}function hn(i,c,d){\
 gl(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&mc(i),c.show!=null&&\
-v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,uc(w),r==2?(mn(_.face\
-ts[0].scale,null,null),mn(_.facets[1].scale,null,null)):mn(_.scale,null,null\
+v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,uc(w),r==2?(hn(_.face\
+ts[0].scale,null,null),hn(_.facets[1].scale,null,null)):hn(_.scale,null,null\
 ),fo())}),d!==!1&&Ke("setSeries",i,c),m&&Fo("setSeries",o,i,c)}o.setSeries=J\
 t;function cc(i,c){De(K[i],c)}function fc(i,c){i.fill=oe(i.fill||null),i.dir\
 =ie(i.dir,-1),c=c??K.length,K.splice(c,0,i)}function dc(i){i==null?K.length=\
 0:K.splice(i,1)}o.addBand=fc,o.setBand=cc,o.delBand=dc;function pc(i,c){v[i]\
 .alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),Ee&&Me[i]&&(Me[i].style.op\
-acity=c)}let sn,hn,On,yo={focus:!0};function mc(i){if(i!=On){let c=i==null,d\
+acity=c)}let sn,gn,On,yo={focus:!0};function mc(i){if(i!=On){let c=i==null,d\
 =Qt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
 null:w,d&&pc(_,w?1:Qt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(Xi,de,i=>{j._lock||\
 (An(i),On!=null&&Jt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
@@ -1171,10 +1171,10 @@ e.values[i],d=0;for(let m in c)Gt[i][d++].firstChild.nodeValue=c[m]}}functio\
 n bl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):wf(i.idx)||me\
 .fill(i.idx),te.idx=me[0]),Ee&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
 1&&!Ct)&&_c(d,me[d]);gc()}Mt=!1,c!==!1&&Ke("setLegend")}o.setLegend=bl;funct\
-ion _c(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
-value(o,c==null?null:m[c],i,c),_=_==null?fn:{_}),te.values[i]=_}function Dn(\
+ion _c(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??dn:(_=d.\
+value(o,c==null?null:m[c],i,c),_=_==null?dn:{_}),te.values[i]=_}function Dn(\
 i,c,d){Hs=be,Fs=Pe,[be,Pe]=j.move(o,be,Pe),j.left=be,j.top=Pe,ot&&(po&&on(po\
-,ze(be),0,Z,E),mo&&on(mo,0,ze(Pe),Z,E));let m,_=qe>Be;sn=ge,hn=null;let w=R.\
+,ze(be),0,Z,E),mo&&on(mo,0,ze(Pe),Z,E));let m,_=qe>Be;sn=ge,gn=null;let w=R.\
 ori==0?Z:E,k=R.ori==1?Z:E;if(be<0||Xe==0||_){m=j.idx=null;for(let P=0;P<v.le\
 ngth;P++){let C=Rt[P];C!=null&&on(C,-10,-10,Z,E)}lo&&Jt(null,yo,!0,i==null&&\
 Ae.setSeries),te.live&&(me.fill(m),Mt=!0)}else{let P,C,N;r==1&&(P=R.ori==0?b\
@@ -1186,15 +1186,15 @@ me[H],Qe=Re==null?null:r==1?t[H][Re]:t[H][1][Re],he=j.dataIdx(o,H,m,C),Le=he\
 Le==null?-10:G(Le,r==1?x[ve.scale]:x[ve.facets[1].scale],k,0);if(lo&&Le!=nul\
 l){let Lt=R.ori==1?be:Pe,Ht=We(Qt.dist(o,H,he,lt,Lt));if(Ht<sn){let Zt=Qt.bi\
 as;if(Zt!=0){let bt=Yt(Lt,ve.scale),At=Le>=0?1:-1,Ft=bt>=0?1:-1;Ft==At&&(Ft=\
-=1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(sn=Ht,hn=H)}else sn=Ht,hn=H}}i\
+=1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(sn=Ht,gn=H)}else sn=Ht,gn=H}}i\
 f(Mt||so){let Lt,Ht;R.ori==0?(Lt=yt,Ht=lt):(Lt=lt,Ht=yt);let Zt,bt,At,Ft,Xt,\
 st,wt=!0,En=nt.bbox;if(En!=null){wt=!1;let it=En(o,H);At=it.left,Ft=it.top,Z\
 t=it.width,bt=it.height}else At=Lt,Ft=Ht,Zt=bt=nt.size(o,H);if(st=nt.fill(o,\
-H),Xt=nt.stroke(o,H),so)H==hn&&sn<=Qt.prox&&(D=At,$=Ft,Q=Zt,ae=bt,se=wt,ne=s\
+H),Xt=nt.stroke(o,H),so)H==gn&&sn<=Qt.prox&&(D=At,$=Ft,Q=Zt,ae=bt,se=wt,ne=s\
 t,U=Xt);else{let it=Rt[H];it!=null&&(io[H]=At,ao[H]=Ft,sa(it,Zt,bt,wt),ra(it\
 ,st,Xt),on(it,Et(At),Et(Ft),Z,E))}}}}if(so){let H=Qt.prox,ve=On==null?sn<=H:\
-sn>H||hn!=On;if(Mt||ve){let Re=Rt[0];Re!=null&&(io[0]=D,ao[0]=$,sa(Re,Q,ae,s\
-e),ra(Re,ne,U),on(Re,Et(D),Et($),Z,E))}}}if(we.show&&pn)if(i!=null){let[P,C]\
+sn>H||gn!=On;if(Mt||ve){let Re=Rt[0];Re!=null&&(io[0]=D,ao[0]=$,sa(Re,Q,ae,s\
+e),ra(Re,ne,U),on(Re,Et(D),Et($),Z,E))}}}if(we.show&&mn)if(i!=null){let[P,C]\
 =Ae.scales,[N,D]=Ae.match,[$,Q]=i.cursor.sync.scales,ae=i.cursor.drag;if(Ue=\
 ae._x,Ge=ae._y,Ue||Ge){let{left:se,top:ne,width:U,height:H}=i.select,ve=i.sc\
 ales[$].ori,Re=i.posToVal,Qe,he,Le,yt,lt,Lt=P!=null&&N(P,$),Ht=C!=null&&D(C,\
@@ -1209,14 +1209,14 @@ uni;N!=null?Ue&&Ge&&(Ue=P>=N,Ge=C>=N,!Ue&&!Ge&&(C>P?Ge=!0:Ue=!0)):et.x&&et.y\
 e($-D)),Ue||$o(0,w)),!Ue&&!Ge&&($o(0,0),jo(0,0))}if(et._x=Ue,et._y=Ge,i==nul\
 l){if(d){if(Xs!=null){let[P,C]=Ae.scales;Ae.values[0]=P!=null?Yt(R.ori==0?be\
 :Pe,P):null,Ae.values[1]=C!=null?Yt(R.ori==1?be:Pe,C):null}Fo(Hl,o,be,Pe,Z,E\
-,m)}if(lo){let P=d&&Ae.setSeries,C=Qt.prox;On==null?sn<=C&&Jt(hn,yo,!0,P):sn\
->C?Jt(null,yo,!0,P):hn!=On&&Jt(hn,yo,!0,P)}}Mt&&(te.idx=m,bl()),c!==!1&&Ke("\
-setCursor")}let gn=null;Object.defineProperty(o,"rect",{get(){return gn==nul\
-l&&Ho(!1),gn}});function Ho(i=!1){i?gn=null:(gn=S.getBoundingClientRect(),Ke\
-("syncRect",gn))}function Ws(i,c,d,m,_,w,k){j._lock||pn&&i!=null&&i.movement\
+,m)}if(lo){let P=d&&Ae.setSeries,C=Qt.prox;On==null?sn<=C&&Jt(gn,yo,!0,P):sn\
+>C?Jt(null,yo,!0,P):gn!=On&&Jt(gn,yo,!0,P)}}Mt&&(te.idx=m,bl()),c!==!1&&Ke("\
+setCursor")}let _n=null;Object.defineProperty(o,"rect",{get(){return _n==nul\
+l&&Ho(!1),_n}});function Ho(i=!1){i?_n=null:(_n=S.getBoundingClientRect(),Ke\
+("syncRect",_n))}function Ws(i,c,d,m,_,w,k){j._lock||mn&&i!=null&&i.movement\
 X==0&&i.movementY==0||(wl(i,c,d,m,_,w,k,!1,i!=null),i!=null?Dn(null,!0,!0):D\
-n(c,!0,!1))}function wl(i,c,d,m,_,w,k,P,C){if(gn==null&&Ho(!1),An(i),i!=null\
-)d=i.clientX-gn.left,m=i.clientY-gn.top;else{if(d<0||m<0){be=-10,Pe=-10;retu\
+n(c,!0,!1))}function wl(i,c,d,m,_,w,k,P,C){if(_n==null&&Ho(!1),An(i),i!=null\
+)d=i.clientX-_n.left,m=i.clientY-_n.top;else{if(d<0||m<0){be=-10,Pe=-10;retu\
 rn}let[N,D]=Ae.scales,$=c.cursor.sync,[Q,ae]=$.values,[se,ne]=$.scales,[U,H]\
 =Ae.match,ve=c.axes[0].side%2==1,Re=R.ori==0?Z:E,Qe=R.ori==1?Z:E,he=ve?w:_,L\
 e=ve?_:w,yt=ve?m:d,lt=ve?d:m;if(se!=null?d=U(N,se)?a(Q,x[N],Re,0):-10:d=Re*(\
@@ -1224,19 +1224,19 @@ yt/he),ne!=null?m=H(D,ne)?a(ae,x[D],Qe,0):-10:m=Qe*(lt/Le),R.ori==1){let Lt=\
 d;d=m,m=Lt}}C&&(c==null||c.cursor.event.type==Hl)&&((d<=1||d>=Z-1)&&(d=qn(d,\
 Z)),(m<=1||m>=E-1)&&(m=qn(m,E))),P?($s=d,js=m,[ho,go]=j.move(o,d,m)):(be=d,P\
 e=m)}let vl={width:0,height:0,left:0,top:0};function kl(){dr(vl,!1)}let qs,B\
-s,Us,Gs;function Ks(i,c,d,m,_,w,k){pn=!0,Ue=Ge=et._x=et._y=!1,wl(i,c,d,m,_,w\
+s,Us,Gs;function Ks(i,c,d,m,_,w,k){mn=!0,Ue=Ge=et._x=et._y=!1,wl(i,c,d,m,_,w\
 ,k,!0,!1),i!=null&&(rt(Fl,Bl,Qs,!1),Fo(Yi,o,ho,go,Z,E,null));let{left:P,top:\
-C,width:N,height:D}=we;qs=P,Bs=C,Us=N,Gs=D}function Qs(i,c,d,m,_,w,k){pn=et.\
+C,width:N,height:D}=we;qs=P,Bs=C,Us=N,Gs=D}function Qs(i,c,d,m,_,w,k){mn=et.\
 _x=et._y=!1,wl(i,c,d,m,_,w,k,!1,!0);let{left:P,top:C,width:N,height:D}=we,$=\
 N>0||D>0,Q=qs!=P||Bs!=C||Us!=N||Gs!=D;if($&&Q&&dr(we),et.setScale&&$&&Q){let\
- ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&mn(V,Yt(ae,V),Yt(a\
-e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&mn(\
+ ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&hn(V,Yt(ae,V),Yt(a\
+e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&hn(\
 H,Yt(ne+U,H),Yt(ne,H))}kl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
 ;i!=null&&(no(Fl,Bl),Fo(Fl,o,be,Pe,Z,E,null))}function yc(i,c,d,m,_,w,k){if(\
-j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,Q;R.ori==0?($=Ue,Q\
+j._lock)return;An(i);let P=mn;if(mn){let C=!0,N=!0,D=10,$,Q;R.ori==0?($=Ue,Q\
 =Ge):($=Ge,Q=Ue),$&&Q&&(C=be<=D||be>=Z-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
-:Z),Q&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
-(null,!0,!0),P&&(pn=P)}function Js(i,c,d,m,_,w,k){j._lock||(An(i),rl(),kl(),\
+:Z),Q&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),mn=!1}be=-10,Pe=-10,me.fill(null),Dn\
+(null,!0,!0),P&&(mn=P)}function Js(i,c,d,m,_,w,k){j._lock||(An(i),rl(),kl(),\
 i!=null&&Fo(ea,o,be,Pe,Z,E,null))}function Ys(){L.forEach(Vd),ol(o.width,o.h\
 eight,!0)}Gn(Hr,So,Ys);let bo={};bo.mousedown=Ks,bo.mousemove=Ws,bo.mouseup=\
 Qs,bo.dblclick=Js,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
@@ -1294,13 +1294,13 @@ onnect(),y.destroy()}},[]),Nt(()=>{let y=n.map((S,T)=>o.map(M=>M.values[T]??\
 null));l.current?.setData([o.map(({atMs:S})=>S),...y])},[o]);let p=o[a??o.le\
 ngth-1],h=n.map(([y,S],T)=>u("span",{class:\`key \${S}\`,children:[y," ",u("\
 b",{children:He(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"note\
-",children:wn(p.atMs)}),b=o.every(({values:y})=>y.every(S=>S===null));return\
+",children:vn(p.atMs)}),b=o.every(({values:y})=>y.every(S=>S===null));return\
  u(Oe,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
 ia-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:s}),b&&u\
 ("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",{c\
 lass:"note below",children:e.children}),u(Id,{...e})]})}function Id({title:e\
 ,lines:t,points:n=[],format:o}){let[r,s]=Ne(!1),l=[{title:"Time",cell:({atMs\
-:a})=>wn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
+:a})=>vn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
 (p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggle:\
 a=>s(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
 }),r&&u(Ut,{title:\`\${e}: the means of ten seconds, newest first\`,columns:\
@@ -1311,7 +1311,7 @@ ticks:{show:!1}};return{width:300,height:ku,ms:1,padding:[10,28,0,0],legend:\
 {show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:s})=>n(s\
 .idx??void 0)]},scales:{x:{range:({data:[s]})=>{let l=s[s.length-1]??0;retur\
 n[Math.min(s[0]??0,l-Fd),l]}},y:{range:(s,l,a)=>[0,Fi(Math.max(2,a))]}},axes\
-:[{...r,size:26,space:90,grid:{show:!1},values:(s,l)=>l.map(wn)},{...r,size:\
+:[{...r,size:26,space:90,grid:{show:!1},values:(s,l)=>l.map(vn)},{...r,size:\
 62,grid:{stroke:()=>o("line"),width:1},splits:(s,l,a,f)=>[0,f/2,f],values:(s\
 ,l)=>l.map(t)}],series:[{},...e.map(([,s])=>({stroke:()=>o(s),width:2,points\
 :{show:!1},...e.length===1&&{fill:()=>\`\${o(s)}22\`}}))]}}var Su={records:1\
@@ -1349,9 +1349,9 @@ e are no queues. A queue appears when a worker first uses it."})]})}var bs=(\
 ame",cell:({name:e})=>u("a",{href:je(["logs",e]),children:J(e)}),rank:({name\
 :e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.l\
 ength>0?u(kn,{of:e}):"\\u2013",rank:e=>Jr(e.concerns)*1e15+(e.concerns.lengt\
-h>0?Tu(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>He(e,yn),ran\
+h>0?Tu(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>He(e,bn),ran\
 k:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>W(bs(e)),rank:bs}\
-,{title:"Size",kind:"number",cell:({bytes:e})=>bn(e),rank:({bytes:e})=>e},{t\
+,{title:"Size",kind:"number",cell:({bytes:e})=>wn(e),rank:({bytes:e})=>e},{t\
 itle:"Slowest reader",cell:({name:e,slowest:t})=>t?u("a",{href:je(["logs",e]\
 ,{tab:"cursors"}),children:J(t.name)}):"\\u2013"},{title:"Lag",kind:"number"\
 ,cell:({slowest:e})=>He(e?.lag,W),rank:Tu}];function Mu({logs:e}){let t=Te("\
@@ -1362,13 +1362,13 @@ a=>a.lag),l=n.value&&vt(n.value,a=>a.dead);return u(X,{children:[u(kt,{title\
 :"Logs"}),u(Ie,{of:e,what:"the logs"}),u(Ie,{of:t,what:"the cursors"}),u(Ie,\
 {of:n,what:"the queues"}),u("div",{class:"summary",children:[u(ut,{as:"tiles\
 ",facts:[["Logs",He(o?.length,W)],["Records",He(o&&vt(o,bs),W)],["Size",He(o\
-&&vt(o,({bytes:a})=>a),bn)],["Need attention",He(r,W),!!r&&"warn"],["Total l\
+&&vt(o,({bytes:a})=>a),wn)],["Need attention",He(r,W),!!r&&"warn"],["Total l\
 ag",He(s,W)],["Dead jobs",He(l,W),!!l&&"bad"]]}),u(ws,{title:"Appends to all\
  logs",of:e.value})]}),u(Ao,{title:"All logs",columns:Bd,rows:o,hasFailed:e.\
 problem!==void 0,idOf:({id:a})=>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?\
 .name??""}\`,order:"Status",empty:"There are no logs that you may read."})]}\
 )}function ws(e){let t=[["Records/s","blue"]];return u(Jn,{title:e.title,lin\
-es:t,points:e.of?.points,format:yn})}var Ud=1e3,Gd=5e3;function Ru(e){let{st\
+es:t,points:e.of?.points,format:bn})}var Ud=1e3,Gd=5e3;function Ru(e){let{st\
 atus:t}=e;if(t===void 0)return u(kt,{title:"Cluster"});let{tone:n,title:o,te\
 xt:r}=Nr(t),s=t.readOnly||t.leader===null;return u(X,{children:[u(kt,{title:\
 "Cluster",children:u("span",{class:"note",children:["Id ",u("code",{children\
@@ -1536,7 +1536,7 @@ Next"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Newest"\
 m:r,message:s,headers:l={}}=e,a=Object.entries(l).map(([g,b])=>({name:g,valu\
 e:b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push(["Prod\
 ucer's time",Pr(o)]),p.push(["Key",u(nr,{record:e,max:Xn.card})]);let h=r===\
-"bytes"?bn(atob(s).length):tn(s.length,"character");return p.push(["Value",r\
+"bytes"?wn(atob(s).length):tn(s.length,"character");return p.push(["Value",r\
 ==="null"?u(or,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body",chi\
 ldren:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"}),f.\
 length>0&&u(ut,{as:"list",facts:f.slice(0,Vu).map(cp)}),r!=="null"&&u(fp,{re\
@@ -1607,7 +1607,7 @@ dren:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}\
 e(n,async h=>h.list("logs",n,"cursors")),l=tr(n),a=Ce.value.query.tab,f=["cu\
 rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
 .max(...s.value.map(h=>h.lag)):void 0;return u(X,{children:[u(ut,{as:"tiles"\
-,facts:[["Records/s",He(t.rate,yn)],["Records",W(r-o)],["Size",bn(t.bytes)],\
+,facts:[["Records/s",He(t.rate,bn)],["Records",W(r-o)],["Size",wn(t.bytes)],\
 ["Start offset",W(o)],["End offset",W(r)],["Largest lag",He(p,W)]]}),u(Or,{c\
 urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.length\
 ,W)],["queues","Queues",He(l.value?.length,W)],["settings","Settings"]]}),f=\
@@ -1616,7 +1616,7 @@ urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.length\
 t{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Oe,{title:"Settings\
 ",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Rete\
 ntion by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit":\
-bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var yp=25,Iu={dead\
+wn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var yp=25,Iu={dead\
 :{title:"Dead jobs",time:"Died",run:"Retry",route:"retry"},delayed:{title:"D\
 elayed jobs",time:"Due",run:"Run",route:"run"}};function zu(e){let{queue:t,s\
 tate:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:yp},s=Ye(["logs",t\
@@ -1663,8 +1663,8 @@ oblem}:o,what:"this queue"}),u(el,{reason:r}),l&&u(vp,{...l,refusal:r},a?.id\
 d","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?"\\u2013":at\
 (t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[..._s([t]).slice(\
 0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Jn,{title:"J\
-obs",lines:bp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines:[["Jobs/s",\
-"green"]],points:e.rates,format:yn})]}),u(Or,{current:r,tabs:[["dead","Dead"\
+obs",lines:bp,points:e.jobs,format:bn}),u(Jn,{title:"Done",lines:[["Jobs/s",\
+"green"]],points:e.rates,format:bn})]}),u(Or,{current:r,tabs:[["dead","Dead"\
 ,W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Workers",W(t.work\
 ers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(zu,{q\
 ueue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",children:u(U\
@@ -1690,7 +1690,7 @@ ria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p",{id:"token\
 tton",{type:"submit",class:"primary",children:"Continue"})]})})}var Sp=[["Lo\
 gs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 \
 12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7H4\
-zM8 7.5h.1M8 17.5h.1"]];function xp(){let{state:e,token:t}=Fn(vn),n=Fn(wo);r\
+zM8 7.5h.1M8 17.5h.1"]];function xp(){let{state:e,token:t}=Fn(un),n=Fn(wo);r\
 eturn e!=="open"?u(qu,{server:n,isRefused:e==="refused"}):u(Pp,{server:n,has\
 Token:t!==""})}function Pp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
 son("cluster",{timeoutMs:5e3})),o=n.value&&Nr(n.value),r=n.problem!==void 0,\
@@ -1713,7 +1713,7 @@ return u(Ru,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r===\
 void 0)return u(Hu,{name:o},a);if(r==="queues"&&s)return u(Wu,{log:o,name:s}\
 ,a)}return u(kt,{title:"There is no such page",above:[["Logs",je([])]]})}fun\
 ction Tp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
-=="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`;return u(\
+=="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${vn(o)}\`;return u(\
 "header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{src:\
 "dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{\
 "aria-label":"Sections",children:Sp.map(([l,a,f])=>u("a",{href:je(a),"aria-c\
@@ -1726,7 +1726,7 @@ ster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:s})}),e\
 )]})]})}function Mp({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
 ice bad banner",role:"alert",children:[u("p",{children:[u("strong",{children\
 :e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," Th\
-e page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]}),u\
+e page keeps asking."," ",e!==void 0&&\`It shows data from \${vn(e)}.\`]}),u\
 ("button",{type:"button",onClick:Wn,children:"Retry now"})]})}pi(u(xp,{}),do\
 cument.getElementById("app")??document.body);
 `,

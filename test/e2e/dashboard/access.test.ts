@@ -8,6 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { openBrowser, whyNoBrowser } from "../../support/browser.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
+import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { skipWithout } from "../../support/needs.js";
 import { accessContent, bearer, tokenOf } from "../../support/security/tokens.js";
@@ -57,6 +58,12 @@ async function signIn(token: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
+async function forgetToken(): Promise<void> {
+  await Promise.all([page.waitForEvent("load"), stage.press(stage.button("Forget the token"))]);
+  expect(await page.evaluate("sessionStorage.length")).toBe(0);
+  await page.locator("[name=token]:focus").waitFor();
+}
+
 test("asks for a token, and sends the node nothing else", async () => {
   await page.clock.install();
   await openShut("");
@@ -94,9 +101,27 @@ test("keeps the token for the tab and its links until the user forgets it", asyn
   await stage.press(stage.link("/cluster"));
   await stage.shows("body", /"clusterId"/);
   await stage.open("cluster");
-  await stage.press(stage.button("Forget the token"));
-  await page.locator("[name=token]:focus").waitFor();
-  expect(await page.evaluate("sessionStorage.length")).toBe(0);
+  await forgetToken();
+});
+
+test("forgets the token even if an answer arrives before the page is loaded again", async () => {
+  await openShut("cluster");
+  await signIn(tokenOf("read"));
+  await stage.shows("#verdict", /^Healthy/);
+  // From now on, the page gets its answers right after the next click.
+  await page.evaluate(`{
+    const ask = fetch;
+    const clicked = new Promise((resolve) => addEventListener("click", resolve));
+    window.fetch = async (...request) => {
+      const answer = await ask(...request);
+      window.isAnswered = true;
+      await clicked;
+      return answer;
+    };
+    document.dispatchEvent(new Event("visibilitychange"));
+  }`);
+  await until("an answer", async () => page.evaluate("window.isAnswered"));
+  await forgetToken();
 });
 
 describe.each(["node", "gateway"])("on a %s", (kind) => {

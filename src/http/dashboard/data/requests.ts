@@ -59,6 +59,8 @@ export function signIn(token: string): void {
 
 /** Forgets the token. The reload removes everything that the page shows. */
 export function signOut(): void {
+  // An answer that arrives before the reload must not store the token again.
+  access.set({ token: "", state: "open" });
   inStorage((storage) => storage.removeItem(storedName));
   location.reload();
 }
