@@ -22,6 +22,9 @@ export type Secrets = Readonly<Record<string, Readonly<Record<string, string>>>>
 /** The directories of a pod's volumes on this machine, by volume name. */
 export type VolumePlaces = ReadonlyMap<string, string>;
 
+/** Kubelet ignores the health check of an image, and sends the probes instead. */
+const startContainer = ["run", "--no-healthcheck"];
+
 export interface PodParts {
   readonly engine: Engine;
   readonly network: string;
@@ -230,7 +233,7 @@ export class Pod implements RunningPod {
 
   async #openSandbox(): Promise<void> {
     const { engine, network, aliases, hosts = new Map<string, string>() } = this.#parts;
-    const words = ["run", "--detach", "--name", this.#sandbox, "--hostname", this.name];
+    const words = [...startContainer, "--detach", "--name", this.#sandbox, "--hostname", this.name];
     words.push("--network", network);
     for (const alias of aliases) words.push("--network-alias", alias);
     for (const [name, address] of hosts) words.push("--add-host", `${name}:${address}`);
@@ -246,7 +249,7 @@ export class Pod implements RunningPod {
     const words = ["--name", `${this.name}.${container.name}`];
     words.push("--network", `container:${this.#sandbox}`);
     return this.#parts.engine.docker([
-      "run",
+      ...startContainer,
       ...how,
       ...words,
       ...runWords(container, this.#parts),
