@@ -6,6 +6,8 @@
  * a time), `soak` (a minute of faults) and, as root, `hosts`, `compose`,
  * `k8s` and `windows` (under Wine).
  */
+import { join } from "node:path";
+
 import { defineConfig } from "vitest/config";
 import { BaseSequencer } from "vitest/node";
 import type { TestSpecification } from "vitest/node";
@@ -73,14 +75,15 @@ interface Suite {
 /** .ci/run lists what the machine has (test/support/needs.ts). */
 const hasRegistry = process.env["PROGLOG_HAS"]?.includes("registry") === true;
 
-/**
- * Nodes and clients use TLS (test/support/cluster/secrets.ts). In CI, the nodes run on all supported
- * versions of Node.js (test/support/node-releases.ts).
- */
-const clusterVariables = {
-  PROGLOG_TEST_TLS: "yes",
+/** In CI, the nodes run on all supported versions of Node.js (test/support/node-releases.ts). */
+const allVersions = {
   PROGLOG_TEST_NODES: process.env["PROGLOG_TEST_NODES"] ?? (hasRegistry ? nodeVersions.join() : ""),
+  // Tests start hundreds of nodes. From version 22 on, Node.js keeps their compiled code here.
+  NODE_COMPILE_CACHE: join(import.meta.dirname, "node_modules", ".cache", "compiled"),
 };
+
+/** Nodes and clients use TLS (test/support/cluster/secrets.ts). */
+const clusterVariables = { ...allVersions, PROGLOG_TEST_TLS: "yes" };
 
 /** `core`, `soak` and `hosts` write to a real disk. The other suites keep their files in memory. */
 const memory = memoryDirectory();
@@ -91,7 +94,14 @@ const suites: Readonly<Record<string, Suite>> = {
   simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
   soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
   core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
-  e2e: { group: 2, files: ["e2e/**/*"], timeoutMs: 180_000, workers: 3, sharesProcesses: true },
+  e2e: {
+    group: 2,
+    files: ["e2e/**/*"],
+    timeoutMs: 180_000,
+    workers: 3,
+    sharesProcesses: true,
+    env: { ...inMemory, ...allVersions },
+  },
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
   compose: { group: 5, files: ["deploy/compose/*"], timeoutMs: 300_000, workers: 3 },
