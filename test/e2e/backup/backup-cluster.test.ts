@@ -19,6 +19,7 @@ import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { cleanEnvironment } from "../../support/environment.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { FakeCluster } from "../../unit/client/grpc/fake-cluster.js";
 
@@ -51,7 +52,10 @@ interface Ended {
 
 /** Runs `proglog` in the test's directory. @param readsOutput False closes its standard output. */
 async function proglog(args: string[], input?: Buffer, readsOutput = true): Promise<Ended> {
-  const child = spawn(process.execPath, [bin, ...args], { cwd: directory });
+  const child = spawn(process.execPath, [bin, ...args], {
+    cwd: directory,
+    env: cleanEnvironment(),
+  });
   onTestFinished(() => void child.kill("SIGKILL"));
   // A command that refuses its input doesn't read the rest.
   child.stdin.on("error", () => undefined).end(input);

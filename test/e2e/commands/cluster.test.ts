@@ -25,6 +25,7 @@ import { LevelCheckpointStore } from "../../../src/storage/checkpoint/level-chec
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
+import { cleanEnvironment } from "../../support/environment.js";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -38,11 +39,10 @@ class Command {
   constructor(args: readonly string[], settings: Readonly<Record<string, string>> = {}) {
     if (!existsSync(join(root, "dist"))) throw new Error("run `npm run build` first");
     const bin = join(root, "bin", "proglog-node.js");
-    const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
     this.child = spawn(process.execPath, [bin, "cluster", ...args], {
       stdio: ["ignore", "pipe", "pipe"],
       // The command must not pass this address to its nodes.
-      env: { ...Object.fromEntries(kept), PROGLOG_HTTP_ADDR: "127.0.0.1:1", ...settings },
+      env: { ...cleanEnvironment(), PROGLOG_HTTP_ADDR: "127.0.0.1:1", ...settings },
     });
     this.child.stdout?.setEncoding("utf8").on("data", (text: string) => (this.stdout += text));
     this.child.stderr?.setEncoding("utf8").on("data", (text: string) => (this.stderr += text));

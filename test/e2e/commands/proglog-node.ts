@@ -4,6 +4,8 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 
+import { cleanEnvironment } from "../../support/environment.js";
+
 const program = join(import.meta.dirname, "../../../bin/proglog-node.js");
 
 export interface Ended {
@@ -17,10 +19,9 @@ export async function proglogNode(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<Ended> {
-  const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
   const child = spawn(process.execPath, [program, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
-    env: { ...Object.fromEntries(kept), ...env },
+    env: { ...cleanEnvironment(), ...env },
     timeout: 25_000,
   });
   let stdout = "";

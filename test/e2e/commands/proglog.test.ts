@@ -15,6 +15,7 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import { briefly, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { cleanEnvironment } from "../../support/environment.js";
 
 let cluster: TestCluster;
 
@@ -36,10 +37,9 @@ class Running {
   #err = "";
 
   constructor(program: string, args: readonly string[], servers = serversOf(cluster)) {
-    const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
     this.child = spawn(program, args, {
       cwd: root,
-      env: { ...Object.fromEntries(kept), PROGLOG_SERVER: servers },
+      env: { ...cleanEnvironment(), PROGLOG_SERVER: servers },
       stdio: "pipe",
     });
     this.child.stdout?.on("data", (chunk: Buffer) => this.#out.push(chunk));

@@ -17,6 +17,7 @@ import { read, root } from "../../repo/tidy/tree.js";
 import { clusterStatus } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
+import { cleanEnvironment } from "../../support/environment.js";
 
 const nodeCount = 3;
 /** The first HTTP port in the documents. */
@@ -104,11 +105,10 @@ class ReadmeCluster {
     const own =
       `--base-http-port ${ports.http} --base-rpc-port ${ports.rpc} ` +
       `--data-dir ${join(this.directory, "data")}`;
-    const env = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
     this.#child = spawn("sh", ["-c", `exec ${startCommand()} ${own}`], {
       cwd: root,
       stdio: ["ignore", "pipe", "pipe"],
-      env: Object.fromEntries(env),
+      env: cleanEnvironment(),
     });
     const keep = (chunk: Buffer): void => {
       this.#output = (this.#output + chunk.toString()).slice(-100_000);

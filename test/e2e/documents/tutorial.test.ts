@@ -16,6 +16,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { read, root } from "../../repo/tidy/tree.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
+import { cleanEnvironment } from "../../support/environment.js";
 
 const printed = { http: 5000, rpc: 8400 };
 const nodeCount = 3;
@@ -43,11 +44,10 @@ class Terminal {
   readonly #ended: Promise<unknown[]>;
 
   constructor(commands: string) {
-    const env = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
     const script = withPorts(commands, printed, ours);
     this.#shell = spawn("bash", ["-O", "expand_aliases", "-c", script], {
       cwd: clone,
-      env: Object.fromEntries(env),
+      env: cleanEnvironment(),
       stdio: ["ignore", "pipe", "pipe"],
       // Ctrl-C reaches every process of a terminal. Here, a signal to the process group does the
       // same.

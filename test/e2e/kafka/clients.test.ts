@@ -13,6 +13,7 @@ import { Client } from "../../../src/index.js";
 import { read, root } from "../../repo/tidy/tree.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
+import { cleanEnvironment } from "../../support/environment.js";
 import { skipWithout } from "../../support/needs.js";
 import { clientProgram, installedClients } from "./installed-clients.js";
 import { kafkaJs, kcat, needKafkaTools, outputOf, python } from "./kafka-cluster.js";
@@ -37,10 +38,9 @@ beforeAll(async () => {
   const ports = Object.entries({ http: httpPort, rpc: rpcPort, kafka: kafkaPort });
   const own = ports.flatMap(([name, port]) => [`--base-${name}-port`, String(port)]);
   const words = [...start.trim().split(" ").slice(1), "--data-dir", directory, ...own];
-  const env = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
   command = spawn(process.execPath, [join(root, "bin", "proglog-node.js"), ...words], {
     stdio: ["ignore", "pipe", "inherit"],
-    env: Object.fromEntries(env),
+    env: cleanEnvironment(),
   });
   let printed = "";
   command.stdout?.on("data", (text: Buffer) => (printed += text.toString()));

@@ -33,6 +33,7 @@ import { briefly, median, report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { heldBy, Workload } from "../../support/cluster/workload.js";
+import { cleanEnvironment } from "../../support/environment.js";
 
 const root = join(import.meta.dirname, "../../..");
 const run = promisify(execFile);
@@ -568,9 +569,8 @@ describe("with --dead-server-after", () => {
 describe("a voter that is demoted", () => {
   /** Runs the command as a user types it, and returns its output. */
   async function proglog(cluster: TestCluster, words: readonly string[]): Promise<string> {
-    const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
     const servers = cluster.awake.map((node) => node.rpcAddr).join(",");
-    const env = { ...Object.fromEntries(kept), PROGLOG_SERVER: servers };
+    const env = { ...cleanEnvironment(), PROGLOG_SERVER: servers };
     const { stdout } = await run(process.execPath, [join(root, "bin", "proglog.js"), ...words], {
       env,
     });

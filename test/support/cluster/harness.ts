@@ -13,6 +13,7 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } fr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { cleanEnvironment } from "../environment.js";
 import { nextRelease } from "../node-releases.js";
 import { ask, clusterStatus } from "./http-client.js";
 import type { Status } from "./http-client.js";
@@ -71,7 +72,7 @@ export class Run {
     const [command = process.execPath, ...words] = [...(launch.command ?? []), ...node];
     this.#child = spawn(command, words, {
       stdio: ["ignore", log, log],
-      env: { ...cleanEnvironment(), ...nodeVariables, ...launch.env },
+      env: { ...cleanEnvironment(), FORCE_COLOR: "0", ...nodeVariables, ...launch.env },
     });
     closeSync(log);
     running.add(this.#child);
@@ -104,12 +105,6 @@ export class Run {
   async exit(): Promise<Exit> {
     return this.#exit;
   }
-}
-
-/** The test's environment without the variables that set a node's options. */
-function cleanEnvironment(): Record<string, string | undefined> {
-  const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("PROGLOG_"));
-  return { ...Object.fromEntries(kept), FORCE_COLOR: "0" };
 }
 
 export interface NodeOptions {
