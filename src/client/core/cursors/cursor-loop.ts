@@ -242,7 +242,7 @@ export class CursorLoop {
       const to = Math.max(start ?? 0, await this.#log.startOffset(limits));
       try {
         // With `from`, the put never moves a cursor that another reader has just created.
-        const created = await this.#put({ from: start === undefined ? 0 : to, to }, limits);
+        const created = await this.#put({ from: to, to }, limits);
         this.#createdAt = to;
         this.#createdAtEnd = created.offset === to && start === undefined ? to + created.lag : 0;
         return created;

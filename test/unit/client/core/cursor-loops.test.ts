@@ -205,6 +205,20 @@ describe.each(clientKinds)("over %s, a worker", (kind) => {
     expect(world.cursor?.offset).toBe(1);
   });
 
+  test("doesn't skip trimmed records if somebody creates the cursor just before it", async () => {
+    const world = new CursorWorld();
+    world.append("a", "b", "c");
+    world.deleteCursor();
+    world.startOffset = 2;
+    world.onChange = () => {
+      if (world.cursor === undefined) world.createCursor(1);
+    };
+    const worker = world.worker(kind);
+    await world.clock.advance(1000);
+    expect([worker.offsets, worker.error?.code]).toEqual([[], "offset-trimmed"]);
+    expect(world.cursor?.offset).toBe(1);
+  });
+
   test("may commit its records in any order, and the cursor stays after the last one", async () => {
     const world = new CursorWorld();
     world.append("a", "b", "c");

@@ -150,9 +150,13 @@ export class CursorWorld {
 
   /** Creates the cursor, and claims it for a reader that never renews its claim. */
   createAndClaim(): void {
-    const { cursor, epoch } = this.#apply({ type: "create", log: 0, name, offset: 0 });
+    const { cursor, epoch } = this.createCursor(0);
     const claimed = this.#apply({ type: "claim", cursor, epoch, holder: "other" });
     this.#heardMs.set(claimed.epoch, this.clock.now());
+  }
+
+  createCursor(offset: number): CursorRow {
+    return this.#apply({ type: "create", log: 0, name, offset });
   }
 
   /** Moves the cursor, as another reader or an operator would. */
@@ -205,10 +209,10 @@ export class CursorWorld {
 
   async #changed(request: CursorRequest, signal: AbortSignal): Promise<CursorRow> {
     if (request.type === "put" && request.id === undefined) {
-      const { offset } = request;
-      // A node of release 0.2.0 treats a second creation as a move.
+      const { offset, from } = request;
+      // A node treats a second creation as a move.
       const { cursor } = this.#apply({ type: "create", log: 0, name, offset });
-      return this.#apply({ type: "move", cursor, offset, epoch: 0 });
+      return this.#apply({ type: "move", cursor, offset, epoch: 0, from });
     }
     const row = this.#known(request.id);
     const { cursor } = row;
