@@ -97,4 +97,14 @@ export const keptSeeds: readonly KeptSeed[] = [
     steps: 7000,
     bug: "an append that ran out of time was told that its log was missing, as it once had been",
   },
+  {
+    seed: 4_100_803,
+    steps: 7000,
+    bug: "a loop that had found no cursor moved a new one of somebody else past trimmed records",
+  },
+  {
+    seed: 4_102_434,
+    steps: 7000,
+    bug: "the slow check of a member's former address replaced the address that it had told since",
+  },
 ];

@@ -216,13 +216,14 @@ export class Cluster implements ClusterService, ClusterChanges {
     const known = this.#find(request.member.id);
     this.#departures.cancel(request.member.id);
     if (known === undefined) {
+      const hear = this.#hearLater(request.member);
       if (request.wasMember) await this.#refuseRemoved(request.member);
       await this.#dialBack(request.member);
       await this.#configure({ type: "addLearner", member: request.member }, () =>
         this.#refuseOld(request.member),
       );
       // Tells the leader the node's tags before the node connects.
-      replica.hearAddress(request.member);
+      hear();
     } else if (hasMoved(known, request.member)) {
       await this.#refuseCopy(known, request.member);
       await this.#dialBack(request.member);
@@ -231,8 +232,9 @@ export class Cluster implements ClusterService, ClusterChanges {
       // The member is back at its configured address, but this node may still be using another
       // address that the member reported earlier.
       if (hasMoved(replica.addresses.current(known), request.member)) {
+        const hear = this.#hearLater(request.member);
         await this.#dialBack(request.member);
-        replica.hearAddress(request.member);
+        hear();
       }
       // Answer only when the membership can't be undone. Otherwise the node could be told that it's
       // a member, lose its membership, and then count as removed.
@@ -324,9 +326,22 @@ export class Cluster implements ClusterService, ClusterChanges {
     // address counts as the member's current address. So the configured address is compared, too.
     const places = [known, replica.addresses.current(known)];
     if (!places.some((place) => hasMoved(place, member))) return;
+    const hear = this.#hearLater(member);
     // Refuse a copy. Otherwise it could cast a second vote in the member's name.
     await Promise.all([this.#refuseCopy(known, member), this.#dialBack(member)]);
-    replica.hearAddress(member);
+    hear();
+  }
+
+  /**
+   * Returns a function that notes a member's address, once it's checked. If the member connects
+   * meanwhile, that address is newer and stays: the member wouldn't tell it a second time.
+   */
+  #hearLater(member: JoinRequest["member"]): () => void {
+    const { replica } = this.#parts;
+    const before = replica.addresses.heard(member.id);
+    return () => {
+      if (replica.addresses.heard(member.id) === before) replica.hearAddress(member);
+    };
   }
 
   /** The leader; undefined if it's this node. @throws ProglogError if there is no leader. */

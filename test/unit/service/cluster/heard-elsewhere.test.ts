@@ -6,6 +6,7 @@ import { afterEach, expect, test } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
 import { Cluster } from "../../../../src/service/cluster/cluster.js";
+import { briefly } from "../../../support/cluster/poll.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 
 let net: ReplicaNet;
@@ -36,6 +37,42 @@ test("dials a rejoining node at its configured address, even if it was heard els
   await cluster.join({ clusterId: "c1", member, wasMember: true });
   await until(() => (replica.isLeader ? true : undefined));
   expect(replica.addresses.current(member).rpcAddr).toBe(member.rpcAddr);
+});
+
+test("keeps an address that it hears while it checks an older one", async () => {
+  net = new ReplicaNet(2, 8);
+  await net.start("n1");
+  const replica = await net.leader();
+  const [self, member] = net.members;
+  if (self === undefined || member === undefined) throw new Error("there are two members");
+  await replica.changeConfiguration({ type: "addLearner", member });
+  const moved = { ...member, rpcAddr: "127.0.0.1:77" };
+  const leaderless = {
+    isLeader: false,
+    addresses: replica.addresses,
+    status: () => ({ ...replica.status(), leaderId: null }),
+    contact: () => replica.contact(),
+    hearAddress: (heard: typeof member) => replica.hearAddress(heard),
+  };
+  const identify = async (rpcAddr: string) => {
+    if (rpcAddr === moved.rpcAddr) return { clusterId: "c1", member: moved };
+    // Before this call times out, the member moves again, and connects from there.
+    await briefly();
+    replica.hearAddress({ ...member, rpcAddr: "127.0.0.1:78" });
+    throw new Error("no node answers");
+  };
+  const parts = {
+    replica: leaderless,
+    self,
+    clock: systemClock,
+    clusterId: () => "c1",
+    explaining: {},
+    peers: { identify },
+  };
+  const cluster = new Cluster(parts as unknown as ConstructorParameters<typeof Cluster>[0]);
+  const joining = { clusterId: "c1", member: moved, wasMember: true };
+  await expect(cluster.join(joining)).rejects.toMatchObject({ retryable: true });
+  expect(replica.addresses.current(member).rpcAddr).toBe("127.0.0.1:78");
 });
 
 test("refuses a copy even if there's no leader and the copy's address was heard before", async () => {
