@@ -607,8 +607,7 @@ export class Faults {
     const stores = filesOf(node, "log").filter((path) => path.endsWith(".log"));
     const rafts = filesOf(node, "raft").filter((path) => path.endsWith(".raft"));
     const candidates = [...stores.slice(0, -1), ...rafts];
-    const voters = this.#world.leader()?.life?.core.replica.status().configuration.voters ?? [];
-    if (candidates.length === 0 || voters.length < 3) return;
+    if (candidates.length === 0 || !this.#canLoseDisk) return;
     const path = this.#random.pick(candidates);
     const isRaft = path.startsWith("raft");
     const held = node.disk.durableBytes(path) ?? Buffer.alloc(0);
@@ -631,13 +630,19 @@ export class Faults {
    */
   #lie(kind: string, troubleOf: (call: DiskCall) => DiskVerdict): void {
     const node = this.#victim;
-    const voters = this.#world.leader()?.life?.core.replica.status().configuration.voters ?? [];
-    if (voters.length < 3 || node.life === undefined || this.#swapped !== undefined) return;
+    if (!this.#canLoseDisk || node.life === undefined || this.#swapped !== undefined) return;
     this.#failCalls(node, kind, 1, (call) => {
       if (call.operation !== "write" || !/^log\/.*\.log$/.test(call.path)) return "ok";
       this.#world.damaged = node;
       return troubleOf(call);
     });
+  }
+
+  /** A third voter counts only once it's committed. Until then, the others may need both. */
+  get #canLoseDisk(): boolean {
+    const status = this.#world.leader()?.life?.core.replica.status();
+    if (status === undefined || status.configurationIndex > status.commitIndex) return false;
+    return status.configuration.voters.length >= 3;
   }
 
   /** Two nodes that have each other's disk for a while. */

@@ -98,6 +98,11 @@ export const keptSeeds: readonly KeptSeed[] = [
     bug: "an append that ran out of time was told that its log was missing, as it once had been",
   },
   {
+    seed: 3_200_382,
+    steps: 7000,
+    bug: "the simulator destroyed a disk of two voters, because only their leader knew of a third",
+  },
+  {
     seed: 4_100_803,
     steps: 7000,
     bug: "a loop that had found no cursor moved a new one of somebody else past trimmed records",
