@@ -6,8 +6,11 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { Client } from "../../../../src/client/client.js";
 import type { ClientOptions } from "../../../../src/client/grpc/options.js";
 import { json } from "../../../../src/client/grpc/record.js";
+import type { Clock } from "../../../../src/common/clock.js";
 import { systemClock } from "../../../../src/common/system.js";
+import { turns } from "../hand-clock.js";
 import { failureOf, FakeCluster, refusal, until } from "./fake-cluster.js";
+import { HandNodes } from "./hand-nodes.js";
 
 function clientOf(cluster: FakeCluster, options: Partial<ClientOptions> = {}): Client {
   const client = new Client({ servers: cluster.addresses, ...options });
@@ -710,13 +713,43 @@ describe("the buffer is exactly empty again after", () => {
     await all;
   }
 
+  /** A clock whose timers can be held back. The pause before the next try may be only 1 ms. */
+  function heldClock() {
+    let held: (() => void)[] | undefined;
+    const clock: Clock = {
+      ...systemClock,
+      setTimer: (delayMs, fire) => {
+        let isCancelled = false;
+        const run = (): void => {
+          if (held !== undefined) held.push(run);
+          else if (!isCancelled) fire();
+        };
+        const timer = systemClock.setTimer(delayMs, run);
+        const cancel = (): void => {
+          isCancelled = true;
+          timer.cancel();
+        };
+        return { cancel };
+      },
+    };
+    const hold = (): void => void (held = []);
+    const release = (): void => {
+      const due = held ?? [];
+      held = undefined;
+      for (const run of due) run();
+    };
+    return { clock, hold, release };
+  }
+
   test.each([
     ["a refused append that one of its callers gave up", refusal("overloaded"), "not_applied"],
     ["a lost append that one of its callers gave up", "keep-answer", "unknown"],
   ] as const)("%s", async (_what, fault, outcome) => {
     const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster, { bufferedBytesMax, whenFull: "reject" });
+    const { clock, hold, release } = heldClock();
+    const client = clientOf(cluster, { bufferedBytesMax, whenFull: "reject", clock });
     await client.produce("first");
+    hold();
     const node = cluster.node(0);
     node.faults.push(fault);
     const leaving = new AbortController();
@@ -726,6 +759,7 @@ describe("the buffer is exactly empty again after", () => {
     await client.status();
     leaving.abort();
     expect((await given).outcome).toBe(outcome);
+    release();
     if (fault === "keep-answer") node.breakStreams();
     await kept;
     await expectEmpty(client, cluster);
@@ -733,8 +767,10 @@ describe("the buffer is exactly empty again after", () => {
 
   test("an append that all of its callers gave up before the next try", async () => {
     const cluster = await FakeCluster.start(1);
-    const client = clientOf(cluster, { bufferedBytesMax, whenFull: "reject" });
+    const { clock, hold, release } = heldClock();
+    const client = clientOf(cluster, { bufferedBytesMax, whenFull: "reject", clock });
     await client.produce("first");
+    hold();
     const node = cluster.node(0);
     node.faults.push(...Array.from({ length: 100 }, () => refusal("overloaded")));
     const leaving = new AbortController();
@@ -745,6 +781,7 @@ describe("the buffer is exactly empty again after", () => {
     leaving.abort();
     await Promise.all(given);
     node.faults.length = 0;
+    release();
     await client.produce("next");
     await expectEmpty(client, cluster);
     expect(cluster.values().slice(0, 2)).toEqual(["first", "next"]);
@@ -802,9 +839,9 @@ describe("a call", () => {
     const cluster = await FakeCluster.start(1);
     const client = clientOf(cluster);
     cluster.hold();
-    const sent = failureOf(client.produce("a", { timeoutMs: 300 }));
+    const sent = failureOf(client.produce("a", { timeoutMs: 1000 }));
     await until("the append", () => cluster.node(0).requests.length === 1);
-    const queued = failureOf(client.produce("b", { timeoutMs: 300 }));
+    const queued = failureOf(client.produce("b", { timeoutMs: 1000 }));
     expect(await sent).toMatchObject({ code: "outcome-unknown", outcome: "unknown" });
     expect(await queued).toMatchObject({ code: "unavailable", outcome: "not_applied" });
     cluster.release();
@@ -829,11 +866,16 @@ describe("a call", () => {
   });
 
   test("ends at its deadline with the error that the nodes keep returning", async () => {
-    const cluster = await FakeCluster.start(1);
-    const { faults } = cluster.node(0);
-    for (let nth = 0; nth < 1000; nth += 1) faults.push(refusal("no-quorum"));
-    const client = clientOf(cluster);
-    const error = await failureOf(client.produce("a", { timeoutMs: 300 }));
+    // With real time, a try could be under way at the deadline, and its outcome would be unknown.
+    const nodes = new HandNodes();
+    const failing = failureOf(nodes.client().produce("a", { timeoutMs: 300 }));
+    for (let passedMs = 0; passedMs < 300; passedMs += 5) {
+      await turns();
+      if (!nodes.appends.isCancelled) await nodes.appends.refuse(refusal("no-quorum"));
+      await nodes.clock.advance(5);
+    }
+    expect(nodes.appendStreams.length).toBeGreaterThan(1);
+    const error = await failing;
     expect(error).toMatchObject({ code: "no-quorum", outcome: "not_applied", retryable: true });
   });
 
