@@ -5,8 +5,8 @@
 import { afterEach, expect, test } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
+import type { Replica } from "../../../../src/replica/replica.js";
 import { Cluster } from "../../../../src/service/cluster/cluster.js";
-import { briefly } from "../../../support/cluster/poll.js";
 import { ReplicaNet, until } from "../../replica/replica-net.js";
 
 let net: ReplicaNet;
@@ -15,13 +15,29 @@ afterEach(async () => {
   await net.close();
 });
 
-test("dials a rejoining node at its configured address, even if it was heard elsewhere", async () => {
-  net = new ReplicaNet(2, 5);
+async function leaderWithLearner(seed: number) {
+  net = new ReplicaNet(2, seed);
   await net.start("n1");
   const replica = await net.leader();
   const [self, member] = net.members;
   if (self === undefined || member === undefined) throw new Error("there are two members");
   await replica.changeConfiguration({ type: "addLearner", member });
+  return { replica, self, member };
+}
+
+/** The replica, as if it knew no leader. */
+function leaderless(replica: Replica) {
+  return {
+    isLeader: false,
+    addresses: replica.addresses,
+    status: () => ({ ...replica.status(), leaderId: null }),
+    contact: () => replica.contact(),
+    hearAddress: replica.hearAddress.bind(replica),
+  };
+}
+
+test("dials a rejoining node at its configured address, even if it was heard elsewhere", async () => {
+  const { replica, self, member } = await leaderWithLearner(5);
   // While there was no leader, it had moved and said so (Cluster.#findMoved).
   replica.hearAddress({ ...member, rpcAddr: "127.0.0.1:77" });
   const parts = {
@@ -40,29 +56,16 @@ test("dials a rejoining node at its configured address, even if it was heard els
 });
 
 test("keeps an address that it hears while it checks an older one", async () => {
-  net = new ReplicaNet(2, 8);
-  await net.start("n1");
-  const replica = await net.leader();
-  const [self, member] = net.members;
-  if (self === undefined || member === undefined) throw new Error("there are two members");
-  await replica.changeConfiguration({ type: "addLearner", member });
+  const { replica, self, member } = await leaderWithLearner(8);
   const moved = { ...member, rpcAddr: "127.0.0.1:77" };
-  const leaderless = {
-    isLeader: false,
-    addresses: replica.addresses,
-    status: () => ({ ...replica.status(), leaderId: null }),
-    contact: () => replica.contact(),
-    hearAddress: (heard: typeof member) => replica.hearAddress(heard),
-  };
   const identify = async (rpcAddr: string) => {
     if (rpcAddr === moved.rpcAddr) return { clusterId: "c1", member: moved };
     // Before this call times out, the member moves again, and connects from there.
-    await briefly();
     replica.hearAddress({ ...member, rpcAddr: "127.0.0.1:78" });
     throw new Error("no node answers");
   };
   const parts = {
-    replica: leaderless,
+    replica: leaderless(replica),
     self,
     clock: systemClock,
     clusterId: () => "c1",
@@ -76,24 +79,12 @@ test("keeps an address that it hears while it checks an older one", async () => 
 });
 
 test("refuses a copy even if there's no leader and the copy's address was heard before", async () => {
-  net = new ReplicaNet(2, 7);
-  await net.start("n1");
-  const replica = await net.leader();
-  const [self, member] = net.members;
-  if (self === undefined || member === undefined) throw new Error("there are two members");
-  await replica.changeConfiguration({ type: "addLearner", member });
+  const { replica, self, member } = await leaderWithLearner(7);
   const copy = { ...member, rpcAddr: "127.0.0.1:77" };
   replica.hearAddress(copy);
-  const leaderless = {
-    isLeader: false,
-    addresses: replica.addresses,
-    status: () => ({ ...replica.status(), leaderId: null }),
-    contact: () => replica.contact(),
-    hearAddress: () => undefined,
-  };
   const running = new Map([member, copy].map((each) => [each.rpcAddr, each]));
   const parts = {
-    replica: leaderless,
+    replica: leaderless(replica),
     self,
     clock: systemClock,
     clusterId: () => "c1",
@@ -109,12 +100,7 @@ test("refuses a copy even if there's no leader and the copy's address was heard 
 });
 
 test("refuses a copy that says it has moved while the original still runs", async () => {
-  net = new ReplicaNet(2, 6);
-  await net.start("n1");
-  const replica = await net.leader();
-  const [self, member] = net.members;
-  if (self === undefined || member === undefined) throw new Error("there are two members");
-  await replica.changeConfiguration({ type: "addLearner", member });
+  const { replica, self, member } = await leaderWithLearner(6);
   const copy = { ...member, rpcAddr: "127.0.0.1:77" };
   const running = new Map([member, copy].map((each) => [each.rpcAddr, each]));
   const parts = {
