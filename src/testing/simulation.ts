@@ -21,6 +21,8 @@ export type AfterMicrotasks = (run: () => void) => void;
 export class Simulation {
   /** How many times slower than virtual time the routine runs, from now until the next event. */
   slowdown: () => number = () => 1;
+  /** Wall-clock time at the start, in milliseconds since 1970. */
+  readonly epochMs: number;
   readonly #afterMicrotasks: AfterMicrotasks;
   readonly #exact = new EventQueue();
   /** The times of these events are on the routine's timeline. */
@@ -31,7 +33,8 @@ export class Simulation {
   #stepCount = 0;
   #lastOwner: EventOwner | undefined;
 
-  constructor(afterMicrotasks: AfterMicrotasks) {
+  constructor(afterMicrotasks: AfterMicrotasks, epochMs = Date.UTC(2026, 0, 1)) {
+    this.epochMs = epochMs;
     this.#afterMicrotasks = afterMicrotasks;
   }
 

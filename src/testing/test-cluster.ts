@@ -8,6 +8,7 @@
  * Invariant: time moves only while the program awaits something from the cluster (see
  * virtual-time.ts). A closed cluster holds no timers or other resources of the process.
  */
+import { isDate } from "node:util/types";
 import { crc32 } from "node:zlib";
 
 import { nodeOptions } from "../agent/options/options.js";
@@ -46,6 +47,11 @@ export interface TestClusterOptions {
   readonly nodes?: number;
   /** Determines everything random in the run. Default 1. */
   readonly seed?: number;
+  /**
+   * Where the cluster's calendar starts. Default 2026-01-01T00:00:00Z. Pass `new Date()` if the
+   * program takes times from the real clock, such as a `runAt`.
+   */
+  readonly startTime?: Date | undefined;
   readonly network?: NetworkConditions;
   /**
    * Longest time that a disk call takes, in ms. Each call takes a random time up to this. Default
@@ -88,7 +94,17 @@ export class TestClusterError extends Error {
 const kibibyte = 1024;
 const nodeCountMax = 9;
 const waitMsMax = 60_000;
-const clusterNames = ["nodes", "seed", "network", "diskLatencyMs", "realWaitMs", "options"];
+const clusterNames = [
+  "nodes",
+  "seed",
+  "startTime",
+  "network",
+  "diskLatencyMs",
+  "realWaitMs",
+  "options",
+];
+/** Times in answers have a year of four digits, and a run needs some time too. */
+const startMsMax = Date.UTC(9000, 0, 1);
 const networkNames = ["delayMs", "lossRate", "duplicateRate", "reorders"];
 /** After a fault or an event in a node's log, the cluster doesn't rest for this long. */
 const awakeMsMin = 20_000;
@@ -105,6 +121,8 @@ export class TestCluster implements AsyncDisposable {
   /** The cluster's time, for the program's own timers. */
   readonly clock: TestClock;
   readonly #nodeCount: number;
+  /** The option `startTime`, if it was given. */
+  readonly #epochMs: number | undefined;
   readonly #time: VirtualTime;
   readonly #network: SimulatedNetwork;
   readonly #rest: Rest;
@@ -167,10 +185,12 @@ export class TestCluster implements AsyncDisposable {
         `realWaitMs must be at least 0 and less than 2^31, not ${shownValue(realWaitMs)}.`,
       );
     }
+    const epochMs = epochMsOf(options.startTime);
     this.seed = seed;
+    this.#epochMs = epochMs;
     this.#nodeCount = count;
     const describe = (what: string, cause?: unknown): Error => this.#error(what, cause);
-    this.#time = new VirtualTime({ eventLoop: systemEventLoop, realWaitMs, describe });
+    this.#time = new VirtualTime({ eventLoop: systemEventLoop, realWaitMs, epochMs, describe });
     this.clock = testClock(this.#time, describe);
     const { simulation } = this.#time;
     const { heartbeatMs, electionTimeoutMs } = nodeOptions({ ...options.options }, "n1");
@@ -494,7 +514,9 @@ export class TestCluster implements AsyncDisposable {
 
   get #replay(): string {
     const seconds = (this.nowMs / 1000).toFixed(3);
-    const options = `{ nodes: ${String(this.#nodeCount)}, seed: ${String(this.seed)}, … }`;
+    const date = this.#epochMs === undefined ? undefined : new Date(this.#epochMs).toISOString();
+    const start = date === undefined ? "" : `, startTime: new Date("${date}")`;
+    const options = `{ nodes: ${this.#nodeCount}, seed: ${this.seed}${start}, … }`;
     return `seed ${String(this.seed)}, at ${seconds} virtual seconds; to repeat it, use ${options}`;
   }
 
@@ -512,6 +534,16 @@ export class TestCluster implements AsyncDisposable {
     if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
     return error;
   }
+}
+
+/** @throws TestClusterError */
+function epochMsOf(startTime: unknown): number | undefined {
+  if (startTime === undefined) return undefined;
+  // `instanceof` would refuse the dates of a test runner's other context.
+  const epochMs = isDate(startTime) ? startTime.getTime() : Number.NaN;
+  if (epochMs >= 0 && epochMs < startMsMax) return epochMs;
+  const shown = isDate(startTime) ? startTime.toUTCString() : shownValue(startTime);
+  throw new TestClusterError(`startTime must be a Date in the years 1970 to 8999, not ${shown}.`);
 }
 
 function placeName(place: Place): string {

@@ -45,6 +45,8 @@ export interface VirtualTimeParts {
   readonly eventLoop: EventLoop;
   /** How long time stands still, in real milliseconds, if only loops wait. */
   readonly realWaitMs: number;
+  /** Wall-clock time at the start, if it isn't the simulation's default. */
+  readonly epochMs?: number | undefined;
   /** Makes an error that says how to repeat the run. */
   readonly describe: (what: string, cause?: unknown) => Error;
 }
@@ -70,7 +72,7 @@ export class VirtualTime {
 
   constructor(parts: VirtualTimeParts) {
     this.#parts = parts;
-    this.simulation = new Simulation((run) => this.#afterEvent(run));
+    this.simulation = new Simulation((run) => this.#afterEvent(run), parts.epochMs);
     this.clock = new SimulatedProcess(this.simulation);
   }
 

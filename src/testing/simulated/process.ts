@@ -6,9 +6,6 @@
 import type { Clock, Timer } from "../../common/clock.js";
 import type { EventOwner, SimulatedEvent, Simulation } from "../simulation.js";
 
-/** Wall-clock time at the start of every simulation. */
-const epochMs = Date.UTC(2026, 0, 1);
-
 function timerOf(event: SimulatedEvent): Timer {
   return {
     cancel: () => {
@@ -56,7 +53,7 @@ export class SimulatedProcess implements Clock, EventOwner {
   }
 
   wallNow(): number {
-    return Math.floor(epochMs + this.#simulation.nowMs + this.#wallStepMs);
+    return Math.floor(this.#simulation.epochMs + this.#simulation.nowMs + this.#wallStepMs);
   }
 
   setTimer(delayMs: number, fire: () => void): Timer {
