@@ -37,3 +37,22 @@ export async function everything(httpAddr: string): Promise<Record<string, LogAn
   }
   return all;
 }
+
+export interface QueueAnswers {
+  readonly queue: Answer;
+  readonly dead: readonly Answer[];
+  readonly delayed: readonly Answer[];
+}
+
+/** The description, the dead jobs and the delayed jobs of each queue, by its path. */
+export async function queuesOf(httpAddr: string): Promise<Record<string, QueueAnswers>> {
+  const all: Record<string, QueueAnswers> = {};
+  for (const listed of (await ask(httpAddr, "GET /queues"))["queues"] as Answer[]) {
+    const path = `/logs/${String(listed["log"])}/queues/${String(listed["name"])}`;
+    const jobs = async (state: string): Promise<Answer[]> =>
+      (await ask(httpAddr, `GET ${path}/${state}`))["jobs"] as Answer[];
+    const [dead, delayed] = [await jobs("dead"), await jobs("delayed")];
+    all[path] = { queue: await ask(httpAddr, `GET ${path}`), dead, delayed };
+  }
+  return all;
+}

@@ -1,0 +1,177 @@
+/** This version goes on with the queues and topics that release 0.3.0 left (write-work.ts). */
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+
+import { startNode } from "../../src/index.js";
+import { codes } from "../../src/kafka/wire/codes.js";
+import { LevelCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
+import { kafkaJs } from "../e2e/kafka/kafka-cluster.js";
+import { freePort } from "../support/cluster/ports.js";
+import { ask, everything, queuesOf } from "./answers.js";
+import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
+import { unpackFormat } from "./packed.js";
+import { sendPair } from "./sequenced.js";
+
+let directory: string;
+let answers: {
+  readonly writtenMs: number;
+  readonly logs: Record<string, LogAnswers>;
+  readonly queues: Record<string, QueueAnswers>;
+  /** By log: the lease that the worker `w` has for job 5. */
+  readonly leases: Record<string, string>;
+};
+
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), "proglog-format-"));
+  unpackFormat("3-work", directory);
+  answers = JSON.parse(await readFile(join(directory, "answers.json"), "utf8")) as typeof answers;
+  // The node runs a minute after the data was written, so no job has become due or has expired.
+  const realNow = Date.now.bind(Date);
+  const shiftMs = answers.writtenMs + 60_000 - realNow();
+  vi.spyOn(Date, "now").mockImplementation(() => realNow() + shiftMs);
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(directory, { recursive: true, force: true });
+});
+
+interface Addresses {
+  readonly httpAddr: string;
+  readonly kafkaAddr: string;
+}
+
+async function withNode(name: string, work: (node: Addresses) => Promise<void>): Promise<void> {
+  const kafkaAddr = `127.0.0.1:${await freePort()}`;
+  const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  const node = await startNode({ ...anywhere, kafkaAddr, dataDir: join(directory, name) });
+  try {
+    // This call waits until a leader has confirmed the end of the log.
+    await node.client.endOffset();
+    await work({ httpAddr: node.httpAddr, kafkaAddr });
+  } finally {
+    await node.close();
+  }
+}
+
+async function expectSameState({ httpAddr }: Addresses): Promise<void> {
+  const logs = await everything(httpAddr);
+  expect(Object.keys(logs)).toEqual(Object.keys(answers.logs));
+  expect(logs).toMatchObject(answers.logs);
+  const queues = await queuesOf(httpAddr);
+  expect(Object.keys(queues)).toEqual(Object.keys(answers.queues));
+  for (const [path, { queue, dead, delayed }] of Object.entries(answers.queues)) {
+    // A new leader doesn't know which jobs run until their workers call.
+    const { waiting, active, workers: _workers, oldestMs: _oldestMs, ...stored } = queue;
+    expect(queues[path]).toMatchObject({ queue: stored, dead, delayed });
+    const found = queues[path]?.queue ?? {};
+    const open = Number(found["waiting"]) + Number(found["active"]);
+    expect(open).toBe(Number(waiting) + Number(active));
+  }
+}
+
+/**
+ * Finishes `count` jobs, and any others that may start.
+ *
+ * @returns The offset and attempt of each job, round by round.
+ */
+async function drain(httpAddr: string, path: string, count: number): Promise<string[][]> {
+  const rounds: string[][] = [];
+  for (;;) {
+    const waitMs = rounds.flat().length < count ? 10_000 : 50;
+    const { jobs } = await ask(httpAddr, `POST ${path}/take`, { worker: "w", max: 9, waitMs });
+    const taken = jobs as Answer[];
+    if (taken.length === 0) return rounds;
+    rounds.push(taken.map((job) => `${String(job["offset"])}#${String(job["attempt"])}`).sort());
+    await ask(httpAddr, `POST ${path}/settle`, { worker: "w", done: taken.map((j) => j["lease"]) });
+  }
+}
+
+function roundOf(rounds: readonly string[][], job: string): number {
+  return rounds.findIndex((round) => round.includes(job));
+}
+
+/** Runs all jobs that are left after job 5. */
+async function expectRestInOrder(httpAddr: string, log: string): Promise<void> {
+  const path = `/logs/${log}/queues/senders`;
+  expect(await ask(httpAddr, `POST ${path}/delayed/run`, {})).toMatchObject({ count: 2 });
+  const rounds = await drain(httpAddr, path, 3);
+  expect(rounds.flat().sort()).toEqual(["2#2", "3#1", "4#1"]);
+  expect(roundOf(rounds, "3#1")).toBeGreaterThan(roundOf(rounds, "2#2"));
+  expect(await ask(httpAddr, `POST ${path}/dead/retry`, { key: "bob" })).toMatchObject({
+    count: 1,
+  });
+  expect(await drain(httpAddr, path, 1)).toEqual([["1#1"]]);
+  const counts = { done: 8, waiting: 0, active: 0, delayed: 0, dead: 0, skipped: 0 };
+  expect(await ask(httpAddr, `GET ${path}`)).toMatchObject(counts);
+
+  const paused = `/logs/${log}/queues/archivers`;
+  expect(await drain(httpAddr, paused, 0)).toEqual([]);
+  await ask(httpAddr, `PUT ${paused}`, { paused: false });
+  expect((await drain(httpAddr, paused, 7)).flat()).toHaveLength(7);
+}
+
+async function expectTopicsInUse({ kafkaAddr }: Addresses): Promise<void> {
+  const admin = kafkaJs([kafkaAddr]).admin();
+  await admin.connect();
+  onTestFinished(async () => admin.disconnect());
+  for (const topic of ["topic-before", "topic-after"]) {
+    const [offsets] = await admin.fetchOffsets({ groupId: "mailers", topics: [topic] });
+    expect(offsets?.partitions.find(({ partition }) => partition === 1)?.offset).toBe("3");
+    const send = async (epoch: number, sequence: number) =>
+      sendPair(kafkaAddr, topic, { epoch, sequence });
+    expect(await send(1, 2)).toMatchObject({ code: 0, offset: 2 });
+    expect(await send(1, 6)).toMatchObject({ code: codes.outOfOrderSequenceNumber });
+    expect(await send(0, 4)).toMatchObject({ code: codes.invalidProducerEpoch });
+    expect(await send(1, 4)).toMatchObject({ code: 0, offset: 4 });
+  }
+}
+
+test("the directory is sound, and half of its logs are only in the Raft log", async () => {
+  expect((await inspectDirectory(join(directory, "data"))).faults).toEqual([]);
+  const store = await LevelCheckpointStore.open(join(directory, "data", "checkpoint"));
+  const checkpoint = await store.load().finally(async () => store.close());
+  const names = checkpoint?.named?.logs.map(({ row }) => row.name);
+  expect(names).toEqual(["mails-before", "topic-before", "topic-before~1"]);
+});
+
+test("the directory has everything, and the worker keeps its job", async () => {
+  await withNode("data", expectSameState);
+  // The second start reads the checkpoint that this version has saved.
+  await withNode("data", async (node) => {
+    const { httpAddr } = node;
+    await expectSameState(node);
+    for (const [log, lease] of Object.entries(answers.leases)) {
+      const path = `/logs/${log}/queues/senders`;
+      await ask(httpAddr, `POST ${path}/take`, { worker: "w", max: 0, holding: [lease] });
+      expect(await drain(httpAddr, path, 1)).toEqual([["7#1"]]);
+      const settled = await ask(httpAddr, `POST ${path}/settle`, { worker: "w", done: [lease] });
+      expect(settled).toMatchObject({ lost: [] });
+      expect(await drain(httpAddr, path, 1)).toEqual([["6#1"]]);
+      await expectRestInOrder(httpAddr, log);
+    }
+    await expectTopicsInUse(node);
+  });
+});
+
+test("the backup has everything, and the worker's job runs again", async () => {
+  const command = join(import.meta.dirname, "../../bin/proglog.js");
+  const places = [join(directory, "all.backup"), "--data-dir", join(directory, "restored")];
+  await promisify(execFile)(process.execPath, [command, "restore", ...places]);
+  await withNode("restored", async (node) => {
+    await expectSameState(node);
+    for (const log of Object.keys(answers.leases)) {
+      const rounds = await drain(node.httpAddr, `/logs/${log}/queues/senders`, 3);
+      expect(rounds.flat().sort()).toEqual(["5#1", "6#1", "7#1"]);
+      expect(roundOf(rounds, "6#1")).toBeGreaterThan(roundOf(rounds, "5#1"));
+      await expectRestInOrder(node.httpAddr, log);
+    }
+    await expectTopicsInUse(node);
+  });
+});
