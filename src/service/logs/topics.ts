@@ -5,6 +5,8 @@
  * Lookups use what this node has applied. Only the leader makes changes, and it confirms that it
  * still leads before it judges one.
  */
+import { createHash } from "node:crypto";
+
 import { partitionName, topicOf } from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
@@ -43,6 +45,8 @@ interface Trial {
 /** The first disk format with topics, and with everything else that Kafka's clients store. */
 const formatWithTopics = 3;
 const configBytesMax = 4096;
+/** A topic's id has 16 bytes. These stand for the cluster, and the others are its first log's id. */
+const clusterBytes = 10;
 
 export class Topics {
   /** The retention of new topics. */
@@ -51,6 +55,7 @@ export class Topics {
   readonly #logs: ReplicatedLogs;
   /** The changes of settings that are under way, by the topic's name. */
   readonly #changing = new Map<string, Promise<void>>();
+  #idStart: { readonly clusterId: string; readonly bytes: Buffer } | undefined;
 
   constructor(replica: Replica, logs: ReplicatedLogs, { retentionBytes, retentionMs }: Kept) {
     this.#replica = replica;
@@ -83,6 +88,30 @@ export class Topics {
     if (name === undefined) return undefined;
     const topic = topicOf(name);
     return { topic, partition: Number(name.slice(topic.length + 1)) };
+  }
+
+  /**
+   * Kafka's id of the topic that starts with this log. No other topic ever has it, because a cluster
+   * doesn't use a log's id twice, and a restored cluster has a new id itself.
+   */
+  idOf(log: number): Buffer {
+    const { clusterId } = this.#replica;
+    if (this.#idStart?.clusterId !== clusterId) {
+      const bytes = createHash("sha256").update(clusterId).digest().subarray(0, clusterBytes);
+      // Kafka's commands would take an id for an option if its Base64 started with a hyphen.
+      bytes.writeUInt8(bytes.readUInt8() & 0x7f);
+      this.#idStart = { clusterId, bytes };
+    }
+    const id = Buffer.concat([this.#idStart.bytes], 16);
+    id.writeUIntBE(log, clusterBytes, id.length - clusterBytes);
+    return id;
+  }
+
+  /** The name of the topic that has this id of 16 bytes now. */
+  nameOf(id: Buffer): string | undefined {
+    const log = id.readUIntBE(clusterBytes, id.length - clusterBytes);
+    const found = this.idOf(log).equals(id) ? this.partitionOf(log) : undefined;
+    return found?.partition === 0 ? found.topic : undefined;
   }
 
   /** True if the cluster can store what Kafka's clients send. */
