@@ -28,7 +28,7 @@ const granted = {
   },
   group: { read: ["read", "describe"], write: ["delete"], admin: [] },
   cluster: { read: ["describe", "describeConfigs"], write: ["idempotentWrite"], admin: ["create"] },
-} as const satisfies Record<string, Record<Right, readonly (keyof typeof bits)[]>>;
+} as const satisfies Record<string, Record<Exclude<Right, "node">, readonly (keyof typeof bits)[]>>;
 
 /** The operations on a resource of a caller for whom `has` says which rights it has there. */
 export function allowedOperations(
