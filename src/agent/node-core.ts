@@ -119,7 +119,9 @@ export interface NodeCoreParts {
 export interface NodeLimits {
   readonly raft?: Partial<RaftOptions>;
   readonly commitLog?: Partial<CommitLogOptions>;
-  readonly replica?: Partial<Pick<ReplicaOptions, "clockPatienceMs" | "recentKeysMax">>;
+  readonly replica?: Partial<
+    Pick<ReplicaOptions, "clockPatienceMs" | "stampMsMin" | "recentKeysMax">
+  >;
   /** How long the claim of a cursor lasts without a renewal. */
   readonly claimMs?: number;
   /** How often a leader looks for records to trim. */
@@ -445,7 +447,11 @@ export class NodeCore {
     const { replica } = this;
     const retention = new Retention({
       replica,
-      trims: new LogTrims(replica.logs, clock, (log) => replica.queues.firstKept(log)),
+      trims: new LogTrims(
+        replica.logs,
+        { now: () => clock.now(), wallNow: () => replica.nowMs() },
+        (log) => replica.queues.firstKept(log),
+      ),
       clock,
       logger,
       signal: this.#stopping.signal,

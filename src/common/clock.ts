@@ -1,9 +1,9 @@
 /**
  * The clock port. All of proglog gets its time from here, so the simulator can control time.
  *
- * Waits and elections use the monotonic clock. The wall clock is for dates, such as the timestamps
- * of records. If a result must be the same on all nodes, only the leader reads its wall clock, and
- * tells the others.
+ * Waits and elections use the monotonic clock. The wall clock is for dates, and may be wrong. So a
+ * node decides by the cluster's time instead (`Replica#nowMs`). If a result must be the same on all
+ * nodes, only the leader reads that time, and tells the others.
  */
 
 /**

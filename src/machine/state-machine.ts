@@ -12,7 +12,13 @@ import { crc32 } from "node:zlib";
 
 import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
-import { formatVersionMax, formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import {
+  formatOf,
+  formatVersionMax,
+  formatWithGroups,
+  formatWithLogs,
+  formatWithQueues,
+} from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
@@ -119,6 +125,7 @@ export class StateMachine {
    * logs or cursors, because until then it equals the end of the default log.
    */
   #position: number | undefined;
+  #format: number;
   #appliedIndex: number;
   #appliedTerm: number;
   #configurationIndex: number;
@@ -149,6 +156,7 @@ export class StateMachine {
     this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, boundsOf);
     this.#tables = { cursors: this.#cursors, queues: this.#queues };
     this.#cursors.epochFloor = checkpoint.floors?.epoch;
+    this.#format = formatOf(checkpoint);
     this.#appliedIndex = checkpoint.appliedIndex;
     this.#appliedTerm = checkpoint.appliedTerm;
     this.#configurationIndex = checkpoint.configurationIndex;
@@ -177,8 +185,7 @@ export class StateMachine {
    * that it doesn't know.
    */
   get format(): number {
-    if (this.#cursors.epochFloor !== undefined) return 3;
-    return this.#position === undefined ? 1 : formatWithLogs;
+    return this.#format;
   }
 
   /** Timestamp of the newest record, or 0. Later records never have a lower one. */
@@ -268,6 +275,7 @@ export class StateMachine {
       ...(epoch === undefined
         ? {}
         : { floors: { epoch, position: this.#producers.floor, queue: this.#queues.lastQueue } }),
+      ...(this.#format >= formatWithGroups && { format: this.#format }),
     };
     for (const table of Object.values(this.#tables)) Object.assign(checkpoint, table.capture());
     return checkpoint;
@@ -317,7 +325,7 @@ export class StateMachine {
         this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
         return { parts: decodeParts(frame, header).map((part) => this.#append(part, term)) };
       case frameKinds.logs:
-        this.#position ??= this.#logs.default.endOffset;
+        this.#startNaming();
         return this.#changeLogs(decodeCommand(frame, header) as LogChanges);
       case frameKinds.trim: {
         const trim = decodeCommand(frame, header) as { startOffset: number; forcedOffset?: number };
@@ -339,7 +347,7 @@ export class StateMachine {
   #changeTable(frame: Buffer, header: FrameHeader): Applied {
     const name = present(tableOf(header.kind), `a command of kind ${header.kind} is known`);
     const table: Table<never, unknown> = this.#tables[name];
-    this.#position ??= this.#logs.default.endOffset;
+    this.#startNaming();
     assert(this.format >= tableEntries[name].format, "a table's format is in force");
     const changes = decodeCommand(frame, header) as readonly never[];
     return { answers: changes.map((change) => table.apply(change, header.timestampMs)) };
@@ -355,10 +363,18 @@ export class StateMachine {
     this.#raiseFormat(format);
   }
 
-  /** Format 2 needs no such step. It starts with the first change of logs or cursors. */
+  /** Format 2 has no entry of its own. It starts with the first change of logs or of a table. */
+  #startNaming(): void {
+    this.#position ??= this.#logs.default.endOffset;
+    this.#format = Math.max(this.#format, formatWithLogs);
+  }
+
   #raiseFormat(format: number): void {
     assert(format <= formatVersionMax, "the disk format is known");
-    if (format < 3 || this.format >= 3) return;
+    const before = this.#format;
+    if (format < formatWithQueues || format <= before) return;
+    this.#format = format;
+    if (before >= formatWithQueues) return;
     this.#cursors.epochFloor = 0;
     this.#producers.separateClients();
   }

@@ -5,6 +5,7 @@
  * Invariants: nothing in a table depends on a clock or on chance. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
+import { formatWithLogs, formatWithQueues } from "../storage/checkpoint/checkpoint.js";
 import type { Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
@@ -36,8 +37,8 @@ export type Tables = { readonly [Name in TableName]: Table<ChangeOf<Name>, Answe
 export const tableEntries: Readonly<
   Record<TableName, { readonly kind: FrameKind; readonly format: number }>
 > = {
-  cursors: { kind: frameKinds.cursors, format: 2 },
-  queues: { kind: frameKinds.queues, format: 3 },
+  cursors: { kind: frameKinds.cursors, format: formatWithLogs },
+  queues: { kind: frameKinds.queues, format: formatWithQueues },
 };
 
 /** The table that entries of this kind change. */

@@ -39,18 +39,22 @@ export class Formats {
   }
 
   /**
-   * Raises the format to the newest one, if every member runs now and knows it. A member that is
-   * down may be on its way back to an older release.
+   * Raises the format to the highest one that all members know, if all of them run now. A member
+   * that is down may be on its way back to an older release.
    *
    * @throws ProglogError `unavailable`. The caller hasn't proposed its own change yet.
    */
   async raise(): Promise<void> {
     if (this.applied >= formatVersionMax) return;
-    if (this.#raising === undefined && this.#refusal(formatVersionMax) !== undefined) return;
-    this.#expect(formatVersionMax);
-    this.#raising ??= this.#propose(formatVersionMax).finally(() => {
-      this.#raising = undefined;
-    });
+    if (this.#raising === undefined) {
+      let format = formatVersionMax;
+      while (format > formatWithLogs && this.#refusal(format) !== undefined) format -= 1;
+      if (format <= Math.max(this.applied, formatWithLogs)) return;
+      this.#expect(format);
+      this.#raising = this.#propose(format).finally(() => {
+        this.#raising = undefined;
+      });
+    }
     try {
       await this.#raising;
     } catch (cause) {

@@ -111,7 +111,7 @@ export class ReplicaLoop {
     this.#outbox = new Outbox((message) => {
       this.#transmit(message);
     });
-    const { pendingBytesMax, entryBytesMax } = parts.options;
+    const { pendingBytesMax, entryBytesMax, stampMsMin } = parts.options;
     this.clockWatch = new ClockWatch({
       ...parts,
       isLeader: () => this.raft.role === "leader",
@@ -119,7 +119,9 @@ export class ReplicaLoop {
       patienceMs: parts.options.clockPatienceMs,
     });
     const limits = { pendingBytesMax, entryBytesMax };
-    this.proposals = new Proposals(parts.clock, limits, () => this.clockWatch.stampMs());
+    this.proposals = new Proposals(parts.clock, limits, () =>
+      Math.max(this.clockWatch.time.nowMs(), stampMsMin?.() ?? 0),
+    );
     this.copies = new CopyWaits(parts.clock, parts.options.copyWaitsMax, () =>
       memberDisksOf(this.raft.status()),
     );
@@ -198,6 +200,7 @@ export class ReplicaLoop {
     transport.onMessage((message) => {
       // A peer may have moved: update its address now, or the answer goes to the old one.
       if (this.addresses.isOutdated) this.followConfiguration();
+      this.clockWatch.hear(message, this.raft.term);
       this.dispatch({ type: "receive", message });
       this.lag.hear(message);
     });
@@ -344,7 +347,7 @@ export class ReplicaLoop {
   }
 
   #transmit(message: Message): void {
-    if (this.#isStopped || this.#parts.transport.send(message)) return;
+    if (this.#isStopped || this.#parts.transport.send(this.clockWatch.timed(message))) return;
     // A dropped append leaves a gap: the core must find out again where the logs match.
     if (message.type !== "appendRequest" || message.entries.length === 0) return;
     const peer = message.to;
@@ -403,6 +406,8 @@ export class ReplicaLoop {
     const members = [...configuration.voters, ...configuration.learners];
     const peers = this.addresses.peers(members);
     this.#parts.transport.setPeers(peers.filter((member) => member.id !== id));
+    const voters = configuration.voters.map((voter) => voter.id);
+    this.clockWatch.time.setOtherVoters(voters.filter((voter) => voter !== id));
     for (const listener of this.changeListeners) listener();
   }
 

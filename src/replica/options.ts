@@ -25,8 +25,10 @@ export interface ReplicaOptions {
   readonly diskFreeBytesMin: number;
   /** Time between two checks of the free bytes. */
   readonly diskCheckMs: number;
-  /** How long a forward jump of the wall clock must last before records get the new time. */
+  /** How long a jump of the wall clock must last before the node believes it. */
   readonly clockPatienceMs: number;
+  /** Only `proglog/testing` sets this: new records get no earlier timestamp than it returns. */
+  readonly stampMsMin?: (() => number) | undefined;
   /** Maximum number of keys that an index by key holds in memory before writing them to disk. */
   readonly recentKeysMax: number;
   /** How many producers are remembered. Only the simulator sets this, equally on all nodes. */
@@ -40,6 +42,6 @@ export const replicaDefaults: Pick<
   entryBytesMax: 1024 * 1024,
   copyWaitsMax: 1024,
   diskCheckMs: 1000,
-  clockPatienceMs: 5000,
+  clockPatienceMs: 65_000,
   recentKeysMax: 32 * 1024,
 });

@@ -15,7 +15,7 @@ import { tableEntries } from "../machine/table.js";
 import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
-import { formatWithLogs } from "../storage/checkpoint/checkpoint.js";
+import { formatWithLogs, formatWithQueues } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
@@ -23,6 +23,8 @@ import type { AddressBook } from "./address-book.js";
 import type { CopyWaits } from "./copy-waits.js";
 import { Formats } from "./formats.js";
 import { KeyIndexes } from "./key-indexes.js";
+import { Leading } from "./leading.js";
+import type { LeaderWork } from "./leading.js";
 import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
 import type { AppendDone } from "./proposals.js";
@@ -66,6 +68,7 @@ export class Replica {
   readonly keys: KeyIndexes;
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
+  readonly #leading: Leading;
   /** The number of appends since the last ones were proposed. */
   #gathered = 0;
   /**
@@ -93,6 +96,12 @@ export class Replica {
       parts.logger.info({ format }, "format-raised");
     });
     this.keys = new KeyIndexes({ ...parts, kept: () => this.logTable.withKeys() });
+    this.#leading = new Leading(() =>
+      this.isLeader && this.hasAppliedInTerm ? this.term : undefined,
+    );
+    // These are the first listeners, so all others find a leader's work started or ended.
+    this.onChange(() => this.#leading.follow());
+    this.onApplied(() => this.#leading.follow());
   }
 
   /** Starts ticking and listening. */
@@ -235,8 +244,13 @@ export class Replica {
     return this.#loop.diskWatch.isLow || logs.isFull || raftLog.isFull;
   }
 
+  /** The cluster's time, for every decision that depends on a date (watch/cluster-time.ts). */
+  nowMs(): number {
+    return this.#loop.clockWatch.time.nowMs();
+  }
+
   /**
-   * How far the newest timestamp is ahead of this leader's clock; 0 if the difference is normal.
+   * How far the newest timestamp is ahead of this leader's time; 0 if the difference is normal.
    */
   get timestampsAheadMs(): number {
     return this.#loop.clockWatch.aheadMs;
@@ -252,6 +266,16 @@ export class Replica {
     const { id, configuration } = this.#loop.raft.status();
     const isHeard = (voter: NodeId): boolean => voter === id || this.#loop.isHeard(voter);
     return { leaderId, hasQuorum: hasQuorum(configuration.voters, isHeard) };
+  }
+
+  /**
+   * Starts work in each term in which this node leads, once all entries of earlier terms are
+   * applied. If that is so already, the work starts before this call returns.
+   *
+   * @returns A function that ends the work permanently.
+   */
+  whileLeading(work: LeaderWork): () => void {
+    return this.#leading.add(work);
   }
 
   /** Calls back when role, term, leader or members change. */
@@ -316,7 +340,7 @@ export class Replica {
   /** Proposes all appends of one turn together. */
   #proposeTaken(): void {
     try {
-      if (this.formats.applied < 3 && this.#loop.proposals.hasSince) {
+      if (this.formats.applied < formatWithQueues && this.#loop.proposals.hasSince) {
         // An entry of an earlier term may still raise the format. Then `since` must stay, or the
         // append could be applied twice. All appends wait, so that they keep their order.
         if (this.isLeader && !this.hasAppliedInTerm) {
@@ -452,7 +476,7 @@ export class Replica {
   }
 
   async #command(kind: FrameKind, value: object): Promise<Applied | undefined> {
-    const data = encodeCommand(kind, value, this.#parts.clock.wallNow());
+    const data = encodeCommand(kind, value, this.nowMs());
     return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }
 

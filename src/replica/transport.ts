@@ -22,6 +22,9 @@ export interface Introduction extends Member {
   readonly kafkaAddr?: string | undefined;
 }
 
+/** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */
+export type TimedMessage = Message & { readonly wallMs?: number };
+
 export interface Transport {
   /**
    * Sends a message. Drops it if the peer is unknown or not connected, or if its queue is full.
@@ -32,13 +35,13 @@ export interface Transport {
    * @returns False if the message was dropped. If it had entries, the core then probes again
    *   (`unreachable`).
    */
-  send(message: Message): boolean;
+  send(message: TimedMessage): boolean;
   /** Sets the peers to stay connected to. Streams to others are closed. */
   setPeers(peers: readonly Peer[]): void;
   /**
    * Called for each message that arrives, in order per stream. Set once, when the replica starts.
    */
-  onMessage(receive: (message: Message) => void): void;
+  onMessage(receive: (message: TimedMessage) => void): void;
   /** Called when the streams to a peer break. Messages in flight are lost. */
   onUnreachable(report: (peer: NodeId) => void): void;
   /** Monotonic milliseconds at which the peer was last heard; undefined if never. */

@@ -48,7 +48,7 @@ import type { Random } from "../common/random.js";
 import { countStoredRecords } from "../common/record.js";
 import type { RecordBatch } from "../common/record.js";
 import { ByteQueue } from "./byte-queue.js";
-import { formatVersionMax } from "./checkpoint/checkpoint.js";
+import { formatVersionMax, formatWithQueues } from "./checkpoint/checkpoint.js";
 import type { LogRow } from "./checkpoint/checkpoint.js";
 import type { SegmentRef } from "./commit-log/segment.js";
 import { DamageError } from "./damage.js";
@@ -111,8 +111,8 @@ export type SavedLog = Omit<LogRow, "log">;
 export type BackupContents =
   /** A backup of version 1 doesn't describe its log. */
   | { readonly kind: "log"; readonly log: SavedLog | undefined }
-  /** The checkpoint is encoded as in a snapshot. */
-  | { readonly kind: "cluster"; readonly checkpoint: Buffer };
+  /** The checkpoint is encoded as in a snapshot. A writer names its `format`, if it has one. */
+  | { readonly kind: "cluster"; readonly checkpoint: Buffer; readonly format?: number | undefined };
 
 /** Takes the next bytes of a backup, and resolves when more may follow. */
 export type BackupSink = (bytes: Buffer) => Promise<void>;
@@ -159,7 +159,8 @@ export function encodeBackupDescription(contents: BackupContents): Buffer {
   const text = isLog ? Buffer.from(JSON.stringify(contents.log ?? null)) : contents.checkpoint;
   const head = Buffer.alloc(backupDescriptionBytes);
   head.writeUInt16BE(kinds[contents.kind], 0);
-  head.writeUInt16BE(formatVersionMax, 2);
+  // An older release can read the backup, unless the cluster uses a newer format.
+  head.writeUInt16BE((isLog ? undefined : contents.format) ?? formatWithQueues, 2);
   head.writeUInt32BE(text.length, 4);
   head.writeUInt32BE(crc32(text), 8);
   head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);

@@ -124,6 +124,7 @@ export class TestCluster implements AsyncDisposable {
   /** The option `startTime`, if it was given. */
   readonly #epochMs: number | undefined;
   readonly #time: VirtualTime;
+  readonly #clockStepsMs = new Map<string, number>();
   readonly #network: SimulatedNetwork;
   readonly #rest: Rest;
   readonly #heartbeatMs: number;
@@ -246,6 +247,7 @@ export class TestCluster implements AsyncDisposable {
       random: this.#random(`node ${name}`),
       diskRandom: this.#random(`disk ${name}`),
       diskLatencyMs: given.diskLatencyMs ?? 1,
+      clockStepsMs: this.#clockStepsMs,
       note: (node, what) => this.#note(node, what),
       error: (what, cause) => this.#error(what, cause),
     });

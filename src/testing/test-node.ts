@@ -57,6 +57,8 @@ export interface TestNodeParts {
   readonly random: SeededRandom;
   readonly diskRandom: SeededRandom;
   readonly diskLatencyMs: number;
+  /** How far the wall clock of each node of the cluster is ahead, by name. */
+  readonly clockStepsMs: Map<string, number>;
   readonly note: (node: string, what: string) => void;
   /** Makes an error that says how to repeat the run. */
   readonly error: (what: string, cause?: unknown) => Error;
@@ -93,7 +95,6 @@ export class TestNode {
   readonly #parts: TestNodeParts;
   readonly #node: SimulatedNode;
   #clockRate = 1;
-  #clockStepMs = 0;
   #failure: Error | undefined;
 
   constructor(parts: TestNodeParts) {
@@ -114,8 +115,7 @@ export class TestNode {
       disk,
       options,
       logger: this.#logger(),
-      // A test that gives a node a wrong clock wants to see its effect at once.
-      limits: { replica: { clockPatienceMs: 0 } },
+      limits: { replica: { stampMsMin: () => this.#slowestWallMs() } },
       clockRate: () => this.#clockRate,
       onFailed: (_node, error) => {
         this.#failure = error;
@@ -126,6 +126,17 @@ export class TestNode {
     this.name = this.#node.name;
     this.host = this.#node.host;
     this.rpcAddr = options.rpcAddr;
+    parts.clockStepsMs.set(this.name, 0);
+  }
+
+  get #clockStepMs(): number {
+    return this.#parts.clockStepsMs.get(this.name) ?? 0;
+  }
+
+  /** A test that sets all clocks ahead wants to see that in the timestamps at once. */
+  #slowestWallMs(): number {
+    const stepMs = Math.min(...this.#parts.clockStepsMs.values());
+    return Math.floor((this.#node.process?.wallNow() ?? 0) - this.#clockStepMs + stepMs);
   }
 
   /** The running node, for TestCluster. Undefined while it isn't running. */
@@ -299,7 +310,7 @@ export class TestNode {
     this.#clockRate = rate;
     this.#node.process?.setRate(rate);
     this.#node.process?.stepWall(stepMs - this.#clockStepMs);
-    this.#clockStepMs = stepMs;
+    this.#parts.clockStepsMs.set(this.name, stepMs);
   }
 
   #onWrites(verdictOf: (call: DiskCall) => DiskVerdict): void {

@@ -23,7 +23,7 @@ const epochZeroMs = Date.UTC(2020, 0, 1);
 const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1 };
 
 /**
- * The state in format 3, with no claims or workers, and with numbers and epochs that skip ahead.
+ * The state in format 3 or later, with no claims or workers, and with numbers and epochs that skip ahead.
  * Existing logs and cursors keep their numbers.
  */
 export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {

@@ -31,7 +31,7 @@ function lateMs(log: number, retentionMs: number): number {
 
 export class LogTrims {
   readonly #logs: CommitLogs;
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, "now" | "wallNow">;
   /** The timestamp of a log's first record, as far as it is known. */
   readonly #oldestMs = new Map<number, number>();
   /** Where each log ended at an earlier check, and when that was, by a clock that never jumps. */
@@ -39,10 +39,13 @@ export class LogTrims {
 
   readonly #firstNeeded: (log: number) => number;
 
-  /** @param firstNeeded The first record of a log that a queue still needs. */
+  /**
+   * @param clock Its `wallNow` is the cluster's time.
+   * @param firstNeeded The first record of a log that a queue still needs.
+   */
   constructor(
     logs: CommitLogs,
-    clock: Clock,
+    clock: Pick<Clock, "now" | "wallNow">,
     firstNeeded: (log: number) => number = () => Infinity,
   ) {
     this.#firstNeeded = firstNeeded;

@@ -1,61 +1,67 @@
 /**
- * Gives new records their time, from the leader's wall clock, and warns if the log's timestamps are
- * ahead of that clock.
+ * Exchanges times with the other members for the cluster's time (cluster-time.ts), and warns about
+ * wrong clocks. The times travel with Raft's messages, but the core doesn't read them.
  *
- * Timestamps never decrease along the log. If the clock is an hour ahead for a single append, all
- * records of the next hour get the same timestamp. So if the clock jumps forward and is back within
- * seconds, the jump is ignored. If the log is ahead of the leader's clock anyway, the leader can't
- * tell which time is right. So it logs a warning, and an operator must investigate.
+ * Timestamps never decrease along the log. If the cluster's time was an hour ahead for a single
+ * append, all records of the next hour get the same timestamp. The leader can't tell which time is
+ * right, so it logs a warning, and an operator must investigate.
  */
 import { setRoutineTimer } from "../../common/clock.js";
-import type { Clock, Timer } from "../../common/clock.js";
+import type { Timer } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
+import type { Message, NodeId } from "../../raft/index.js";
+import type { TimedMessage } from "../transport.js";
+import { ClusterTime } from "./cluster-time.js";
+import type { ClusterTimeParts } from "./cluster-time.js";
 
 /** Clocks of healthy machines differ by less than this. */
-const aheadMsMax = 10_000;
-const lookMs = 1000;
+const apartMsMax = 10_000;
+/** How often the node looks at its clock, and tells each peer the time. */
+const lookMs = 500;
 
-export interface ClockWatchParts {
-  readonly clock: Clock;
+export interface ClockWatchParts extends ClusterTimeParts {
   readonly logger: Logger;
-  readonly isLeader: () => boolean;
   /** Timestamp of the newest record. */
   readonly timestampMs: () => number;
-  /** How long a forward jump of the clock must last before records get the new time. */
-  readonly patienceMs: number;
 }
 
 export class ClockWatch {
+  readonly time: ClusterTime;
   readonly #parts: ClockWatchParts;
   #timer: Timer | undefined;
   #isAhead = false;
-  /** The wall clock minus the monotonic clock, when the wall clock was last trusted. */
-  #offsetMs: number;
-  /** When the wall clock was first seen to have jumped forward. */
-  #steppedMs: number | undefined;
+  #isOff = false;
+  /** The peers that were told the time since the last look, and in which term. */
+  readonly #told = new Map<NodeId, number>();
 
   constructor(parts: ClockWatchParts) {
     this.#parts = parts;
-    this.#offsetMs = parts.clock.wallNow() - parts.clock.now();
+    this.time = new ClusterTime(parts);
   }
 
-  /** The time for new records. */
-  stampMs(): number {
-    const { clock, patienceMs } = this.#parts;
-    const now = clock.now();
-    const offsetMs = clock.wallNow() - now;
-    const isStep = offsetMs - this.#offsetMs > aheadMsMax;
-    this.#steppedMs = isStep ? (this.#steppedMs ?? now) : undefined;
-    const isDoubted = this.#steppedMs !== undefined && now - this.#steppedMs < patienceMs;
-    if (!isDoubted) this.#offsetMs = offsetMs;
-    return Math.round(now + this.#offsetMs);
+  /** An outgoing message, with the time if its receiver needs it. */
+  timed(message: Message): TimedMessage {
+    const { type, to, term } = message;
+    if (type === "voteResponse") return { ...message, wallMs: this.time.ownMs() };
+    const isAppend = type === "appendRequest" || type === "appendResponse";
+    if (!isAppend || this.#told.get(to) === term) return message;
+    this.#told.set(to, term);
+    return { ...message, wallMs: type === "appendRequest" ? this.time.nowMs() : this.time.ownMs() };
   }
 
-  /** How far the log is ahead of this leader's clock; 0 if the difference is normal. */
+  /** Notes the time in an incoming message. @param term This node's term. */
+  hear(message: TimedMessage, term: number): void {
+    const { type, from, wallMs } = message;
+    if (wallMs === undefined || message.term < term) return;
+    if (type === "appendRequest") this.time.hearLeader(wallMs);
+    else this.time.hearMember(from, wallMs);
+  }
+
+  /** How far the log is ahead of this leader's time; 0 if the difference is normal. */
   get aheadMs(): number {
-    const { clock, isLeader, timestampMs } = this.#parts;
-    const aheadMs = timestampMs() - clock.wallNow();
-    return isLeader() && aheadMs > aheadMsMax ? aheadMs : 0;
+    const { isLeader, timestampMs } = this.#parts;
+    const aheadMs = timestampMs() - this.time.nowMs();
+    return isLeader() && aheadMs > apartMsMax ? aheadMs : 0;
   }
 
   start(): void {
@@ -70,9 +76,14 @@ export class ClockWatch {
   }
 
   #look(): void {
-    this.stampMs();
+    const { clock, logger } = this.#parts;
+    this.#told.clear();
     const { aheadMs } = this;
-    if (aheadMs > 0 && !this.#isAhead) this.#parts.logger.warn({ aheadMs }, "timestamps-ahead");
+    if (aheadMs > 0 && !this.#isAhead) logger.warn({ aheadMs }, "timestamps-ahead");
     this.#isAhead = aheadMs > 0;
+    const offMs = clock.wallNow() - this.time.nowMs();
+    const isOff = Math.abs(offMs) > apartMsMax;
+    if (isOff && !this.#isOff) logger.warn({ offMs }, "clock-ignored");
+    this.#isOff = isOff;
   }
 }

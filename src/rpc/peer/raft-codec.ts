@@ -10,14 +10,15 @@
  * Invariants: decodeMessage(encodeMessage(m)) equals m. For any bytes, decodeMessage either returns
  * a well-formed message or throws a ProglogError.
  *
- *     ExchangeRequest: 1 group (always 0), 2 term, and one Raft message, in its field of the oneof
- *     (`memberFields`). The fields of a Raft message are varints, numbered from 1 in the order of
- *     `valuesOf`. Only an append request has one more: the frames of its entries (5, bytes).
+ *     ExchangeRequest: 1 group (always 0), 2 term, one Raft message in its field of the oneof
+ *     (`memberFields`), and 12 the time. The fields of a Raft message are varints, numbered from 1
+ *     in the order of `valuesOf`. Only an append request has one more: its frames (5, bytes).
  */
 import { assertNever, assertSafe } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { AppendEntriesRequest, Entry, Message, NodeId } from "../../raft/message.js";
 import { decodeEntries, encodeEntries } from "../../replica/entry-frame.js";
+import type { TimedMessage } from "../../replica/transport.js";
 import {
   FieldReader,
   FieldWriter,
@@ -36,6 +37,7 @@ type MessageType = Message["type"];
 
 const groupField = 1;
 const termField = 2;
+const wallField = 12;
 const framesField = 5;
 const noFrames = Buffer.alloc(0);
 
@@ -69,7 +71,9 @@ const varintCounts: Readonly<Record<MessageType, number>> = {
 };
 
 /** Encodes a message into a buffer of exactly the right size. */
-export function encodeMessage(message: Message): Buffer {
+export function encodeMessage(message: TimedMessage): Buffer {
+  // A clock may be set to any time.
+  const wallMs = Math.max(0, message.wallMs ?? 0);
   const values = valuesOf(message);
   const frames = message.type === "appendRequest" ? encodeEntries(message.entries) : [];
   const framesBytes = frames.reduce((sum, frame) => sum + frame.length, 0);
@@ -77,13 +81,14 @@ export function encodeMessage(message: Message): Buffer {
   for (const value of values) memberBytes += safeFieldBytes(value);
 
   const writer = new FieldWriter(
-    safeFieldBytes(message.term) + presentLengthFieldBytes(memberBytes),
+    safeFieldBytes(message.term) + presentLengthFieldBytes(memberBytes) + safeFieldBytes(wallMs),
   );
   writer.varintField(termField, message.term);
   writer.startBytesField(memberFields[message.type], memberBytes);
   for (const [index, value] of values.entries()) writer.varintField(index + 1, value);
   if (framesBytes > 0) writer.startBytesField(framesField, framesBytes);
   for (const frame of frames) writer.append(frame);
+  writer.varintField(wallField, wallMs);
   return writer.finish();
 }
 
@@ -102,8 +107,8 @@ function safeFieldBytes(value: number): number {
 export class MessageEncoder {
   #last: { readonly request: AppendEntriesRequest; readonly wire: Buffer } | undefined;
 
-  encode(message: Message): Buffer {
-    if (message.type !== "appendRequest" || message.entries.length === 0) {
+  encode(message: TimedMessage): Buffer {
+    if (message.type !== "appendRequest" || message.entries.length === 0 || "wallMs" in message) {
       return encodeMessage(message);
     }
     if (this.#last !== undefined && isSameAppend(this.#last.request, message)) {
@@ -163,9 +168,10 @@ function valuesOf(message: Message): number[] {
  *
  * @throws ProglogError `invalid-request` with the reason if the bytes are malformed.
  */
-export function decodeMessage(wire: Buffer, ends: Ends): Message {
+export function decodeMessage(wire: Buffer, ends: Ends): TimedMessage {
   const reader = new FieldReader(wire);
   let term = 0;
+  let wallMs = 0;
   let member: { readonly type: MessageType; readonly reader: FieldReader } | undefined;
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
     const type = memberTypes.get(field);
@@ -173,6 +179,8 @@ export function decodeMessage(wire: Buffer, ends: Ends): Message {
       if (reader.safeInteger("group") !== 0) throw refusal("it is for an unknown Raft group");
     } else if (field === termField) {
       term = reader.safeInteger("term");
+    } else if (field === wallField) {
+      wallMs = reader.safeInteger("wall_ms");
     } else if (type !== undefined) {
       if (member !== undefined) throw refusal("it contains two messages");
       member = { type, reader: reader.message() };
@@ -181,7 +189,8 @@ export function decodeMessage(wire: Buffer, ends: Ends): Message {
     }
   }
   if (member === undefined) throw refusal("it contains no message of a known type");
-  return readMember(member.reader, member.type, { term, ...ends });
+  const message = readMember(member.reader, member.type, { term, ...ends });
+  return wallMs === 0 ? message : { ...message, wallMs };
 }
 
 function readMember(

@@ -15,6 +15,7 @@ import type { CursorAnswer, CursorChange } from "../../machine/cursor-table.js";
 import { checkHolder, checkRange } from "../../common/api/queues.js";
 import { cursorError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
+import { formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import type { CursorDescription, CursorRequest, CursorsService } from "../api.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
@@ -64,14 +65,12 @@ export class Cursors implements CursorsService {
   constructor(parts: CursorsParts) {
     this.#parts = parts;
     this.groups = new GroupOffsets({ ...parts, cursorsMax: parts.cursorsMax ?? cursorCountMax });
-    this.#unsubscribe = parts.replica.onChange(() => this.#watch());
+    this.#unsubscribe = parts.replica.whileLeading((_, signal) => this.#lead(signal));
   }
 
   /** Stops checking for expired claims. */
   close(): void {
     this.#unsubscribe();
-    this.#timer?.cancel();
-    this.#leadsSinceMs = undefined;
   }
 
   async list(log: string, logId?: number): Promise<readonly CursorDescription[]> {
@@ -208,7 +207,7 @@ export class Cursors implements CursorsService {
     if (known === undefined && (reset ? row.offset === offset : row.offset >= offset)) return row;
     const { cursor } = row;
     if (reset) return this.#apply({ type: "set", cursor, offset, epoch });
-    if (from === undefined || this.#parts.replica.formats.applied >= 3) {
+    if (from === undefined || this.#parts.replica.formats.applied >= formatWithQueues) {
       return this.#apply({ type: "move", cursor, offset, epoch, from });
     }
     // Older members would ignore `from`, so the leader checks it alone.
@@ -256,7 +255,7 @@ export class Cursors implements CursorsService {
         if (row.holder === "" && line[0] === place) {
           const claim = { type: "claim", cursor, holder, epoch: row.epoch } as const;
           // Older members wouldn't store the lease.
-          const isStored = replica.formats.applied >= 3;
+          const isStored = replica.formats.applied >= formatWithQueues;
           const claimed = await this.#tryApply(isStored ? { ...claim, leaseMs } : claim);
           if (claimed.fault === undefined) {
             const held = present(claimed.row, "a claimed cursor exists");
@@ -316,16 +315,20 @@ export class Cursors implements CursorsService {
     this.#watch();
   }
 
+  #lead(signal: AbortSignal): void {
+    this.#heard.clear();
+    this.#leadsSinceMs = this.#parts.clock.now();
+    signal.addEventListener("abort", () => {
+      this.#timer?.cancel();
+      [this.#timer, this.#leadsSinceMs] = [undefined, undefined];
+    });
+    this.#watch();
+  }
+
   /** While this node leads, watches the holders, if there are any. */
   #watch(): void {
-    const { replica, clock } = this.#parts;
-    if (!replica.isLeader) {
-      this.#leadsSinceMs = undefined;
-      this.#heard.clear();
-      return;
-    }
-    this.#leadsSinceMs ??= clock.now();
-    if (this.#timer !== undefined) return;
+    const { clock } = this.#parts;
+    if (this.#leadsSinceMs === undefined || this.#timer !== undefined) return;
     const leftMs = this.#held().map((row) => this.#leftMs(row) + 1);
     if (leftMs.length === 0) return;
     // No lease is shorter than `lookMs`, so a later claim can't end before the next look.
@@ -342,7 +345,6 @@ export class Cursors implements CursorsService {
   }
 
   #releaseSilent(): void {
-    if (this.#leadsSinceMs === undefined) return;
     const { cursors } = this.#parts.replica;
     for (const cursor of this.#heard.keys()) {
       if (cursors.row(cursor) === undefined) this.#heard.delete(cursor);

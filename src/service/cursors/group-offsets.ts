@@ -6,10 +6,10 @@
  * the entries is the order of those decisions. It is proposed in that term or never.
  */
 import { present } from "../../common/assert.js";
-import type { Clock } from "../../common/clock.js";
 import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
+import { formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -50,7 +50,6 @@ export interface CommitTerms {
 interface GroupOffsetsParts {
   readonly replica: Replica;
   readonly logs: ReplicatedLogs;
-  readonly clock: Clock;
   readonly cursorsMax: number;
 }
 
@@ -98,7 +97,7 @@ export class GroupOffsets {
     if (!replica.isLeader) throw noLeaderError(replica);
     await logs.catchUp();
     await replica.formats.raise();
-    replica.formats.require(3);
+    replica.formats.require(formatWithQueues);
     const faultOf = ({ log, note }: GroupOffset): OffsetFault | undefined => {
       if (Buffer.byteLength(note) > noteBytesMax) return "note-too-large";
       return replica.logTable.find(log) === undefined ? "unknown" : undefined;
@@ -178,9 +177,9 @@ export class GroupOffsets {
    * @throws ProglogError as `commit` does.
    */
   async expire(inUse: Iterable<string>, unusedMs: number): Promise<void> {
-    const { replica, clock } = this.#parts;
+    const { replica } = this.#parts;
     const names = new Set(Array.from(inUse, cursorNameOf));
-    const beforeMs = clock.wallNow() - unusedMs;
+    const beforeMs = replica.nowMs() - unusedMs;
     const changeOf = (row: CursorRow): CursorChange[] => {
       const { cursor, name, usedMs } = row;
       if (usedMs !== undefined && names.has(name)) return [{ type: "keep", cursor }];

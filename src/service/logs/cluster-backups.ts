@@ -80,7 +80,8 @@ export class ClusterBackups {
         await replica.keys.readTurns.take(text.length / 1024);
       }
       const checkpoint = Buffer.concat(texts);
-      writer = new BackupWriter(sink, random, origin, { kind: "cluster", checkpoint });
+      const { format } = part.checkpoint;
+      writer = new BackupWriter(sink, random, origin, { kind: "cluster", checkpoint, format });
     }
     await present(writer, "a snapshot has a checkpoint").finish();
   }

@@ -54,34 +54,27 @@ export class Queues {
   /** Defined while some queues still wait for their dispatchers. */
   #starting: Promise<void> | undefined;
   #isClosed = false;
-  readonly #unsubscribe: readonly (() => void)[];
+  readonly #unsubscribe: () => void;
 
   constructor(parts: QueuesParts) {
     const { replica, logs, queueLimits: limits = queueLimits } = parts;
     this.#parts = { ...parts, limits, confirmLead: async () => logs.confirmLead() };
-    this.#unsubscribe = [
-      replica.onChange(() => this.#follow()),
-      replica.onApplied(() => this.#follow()),
-    ];
+    this.#unsubscribe = replica.whileLeading((term, signal) => {
+      this.#term = term;
+      signal.addEventListener("abort", () => this.#end());
+      this.#start(replica.queues.all(), term);
+    });
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const end of this.#unsubscribe) end();
-    this.#follow();
+    this.#unsubscribe();
   }
 
-  #follow(): void {
-    const { replica } = this.#parts;
-    const leads = replica.isLeader && !this.#isClosed;
-    if (this.#term !== 0 && (!leads || this.#term !== replica.term)) {
-      const error = this.#isClosed ? stopping() : refusalError("not-leader");
-      for (const dispatcher of this.#dispatchers.values()) dispatcher.close(error);
-      [this.#term, this.#starting] = [0, undefined];
-    }
-    if (this.#term !== 0 || !leads || !replica.hasAppliedInTerm) return;
-    this.#term = replica.term;
-    this.#start(replica.queues.all(), this.#term);
+  #end(): void {
+    const error = this.#isClosed ? stopping() : refusalError("not-leader");
+    for (const dispatcher of this.#dispatchers.values()) dispatcher.close(error);
+    [this.#term, this.#starting] = [0, undefined];
   }
 
   /** Gives the queues their dispatchers, some in each turn. A call needn't wait for its queue's. */
@@ -111,7 +104,6 @@ export class Queues {
   async #lead(): Promise<void> {
     const { replica, logs } = this.#parts;
     if (replica.isLeader) await logs.catchUp();
-    this.#follow();
     if (this.#term === 0) throw this.#isClosed ? stopping() : noLeaderError(replica);
   }
 
@@ -398,7 +390,6 @@ export class Queues {
   /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
   stepOf({ log, queue: name, lease }: api.JobFinish): JobStep | ProglogError {
     const { queues, logTable } = this.#parts.replica;
-    this.#follow();
     const dispatcher = this.#dispatcherOf(queues.find(logTable.find(log) ?? -1, name)?.queue);
     if (dispatcher === undefined) return jobError("unknown-queue");
     const step = parseLease(lease);

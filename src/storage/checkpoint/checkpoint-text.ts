@@ -4,11 +4,12 @@
  *
  * From format 3 on, the first line has everything but the tables, and each further line has some
  * rows of one table. An older release can't parse that, so it refuses the checkpoint instead of
- * going on with its old rules. Before format 3, the first line has everything.
+ * going on with its old rules. Before format 3, the first line has everything. From format 4 on,
+ * the first line names its format, and has `rows` instead of `rowCount`, so 0.3.0 refuses it too.
  */
 import { parseInSteps, stringifyInSteps } from "../../common/json-steps.js";
 import type { SegmentRef } from "../commit-log/segment.js";
-import { fromStored, storedRef } from "./checkpoint.js";
+import { formatVersionMax, formatWithGroups, fromStored, storedRef } from "./checkpoint.js";
 import type { Checkpoint, Floors, NamedLogs, StoredCheckpoint } from "./checkpoint.js";
 import { isCount, isText, noRows, rowCodecs } from "./rows.js";
 import type { ProducerRow } from "./rows.js";
@@ -26,7 +27,8 @@ export function* checkpointTexts(checkpoint: Checkpoint): Generator<string, void
   const head = { ...Object.fromEntries(fields), segments: checkpoint.segments.map(storedRef) };
   const hasLines = checkpoint.floors !== undefined;
   const rowCount = rowCodecs.reduce((sum, [name]) => sum + checkpoint[name].length, 0);
-  const rest = hasLines ? { rowCount } : { producers, named: named && { ...named, cursors } };
+  const counted = checkpoint.format === undefined ? { rowCount } : { rows: rowCount };
+  const rest = hasLines ? counted : { producers, named: named && { ...named, cursors } };
   yield* stringifyInSteps({ ...head, ...rest }, (list, from, to) =>
     list === producers ? producers.slice(from, to).map(listOf) : list.slice(from, to),
   );
@@ -63,6 +65,7 @@ type Head = Omit<StoredCheckpoint, "producers"> & {
   readonly producers?: unknown[][];
   readonly named?: { readonly cursors?: unknown[] };
   readonly rowCount?: number;
+  readonly rows?: number;
 };
 
 /**
@@ -95,8 +98,8 @@ export class CheckpointReader {
   *finish(): Generator<undefined, Checkpoint> {
     yield* this.#endLine();
     check(this.#head !== undefined);
-    const { rowCount, named, ...head } = this.#head;
-    check(head.floors === undefined || rowCount === this.#rowCount);
+    const { rowCount, rows: count = rowCount, named, ...head } = this.#head;
+    check(head.floors === undefined || count === this.#rowCount);
     const rows = Object.fromEntries(rowCodecs.map(([name]) => [name, this.#rows.get(name)?.rows]));
     const { cursors: _, ...logs } = named ?? {};
     const stored: object = { ...head, ...rows, ...(named && { named: logs }) };
@@ -154,11 +157,13 @@ function check(isRight: boolean): asserts isRight {
 }
 
 function isHead(head: Head): boolean {
-  const { floors, named, startOffset = 0 } = head;
+  const { floors, named, startOffset = 0, format = formatWithGroups } = head;
   const indexes = [head.appliedIndex, head.appliedTerm, head.configurationIndex];
   return (
     [...indexes, startOffset, head.endOffset, head.timestampMs, head.segmentBytes].every(isCount) &&
     [head.configuration, head.clusterId].every(isText) &&
+    format >= formatWithGroups &&
+    format <= formatVersionMax &&
     head.segments.every(isRef) &&
     (floors === undefined ? Array.isArray(head.producers) : areFloors(floors)) &&
     (named === undefined || (areNamedLogs(named) && Array.isArray(named.cursors) === !floors))

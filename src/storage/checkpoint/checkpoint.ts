@@ -10,9 +10,13 @@ import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 3;
+export const formatVersionMax = 4;
 /** The first disk format that has named logs and cursors. */
 export const formatWithLogs = 2;
+/** The disk format of release 0.3.0: queues, topics, offsets of groups, and `Floors`. */
+export const formatWithQueues = 3;
+/** The disk format of release 0.4.0. docs/reference/formats.md lists what it adds. */
+export const formatWithGroups = 4;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow {
@@ -103,11 +107,14 @@ export interface Checkpoint extends Rows {
   readonly named?: NamedLogs | undefined;
   /** Missing until the cluster has format 3. */
   readonly floors?: Floors | undefined;
+  /** The disk format, from format 4 on. For earlier ones, see `formatOf`. */
+  readonly format?: number | undefined;
 }
 
 /** The disk format that a node must know to go on from this state. */
-export function formatOf({ named, floors }: Pick<Checkpoint, "named" | "floors">): number {
-  if (floors !== undefined) return 3;
+export function formatOf(state: Pick<Checkpoint, "named" | "floors" | "format">): number {
+  const { named, floors, format } = state;
+  if (floors !== undefined) return format ?? formatWithQueues;
   return named === undefined ? 1 : formatWithLogs;
 }
 

@@ -10,8 +10,6 @@
  *     log/<number>                JSON: LogRow, and the log's startOffset and endOffset
  *     segment/<number>/<base>     JSON: SegmentRef
  *
- * The format is 3 if the checkpoint has `floors`, 2 if it only has `named`, and otherwise 1.
- *
  * Only changed values are written. Sealed segments don't change, and neither do producers without
  * new appends, so the cost of a checkpoint doesn't depend on the length of the log. Each value
  * starts with the CRC-32 of its JSON text. LevelDB may lose its newest batches after damage, so
@@ -27,7 +25,15 @@ import type { Clock } from "../../common/clock.js";
 import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError, IntactDataError } from "../damage.js";
 import { levelError } from "../disk/node-disk.js";
-import { allSegments, formatOf, formatVersionMax, fromStored, storedRef } from "./checkpoint.js";
+import {
+  allSegments,
+  formatOf,
+  formatVersionMax,
+  formatWithGroups,
+  formatWithQueues,
+  fromStored,
+  storedRef,
+} from "./checkpoint.js";
 import type {
   Checkpoint,
   CheckpointStore,
@@ -42,7 +48,7 @@ const metaKey = "meta";
 const segmentPrefix = "segment/";
 const logPrefix = "log/";
 
-type Meta = Omit<StoredCheckpoint, "segments" | "named" | keyof Rows> & {
+type Meta = Omit<StoredCheckpoint, "segments" | "named" | "format" | keyof Rows> & {
   readonly format: number;
   readonly segmentCount: number;
   readonly producerCount: number;
@@ -135,7 +141,8 @@ export class LevelCheckpointStore implements CheckpointStore {
   }
 
   #checkpointOf(meta: Meta): Checkpoint {
-    const { format: _, segmentCount: _1, producerCount: _2, rowCount: _3, named, ...fields } = meta;
+    const { format, segmentCount: _1, producerCount: _2, rowCount: _3, named, ...rest } = meta;
+    const fields = format >= formatWithGroups ? { ...rest, format } : rest;
     const rows = { ...noRows };
     for (const [name, { prefix }] of rowCodecs)
       Object.assign(rows, { [name]: this.#valuesOf(prefix) });
@@ -247,7 +254,7 @@ function metaOf(checkpoint: Checkpoint): Meta {
     ...(named !== undefined && { named: { ...counters, ...counts } }),
     segmentCount: allSegments(checkpoint).length,
     producerCount: checkpoint.producers.length,
-    ...(format >= 3 && { rowCount }),
+    ...(format >= formatWithQueues && { rowCount }),
   } as Meta;
 }
 

@@ -11,19 +11,18 @@ import { TestCluster } from "../../support/cluster/harness.js";
 import type { NodeProcess } from "../../support/cluster/harness.js";
 import { ask, produce, readAll } from "../../support/cluster/http-client.js";
 import { handOver } from "../../support/cluster/members.js";
-import { report, until } from "../../support/cluster/poll.js";
+import { report } from "../../support/cluster/poll.js";
 import { Workload } from "../../support/cluster/workload.js";
 import { faketimeLibrary, hostTest } from "./requirements.js";
 
-const hourMs = 3_600_000;
 /** Maximum time between a write and the check of its timestamp, on a busy machine. */
 const slackMs = 60_000;
 
 /** Starts a cluster in which each node reads its clock's offset from its own file. */
-async function startCluster(cluster: TestCluster): Promise<void> {
+async function startCluster(cluster: TestCluster, seconds = ["+0", "+0", "+0"]): Promise<void> {
   for (let at = 0; at < 3; at += 1) {
     const path = clockOf(cluster, at);
-    await writeFile(path, "+0s\n");
+    await writeFile(path, `${seconds[at]}s\n`);
     const env = {
       LD_PRELOAD: faketimeLibrary() ?? "",
       FAKETIME_DONT_FAKE_MONOTONIC: "1",
@@ -103,25 +102,17 @@ hostTest(
 );
 
 hostTest(
-  "a leader with a slow clock continues from its predecessor's time",
+  "records get the time of most voters, even from a leader that started with a wrong clock",
   ["faketime"],
   async () => {
     const cluster = new TestCluster();
     try {
-      await startCluster(cluster);
-      const [first, second, third] = [cluster.node(0), cluster.node(1), cluster.node(2)];
-      await handOver(cluster, first);
-      await jump(cluster, first, 3_600);
-      const ahead = await until("the jump to be seen", async () => {
-        const ms = await aheadMs(first);
-        return ms > hourMs - slackMs ? ms : undefined;
-      });
-      await jump(cluster, third, -3_600);
-      for (const node of [second, third]) {
+      await startCluster(cluster, ["+3600", "+0", "-3600"]);
+      for (const node of cluster.nodes) {
         await handOver(cluster, node);
-        const now = await aheadMs(node);
-        report(`${node.name} leads: records are ${now} ms ahead, ${ahead} before`);
-        expect(now).toBeGreaterThan(hourMs - 2 * slackMs);
+        const ms = await aheadMs(node);
+        report(`${node.name} leads: records are ${ms} ms ahead`);
+        expect(Math.abs(ms)).toBeLessThan(slackMs);
       }
       await expectTimesInOrder(cluster);
     } catch (error) {

@@ -169,5 +169,13 @@ test("a snapshot of format 3 lacks a field that older releases require", async (
 
 test("an entry of an unknown format stops the node", async () => {
   const { apply } = await start(3, false);
-  expect(() => apply(encodeFormat(4, 1))).toThrow("the disk format is known");
+  expect(() => apply(encodeFormat(5, 1))).toThrow("the disk format is known");
+});
+
+test("format 4 lasts through a snapshot, which lacks a field that 0.3.0 requires", async () => {
+  const { apply, machine } = await start(3, false);
+  apply(encodeFormat(4, 1));
+  const text = encodeCheckpoint(machine().capture());
+  expect(JSON.parse(text.toString())).not.toHaveProperty("rowCount");
+  expect([machine().format, decodeCheckpoint(text)?.format]).toEqual([4, 4]);
 });

@@ -44,6 +44,11 @@ export interface ExchangeRequest {
     | { $case: "readIndexResponse"; value: ReadIndexResponse }
     | { $case: "timeoutNow"; value: TimeoutNow }
     | undefined;
+  /**
+   * In some messages: the time in milliseconds since 1970. A leader sends the cluster's time, and
+   * other nodes send that of their own clock.
+   */
+  wallMs: bigint;
 }
 
 /** Never sent. The server only ends the stream. */
@@ -180,7 +185,7 @@ export interface ReadSegmentResponse {
 }
 
 function createBaseExchangeRequest(): ExchangeRequest {
-  return { group: 0, term: 0n, message: undefined };
+  return { group: 0, term: 0n, message: undefined, wallMs: 0n };
 }
 
 export const ExchangeRequest: MessageFns<ExchangeRequest> = {
@@ -222,6 +227,12 @@ export const ExchangeRequest: MessageFns<ExchangeRequest> = {
       case "timeoutNow":
         TimeoutNow.encode(message.message.value, writer.uint32(90).fork()).join();
         break;
+    }
+    if (message.wallMs !== 0n) {
+      if (BigInt.asUintN(64, message.wallMs) !== message.wallMs) {
+        throw new globalThis.Error("value provided for field message.wallMs of type uint64 too large");
+      }
+      writer.uint32(96).uint64(message.wallMs);
     }
     return writer;
   },
@@ -325,6 +336,14 @@ export const ExchangeRequest: MessageFns<ExchangeRequest> = {
             }
 
             message.message = { $case: "timeoutNow", value: TimeoutNow.decode(reader, reader.uint32()) };
+            continue;
+          }
+          case 12: {
+            if (tag !== 96) {
+              break;
+            }
+
+            message.wallMs = reader.uint64() as bigint;
             continue;
           }
         }

@@ -98,7 +98,7 @@ function generated(of: Message): ExchangeRequest {
     if (name === "entries") value["frames"] = Buffer.concat(encodeEntries(field as Entry[]));
     else value[name] = typeof field === "number" ? BigInt(field) : field;
   }
-  return { group: 0, term: BigInt(term), message: { $case, value } as never };
+  return { group: 0, term: BigInt(term), wallMs: 0n, message: { $case, value } as never };
 }
 
 /** Encodes a protobuf field with the given number, wire type and content. */
@@ -140,6 +140,16 @@ describe("the handwritten codec and the generated one", () => {
         expect(ExchangeRequest.decode(wire)).toEqual(generated(sent));
       }),
       { numRuns: 500 },
+    );
+  });
+
+  test("carry the sender's time", () => {
+    fc.assert(
+      fc.property(message, (sent) => {
+        const wire = encodeMessage({ ...sent, wallMs: 1234 });
+        expect(ExchangeRequest.decode(wire)).toEqual({ ...generated(sent), wallMs: 1234n });
+        expect(decodeMessage(wire, ends)).toEqual({ ...sent, wallMs: 1234 });
+      }),
     );
   });
 

@@ -1,0 +1,128 @@
+/**
+ * The one clock for decisions. Timestamps, delays, retention and expiry all take "now" from here
+ * (ADR-0036). These are its rules:
+ *
+ * 1. A node ignores a jump of its wall clock, in either direction, until the jump has lasted more
+ *    than a minute. Meanwhile it counts on with its monotonic clock.
+ * 2. The leader takes the median of the voters' times, so a minority of wrong clocks changes
+ *    nothing. If there is no single median, it stays as close as it can to the time so far.
+ * 3. Other nodes take the leader's time.
+ *
+ * Times are kept as offsets: the wall time minus this node's monotonic time.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { NodeId } from "../../raft/index.js";
+
+/** Times that are this close count as the same, because messages take time to arrive. */
+const toleranceMs = 1000;
+/** A message that was held up makes its sender's time look earlier, but not for this long. */
+const delayMsMax = 5000;
+
+export interface ClusterTimeParts {
+  readonly clock: Clock;
+  readonly isLeader: () => boolean;
+  /** How long a jump of the wall clock must last before the node believes it. */
+  readonly patienceMs: number;
+}
+
+export class ClusterTime {
+  readonly #parts: ClusterTimeParts;
+  readonly #own: SteadyOffset;
+  /** The times of the voters that have answered this node since it last followed a leader. */
+  readonly #voters = new Map<NodeId, SteadyOffset>();
+  #otherVoters: readonly NodeId[] = [];
+  /** The cluster's time so far. undefined until this node has heard the time of another one. */
+  #agreed: SteadyOffset | undefined;
+
+  constructor(parts: ClusterTimeParts) {
+    this.#parts = parts;
+    this.#own = new SteadyOffset(parts.clock.wallNow() - parts.clock.now());
+  }
+
+  /** The cluster's time, in whole milliseconds since 1970. It falls only if it has been wrong. */
+  nowMs(): number {
+    const now = this.#parts.clock.now();
+    const own = this.#ownOffset(now);
+    const common = (this.#parts.isLeader() ? this.#median(own) : this.#agreed?.offsetMs) ?? own;
+    // The node's own clock is more exact than what it hears.
+    return Math.round(now + (isNear(own, common) ? own : common));
+  }
+
+  /** The time by this node's clock alone, which it tells a leader or a candidate. */
+  ownMs(): number {
+    const now = this.#parts.clock.now();
+    return Math.round(now + this.#ownOffset(now));
+  }
+
+  /** Call this when the members change. */
+  setOtherVoters(ids: readonly NodeId[]): void {
+    this.#otherVoters = ids;
+    for (const id of this.#voters.keys()) if (!ids.includes(id)) this.#voters.delete(id);
+  }
+
+  /** Notes the `ownMs` of a member. */
+  hearMember(id: NodeId, wallMs: number): void {
+    if (this.#otherVoters.includes(id))
+      this.#voters.set(id, this.#heard(this.#voters.get(id), wallMs));
+  }
+
+  /** Notes the `nowMs` of the leader. */
+  hearLeader(wallMs: number): void {
+    this.#agreed = this.#heard(this.#agreed, wallMs);
+    this.#voters.clear();
+  }
+
+  #heard(known: SteadyOffset | undefined, wallMs: number): SteadyOffset {
+    const now = this.#parts.clock.now();
+    const offsetMs = wallMs - now;
+    if (known === undefined) return new SteadyOffset(offsetMs);
+    known.observe(offsetMs, { now, patienceMs: offsetMs < known.offsetMs ? delayMsMax : 0 });
+    return known;
+  }
+
+  #ownOffset(now: number): number {
+    const offsetMs = this.#parts.clock.wallNow() - now;
+    // A jump to the cluster's time is a correction, so there is no reason to doubt it.
+    const isCorrection = isNear(offsetMs, this.#agreed?.offsetMs ?? Infinity);
+    this.#own.observe(offsetMs, { now, patienceMs: isCorrection ? 0 : this.#parts.patienceMs });
+    return this.#own.offsetMs;
+  }
+
+  /** undefined if no other voter tells its time. Releases before 0.4.0 don't. */
+  #median(own: number): number | undefined {
+    if (this.#voters.size === 0) return undefined;
+    const offsets = [own];
+    for (const { offsetMs } of this.#voters.values()) offsets.push(offsetMs);
+    offsets.sort((one, other) => one - other);
+    const low = offsets[(offsets.length - 1) >> 1] ?? own;
+    const high = offsets[offsets.length >> 1] ?? own;
+    // Without a time so far, the earlier one is safer: it fires and deletes nothing too soon.
+    const median = Math.min(Math.max(this.#agreed?.offsetMs ?? low, low), high);
+    this.#agreed = new SteadyOffset(median);
+    return median;
+  }
+}
+
+/** An offset that follows small changes at once, and a jump only when the jump has lasted. */
+class SteadyOffset {
+  offsetMs: number;
+  /** Where the offset has jumped to, and since when, by the monotonic clock. */
+  #jump: { readonly offsetMs: number; readonly since: number } | undefined;
+
+  constructor(offsetMs: number) {
+    this.offsetMs = offsetMs;
+  }
+
+  observe(offsetMs: number, terms: { readonly now: number; readonly patienceMs: number }): void {
+    const { now, patienceMs } = terms;
+    const jump = this.#jump;
+    const since = jump !== undefined && isNear(jump.offsetMs, offsetMs) ? jump.since : now;
+    const isBelieved = isNear(this.offsetMs, offsetMs) || now - since >= patienceMs;
+    this.#jump = isBelieved ? undefined : { offsetMs, since };
+    if (isBelieved) this.offsetMs = offsetMs;
+  }
+}
+
+function isNear(oneMs: number, otherMs: number): boolean {
+  return Math.abs(oneMs - otherMs) <= toleranceMs;
+}

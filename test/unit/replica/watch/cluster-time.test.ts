@@ -1,0 +1,90 @@
+/** The rules of the cluster's time: jumps of a node's own clock, and the median of the voters. */
+import { expect, test } from "vitest";
+
+import { ClusterTime } from "../../../../src/replica/watch/cluster-time.js";
+import { manualClock } from "../../storage/simulated.js";
+
+const hourMs = 3_600_000;
+
+/** A node with the voters b and c. `offMs` says how wrong its result is. */
+function node(startsAheadMs = 0) {
+  const real = manualClock();
+  const state = { aheadMs: startsAheadMs, isLeader: true };
+  const clock = { ...real, now: () => real.now(), wallNow: () => real.wallNow() + state.aheadMs };
+  const time = new ClusterTime({ clock, isLeader: () => state.isLeader, patienceMs: 65_000 });
+  time.setOtherVoters(["b", "c"]);
+  const offMs = (afterMs = 0): number => {
+    real.advance(afterMs);
+    return time.nowMs() - real.wallNow();
+  };
+  const hear = (id: string, aheadMs: number): void => time.hearMember(id, real.wallNow() + aheadMs);
+  return { real, state, time, offMs, hear };
+}
+
+test.each([hourMs, -hourMs, 3000])("a jump by %i ms counts only after a minute", (jumpMs) => {
+  const { state, offMs } = node();
+  state.aheadMs = jumpMs;
+  expect([offMs(), offMs(60_000)]).toEqual([0, 0]);
+  state.aheadMs = 0;
+  expect(offMs(1000)).toBe(0);
+  state.aheadMs = jumpMs;
+  expect([offMs(), offMs(60_000), offMs(5000)]).toEqual([0, 0, jumpMs]);
+});
+
+test("a second jump has to last a minute of its own", () => {
+  const { state, offMs } = node();
+  state.aheadMs = hourMs;
+  expect([offMs(), offMs(60_000)]).toEqual([0, 0]);
+  state.aheadMs = 2 * hourMs;
+  expect([offMs(), offMs(60_000)]).toEqual([0, 0]);
+});
+
+test("small corrections count at once, in whole milliseconds", () => {
+  const { state, offMs } = node();
+  for (const aheadMs of [900, 1800, 1000]) {
+    state.aheadMs = aheadMs + 0.25;
+    expect(offMs()).toBe(aheadMs);
+  }
+});
+
+test.each([hourMs, -hourMs])("two voters outvote a leader that is off by %i ms", (aheadMs) => {
+  const { offMs, hear } = node(aheadMs);
+  hear("b", 0);
+  hear("c", 0);
+  expect([offMs(), offMs(hourMs)]).toEqual([0, 0]);
+});
+
+test("one wrong voter and any number of learners don't outvote the leader", () => {
+  const { offMs, hear } = node();
+  hear("b", 0);
+  for (const id of ["c", "learner", "other"]) hear(id, hourMs);
+  expect(offMs()).toBe(0);
+});
+
+test("of two voters that disagree, the one counts that agrees with the former leader", () => {
+  const { real, time, offMs, hear } = node();
+  time.hearLeader(real.wallNow());
+  hear("b", -hourMs);
+  expect(offMs()).toBe(0);
+});
+
+test("without a former leader, the earlier of two voters counts", () => {
+  const { offMs, hear } = node(hourMs);
+  hear("b", 0);
+  expect(offMs()).toBe(0);
+});
+
+test("messages that were held up don't turn the time back", () => {
+  const { offMs, hear } = node();
+  for (const aheadMs of [0, -30_000]) for (const id of ["b", "c"]) hear(id, aheadMs);
+  expect(offMs()).toBe(0);
+});
+
+test("a follower has the leader's time, and believes a correction to that time at once", () => {
+  const { real, state, time, offMs } = node(hourMs);
+  state.isLeader = false;
+  time.hearLeader(real.wallNow());
+  expect([offMs(), time.ownMs() - real.wallNow()]).toEqual([0, hourMs]);
+  state.aheadMs = 0;
+  expect(time.ownMs()).toBe(real.wallNow());
+});
