@@ -31,7 +31,7 @@ export function gatewayCall(parts: GatewayCallParts): Call<Context> {
     return members.onLeader(async ({ rpcAddr }) => {
       const answer = await peers.call(rpcAddr, name, passed, { signal, isForwarded: true });
       // The next caller must find the new leader.
-      if (name === "transferLeader") await members.refresh(rpcAddr);
+      if (operations[name].movesLeader === true) await members.refresh(rpcAddr);
       return answer;
     });
   };

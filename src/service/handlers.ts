@@ -138,7 +138,7 @@ function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boole
 
 /** The request as it is passed on. The next server doesn't know the original caller's logs. */
 export function passedOn<N extends Name>(name: N, request: In<N>, scope: LogScope): In<N> {
-  const isListing = name === "listQueues" || name === "listAllCursors";
+  const { isListing = false } = operations[name];
   return isListing && !scope.isWhole ? { ...request, within: scope.patterns } : request;
 }
 
@@ -164,7 +164,7 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
     return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });
   };
   return async (name, request, context) => {
-    if (name !== "takeJobs" && name !== "settleJobs") return run(name, request, context);
+    if (operations[name].waitsForElection !== true) return run(name, request, context);
     const tried = otherLeader()?.id;
     return run(name, request, context).catch(async (error: unknown) => {
       const code = error instanceof ProglogError ? error.code : undefined;

@@ -108,6 +108,14 @@ export interface Operation<N extends Name = Name> {
   readonly repeat: "safe" | "never";
   /** True if the call may take seconds, because the node asks other members or reads much. */
   readonly isSlow?: true;
+  /** True if the call may take minutes, because it makes up to thousands of entries. */
+  readonly isBulk?: true;
+  /** True if the request is a `Listing`, in which a relay names the logs of its caller. */
+  readonly isListing?: true;
+  /** True if a node without a leader holds its error back until there is one, or for a moment. */
+  readonly waitsForElection?: true;
+  /** True if another member leads after the call. */
+  readonly movesLeader?: true;
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;
 }
@@ -115,6 +123,7 @@ export interface Operation<N extends Name = Name> {
 const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
 const write = { right: "write", at: "leader", kind: "write", repeat: "never" } as const;
 const leaderRead = { ...read, at: "leader", isSlow: true } as const;
+const ofWorker = { ...write, repeat: "safe", waitsForElection: true } as const;
 const admin = { ...write, right: "admin" } as const;
 
 /** The rules of each operation. */
@@ -127,15 +136,15 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findCursor: read,
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs },
-  listAllCursors: read,
+  listAllCursors: { ...read, isListing: true },
   putQueue: { ...write, repeat: "safe", isSlow: true },
   findQueue: leaderRead,
-  listQueues: leaderRead,
+  listQueues: { ...leaderRead, isListing: true },
   deleteQueue: write,
-  takeJobs: { ...write, repeat: "safe", waitMs: ({ waitMs = 0 }) => waitMs },
-  settleJobs: { ...write, repeat: "safe" },
+  takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
+  settleJobs: ofWorker,
   listJobs: leaderRead,
-  changeJobs: { ...write, isSlow: true },
+  changeJobs: { ...write, isSlow: true, isBulk: true },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,
@@ -145,7 +154,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   promoteMember: admin,
   demoteMember: admin,
   leave: { ...write, right: "node" },
-  transferLeader: admin,
+  transferLeader: { ...admin, movesLeader: true },
 };
 
 /** A renewal, which has an epoch, never waits. */
