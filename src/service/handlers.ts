@@ -48,7 +48,7 @@ export interface SharedServices {
 /** The services of a node. */
 export interface NodeServices extends LogSources {
   readonly logs: LogsService & LogChanges;
-  readonly topics: Pick<Topics, "change">;
+  readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf">;
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly cluster: ClusterService & ClusterChanges;
@@ -93,6 +93,13 @@ const handlers: Handlers<NodeServices> = {
     await topics.change(log, edit, { isTrial });
     return { isChanged };
   },
+  async createTopic({ topics }, { log, partitions, isTrial, ...settings }) {
+    const isNew = await topics.create(log, partitions, settings, { isTrial });
+    return { isNew, logId: topics.logOf(log, 0) };
+  },
+  growTopic: async ({ topics }, { log, partitions, isTrial }) =>
+    topics.grow(log, partitions, { isTrial }).then(nothing),
+  trimPartition: async ({ topics }, { logId, offset }) => topics.trim(logId, offset),
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
   listCursors: async ({ cursors }, { log, logId }) => cursors.list(log, logId),
   changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),

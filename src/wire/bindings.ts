@@ -75,6 +75,38 @@ const nothing = [() => ({}), () => undefined] as const;
 /** `isLocal` travels as metadata. */
 const view = [() => ({}), (_: unknown, isLocal: boolean) => ({ isLocal })] as const;
 const member = [same, requireId] as const;
+
+type Retention<Count> = Readonly<Record<"retentionBytes" | "retentionMs", Count>>;
+
+function topicToWire<Topic extends Retention<number> & { readonly log: string }>({
+  log: topic,
+  retentionBytes,
+  retentionMs,
+  ...rest
+}: Topic): Omit<Topic, "log" | keyof Retention<number>> &
+  Retention<bigint> & { readonly topic: string } {
+  return {
+    ...rest,
+    topic,
+    retentionBytes: BigInt(retentionBytes),
+    retentionMs: BigInt(retentionMs),
+  };
+}
+
+function topicFromWire<Wire extends Retention<bigint> & { readonly topic: string }>({
+  topic,
+  retentionBytes,
+  retentionMs,
+  ...rest
+}: Wire): Omit<Wire, "topic" | keyof Retention<bigint>> &
+  Retention<number> & { readonly log: string } {
+  return {
+    ...rest,
+    log: topic,
+    retentionBytes: offsetFrom(retentionBytes, "retention_bytes"),
+    retentionMs: offsetFrom(retentionMs, "retention_ms"),
+  };
+}
 const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(answer) });
 
 /** The binding of each operation. */
@@ -111,23 +143,29 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     nothing,
   ),
-  changeTopic: bind(
-    cluster.changeTopic,
+  changeTopic: bind(cluster.changeTopic, [topicToWire, topicFromWire], [same, same]),
+  createTopic: bind(cluster.createTopic, [topicToWire, topicFromWire], [same, same]),
+  growTopic: bind(
+    cluster.growTopic,
     [
-      ({ log: topic, retentionBytes, retentionMs, ...rest }) => ({
-        ...rest,
-        topic,
-        retentionBytes: BigInt(retentionBytes),
-        retentionMs: BigInt(retentionMs),
-      }),
-      ({ topic, retentionBytes, retentionMs, ...rest }) => ({
-        ...rest,
-        log: topic,
-        retentionBytes: offsetFrom(retentionBytes, "retention_bytes"),
-        retentionMs: offsetFrom(retentionMs, "retention_ms"),
+      ({ log: topic, ...rest }) => ({ ...rest, topic }),
+      ({ topic, ...rest }) => ({ ...rest, log: topic }),
+    ],
+    nothing,
+  ),
+  trimPartition: bind(
+    cluster.trimPartition,
+    [
+      ({ logId, offset }) => ({ logId, offset: offset === undefined ? undefined : BigInt(offset) }),
+      ({ logId, offset }) => ({
+        logId,
+        offset: offset === undefined ? undefined : offsetFrom(offset, "offset"),
       }),
     ],
-    [same, same],
+    [
+      (start) => ({ startOffset: BigInt(start) }),
+      (wire) => offsetFrom(wire.startOffset, "start_offset"),
+    ],
   ),
   findCursor: bind(
     log.getCursor,

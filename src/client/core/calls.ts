@@ -30,7 +30,10 @@ export interface CallOptions {
 }
 
 /** The operations that clients call. */
-export type ClientName = Exclude<Name, "leave" | "outcome" | "changeTopic">;
+export type ClientName = Exclude<
+  Name,
+  "leave" | "outcome" | "changeTopic" | "createTopic" | "growTopic" | "trimPartition"
+>;
 
 /** Carries the unary calls of a client: over gRPC, or through `fetch`. */
 export interface Transport {

@@ -40,10 +40,9 @@ export interface CursorsPage {
   readonly next: string | null;
 }
 
-/** Replaces a topic's settings, if they are still those that `before` stands for. */
-interface TopicChange {
+/** A topic with all its settings. A trial checks the change, but doesn't make it. */
+interface TopicRequest {
   readonly log: string;
-  readonly before: string;
   readonly config: Readonly<Record<string, string>>;
   readonly retentionBytes: number;
   readonly retentionMs: number;
@@ -64,7 +63,15 @@ interface Shapes {
   listLogs: [Partial<LogsRequest>, LogsPage];
   putLog: [{ readonly log: string; readonly settings: LogSettings }, PutLog];
   deleteLog: [InLog, undefined];
-  changeTopic: [TopicChange, { readonly isChanged: boolean }];
+  /** Replaces a topic's settings, if they are still those that `before` stands for. */
+  changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];
+  createTopic: [
+    TopicRequest & { readonly partitions: number },
+    { readonly isNew: boolean; readonly logId?: number | undefined },
+  ];
+  growTopic: [Pick<TopicRequest, "log" | "isTrial"> & { readonly partitions: number }, undefined];
+  /** Deletes the records below `offset`, or all of them. Returns the log's first offset. */
+  trimPartition: [{ readonly logId: number; readonly offset?: number | undefined }, number];
   findCursor: [InLog & { readonly name: string }, CursorDescription];
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
@@ -125,6 +132,8 @@ const write = { right: "write", at: "leader", kind: "write", repeat: "never" } a
 const leaderRead = { ...read, at: "leader", isSlow: true } as const;
 const ofWorker = { ...write, repeat: "safe", waitsForElection: true } as const;
 const admin = { ...write, right: "admin" } as const;
+/** The node that a Kafka client has asked checks the client's rights. */
+const forKafka = { ...write, right: "node", isSlow: true } as const;
 
 /** The rules of each operation. */
 export const operations: { readonly [N in Name]: Operation<N> } = {
@@ -132,7 +141,10 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   listLogs: read,
   putLog: { ...admin, repeat: "safe", isSlow: true },
   deleteLog: admin,
-  changeTopic: { ...write, right: "node", isSlow: true },
+  changeTopic: forKafka,
+  createTopic: forKafka,
+  growTopic: forKafka,
+  trimPartition: forKafka,
   findCursor: read,
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs },

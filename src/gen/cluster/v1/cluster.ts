@@ -201,6 +201,49 @@ export interface ChangeTopicResponse {
   isChanged: boolean;
 }
 
+export interface CreateTopicRequest {
+  topic: string;
+  partitions: number;
+  config: { [key: string]: string };
+  retentionBytes: bigint;
+  retentionMs: bigint;
+  /** Check the change, but don't make it. */
+  isTrial: boolean;
+}
+
+export interface CreateTopicRequest_ConfigEntry {
+  key: string;
+  value: string;
+}
+
+export interface CreateTopicResponse {
+  /** False if the topic exists already. */
+  isNew: boolean;
+  /** The id of the topic's first log. Missing if there is no such log, as after a trial. */
+  logId?: number | undefined;
+}
+
+export interface GrowTopicRequest {
+  topic: string;
+  /** The number of partitions after the change. */
+  partitions: number;
+  /** Check the change, but don't make it. */
+  isTrial: boolean;
+}
+
+export interface GrowTopicResponse {
+}
+
+export interface TrimPartitionRequest {
+  logId: number;
+  /** The first offset to keep. Without it, all records are deleted. */
+  offset?: bigint | undefined;
+}
+
+export interface TrimPartitionResponse {
+  startOffset: bigint;
+}
+
 function createBaseMember(): Member {
   return { id: "", name: "", rpcAddr: "", httpAddr: "", tags: {}, format: undefined };
 }
@@ -1769,6 +1812,442 @@ export const ChangeTopicResponse: MessageFns<ChangeTopicResponse> = {
   },
 };
 
+function createBaseCreateTopicRequest(): CreateTopicRequest {
+  return { topic: "", partitions: 0, config: {}, retentionBytes: 0n, retentionMs: 0n, isTrial: false };
+}
+
+export const CreateTopicRequest: MessageFns<CreateTopicRequest> = {
+  encode(message: CreateTopicRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.topic !== "") {
+      writer.uint32(10).string(message.topic);
+    }
+    if (message.partitions !== 0) {
+      writer.uint32(16).uint32(message.partitions);
+    }
+    globalThis.Object.entries(message.config).forEach(([key, value]: [string, string]) => {
+      CreateTopicRequest_ConfigEntry.encode({ key: key as any, value }, writer.uint32(26).fork()).join();
+    });
+    if (message.retentionBytes !== 0n) {
+      if (BigInt.asUintN(64, message.retentionBytes) !== message.retentionBytes) {
+        throw new globalThis.Error("value provided for field message.retentionBytes of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.retentionBytes);
+    }
+    if (message.retentionMs !== 0n) {
+      if (BigInt.asUintN(64, message.retentionMs) !== message.retentionMs) {
+        throw new globalThis.Error("value provided for field message.retentionMs of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.retentionMs);
+    }
+    if (message.isTrial !== false) {
+      writer.uint32(48).bool(message.isTrial);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CreateTopicRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCreateTopicRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.topic = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.partitions = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            const entry3 = CreateTopicRequest_ConfigEntry.decode(reader, reader.uint32());
+            if (entry3.value !== undefined) {
+              message.config[entry3.key] = entry3.value;
+            }
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.retentionBytes = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.retentionMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isTrial = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCreateTopicRequest_ConfigEntry(): CreateTopicRequest_ConfigEntry {
+  return { key: "", value: "" };
+}
+
+export const CreateTopicRequest_ConfigEntry: MessageFns<CreateTopicRequest_ConfigEntry> = {
+  encode(message: CreateTopicRequest_ConfigEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== "") {
+      writer.uint32(18).string(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CreateTopicRequest_ConfigEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCreateTopicRequest_ConfigEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.value = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCreateTopicResponse(): CreateTopicResponse {
+  return { isNew: false, logId: undefined };
+}
+
+export const CreateTopicResponse: MessageFns<CreateTopicResponse> = {
+  encode(message: CreateTopicResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.isNew !== false) {
+      writer.uint32(8).bool(message.isNew);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CreateTopicResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCreateTopicResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.isNew = reader.bool();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGrowTopicRequest(): GrowTopicRequest {
+  return { topic: "", partitions: 0, isTrial: false };
+}
+
+export const GrowTopicRequest: MessageFns<GrowTopicRequest> = {
+  encode(message: GrowTopicRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.topic !== "") {
+      writer.uint32(10).string(message.topic);
+    }
+    if (message.partitions !== 0) {
+      writer.uint32(16).uint32(message.partitions);
+    }
+    if (message.isTrial !== false) {
+      writer.uint32(24).bool(message.isTrial);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GrowTopicRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGrowTopicRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.topic = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.partitions = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.isTrial = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGrowTopicResponse(): GrowTopicResponse {
+  return {};
+}
+
+export const GrowTopicResponse: MessageFns<GrowTopicResponse> = {
+  encode(_: GrowTopicResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GrowTopicResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGrowTopicResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTrimPartitionRequest(): TrimPartitionRequest {
+  return { logId: 0, offset: undefined };
+}
+
+export const TrimPartitionRequest: MessageFns<TrimPartitionRequest> = {
+  encode(message: TrimPartitionRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.logId !== 0) {
+      writer.uint32(8).uint32(message.logId);
+    }
+    if (message.offset !== undefined) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.offset);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TrimPartitionRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTrimPartitionRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTrimPartitionResponse(): TrimPartitionResponse {
+  return { startOffset: 0n };
+}
+
+export const TrimPartitionResponse: MessageFns<TrimPartitionResponse> = {
+  encode(message: TrimPartitionResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.startOffset !== 0n) {
+      if (BigInt.asUintN(64, message.startOffset) !== message.startOffset) {
+        throw new globalThis.Error("value provided for field message.startOffset of type uint64 too large");
+      }
+      writer.uint32(8).uint64(message.startOffset);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TrimPartitionResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTrimPartitionResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.startOffset = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 export type ClusterServiceService = typeof ClusterServiceService;
 export const ClusterServiceService = {
   /** Says which node answers at this address. The leader checks this before it adds a node. */
@@ -1913,6 +2392,35 @@ export const ClusterServiceService = {
     responseSerialize: (value: ChangeTopicResponse): Buffer => Buffer.from(ChangeTopicResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ChangeTopicResponse => ChangeTopicResponse.decode(value),
   },
+  /** These three pass on a Kafka client's other changes. Releases before 0.4.0 don't have them. */
+  createTopic: {
+    path: "/cluster.v1.ClusterService/CreateTopic" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: CreateTopicRequest): Buffer => Buffer.from(CreateTopicRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): CreateTopicRequest => CreateTopicRequest.decode(value),
+    responseSerialize: (value: CreateTopicResponse): Buffer => Buffer.from(CreateTopicResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): CreateTopicResponse => CreateTopicResponse.decode(value),
+  },
+  growTopic: {
+    path: "/cluster.v1.ClusterService/GrowTopic" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GrowTopicRequest): Buffer => Buffer.from(GrowTopicRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GrowTopicRequest => GrowTopicRequest.decode(value),
+    responseSerialize: (value: GrowTopicResponse): Buffer => Buffer.from(GrowTopicResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GrowTopicResponse => GrowTopicResponse.decode(value),
+  },
+  trimPartition: {
+    path: "/cluster.v1.ClusterService/TrimPartition" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: TrimPartitionRequest): Buffer => Buffer.from(TrimPartitionRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): TrimPartitionRequest => TrimPartitionRequest.decode(value),
+    responseSerialize: (value: TrimPartitionResponse): Buffer =>
+      Buffer.from(TrimPartitionResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): TrimPartitionResponse => TrimPartitionResponse.decode(value),
+  },
 } as const;
 
 export interface ClusterServiceServer extends UntypedServiceImplementation {
@@ -1949,6 +2457,10 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   backup: handleServerStreamingCall<BackupRequest, BackupResponse>;
   /** Used by a node to pass on a Kafka client's change of a topic's settings to the leader. */
   changeTopic: handleUnaryCall<ChangeTopicRequest, ChangeTopicResponse>;
+  /** These three pass on a Kafka client's other changes. Releases before 0.4.0 don't have them. */
+  createTopic: handleUnaryCall<CreateTopicRequest, CreateTopicResponse>;
+  growTopic: handleUnaryCall<GrowTopicRequest, GrowTopicResponse>;
+  trimPartition: handleUnaryCall<TrimPartitionRequest, TrimPartitionResponse>;
 }
 
 export interface ClusterServiceClient extends Client {
@@ -2151,6 +2663,52 @@ export interface ClusterServiceClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ChangeTopicResponse) => void,
+  ): ClientUnaryCall;
+  /** These three pass on a Kafka client's other changes. Releases before 0.4.0 don't have them. */
+  createTopic(
+    request: CreateTopicRequest,
+    callback: (error: ServiceError | null, response: CreateTopicResponse) => void,
+  ): ClientUnaryCall;
+  createTopic(
+    request: CreateTopicRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: CreateTopicResponse) => void,
+  ): ClientUnaryCall;
+  createTopic(
+    request: CreateTopicRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: CreateTopicResponse) => void,
+  ): ClientUnaryCall;
+  growTopic(
+    request: GrowTopicRequest,
+    callback: (error: ServiceError | null, response: GrowTopicResponse) => void,
+  ): ClientUnaryCall;
+  growTopic(
+    request: GrowTopicRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GrowTopicResponse) => void,
+  ): ClientUnaryCall;
+  growTopic(
+    request: GrowTopicRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GrowTopicResponse) => void,
+  ): ClientUnaryCall;
+  trimPartition(
+    request: TrimPartitionRequest,
+    callback: (error: ServiceError | null, response: TrimPartitionResponse) => void,
+  ): ClientUnaryCall;
+  trimPartition(
+    request: TrimPartitionRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: TrimPartitionResponse) => void,
+  ): ClientUnaryCall;
+  trimPartition(
+    request: TrimPartitionRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: TrimPartitionResponse) => void,
   ): ClientUnaryCall;
 }
 
