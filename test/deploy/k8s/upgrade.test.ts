@@ -41,7 +41,11 @@ async function imagesOf({ namespace }: EmptyRelease): Promise<string[]> {
 
 const next = { "image.tag": "next" };
 
-describe.each(["0.1.0", "0.2.0"])("a release with the chart of %s", (version) => {
+describe.each([
+  ["0.1.0", "proglog:0.1.0"],
+  ["0.2.0", "proglog:0.1.0"],
+  ["0.3.0", "proglog:0.3.0"],
+])("a release with the chart of %s", (version, image) => {
   test("upgrades with its old values, keeps its volumes, and can go back", async () => {
     const values = { "gateway.enabled": true, "networkPolicy.enabled": true, accessSecret: "a" };
     const release = await installed(values, chartOf(version));
@@ -49,14 +53,14 @@ describe.each(["0.1.0", "0.2.0"])("a release with the chart of %s", (version) =>
     const claims = await namespace.list("persistentvolumeclaims");
     await namespace.upgrade({ "monitoring.dashboard.enabled": true });
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.3.0"));
+    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.4.0"));
     expect(await namespace.list("persistentvolumeclaims")).toEqual(claims);
     expect(await namespace.list("networkpolicies")).toHaveLength(2);
     const { metadata } = await namespace.get(`configmaps/${setName}-dashboard`);
     expect(metadata.labels).toMatchObject({ grafana_dashboard: "1" });
     await namespace.run(["helm", "rollback", "log"]);
     await namespace.untilRolledOut();
-    expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:0.1.0"));
+    expect(await imagesOf(release)).toEqual(Array(3).fill(image));
   });
 });
 
@@ -76,7 +80,7 @@ describe("while a pod is down", () => {
     await until("the first pod to be back", async () =>
       (await namespace.statefulSet()).status.availableReplicas === 3 ? true : undefined,
     );
-    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.3.0", "proglog:0.3.0"]);
+    expect(await imagesOf(release)).toEqual(["proglog:next", "proglog:0.4.0", "proglog:0.4.0"]);
     await namespace.upgrade(resume);
     await namespace.untilRolledOut();
     expect(await imagesOf(release)).toEqual(Array(3).fill("proglog:next"));
