@@ -17,7 +17,14 @@ import { addFlags, addNodeFlags, optionsFrom } from "./proglog-node/node-flags.j
 import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
 import { exitCodes } from "./surroundings.js";
 import type { Run, Surroundings } from "./surroundings.js";
-import { messageOf, refuseHelpValues, usageMessage, withPemJoined } from "./usage.js";
+import {
+  messageOf,
+  refuseHelpValues,
+  unmark,
+  usageMessage,
+  withPathsMarked,
+  withPemJoined,
+} from "./usage.js";
 
 const columns = 80;
 
@@ -87,7 +94,9 @@ async function decide(args: readonly string[], surroundings: Surroundings): Prom
   const choose = (chosen: Run): void => {
     run = chosen;
   };
-  const plain = (yargs(withPemJoined(args)) as ConfigurableArgv).usageConfiguration({
+  const plain = (
+    yargs(withPathsMarked(withPemJoined(args), ["inspect"])) as ConfigurableArgv
+  ).usageConfiguration({
     "hide-types": true,
   });
   const isHelpAsked = args.some((arg) => helpRequest.test(arg));
@@ -107,6 +116,7 @@ async function decide(args: readonly string[], surroundings: Surroundings): Prom
     .alias("help", "h")
     .wrap(columns)
     .strict()
+    .middleware(unmark, true)
     .middleware(refuseHelpValues)
     .exitProcess(false)
     .showHelpOnFail(false)

@@ -16,6 +16,7 @@ import { runProglog } from "./proglog/command-line.js";
 import { errorLineOf } from "./proglog/error-line.js";
 import { exitCodes } from "./proglog/exit-codes.js";
 import type { ProglogSurroundings } from "./proglog/surroundings.js";
+import { standardOutput } from "./standard-output.js";
 
 const root = new URL("../../", import.meta.url);
 
@@ -44,7 +45,7 @@ const surroundings: ProglogSurroundings = {
   get stdin() {
     return process.stdin;
   },
-  stdout: process.stdout,
+  ...standardOutput(),
   terminals: { stdin: isatty(0), stderr: isatty(2) },
   complain,
   writeError: (text) => {

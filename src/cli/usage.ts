@@ -44,6 +44,33 @@ export function withPemJoined(args: readonly string[]): string[] {
   return joined;
 }
 
+/** No argument can contain this character, so it marks those that yargs must take as they are. */
+const mark = "\0";
+
+/**
+ * Lets the commands that take a path take any path. yargs would ignore a path after `--`, and
+ * would answer the path `help` with the help and exit code 0. `unmark` undoes this.
+ */
+export function withPathsMarked(args: readonly string[], commands: readonly string[]): string[] {
+  const end = args.includes("--") ? args.indexOf("--") : args.length;
+  const words = args.slice(0, end);
+  const start = words.findIndex((word) => commands.includes(word));
+  if (start < 0) return [...args];
+  return [
+    ...words.map((word, at) => (at > start && word === "help" ? `${mark}${word}` : word)),
+    ...args.slice(end + 1).map((word) => `${mark}${word}`),
+  ];
+}
+
+/** Removes the marks of `withPathsMarked` from what yargs has parsed. */
+export function unmark(split: Record<string, unknown>): void {
+  const plain = (value: unknown): unknown =>
+    typeof value === "string" ? value.replace(mark, "") : value;
+  for (const [key, value] of Object.entries(split)) {
+    split[key] = Array.isArray(value) ? value.map(plain) : plain(value);
+  }
+}
+
 /** The message of an error in one line. */
 export function messageOf(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).replace(/\s*\n\s*/g, " ");

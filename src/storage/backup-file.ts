@@ -442,6 +442,12 @@ async function readDescription(input: Input): Promise<BackupContents> {
   return { kind: "log", log: (JSON.parse(text.toString()) as SavedLog | null) ?? undefined };
 }
 
+/** When the backup in a file was started; 0 if the header is damaged. */
+export async function takenMsOf(file: DiskFile): Promise<number> {
+  const header = await file.read(0, backupHeaderBytes);
+  return header.length < backupHeaderBytes ? 0 : (decodeOrigin(header)?.takenMs ?? 0);
+}
+
 /** True if a file starts and ends like a backup of any version. The rest isn't read. */
 export async function looksLikeBackup(file: DiskFile): Promise<boolean> {
   const position = (await file.size()) - backupTrailerBytes;

@@ -12,7 +12,13 @@ import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
 import { withState } from "../../common/traceparent.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
-import { refuseHelpValues, usageMessage, withPemJoined } from "../usage.js";
+import {
+  refuseHelpValues,
+  unmark,
+  usageMessage,
+  withPathsMarked,
+  withPemJoined,
+} from "../usage.js";
 import type { Session, RunCommand, ProglogCommand } from "./command.js";
 import { proglogCommands } from "./commands.js";
 import { errorLineOf } from "./error-line.js";
@@ -81,7 +87,9 @@ async function decide(
         .split("\0")
     : given;
   refuseStrayToken(args);
-  const parser = addConnectionFlags(yargs(withPemJoined(args)));
+  const parser = addConnectionFlags(
+    yargs(withPathsMarked(withPemJoined(args), ["backup", "restore"])),
+  );
   for (const command of proglogCommands) {
     addCommand(parser, isCompleting ? withActions(command) : command, (split) => {
       chosen = { run: command.plan(split), connection: connectionOf(split, env) };
@@ -108,6 +116,7 @@ async function decide(
     .demandCommand(1, "Name a command.")
     .strict()
     .strictCommands()
+    .middleware(unmark, true)
     .middleware(refuseHelpValues)
     .exitProcess(false)
     .showHelpOnFail(false)

@@ -2,22 +2,22 @@
  * Everything that the commands of `proglog` need from their process. src/cli/proglog.ts passes the
  * real process, and tests pass their own objects. No command uses the process directly.
  */
-import type { Readable, Writable } from "node:stream";
+import type { Readable } from "node:stream";
 
 import type { Client } from "../../client/client.js";
 import type { ClientOptions } from "../../client/grpc/options.js";
 import type { Clock } from "../../common/clock.js";
 import type { Random } from "../../common/random.js";
 import type { StopRequest } from "../proglog-node/stop-request.js";
+import type { StandardOutput } from "../standard-output.js";
 
-export interface ProglogSurroundings {
+export interface ProglogSurroundings extends StandardOutput {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly version: string;
   readonly hostname: string;
   readonly clock: Clock;
   readonly random: Random;
   readonly stdin: Readable;
-  readonly stdout: Writable;
   /** Whether standard input and standard error are terminals. */
   readonly terminals: { readonly stdin: boolean; readonly stderr: boolean };
   /** Prints a line on standard error, with the prefix `proglog: `. */

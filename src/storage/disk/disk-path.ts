@@ -18,6 +18,11 @@ export function assertFilePath(path: string): void {
   }
 }
 
+/** Asserts that a name, whatever its characters are, stays within its directory. */
+export function assertFileName(name: string): void {
+  assert(!/^\.{0,2}$|\//.test(name), "a file's name isn't a path");
+}
+
 /** Asserts the path of a directory: like a file's path, or `""` for the root. */
 export function assertDirectoryPath(path: string): void {
   if (path !== "") assertFilePath(path);

@@ -29,7 +29,7 @@ import { types } from "node:util";
 import { Level } from "level";
 
 import { assert, assertSafe } from "../../common/assert.js";
-import { assertDirectoryPath, assertFilePath } from "./disk-path.js";
+import { assertDirectoryPath, assertFileName, assertFilePath } from "./disk-path.js";
 import { DiskError } from "./disk.js";
 import type { Disk, DiskCallback, DiskFault, DiskFile, DiskLock } from "./disk.js";
 
@@ -387,21 +387,26 @@ export class NodeDisk implements Disk {
    */
   readonly rootDirectory: string;
   readonly #openFlags: number;
+  readonly #assertFile: (path: string) => void;
   readonly #turns = new ReadTurns();
 
-  /** @param use With "read", existing files are opened without asking for the right to write. */
-  constructor(rootDirectory: string, use: "read" | "write" = "write") {
+  /**
+   * @param use With "read", existing files are opened without asking for the right to write.
+   * @param names With "any", files in the root can have names that a person has chosen.
+   */
+  constructor(rootDirectory: string, use: "read" | "write" = "write", names?: "any") {
+    this.#assertFile = names === "any" ? assertFileName : assertFilePath;
     this.rootDirectory = resolve(rootDirectory);
     this.#openFlags = use === "read" ? O_RDONLY : O_RDWR;
   }
 
   async open(path: string): Promise<DiskFile> {
-    assertFilePath(path);
+    this.#assertFile(path);
     return await this.#openFile("open", path, this.#openFlags | O_NOFOLLOW);
   }
 
   async create(path: string): Promise<DiskFile> {
-    assertFilePath(path);
+    this.#assertFile(path);
     return await this.#openFile("create", path, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW);
   }
 
@@ -427,8 +432,8 @@ export class NodeDisk implements Disk {
   }
 
   async rename(from: string, to: string): Promise<void> {
-    assertFilePath(from);
-    assertFilePath(to);
+    this.#assertFile(from);
+    this.#assertFile(to);
     await attempt("rename", from, async () => {
       const [source, target] = [this.#absolute(from), this.#absolute(to)];
       if (isWindows) await renameOnWindows(source, target, this.rootDirectory);
@@ -437,7 +442,7 @@ export class NodeDisk implements Disk {
   }
 
   async remove(path: string): Promise<void> {
-    assertFilePath(path);
+    this.#assertFile(path);
     await attempt("remove", path, async () => {
       await unlink(this.#absolute(path));
     });

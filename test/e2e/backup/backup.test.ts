@@ -302,7 +302,7 @@ test("logs whose records have all expired keep their ends, also on a node that j
   await backUp("expired-all", { servers, all: true });
   expect(await backUp("expired-short", { servers, logName: "short" })).toMatchObject({ count: 0 });
   // The default log keeps its newest segment for long, so its empty backup is made here.
-  await keepBackup(placeOf(join(directory, "expired-default")), async (sink) => {
+  await keepBackup(placeOf(join(directory, "expired-default")), systemRandom, async (sink) => {
     const origin = { clusterId: "old", startOffset: 3, takenMs: 1 };
     return new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined }).finish();
   });
@@ -347,7 +347,6 @@ describe("backup", () => {
     writeFileSync(join(directory, "mine.txt"), "mine");
     await expect(backUp("mine.txt")).rejects.toThrow("isn't a complete backup");
     expect(readFileSync(join(directory, "mine.txt"), "utf8")).toBe("mine");
-    await expect(backUp("a b")).rejects.toThrow("The name of a backup");
     await expect(backUp("nowhere/b")).rejects.toThrow("There is no directory");
   });
 
@@ -359,7 +358,7 @@ describe("backup", () => {
     await expect(backup({ file, servers }, { ...around, showProgress })).rejects.toThrow(
       "asked to stop",
     );
-    expect(existsSync(file) || existsSync(`${file}.part`)).toBe(false);
+    expect(readdirSync(directory).filter((name) => name.startsWith("stopped"))).toEqual([]);
   });
 
   test("refuses servers of two clusters", async () => {

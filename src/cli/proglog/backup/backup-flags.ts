@@ -59,7 +59,11 @@ export const backupCommand: ProglogCommand = {
     const isChosen = split["log"] !== undefined || session.logName !== "default";
     const logName = isChosen && given.all !== true ? session.logName : undefined;
     const options = { ...given, secrets, discovery, timeoutMs, logName };
-    await backup(options, { ...surroundingsOf(session), openOutput: () => outputOf(session) });
+    const output = {
+      openOutput: () => outputOf(session),
+      syncOutput: session.surroundings.syncStdout,
+    };
+    await backup(options, { ...surroundingsOf(session), ...output });
     return exitCodes.done;
   },
 };

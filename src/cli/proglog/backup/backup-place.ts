@@ -1,24 +1,26 @@
 /**
  * Opens and writes backup files by the path that a person types.
  *
- * A backup is written to `NAME.part` and renamed to `NAME` once it is durable, so a file with the
- * final name is always complete. A new backup may replace an older backup, but no other file.
+ * A backup is written to a draft of its own (backup-drafts.ts), and renamed once it is durable. So
+ * a file with the final name is always complete. A backup may replace an older backup or an empty
+ * file, but nothing else.
  */
-import { statSync } from "node:fs";
-import { realpath } from "node:fs/promises";
-import { basename, dirname, resolve } from "node:path";
+import { readlinkSync, realpathSync, statSync } from "node:fs";
+import type { Stats } from "node:fs";
+import { basename, dirname, isAbsolute, join, sep } from "node:path";
 
 import { UsageError } from "../../../agent/options/usage-error.js";
 import { ProglogError } from "../../../common/errors.js";
-import { fileSink, looksLikeBackup } from "../../../storage/backup-file.js";
+import type { Random } from "../../../common/random.js";
+import { fileSink, looksLikeBackup, takenMsOf } from "../../../storage/backup-file.js";
 import type { BackupSink } from "../../../storage/backup-file.js";
 import { DiskError, syncFile } from "../../../storage/disk/disk.js";
 import type { Disk, DiskFault, DiskFile } from "../../../storage/disk/disk.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
+import { draftOf } from "./backup-drafts.js";
 
-export interface BackupPlace {
-  /** The directory of the file. */
-  readonly disk: Disk;
+export interface BackupPlace<Directory extends Disk = Disk> {
+  readonly disk: Directory;
   readonly name: string;
 }
 
@@ -34,61 +36,85 @@ export function fileOf(split: Readonly<Record<string, unknown>>): string {
   throw new UsageError("Give the name of the backup file, or - for a pipe.");
 }
 
-/** 250 characters, because file systems allow 255 and the draft has the suffix `.part`. */
-const namePattern = /^[A-Za-z0-9._-]{1,250}$/;
-
-/** Checks the path of a backup and splits it into directory and name. @throws UsageError */
-export function placeOf(path: string, use: "read" | "write" = "write"): BackupPlace {
-  if (isDirectory(resolve(path))) {
-    throw new UsageError(`${resolve(path)} is a directory; give the name of a file.`);
+/** Finds the directory and the name of a backup. Links are followed. @throws UsageError */
+export function placeOf(path: string): BackupPlace<NodeDisk> {
+  // Node.js puts this character in place of bytes that aren't UTF-8, which would be another name.
+  if (path.includes("\uFFFD")) {
+    throw new UsageError(`The name ${path} isn't UTF-8; use - and let the shell open the file.`);
   }
-  const directory = dirname(resolve(path));
-  if (!isDirectory(directory)) throw new UsageError(`There is no directory ${directory}.`);
-  const name = basename(resolve(path));
-  if (!namePattern.test(name)) {
-    const wanted = "letters, digits, dots, dashes and underscores, 250 at most";
-    throw new UsageError(`The name of a backup can't be ${JSON.stringify(name)}; use ${wanted}.`);
+  const found = statOf(path);
+  if (found?.isDirectory() === true || path.endsWith("/")) {
+    throw new UsageError(`${path} is a directory; give the name of a file.`);
   }
-  return { disk: new NodeDisk(directory, use), name };
+  if (found?.isFile() === false) {
+    throw new UsageError(`${path} isn't a regular file; use - for a pipe or a device.`);
+  }
+  const target = targetOf(path);
+  const directory = dirname(target);
+  if (statOf(directory)?.isDirectory() !== true) {
+    throw new UsageError(`There is no directory ${directory}.`);
+  }
+  // Drafts are created, so an existing file is only ever read.
+  const disk = new NodeDisk(realpathSync.native(directory), "read", "any");
+  return { disk, name: basename(target) };
 }
 
-function isDirectory(path: string): boolean {
+/** Undefined if there is no such file. @throws UsageError if the system refuses the path. */
+function statOf(path: string): Stats | undefined {
   try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
+    return statSync(path);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" || code === "ENOTDIR") return undefined;
+    // Node.js writes "EACCES: permission denied, stat '…'".
+    const [, reason = message] = /^[A-Z]+: ([^,]+)/.exec(message) ?? [];
+    throw new UsageError(`${path} can't be used: ${reason}.`);
   }
 }
 
-/** Opens a backup. The path may be a link. @throws UsageError if there is no such file. */
+/** The path at the end of a chain of links, even if no file is there yet. */
+function targetOf(path: string): string {
+  let link: string;
+  try {
+    link = readlinkSync(path);
+  } catch {
+    // It isn't a link.
+    return path;
+  }
+  // `join` would drop a `..` together with the name before it, which may be a link too.
+  return targetOf(isAbsolute(link) ? link : `${dirname(path)}${sep}${link}`);
+}
+
+/** Opens a backup. @throws UsageError if there is no such file. */
 export async function openBackup(path: string): Promise<DiskFile> {
-  let real: string;
-  try {
-    real = await realpath(path);
-  } catch {
+  const { disk, name } = placeOf(path);
+  if (statOf(join(disk.rootDirectory, name)) === undefined) {
     throw new UsageError(`There is no file ${path}.`);
   }
-  const { disk, name } = placeOf(real, "read");
   return telling(path, async () => disk.open(name));
 }
 
 /**
  * Writes a backup to a draft file, then renames it. Removes the draft if either step fails.
  *
- * @throws UsageError if the file exists and isn't a backup; DiskError; what `write` throws.
+ * @throws UsageError if the file exists and isn't a backup; Error if a later backup has taken the
+ *   name in the meantime; DiskError; what `write` throws.
  */
 export async function keepBackup<T>(
   { disk, name }: BackupPlace,
+  random: Random,
   write: (sink: BackupSink) => Promise<T>,
 ): Promise<T> {
-  await checkReplaceable(disk, name);
-  const draft = `${name}.part`;
-  // An earlier backup may have been killed, and may have left its draft.
-  if ((await disk.list("")).includes(draft)) await disk.remove(draft);
+  const formerMs = await replacedMs(disk, name);
+  const draft = draftOf(name, random);
   const file = await disk.create(draft);
   try {
     const written = await write(fileSink(file));
     await syncFile(file);
+    const [ownMs, otherMs] = [await takenMsOf(file), await replacedMs(disk, name)];
+    if (otherMs !== formerMs && otherMs > ownMs) {
+      throw new Error(`A later backup has been saved as ${name} in the meantime, and is kept.`);
+    }
     await file.close();
     await disk.rename(draft, name);
     await disk.syncDirectory("");
@@ -101,24 +127,27 @@ export async function keepBackup<T>(
 }
 
 /**
- * Refuses to overwrite a file that isn't a backup, in case the name has a typo.
+ * When the backup with this name was taken; 0 if there is none.
  *
- * @throws UsageError
+ * @throws UsageError if the file holds something else, because the name may have a typo.
  */
-async function checkReplaceable(disk: Disk, name: string): Promise<void> {
-  if (!(await disk.list("")).includes(name)) return;
-  const file = await disk.open(name);
+async function replacedMs(disk: Disk, name: string): Promise<number> {
+  const file = await disk.open(name).catch((error: unknown) => {
+    if (error instanceof DiskError && error.fault === "not-found") return undefined;
+    throw error;
+  });
   try {
-    if (await looksLikeBackup(file)) return;
+    if (file === undefined || (await file.size()) === 0) return 0;
+    if (await looksLikeBackup(file)) return await takenMsOf(file);
     throw new UsageError(`${name} exists and isn't a complete backup; choose another name.`);
   } finally {
-    await file.close();
+    await file?.close();
   }
 }
 
 const faults: Readonly<Record<DiskFault, string>> = {
   full: "the disk is full",
-  "not-found": "its directory doesn't exist",
+  "not-found": "its directory or its draft doesn't exist",
   exists: "something else has its name",
   locked: "another process is using it",
   denied: "its owner or mode doesn't allow it",

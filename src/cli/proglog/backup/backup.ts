@@ -23,6 +23,7 @@ import { isTrimmedError } from "../../../storage/commit-log/trimmed.js";
 import { isRefusal } from "../../../wire/call-errors.js";
 import { credentialsWith } from "../../../wire/credentials.js";
 import { gatewayHint } from "../gateway-hint.js";
+import { removeAbandonedDrafts } from "./backup-drafts.js";
 import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
 import { BackupProgress, roundBytes } from "./backup-progress.js";
 import { SourceError, copyCluster } from "./cluster-source.js";
@@ -88,6 +89,8 @@ export function backupOptions(
 export interface CopySurroundings extends BackupSurroundings {
   /** Standard output, for the file `-`. @throws UsageError if it is a terminal. */
   readonly openOutput: () => BackupSink;
+  /** Makes standard output durable, if it is a file. */
+  readonly syncOutput?: (() => void) | undefined;
 }
 
 /** Where a backup goes. */
@@ -97,10 +100,15 @@ interface Target {
   readonly canStartAgain: () => boolean;
 }
 
-function targetOf(file: string, { openOutput }: CopySurroundings): Target {
+function targetOf(file: string, surroundings: CopySurroundings): Target {
+  const { openOutput, syncOutput, clock, random } = surroundings;
   if (file !== pipeName) {
     const place = placeOf(file);
-    const keep: Target["keep"] = async (copy) => telling(file, async () => keepBackup(place, copy));
+    const keep: Target["keep"] = async (copy) =>
+      telling(file, async () => {
+        await removeAbandonedDrafts(place.disk, clock);
+        return keepBackup(place, random, copy);
+      });
     return { keep, canStartAgain: () => true };
   }
   const output = openOutput();
@@ -109,7 +117,12 @@ function targetOf(file: string, { openOutput }: CopySurroundings): Target {
     isUsed = true;
     await output(bytes);
   };
-  return { keep: async (copy) => copy(sink), canStartAgain: () => !isUsed };
+  const keep: Target["keep"] = async (copy) => {
+    const saved = await copy(sink);
+    syncOutput?.();
+    return saved;
+  };
+  return { keep, canStartAgain: () => !isUsed };
 }
 
 /** A backup under way. */

@@ -18,6 +18,7 @@ import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js
 import { BackupReader, chunksOf } from "../../../storage/backup-file.js";
 import { LevelCheckpointStore } from "../../../storage/checkpoint/level-checkpoint.js";
 import { NodeDisk } from "../../../storage/disk/node-disk.js";
+import { quoted } from "../../shell-words.js";
 import { textOf } from "../flags.js";
 import { fileOf, openBackup, pipeName, telling } from "./backup-place.js";
 import { BackupProgress } from "./backup-progress.js";
@@ -161,7 +162,7 @@ function jsonOf(dataDir: string, restored: Restored): string {
 function lineOf(dataDir: string, { backup, clusterId, logName, checkpoint }: Restored): string {
   const records = `${String(backup.count)} records, the next offset is ${String(backup.endOffset)}`;
   const what = logName === undefined ? countsText(countsOf(checkpoint)) : records;
-  const next = `Start it with proglog-node --data-dir ${dataDir}`;
+  const next = `Start it with proglog-node --data-dir ${quoted(dataDir.replace(/^-/, "./-"))}`;
   const where = logName === undefined || logName === "default" ? "" : `log ${logName} of `;
   return `${dataDir}: ${where}new cluster ${clusterId} with ${what}. ${next}`;
 }

@@ -46,7 +46,7 @@ const batch: RecordBatch = {
 };
 
 async function writeBackup(path: string): Promise<BackupSummary> {
-  return keepBackup(placeOf(path), async (sink) => {
+  return keepBackup(placeOf(path), systemRandom, async (sink) => {
     const origin = { clusterId: "old", startOffset: 10, takenMs: 5 };
     const writer = new BackupWriter(sink, systemRandom, origin, { kind: "log", log: undefined });
     await writer.add(batch);
@@ -167,20 +167,26 @@ describe("a backup's path", () => {
   test("in a directory that was deleted fails the command, without an unknown outcome", async () => {
     const place = placeOf(join(directory, "f"));
     rmSync(directory, { recursive: true });
-    const writing = telling("f", async () => keepBackup(place, async () => undefined));
+    const writing = telling("f", async () =>
+      keepBackup(place, systemRandom, async () => undefined),
+    );
     const error: unknown = await writing.catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ message: expect.stringContaining("doesn't exist") as string });
     expect(exitCodeOf(error)).toBe(exitCodes.couldNot);
   });
 
-  test.each(["a b", "ü", "a:b", "x".repeat(251)])("can't end with the name %s", (name) => {
-    expect(() => placeOf(join(directory, name))).toThrow(UsageError);
+  test.each([
+    ["x".repeat(256), "name too long"],
+    ["caf\uFFFD", "isn't UTF-8"],
+    ["new/", "is a directory"],
+  ])("can't end with the name %s", (name, reason) => {
+    expect(() => placeOf(`${directory}/${name}`)).toThrow(reason);
   });
 });
 
 test("a backup is durable before it gets its name", async () => {
   const disk = quickDisk();
-  await keepBackup({ disk, name: "b" }, async (sink) => sink(Buffer.from("bytes")));
+  await keepBackup({ disk, name: "b" }, systemRandom, async (sink) => sink(Buffer.from("bytes")));
   expect(String(await readWholeFile(disk.crash("lose-unsynced"), "b"))).toBe("bytes");
 });
 

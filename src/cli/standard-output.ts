@@ -1,0 +1,32 @@
+/**
+ * Standard output that never loses bytes silently.
+ *
+ * If standard output is a file, Node.js ignores a write that stores only some of its bytes, as on a
+ * disk that becomes full. A command would then end with 0 and leave a file that is cut short.
+ */
+import { fstatSync, fsyncSync, writeFileSync } from "node:fs";
+import { Writable } from "node:stream";
+
+export interface StandardOutput {
+  readonly stdout: Writable;
+  /** Makes what was written durable. Missing unless standard output is a file. */
+  readonly syncStdout?: () => void;
+}
+
+/** The standard output of this process. */
+export function standardOutput(): StandardOutput {
+  if (!fstatSync(1).isFile()) return { stdout: process.stdout };
+  const stdout = new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      try {
+        // This function repeats a short write, which then fails with the reason.
+        writeFileSync(1, chunk);
+      } catch (error) {
+        done(error as Error);
+        return;
+      }
+      done();
+    },
+  });
+  return { stdout, syncStdout: () => fsyncSync(1) };
+}
