@@ -56,27 +56,3 @@ export function isThereAfter(error: unknown): boolean | undefined {
   if (error.code === "offset-trimmed") return true;
   return error.code === "offset-out-of-range" ? false : undefined;
 }
-
-/**
- * Checks that the log still reaches the offset up to which it was read. Readers call this if a
- * stream is silent after a reconnect. The log may have been replaced by a shorter one, which would
- * otherwise grow past that offset unnoticed.
- *
- * @param read Reads the record at `next`. If that record doesn't exist, the leader must confirm the
- *   miss.
- * @returns False if the end of the log can't be confirmed, for example without a quorum.
- * @throws ProglogError `offset-out-of-range` if the log ends before `next`.
- */
-export async function reachesStill(read: () => Promise<unknown>, next: number): Promise<boolean> {
-  try {
-    await read();
-    return true;
-  } catch (error) {
-    if (!(error instanceof ProglogError) || isThereAfter(error) === undefined) return false;
-    const { endOffset } = error.fields;
-    if (typeof endOffset !== "number" || endOffset >= next) return true;
-    const [end, last] = [String(endOffset), String(next - 1)];
-    const detail = `The log ends at offset ${end}, but was read up to ${last}: it is another log.`;
-    throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset }, cause: error });
-  }
-}

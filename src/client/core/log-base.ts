@@ -9,6 +9,7 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import { present } from "../../common/assert.js";
+import { Bookmark } from "./bookmark.js";
 import type { CallOptions, Calls } from "./calls.js";
 import { cancellableLoop } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
@@ -50,6 +51,8 @@ export interface Range extends Deadline {
   readonly match?: KeyMatch | undefined;
   readonly consistency: Consistency;
   readonly limit: WaitLimit;
+  /** That of an earlier reader, if this one continues its work. */
+  readonly bookmark?: Bookmark | undefined;
 }
 
 /** Gets the records of one log, which has been looked up. */
@@ -92,11 +95,15 @@ export function partsOf<Item, Terms extends KeyTerms>(log: object): LogParts<Ite
 type Loop<Item> = AsyncGenerator<Item, void, undefined>;
 
 /** Where a loop's records go, and what ends the loop. */
-interface Delivery<Item> {
+interface Delivery<Item> extends OwnTerms {
   /** Aborts when the program leaves the loop. */
   readonly left: AbortSignal;
   readonly ready: Ready<Item>;
   readonly loop?: CursorLoop;
+}
+
+/** The options of a loop that programs can't give. */
+interface OwnTerms extends Pick<Range, "bookmark"> {
   /** Only with `key`: as in `KeyMatch`. */
   readonly last?: number | undefined;
 }
@@ -164,8 +171,9 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
    * With `cursor`, the loop starts where the cursor stands. When you are done with a record, call
    * its `commit()`, or append with the option `after`.
    *
-   * @throws ProglogError that a retry can't fix, such as `offset-trimmed`; without `follow`,
-   *   `cannot-confirm` or `unavailable` after waiting for `timeoutMs`; with `cursor`,
+   * @throws ProglogError that a retry can't fix, such as `offset-trimmed`, or
+   *   `offset-out-of-range` if a restore has undone records that the loop has passed; without
+   *   `follow`, `cannot-confirm` or `unavailable` after waiting for `timeoutMs`; with `cursor`,
    *   `cursor-taken` or `cursor-moved` once another reader has taken over; the signal's reason.
    */
   consume(
@@ -176,12 +184,12 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
     return this.#loop(options);
   }
 
-  #loop(options: ConsumeOptions, last?: number): Loop<Item> {
+  #loop(options: ConsumeOptions, own: OwnTerms = {}): Loop<Item> {
     const { cursor, limit } = Object(options) as ConsumeOptions;
     const loop = cancellableLoop<Item>((left, ready) => {
       const records =
         cursor === undefined
-          ? this.#records(options, { left, last, ready: limit === undefined ? ready : {} })
+          ? this.#records(options, { ...own, left, ready: limit === undefined ? ready : {} })
           : this.#recordsFrom(cursor, options, left);
       return limit === undefined ? records : firstOf(records, limit);
     });
@@ -205,6 +213,8 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
       const loop = new CursorLoop(this.#log, {
         ...{ name, reader: this.#transport.reader, holder, leaseMs },
         findStart: first === "earliest" ? undefined : findStart,
+        read: async (offset, one) =>
+          (this.#transport.untyped ?? this.#transport).read(offset, "linearizable", one),
       });
       yield* loop.records({ exclusive, signal, patienceMs }, (from) =>
         this.#records({ ...rest, from }, { left, ready: {}, loop }),
@@ -219,7 +229,7 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
 
   async *#records(
     options: ConsumeOptions,
-    { left, ready, loop, last }: Delivery<Item>,
+    { left, ready, loop, last, bookmark }: Delivery<Item>,
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
@@ -230,7 +240,7 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
     const { signal } = open;
     const deadlineMs = clock.now() + (timeoutMs ?? Infinity);
-    const range = { from, follow, match, consistency, signal, deadlineMs, limit };
+    const range = { from, follow, match, consistency, signal, deadlineMs, limit, bookmark };
     try {
       await this.#log.find(range, consistency, "loop");
       for await (const items of this.#transport.records(range, loop)) {
@@ -257,7 +267,7 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
       calls: this.#calls,
       turns: this.#turns,
       transport: this.#transport,
-      consume: (options, last) => this.#loop(options, last),
+      consume: (options, last) => this.#loop(options, { last }),
     });
   }
 
@@ -273,10 +283,13 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
     const untyped = new LogBase(this.#log, transport.untyped ?? transport);
     const end = async (...terms: [Consistency, Deadline]): Promise<number> =>
       transport.offsetOf("latest", ...terms);
+    // The loop that follows must be reading the same log as the first one.
+    const bookmark = new Bookmark();
     return Table.open<Item>(
       {
         endOffset: async (limits) => this.#ask(limits, end, "loop"),
-        consume: (range) => untyped.consume(range),
+        consume: (range) => untyped.#loop(range, { bookmark }),
+        clock: this.#calls.parts.clock,
         rowOf: (record) => transport.rowOf(record),
       },
       options,

@@ -12,14 +12,18 @@
  * A stream by key also has lines without a record. Such a line gives the offset at which to
  * continue: no further record before that offset has the key.
  *
- * Invariant: yields each record once, in order of offset, whichever server it comes from.
+ * Invariants: yields each record once, in order and without a gap, whichever server it comes from.
+ * Nothing from a new stream is yielded before the reader has checked that the log is still the same
+ * (bookmark.ts).
  */
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
+import { Bookmark, isReplaced, replacedError } from "../core/bookmark.js";
+import type { ReadMark } from "../core/bookmark.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
-import { isThereAfter, reachesStill, RecordFinder } from "../core/find-record.js";
+import { isThereAfter, RecordFinder } from "../core/find-record.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import type { Range } from "../core/log-base.js";
 import type { LogLookup } from "../core/log-lookup.js";
@@ -28,7 +32,9 @@ import type { Consistency, From } from "../core/options/read-options.js";
 import type { Deadline } from "../core/retries.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
-import { HttpCursorRecord, pageStartOf, progressOf, recordOf } from "./record.js";
+import { linesFrom, markOf } from "./lines.js";
+import type { Lines } from "./lines.js";
+import { HttpCursorRecord, pageStartOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 import { toJson } from "./servers.js";
 import { HttpStream } from "./stream.js";
@@ -40,15 +46,15 @@ export interface HttpConsumerParts extends FetchParts {
   readonly log: LogLookup;
 }
 
-type Groups = AsyncGenerator<Generator<HttpConsumedRecord, void> | number, void, undefined>;
+type Groups<End = void> = AsyncGenerator<
+  Generator<HttpConsumedRecord, void> | number,
+  End,
+  undefined
+>;
 
 /** The result of waiting: records, the end, or the server at which to continue. */
 type Taken =
-  | {
-      readonly kind: "records";
-      readonly records: readonly HttpConsumedRecord[];
-      readonly next: number;
-    }
+  | { readonly kind: "records"; readonly lines: Lines }
   | { readonly kind: "end" }
   | { readonly kind: "behind"; readonly better: string };
 
@@ -57,6 +63,8 @@ const backoff = { baseMs: 50, maxMs: 1000 };
 const quietMs = 3000;
 /** How long a server may take to say whether it has a record. */
 const askMs = 1000;
+/** The reader gives up after this many streams with a gap, without a record in between. */
+const gapsMax = 10;
 
 /** Finds where a loop starts, and where the log ends. The end is Infinity if nobody was asked. */
 export async function placeOf(
@@ -85,16 +93,22 @@ export class HttpConsumer {
   #start = 0;
   /** Before the first record, the reader may skip deleted records up to this offset. */
   #startMax = 0;
-  /** True after a reconnect, until something shows that the log hasn't been replaced. */
+  readonly #bookmark: Bookmark;
+  /** The offsets that the current stream searches again. Empty unless it follows a key. */
+  #again = { from: 0, to: 0 };
+  /** True after a reconnect, until the bookmark shows that the log hasn't been replaced. */
   #isInDoubt = false;
   /** Number of streams that failed since the last record. */
   #failures = 0;
+  /** How many of them had a gap. */
+  #gaps = 0;
   /** How many silent streams the reader has abandoned since the last record. */
   #left = 0;
 
   constructor(parts: HttpConsumerParts, range: Range) {
     this.#parts = parts;
     this.#range = range;
+    this.#bookmark = range.bookmark ?? new Bookmark();
     this.#openMs = range.limit.timeoutMs ?? parts.log.calls.parts.readTimeoutMs;
   }
 
@@ -103,6 +117,7 @@ export class HttpConsumer {
     const { from, consistency } = this.#range;
     const { start, end } = await placeOf(this.#parts, from, consistency, this.#range);
     this.#start = this.#next = start;
+    this.#bookmark.begin(start);
     this.#startMax = startMaxOf(this.#range, end);
     try {
       yield* this.#fromNext(loop);
@@ -117,7 +132,6 @@ export class HttpConsumer {
   ): Generator<HttpConsumedRecord, void> {
     for (const record of records) {
       if (this.#range.signal.aborted) return;
-      if (record.offset < this.#next) continue;
       this.#next = record.offset + 1;
       yield loop === undefined ? record : new HttpCursorRecord(record, loop);
     }
@@ -134,22 +148,10 @@ export class HttpConsumer {
       const consistency = isConfirmed ? this.#range.consistency : "local";
       const stream = this.#open(better ?? servers.untried(failed), consistency);
       better = undefined;
-      this.#isInDoubt = this.#next > this.#start;
       try {
-        for (;;) {
-          const taken = await this.#take(stream);
-          if (taken.kind === "behind") better = taken.better;
-          if (taken.kind !== "records") break;
-          this.#failures = 0;
-          this.#left = 0;
-          this.#isInDoubt = false;
-          limit.stop();
-          yield this.#each(taken.records, loop);
-          this.#next = Math.max(this.#next, taken.next);
-          if (taken.next > 0) yield this.#next;
-        }
+        better = yield* this.#from(stream, loop);
         if (better === undefined && !this.#range.follow) {
-          await this.#checkReach(stream.server, signal);
+          await this.#tryCheck(stream.server, signal);
           signal.throwIfAborted();
           if (consistency === this.#range.consistency) return;
           if (await this.#isAtEnd(stream.server)) return;
@@ -175,12 +177,50 @@ export class HttpConsumer {
     }
   }
 
+  /** Yields the records of one stream. @returns A server at which to continue, if one has more. */
+  async *#from(stream: HttpStream, loop: CursorLoop | undefined): Groups<string | undefined> {
+    const { server } = stream;
+    const { signal, follow, limit } = this.#range;
+    for (;;) {
+      const taken = await this.#take(stream);
+      if (taken.kind !== "records") return taken.kind === "behind" ? taken.better : undefined;
+      const { records, next, mark, passed, gapEnd } = taken.lines;
+      // The first search found no match there.
+      const unseen = passed.find((offset) => offset >= this.#again.from && offset < this.#again.to);
+      if (unseen !== undefined) throw replacedError(unseen);
+      const isNews = next > this.#next;
+      if (isNews && this.#isInDoubt) await this.#check(server, signal);
+      if (isNews || gapEnd === undefined) {
+        this.#failures = this.#gaps = this.#left = 0;
+        limit.stop();
+      }
+      if (mark !== undefined) this.#bookmark.note(mark);
+      yield this.#each(records, loop);
+      if (next > this.#next) yield (this.#next = next);
+      if (gapEnd !== undefined) throw this.#gapError(gapEnd);
+      if (follow && isNews && this.#bookmark.isFarFrom(next)) {
+        this.#bookmark.fetch(next, this.#markReader(server, signal));
+      }
+    }
+  }
+
+  /** Another server may have the missing records, or the same one at the next try. */
+  #gapError(gapEnd: number): ProglogError {
+    this.#gaps += 1;
+    const detail = `The server left out the records from ${this.#next} to ${gapEnd - 1}.`;
+    return new ProglogError("internal", detail, { outcome: null, retryable: this.#gaps < gapsMax });
+  }
+
   /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
   #startsLater(startOffset: number): boolean {
+    this.#bookmark.skipTo(Math.min(startOffset, this.#next));
+    // Only records that the reader has passed are gone.
+    if (startOffset > this.#again.from && startOffset <= this.#next) return true;
     const isAllowed = this.#next === this.#start && startOffset <= this.#startMax;
     if (!isAllowed || startOffset <= this.#next) return false;
     this.#start = startOffset;
     this.#next = startOffset;
+    this.#bookmark.skipTo(startOffset);
     return true;
   }
 
@@ -209,9 +249,15 @@ export class HttpConsumer {
 
   #open(server: string, consistency: Consistency): HttpStream {
     const { servers, log, clock } = this.#parts;
-    const { signal } = this.#range;
-    const terms = `follow=${String(this.#range.follow)}&consistency=${consistency}`;
-    const path = dataPath(log, `from=${String(this.#next)}&${terms}${this.#keyQuery}`);
+    const { signal, follow, match } = this.#range;
+    const bookmark = this.#bookmark;
+    const from = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
+    this.#again = { from, to: this.#next };
+    this.#isInDoubt = bookmark.hasMark;
+    // A reader may wait long for its first record.
+    if (follow && !bookmark.hasMark) bookmark.fetch(this.#next, this.#markReader(server, signal));
+    const terms = `follow=${String(follow)}&consistency=${consistency}`;
+    const path = dataPath(log, `from=${from}&${terms}${this.#keyQuery}`);
     return new HttpStream({ server, servers, clock, path, openMs: this.#openMs, signal });
   }
 
@@ -236,31 +282,13 @@ export class HttpConsumer {
     try {
       const lines = stream.take();
       if (lines === undefined) return { kind: "end" };
-      return { kind: "records", ...this.#parse(lines) };
+      return {
+        kind: "records",
+        lines: linesFrom(lines, this.#next, this.#range.match !== undefined),
+      };
     } catch (thrown) {
       throw asError(thrown, null);
     }
-  }
-
-  /**
-   * Returns the records in the lines. `next` is the offset from the last line without a record, or
-   * 0 if there is no such line.
-   *
-   * @throws SyntaxError, ProglogError
-   */
-  #parse(lines: readonly string[]): {
-    readonly records: HttpConsumedRecord[];
-    readonly next: number;
-  } {
-    const records: HttpConsumedRecord[] = [];
-    let next = 0;
-    for (const line of lines) {
-      const shown: unknown = JSON.parse(line);
-      const place = this.#range.match === undefined ? undefined : progressOf(shown);
-      if (place === undefined) records.push(recordOf(shown));
-      else next = place;
-    }
-    return { records, next };
   }
 
   /**
@@ -269,7 +297,7 @@ export class HttpConsumer {
    * @returns Undefined if something has arrived; otherwise a server that has the record that this
    *   stream has failed to deliver.
    * @throws ProglogError `unavailable` if a stream without `follow` is silent for too long;
-   *   `offset-out-of-range` if the log has been replaced by a shorter one.
+   *   `offset-out-of-range` if the log was replaced.
    */
   async #wait(stream: HttpStream): Promise<string | undefined> {
     const { servers, clock } = this.#parts;
@@ -291,7 +319,7 @@ export class HttpConsumer {
         const others = servers.othersThan(server);
         const better = await this.#holders.find(others, this.#next, over.signal, server);
         if (better !== undefined) return better;
-        await this.#checkReach(stream.server, over.signal);
+        await this.#tryCheck(stream.server, over.signal);
       }
     } catch (error) {
       signal.throwIfAborted();
@@ -303,12 +331,31 @@ export class HttpConsumer {
     }
   }
 
-  /** @throws ProglogError `offset-out-of-range` if the log has been replaced by a shorter one. */
-  async #checkReach(server: string, signal: AbortSignal): Promise<void> {
+  #markReader(server: string, signal: AbortSignal): ReadMark {
+    const { servers, log } = this.#parts;
+    // A large record on a slow connection needs more time with each try.
+    const timeoutMs = quietMs * 2 ** Math.min(this.#failures, 5);
+    return async (offset) => {
+      const path = dataPath(log, `offset=${offset}&consistency=linearizable`);
+      return servers
+        .ask(server, { path, timeoutMs, signal }, async (answer) => markOf(await answer.text()))
+        .catch((thrown: unknown) => Promise.reject(asError(thrown, null)));
+    };
+  }
+
+  /** @throws ProglogError if the log was replaced, or if the server can't tell. */
+  async #check(server: string, signal: AbortSignal): Promise<void> {
+    await this.#bookmark.check(this.#markReader(server, signal));
+    this.#isInDoubt = false;
+  }
+
+  /** Checks the log of a stream that has no records. @throws ProglogError if it was replaced. */
+  async #tryCheck(server: string, signal: AbortSignal): Promise<void> {
     if (!this.#isInDoubt) return;
-    const limits = { timeoutMs: askMs, signal };
-    const read = async (): Promise<void> => this.#read(server, "linearizable", limits);
-    this.#isInDoubt = !(await reachesStill(read, this.#next));
+    await this.#check(server, signal).catch((error: unknown) => {
+      // After any other error, the reader stays in doubt.
+      if (isReplaced(error)) throw error;
+    });
   }
 
   /** True if the server has a record that should have arrived; undefined if unknown. */

@@ -2,15 +2,19 @@
  * Manages the cursor of one loop over records: finds or claims the cursor, passes the records on,
  * and releases the claim. cursor-moves.ts decides when the cursor moves, and how far.
  *
- * Invariant: the loop gets no records while its claim may have expired.
+ * Invariants: the loop gets no records while its claim may have expired. Once the loop knows that
+ * its log was replaced, it doesn't move the cursor, which would pass records that nobody has read.
  */
 import type {
   CursorDescription,
   CursorMove,
   CursorRequest,
 } from "../../../common/api/log-description.js";
+import { Breaks } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { checkMark, isReplaced, restoreMsMin } from "../bookmark.js";
+import type { Mark } from "../bookmark.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";
@@ -28,6 +32,8 @@ export interface CursorParts {
   readonly leaseMs?: number | undefined;
   /** Says where a missing cursor is created. Default: at the start of the log. */
   readonly findStart?: ((limits: Deadline) => Promise<number>) | undefined;
+  /** Reads a record of the log, with retries. */
+  readonly read: (offset: number, limits: Deadline) => Promise<Mark>;
 }
 
 export interface LoopTerms {
@@ -81,6 +87,12 @@ export class CursorLoop {
   #createdAtEnd = 0;
   /** Where the loop has put its new cursor. */
   #createdAt = 0;
+  /** The last record that the program got. */
+  #newest: Mark | undefined;
+  /** When the log is last known to have been the one that the loop reads. */
+  #sameMs = -Infinity;
+  /** The error that says that the log was replaced. */
+  #replaced: ProglogError | undefined;
   #skipping: Timer | undefined;
   #isClosed = false;
   /** `sent`: the loop has ended, but the release of its claim isn't confirmed. */
@@ -109,7 +121,7 @@ export class CursorLoop {
   }
 
   /** Yields the records from the cursor on, and closes the loop. */
-  async *records<Item extends { readonly offset: number }>(
+  async *records<Item extends Mark>(
     { exclusive, signal, patienceMs }: LoopTerms,
     read: (from: number) => AsyncIterable<Item>,
   ): AsyncGenerator<Item, void, undefined> {
@@ -117,18 +129,27 @@ export class CursorLoop {
       signal,
       deadlineMs: this.#calls.parts.clock.now() + patienceMs,
     });
+    const breaks = new Breaks(this.#calls.parts.clock);
     try {
       await (exclusive ? this.claim(signal, patienceMs) : this.open(limits()));
       for (;;) {
         try {
           for await (const record of read(this.#given)) {
+            // A program that blocks for each record of a batch would keep renewals from being sent.
+            const pause = exclusive ? breaks.take() : undefined;
+            if (pause !== undefined) {
+              await pause;
+              for (const ending of [signal, this.lost]) ending.throwIfAborted();
+            }
             if (!this.isHeld) await this.hold(signal, patienceMs);
             this.leaveOut(record.offset);
             this.#given = record.offset + 1;
+            this.#newest = { offset: record.offset, timestampMs: record.timestampMs };
             yield record;
           }
           return;
         } catch (error) {
+          if (isReplaced(error)) this.#replaced = error;
           const to = trimmedTo(error);
           if (to <= this.#given || to > this.#createdAtEnd) throw error;
           await this.#followStart(to, limits());
@@ -151,6 +172,7 @@ export class CursorLoop {
   #begin({ id, offset }: CursorDescription): number {
     if (offset !== this.#createdAt) this.#createdAtEnd = 0;
     this.#id = id;
+    this.#sameMs = this.#calls.parts.clock.now();
     this.#given = offset;
     this.#moves.reach(offset);
     return offset;
@@ -324,7 +346,24 @@ export class CursorLoop {
     return this.#release === "done" ? this.#epoch + 1 : this.#epoch;
   }
 
+  /**
+   * Checks, before a move, that the log wasn't replaced while the program worked on its records. A
+   * claim needs no such check, because a restore ends it.
+   *
+   * @throws ProglogError whose outcome is `not_applied`.
+   */
+  async #checkLog(limits: Deadline): Promise<void> {
+    if (this.#replaced !== undefined) throw notApplied(this.#replaced);
+    const nowMs = this.#calls.parts.clock.now();
+    const newest = this.#newest;
+    if (newest === undefined || this.#epoch > 0 || nowMs - this.#sameMs < restoreMsMin) return;
+    const read = async (offset: number): Promise<Mark> => this.#parts.read(offset, limits);
+    await beforeChange(checkMark(newest, read));
+    this.#sameMs = nowMs;
+  }
+
   async #put({ from, to }: Stretch, limits: Deadline): Promise<CursorDescription> {
+    await this.#checkLog(limits);
     // A cursor's id names its log too.
     const which = this.#id === undefined ? { logId: this.#log.id } : { id: this.#id };
     const meant = { ...which, ...(from > 0 && { from }) };
@@ -374,7 +413,10 @@ export class CursorLoop {
     let isSent = false;
     const moveOf = async (stretch: Promise<Stretch>): Promise<CursorMove> => {
       const { from, to } = await stretch;
-      const epoch = await this.#calls.within({}, async (limits) => this.#epochNow(limits));
+      const epoch = await this.#calls.within({}, async (limits) => {
+        await this.#checkLog(limits);
+        return this.#epochNow(limits);
+      });
       isSent = true;
       return { ...this.#place, id: this.#id, from, to, epoch };
     };

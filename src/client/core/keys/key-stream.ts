@@ -8,8 +8,9 @@
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
+import { restoreMsMin } from "../bookmark.js";
 import type { Calls } from "../calls.js";
-import { hasCode, invalid, trimmedTo } from "../errors.js";
+import { beforeChange, hasCode, invalid, trimmedTo } from "../errors.js";
 import { linkedAbort } from "../linked-abort.js";
 import { unlessAborted } from "../open-calls.js";
 import type { AfterLoop, AfterStep } from "../options/append-options.js";
@@ -118,8 +119,14 @@ export interface KeyTerms {
   readonly ifUnchanged?: IfUnchanged | undefined;
 }
 
+/** The fields of a record that a key's stream needs. */
+interface Placed {
+  readonly offset: number;
+  readonly timestampMs?: number;
+}
+
 /** Reads and appends the records of one key. `log.stream(key)` returns one. */
-export class KeyStream<Item extends { readonly offset: number }, Value, Terms extends KeyTerms> {
+export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
   readonly key: string;
   readonly #parts: KeyStreamParts<Item, Value, Terms>;
 
@@ -265,6 +272,7 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
       leave = await attend(turns.take(this.key, { signal, waitMs }));
       for (let tries = 0; ; tries += 1) {
         const state = await this.read({ signal, timeoutMs: leftMs() });
+        const readMs = clock.now();
         const deciding = Promise.resolve(decide(state));
         // Later moves of the cursor wait for this call, so it must end even if `decide` hangs.
         const decided = move === undefined ? deciding : this.#within(deciding, signal, leftMs());
@@ -272,8 +280,10 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
         signal.throwIfAborted();
         if (values.length === 0) return undefined;
         const { lastOffset } = state;
-        const terms = { ...(options as Terms), lastOffset, timeoutMs: leftMs() };
         try {
+          const isOld = clock.now() - readMs >= restoreMsMin;
+          if (isOld) await this.#checkNewest(state, { signal, timeoutMs: leftMs() });
+          const terms = { ...(options as Terms), lastOffset, timeoutMs: leftMs() };
           return await this.#append(values, terms, move);
         } catch (error) {
           if (!this.#isConflict(error)) throw error;
@@ -285,6 +295,22 @@ export class KeyStream<Item extends { readonly offset: number }, Value, Terms ex
       leave?.();
       operation.end();
     }
+  }
+
+  /**
+   * Checks that the key's newest record is still the one that was read. The condition of an append
+   * compares only offsets, and after a restore, another record of the key may have that offset.
+   *
+   * @throws ProglogError `key-changed`; the errors of `read`.
+   */
+  async #checkNewest({ records }: KeyState<Item>, options: KeyReadOptions): Promise<void> {
+    const known = records.at(-1);
+    if (known === undefined) return;
+    const newest = await beforeChange(this.last(options));
+    if (newest?.offset !== known.offset || newest.timestampMs === known.timestampMs) return;
+    const detail = `The log has a different record at offset ${known.offset} now.`;
+    const fields = { key: this.key, lastOffset: known.offset };
+    throw new ProglogError("key-changed", detail, { fields });
   }
 
   /** Waits for a step before the append. @throws ProglogError; the signal's reason. */

@@ -4,6 +4,8 @@
  * Invariant: a table never serves old records without a word. Once its loop has failed, reading the
  * table throws the loop's error.
  */
+import { callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
+import type { Clock } from "../../../common/clock.js";
 import type { CallOptions } from "../calls.js";
 import { invalid, isClosing } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
@@ -13,13 +15,17 @@ import type { ConsumeOptions } from "../options/read-options.js";
 export interface TableOptions extends CallOptions {
   /** Only keys that start with this. The log must then keep an index by key. */
   readonly keyPrefix?: string | undefined;
-  /** Gets the error that has stopped the table, and that of each new value that is invalid. */
+  /**
+   * Gets the error that has stopped the table, that of each new value that is invalid, and those of
+   * listeners. Without this option, the errors of listeners are printed.
+   */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
 /** The fields of a record that a table needs. */
 export interface Keyed {
   readonly offset: number;
+  readonly timestampMs: number;
   readonly key: string | undefined;
 }
 
@@ -32,13 +38,23 @@ export interface TableParts<Row> {
    * key. The function throws if the value is invalid.
    */
   readonly rowOf: (record: never) => (() => Row) | undefined;
+  readonly clock: Clock;
 }
+
+/**
+ * How long listeners may run before timers and I/O get a turn. Waits for records don't count, so
+ * that the records of a batch usually appear in the table together.
+ */
+const busyMsMax = 20;
 
 /** The newest record of each key, kept current. `await log.table()` returns one. */
 export class Table<Row> {
   readonly #parts: TableParts<Row>;
   readonly #rows = new Map<string, () => Row>();
-  readonly #listeners = new Set<(key: string, record: Row | undefined) => void>();
+  readonly #listeners = new Listeners<[key: string, record: Row | undefined]>((error) => {
+    if (this.#onError === undefined) printError("a table's listener", error);
+    else this.#report(error);
+  });
   readonly #closing = new AbortController();
   #onError: TableOptions["onError"];
   #following: Promise<void> | undefined;
@@ -73,8 +89,7 @@ export class Table<Row> {
    * Returns the newest record of a key, or undefined.
    *
    * @throws ProglogError `invalid-value` if that record doesn't fit the log's schema; the error
-   * that
-   *   has stopped the table.
+   *   that has stopped the table.
    */
   get(key: string): Row | undefined {
     return this.#current.get(key)?.();
@@ -87,14 +102,13 @@ export class Table<Row> {
 
   /**
    * Calls a function after each change, with the key and its new record, or with undefined if the
-   * key was removed.
+   * key was removed. If the function throws or rejects, the table goes on.
    *
    * @returns A function that removes the listener.
    */
   onChange(listener: (key: string, record: Row | undefined) => void): () => void {
     checkFunction(listener, "A listener");
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Stops following the log. The table keeps its records. Closing the client does the same. */
@@ -110,12 +124,21 @@ export class Table<Row> {
 
   async #follow(range: ConsumeOptions): Promise<void> {
     const { signal } = this.#closing;
+    const { clock } = this.#parts;
+    let busyMs = 0;
     try {
-      for await (const record of this.#parts.consume({ ...range, signal })) this.#take(record);
+      for await (const record of this.#parts.consume({ ...range, signal })) {
+        const startMs = clock.now();
+        this.#take(record);
+        busyMs += clock.now() - startMs;
+        if (busyMs < busyMsMax) continue;
+        busyMs = 0;
+        await nextTurn(clock);
+      }
     } catch (error) {
       if (signal.aborted || isClosing(error)) return;
       this.#failure = { error };
-      apart(() => this.#onError?.(error));
+      this.#report(error);
     }
   }
 
@@ -129,20 +152,17 @@ export class Table<Row> {
     // An invalid value doesn't matter if a later record replaces it before the table is open.
     if (this.#following === undefined) return;
     try {
-      const shown = row?.();
-      for (const listener of this.#listeners) apart(() => listener(key, shown));
+      this.#listeners.tell(key, row?.());
     } catch (error) {
-      apart(() => this.#onError?.(error));
+      this.#report(error);
     }
   }
-}
 
-/** Calls a function of the program. Its error doesn't stop the table, but stays unhandled. */
-function apart(call: () => void): void {
-  try {
-    call();
-  } catch (error) {
-    void Promise.reject(error);
+  #report(error: unknown): void {
+    callSafely(
+      () => this.#onError?.(error),
+      (thrown) => printError("a table's onError", thrown),
+    );
   }
 }
 

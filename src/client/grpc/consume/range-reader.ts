@@ -9,7 +9,8 @@
  * With `match`, the nodes send only the records that match. A batch without records then only says
  * that there are no matches before its offset.
  *
- * Invariant: the batches cover the range exactly, without a gap or a repeat.
+ * Invariants: the batches cover the range exactly, without a gap or a repeat. Nothing from a new
+ * stream is yielded before the reader has checked that the log is still the same (bookmark.ts).
  */
 import { endOffsetOf } from "../../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../../common/api/gapped-batch.js";
@@ -20,8 +21,10 @@ import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
 import { cutOut } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
+import { Bookmark, isReplaced, replacedError } from "../../core/bookmark.js";
+import type { ReadMark } from "../../core/bookmark.js";
 import { trimmedTo } from "../../core/errors.js";
-import { reachesStill, RecordFinder } from "../../core/find-record.js";
+import { RecordFinder } from "../../core/find-record.js";
 import { linkedAbort } from "../../core/linked-abort.js";
 import type { Range } from "../../core/log-base.js";
 import { unlessAborted } from "../../core/open-calls.js";
@@ -29,6 +32,7 @@ import { startMaxOf } from "../../core/options/read-options.js";
 import { BatchReader } from "./batch-reader.js";
 import { endOf } from "./log-reads.js";
 import type { LogReads } from "./log-reads.js";
+import { lastMarkOf, markOf } from "./record-mark.js";
 
 export interface RangeRequest extends Range {
   /** The offset to stop at. The records before it must exist. Can't be combined with `match`. */
@@ -63,7 +67,10 @@ export class RangeReader {
   /** Why streams have failed since the last batch, and since when. */
   #trouble: { readonly error: ProglogError; readonly sinceMs: number } | undefined;
   readonly #holders: RecordFinder;
-  /** True after a reconnect, until something shows that the log hasn't been replaced. */
+  readonly #bookmark: Bookmark;
+  /** The offsets that the current stream searches again. Empty unless it follows a key. */
+  #again = { from: 0, to: 0 };
+  /** True after a reconnect, until the bookmark shows that the log hasn't been replaced. */
   #isInDoubt = false;
   /** How many times the reader has left a silent stream for another node since the last batch. */
   #left = 0;
@@ -74,6 +81,7 @@ export class RangeReader {
     this.#reads = reads;
     this.#holders = new RecordFinder(async (...asked) => reads.holds(...asked));
     this.#request = request;
+    this.#bookmark = request.bookmark ?? new Bookmark();
     this.#to = request.to ?? Infinity;
   }
 
@@ -82,6 +90,7 @@ export class RangeReader {
     const { from, follow, consistency, signal } = this.#request;
     const { start, end } = await this.#reads.placeOf(from, consistency, this.#request);
     [this.#next, this.#endAtStart] = [start, end];
+    this.#bookmark.begin(start);
     const asking = follow && from === "earliest" ? linkedAbort(signal) : undefined;
     if (asking !== undefined) this.#learnEnd(asking.signal);
     try {
@@ -93,31 +102,31 @@ export class RangeReader {
   }
 
   async *#fromNext(): AsyncGenerator<RecordBatch, void, undefined> {
-    const { signal, follow, consistency, limit, traceparent } = this.#request;
+    const { signal, follow, limit } = this.#request;
     while (this.#next < this.#to) {
       limit.start(this.#next);
       const address = await this.#choose();
-      const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
-      const request = { offset: this.#next, follow, match, consistency, traceparent };
-      const reader = new BatchReader(this.#reads.parts.channels.to(address), request);
+      const reader = this.#open(address);
       const openedMs = this.#reads.parts.clock.now();
-      this.#isInDoubt = !this.#isUntouched;
       // The error if the stream ends although it should go on: with `follow`, or before `to`.
       let failure: unknown = new ProglogError("unavailable", "The node ended the stream.");
       try {
         for (;;) {
           const batch = await this.#take(reader, address);
           if (batch === undefined) break;
+          if (this.#isInDoubt && endOffsetOf(batch) > this.#next)
+            await this.#check(address, signal);
           this.#checkPlace(batch, address);
           const part = this.#partOf(batch);
           if (part === undefined) continue;
           this.#next = endOffsetOf(part);
           this.#isUntouched = false;
+          this.#remember(part, address);
           yield part;
           if (this.#next >= this.#to) return;
         }
         if (!follow && this.#to === Infinity) {
-          await this.#checkReach(address, signal);
+          await this.#tryCheck(address, signal);
           signal.throwIfAborted();
           return;
         }
@@ -127,6 +136,31 @@ export class RangeReader {
         reader.cancel();
       }
       await this.#recover(address, failure, openedMs);
+    }
+  }
+
+  #open(address: string): BatchReader {
+    const { signal, follow, consistency, traceparent } = this.#request;
+    const { channels, gateway } = this.#reads.parts;
+    const bookmark = this.#bookmark;
+    const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
+    const offset = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
+    this.#again = { from: offset, to: this.#next };
+    this.#isInDoubt = bookmark.hasMark;
+    // A reader may wait long for its first record. A gateway's callers have marks of their own.
+    if (follow && !bookmark.hasMark && gateway === undefined) {
+      bookmark.fetch(this.#next, this.#markReader(address, signal));
+    }
+    const request = { offset, follow, match, consistency, traceparent };
+    return new BatchReader(channels.to(address), request);
+  }
+
+  /** Call this before the program gets the batch, because it may change the bytes. */
+  #remember(batch: RecordBatch, address: string): void {
+    const { follow, signal } = this.#request;
+    if (batch.count > 0) this.#bookmark.note(lastMarkOf(batch));
+    else if (follow && this.#bookmark.isFarFrom(this.#next)) {
+      this.#bookmark.fetch(this.#next, this.#markReader(address, signal));
     }
   }
 
@@ -194,7 +228,7 @@ export class RangeReader {
     try {
       const missing = await this.#missing(address, search.signal);
       this.#better = await this.#holders.find(others, missing, search.signal);
-      if (this.#better === undefined) await this.#checkReach(address, search.signal);
+      if (this.#better === undefined) await this.#tryCheck(address, search.signal);
     } catch (error) {
       signal.throwIfAborted();
       if (!reader.hasNext) throw error;
@@ -220,13 +254,29 @@ export class RangeReader {
     }
   }
 
-  /** @throws ProglogError `offset-out-of-range` if the log has been replaced by a shorter one. */
-  async #checkReach(address: string, signal: AbortSignal): Promise<void> {
+  #markReader(address: string, signal: AbortSignal): ReadMark {
+    // A large record on a slow connection needs more time with each try.
+    const timeoutMs = quietMsDefault * 2 ** Math.min(this.#rounds, 5);
+    const limits = { timeoutMs, signal, traceparent: this.#request.traceparent };
+    return async (offset) => {
+      const node = this.#reads.parts.channels.to(address);
+      return markOf(await node.read({ offset, consistency: "linearizable" }, limits));
+    };
+  }
+
+  /** @throws ProglogError if the log was replaced, or if the node can't tell. */
+  async #check(address: string, signal: AbortSignal): Promise<void> {
+    await this.#bookmark.check(this.#markReader(address, signal));
+    this.#isInDoubt = false;
+  }
+
+  /** Checks the log of a stream that has no records. @throws ProglogError if it was replaced. */
+  async #tryCheck(address: string, signal: AbortSignal): Promise<void> {
     if (!this.#isInDoubt) return;
-    const request = { offset: this.#next, consistency: "linearizable" } as const;
-    const limits = { timeoutMs: confirmMs, signal };
-    const node = this.#reads.parts.channels.to(address);
-    this.#isInDoubt = !(await reachesStill(async () => node.read(request, limits), this.#next));
+    await this.#check(address, signal).catch((error: unknown) => {
+      // After any other error, the reader stays in doubt.
+      if (isReplaced(error)) throw error;
+    });
   }
 
   /** The offset after the last record that was returned, or where the range starts. */
@@ -258,6 +308,9 @@ export class RangeReader {
   }
 
   #checkPlace(batch: GappedBatch, address: string): void {
+    const first = Math.max(batch.offset, this.#again.from);
+    // The first search found no match there.
+    if (first < Math.min(this.#again.to, endOffsetOf(batch))) throw replacedError(first);
     if (batch.offsetDeltas !== undefined && batch.offset < this.#next) {
       const detail = `The node at ${address} sent records before ${String(this.#next)} again.`;
       throw new ProglogError("internal", detail, { outcome: null });
@@ -269,7 +322,6 @@ export class RangeReader {
     this.#rounds = 0;
     this.#faults = 0;
     this.#left = 0;
-    this.#isInDoubt = false;
     this.#failed = [];
     this.#trouble = undefined;
     this.#reads.parts.servers.succeeded(address);
@@ -284,11 +336,17 @@ export class RangeReader {
     if (!(failure instanceof ProglogError)) throw failure;
     this.#request.limit.failed(failure);
     const startOffset = trimmedTo(failure);
+    if (startOffset > this.#again.from && startOffset <= this.#next) {
+      // Only records that the reader has passed are gone.
+      this.#bookmark.skipTo(startOffset);
+      return;
+    }
     if (startOffset > 0 && startOffset <= startMaxOf(this.#request, this.#endAtStart)) {
       // As long as no record has been returned, the reader can skip the trimmed records. After
       // that, skipping them would leave a gap.
       if (this.#isUntouched) {
         this.#next = startOffset;
+        this.#bookmark.skipTo(startOffset);
         return;
       }
     }

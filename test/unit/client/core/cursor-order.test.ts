@@ -25,7 +25,8 @@ function start(findCursor = async () => Promise.resolve(cursor)) {
       ends.push((code) => (code === undefined ? resolve(cursor) : reject(refusal(code))));
     });
   const calls = callsOf(clock, { findCursor, changeCursor: send });
-  const loop = new CursorLoop(new LogLookup(place.log, calls), { ...place, reader: "test" });
+  const read = (): never => expect.unreachable("the loop has no records");
+  const loop = new CursorLoop(new LogLookup(place.log, calls), { ...place, reader: "test", read });
   /** Ends the oldest change or append that is under way, with an error if there is a code. */
   const end = async (code?: ErrorCode): Promise<void> => {
     await turns();

@@ -1,12 +1,7 @@
 /** How a reader with a silent stream finds a server that has more, and what the answers mean. */
 import { expect, test } from "vitest";
 
-import {
-  RecordFinder,
-  isThereAfter,
-  reachesStill,
-} from "../../../../src/client/core/find-record.js";
-import type { ProglogError } from "../../../../src/common/errors.js";
+import { RecordFinder, isThereAfter } from "../../../../src/client/core/find-record.js";
 import { refusal } from "../grpc/fake-cluster.js";
 
 test.each([
@@ -27,26 +22,16 @@ test.each([
   expect(asked).toEqual(expected);
 });
 
-const shorter = refusal("offset-out-of-range", { fields: { endOffset: 6 } });
-const atEnd = refusal("offset-out-of-range", { fields: { endOffset: 7 } });
-
 test.each([
-  ["the record is deleted", refusal("offset-trimmed"), true, true],
-  ["the log ends right before it", atEnd, false, true],
-  ["the log is shorter", shorter, false, "offset-out-of-range"],
-  ["the end can't be confirmed", refusal("cannot-confirm"), undefined, false],
-  ["nothing answers", new TypeError("fetch failed"), undefined, false],
-])("if %s, a reader knows what to do", async (_, error, isThere, reaches) => {
+  ["the record is deleted", refusal("offset-trimmed"), true],
+  ["the log ends before it", refusal("offset-out-of-range"), false],
+  ["the end can't be confirmed", refusal("cannot-confirm"), undefined],
+  ["nothing answers", new TypeError("fetch failed"), undefined],
+])("if %s, a reader knows whether the server has the record", (_, error, isThere) => {
   expect(isThereAfter(error)).toBe(isThere);
-  const result = reachesStill(async () => Promise.reject(error), 7);
-  expect(await result.catch((thrown: unknown) => (thrown as ProglogError).code)).toBe(reaches);
 });
 
 test("a search doesn't find its own server if that lacks the record", async () => {
   const search = new RecordFinder(async () => Promise.resolve(false));
   expect(await search.find([], 7, new AbortController().signal, "own")).toBeUndefined();
-});
-
-test("a log that has the next record still reaches it", async () => {
-  expect(await reachesStill(async () => Promise.resolve(), 7)).toBe(true);
 });

@@ -91,8 +91,8 @@ test("each step of an update gets the time that is left, but at least a second",
   const decide = async (): Promise<string> => sleep(clock, 2000).then(() => "x");
   const update = watch(stream.update(decide));
   await clock.advance(10_000);
-  // The pauses after the conflicts last 4 and 8 ms.
-  expect(reads.map(({ timeoutMs }) => timeoutMs)).toEqual([5000, 2996, 1000]);
+  // The pauses after the conflicts last 4 and 8 ms. After a slow decision, the key is read again.
+  expect(reads.map(({ timeoutMs }) => timeoutMs)).toEqual([5000, 3000, 2996, 1000, 1000, 1000]);
   expect(appends.map(({ timeoutMs }) => timeoutMs)).toEqual([3000, 1000, 1000]);
   expect(update.error).toBe(conflict);
 });

@@ -154,6 +154,7 @@ test("follows the log, and continues at the next offset if the stream breaks", a
   let cuts = 0;
   const cutting: typeof fetch = async (input, init) => {
     const response = await fetch(input, init);
+    if (response.headers.get("content-type") !== "application/x-ndjson") return response;
     const reader = response.body?.getReader();
     const body = new ReadableStream<Uint8Array>({
       async pull(controller) {

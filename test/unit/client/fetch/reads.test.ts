@@ -106,7 +106,7 @@ test("a loop that follows leaves a server that never starts its answer, even if 
   });
 });
 
-test("after a reconnect, a quiet loop asks where the log ends until the leader has said it", async () => {
+test("after a reconnect, a quiet loop asks for its last record until it has got an answer", async () => {
   const { client, next } = openDesk({ servers: ["http://a.test"] });
   const loop = watchLoop(client.consume({ from: 0, follow: true }));
   const first = await (await next()).stream();
@@ -120,8 +120,8 @@ test("after a reconnect, a quiet loop asks where the log ends until the leader h
     await question.refuse(...atEnd);
     if (check === "none") continue;
     const asked = await next();
-    expect(asked.query).toEqual({ offset: "1", consistency: "linearizable" });
-    await (check === "confirmed" ? asked.refuse(...atEnd) : asked.refuse("cannot-confirm"));
+    expect(asked.query).toEqual({ offset: "0", consistency: "linearizable" });
+    await (check === "confirmed" ? asked.answer(shown(0)) : asked.refuse("cannot-confirm"));
   }
   expect(loop.isDone).toBe(false);
 });
@@ -138,6 +138,7 @@ test("after a failure, a loop reads on if the leader has more records than the s
   await question.answer(shown(1));
   const rest = await (await next()).stream();
   await rest.write(linesOf(1));
+  await (await next()).answer(shown(0));
   await rest.end();
   expect(loop).toEqual({ offsets: [0, 1], isDone: true, value: undefined });
 });
@@ -154,7 +155,7 @@ test.each([
   ["progress after a record", `${linesOf(2)}{"next":5}\n`, [2], "5"],
   ["a record after progress", `{"next":5}\n${linesOf(7)}`, [7], "8"],
   ["progress around a record", `{"next":2}\n${linesOf(3)}{"next":9}\n`, [3], "9"],
-])("a loop by key that gets %s at once continues after both", async (_, text, offsets, from) => {
+])("a loop by key that gets %s at once stands after both", async (_, text, offsets, from) => {
   const { client, next } = openDesk();
   const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
   const stream = await (await next()).stream();
@@ -162,7 +163,9 @@ test.each([
   const question = await next(3000);
   expect(question.query).toEqual({ from, key: "k", limit: "1", consistency: "local" });
   await stream.breakOff();
-  expect((await next(100)).query).toMatchObject({ from, key: "k", follow: "true" });
+  // The next stream searches again from the last record on, in case the log was replaced.
+  const again = String(Math.max(...offsets) + 1);
+  expect((await next(100)).query).toMatchObject({ from: again, key: "k", follow: "true" });
   expect(loop.offsets).toEqual(offsets);
 });
 

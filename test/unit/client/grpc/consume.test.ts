@@ -357,6 +357,7 @@ describe("consume", () => {
       node.readError = error;
       const { reads } = node;
       await until("a question", () => node.reads > reads);
+      node.readError = undefined;
       cluster.fill("more");
     }
     expect(textsOf(await following)).toEqual(["a", "more", "more"]);

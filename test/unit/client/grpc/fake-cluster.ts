@@ -276,8 +276,13 @@ export class FakeNode {
   }
 }
 
-function wireOf({ offset, count, records }: RecordBatch): ConsumeBatchesResponse {
-  return { offset: BigInt(offset), count, timestampMs: BigInt(timestampMs), records };
+function wireOf({
+  offset,
+  count,
+  timestampMs: atMs,
+  records,
+}: RecordBatch): ConsumeBatchesResponse {
+  return { offset: BigInt(offset), count, timestampMs: BigInt(atMs), records };
 }
 
 const empty = { offset: 0n, count: 0, timestampMs: 0n, error: undefined, duplicate: false };

@@ -85,6 +85,8 @@ describe("a loop", () => {
     ["has no records", 1, [], 0],
   ] as const)("goes to another node if a batch %s", async (_, offset, values, count) => {
     const nodes = new HandNodes();
+    const record = { offset: 0, timestampMs: 1, value: Buffer.from("a") };
+    nodes.calls = () => ({ read: async () => Promise.resolve(record) });
     const { texts } = await loopOn(nodes, { follow: true });
     const first = nodes.reads;
     await first.give(0, ["a"]);

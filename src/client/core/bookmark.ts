@@ -1,0 +1,122 @@
+/**
+ * Lets a reader notice that its log was replaced by an older copy, as after a restore (ADR-0040).
+ *
+ * New records then get offsets that the reader has already passed, so offsets don't show the
+ * change. The reader remembers one record, its mark, and reads it again after each reconnect. If
+ * the log still has that record, it has the earlier ones too.
+ *
+ * A reader by key passes offsets without getting their records. So it continues right after its
+ * mark, not where it stands. A match among the offsets that it has passed shows the change.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { hasCode } from "./errors.js";
+
+/** What tells a record from another one at the same offset. */
+export interface Mark {
+  readonly offset: number;
+  readonly timestampMs: number;
+  /** Stands for the value. Timestamps aren't enough: they stand still after a clock was ahead. */
+  readonly digest?: () => string | number;
+}
+
+/** Reads a record. If the server doesn't have it, the leader must confirm that. */
+export type ReadMark = (offset: number) => Promise<Mark>;
+
+/**
+ * The least time between an answer of a cluster and an answer of its restored copy, in
+ * milliseconds. What a program has read more recently needn't be checked before a write.
+ */
+export const restoreMsMin = 1000;
+/** A reader by key takes a new mark once it has passed this many offsets without a match. */
+const passedMax = 10_000;
+
+export class Bookmark {
+  #mark: Mark | undefined;
+  /** The offset after the mark, or where the reader began. */
+  #resumeAt: number | undefined;
+  #isFetching = false;
+
+  get hasMark(): boolean {
+    return this.#mark !== undefined;
+  }
+
+  /** Notes where a reader begins, unless an earlier reader has used this bookmark. */
+  begin(offset: number): void {
+    this.#resumeAt ??= offset;
+  }
+
+  /** Notes a record of the log that the reader has reached. */
+  note(mark: Mark): void {
+    if (mark.offset < (this.#mark?.offset ?? 0)) return;
+    this.#mark = mark;
+    this.skipTo(mark.offset + 1);
+  }
+
+  /** Notes that the records before this offset needn't, or can't, be searched again. */
+  skipTo(offset: number): void {
+    this.#resumeAt = Math.max(this.#resumeAt ?? 0, offset);
+  }
+
+  /** Where the next stream of a reader by key starts, if the reader stands at `next`. */
+  resumeAt(next: number): number {
+    return Math.min(this.#resumeAt ?? next, next);
+  }
+
+  /** True if a reader that stands at `next` would have to search too far after a reconnect. */
+  isFarFrom(next: number): boolean {
+    return next - this.resumeAt(next) > passedMax;
+  }
+
+  /** Takes the record before `next` as the mark, in the background. */
+  fetch(next: number, read: ReadMark): void {
+    if (next === 0 || this.#isFetching) return;
+    this.#isFetching = true;
+    void read(next - 1)
+      .then((mark) => this.note(mark))
+      // The record may be trimmed or not there yet. The reader's stream reports any other trouble.
+      .catch(() => undefined)
+      .finally(() => (this.#isFetching = false));
+  }
+
+  /** Checks that the log still has the mark. @throws the errors of `checkMark`. */
+  async check(read: ReadMark): Promise<void> {
+    if (this.#mark !== undefined) await checkMark(this.#mark, read);
+  }
+}
+
+/**
+ * Checks that the log still has a record. One that is trimmed or damaged proves nothing, and passes.
+ *
+ * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
+ *   throws, if that is unknown.
+ */
+export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
+  let found: Mark;
+  try {
+    found = await read(mark.offset);
+  } catch (error) {
+    if (hasCode(error, "offset-trimmed") || hasCode(error, "data-damaged")) return;
+    throw hasCode(error, "offset-out-of-range") ? replacedError(mark.offset, error) : error;
+  }
+  const isSame = found.timestampMs === mark.timestampMs && found.digest?.() === mark.digest?.();
+  if (!isSame) throw replacedError(mark.offset);
+}
+
+/**
+ * The error for a reader that has passed an offset whose record is now missing, or another one.
+ *
+ * @param miss The answer that there is no record at this offset.
+ */
+export function replacedError(replacedOffset: number, miss?: ProglogError): ProglogError {
+  const what = miss === undefined ? "has a different record there now" : "ends before it now";
+  const detail =
+    `This reader has passed offset ${replacedOffset}, but the log ${what}: it is another log, ` +
+    "probably restored from a backup. Read it again from the backup's end or earlier.";
+  const fields = { ...miss?.fields, replacedOffset };
+  return new ProglogError("offset-out-of-range", detail, { fields, cause: miss });
+}
+
+/** True if the error says that the log was replaced. */
+export function isReplaced(error: unknown): error is ProglogError {
+  return hasCode(error, "offset-out-of-range") && "replacedOffset" in error.fields;
+}
