@@ -45,7 +45,18 @@ export type CursorChange =
   /** Notes that the cursor's group has members (format 3). */
   | { readonly type: "keep"; readonly cursor: number }
   /** Deletes a group's cursor, unless it has been used since that time (format 3). */
-  | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number };
+  | { readonly type: "expire"; readonly cursor: number; readonly beforeMs: number }
+  | Look;
+
+/**
+ * The leader looks for groups' cursors that have expired (format 4). If the last look was longer
+ * ago than `gapMsMax`, the time since then doesn't count as unused: no group could have used it.
+ */
+interface Look {
+  readonly type: "look";
+  readonly nowMs: number;
+  readonly gapMsMax: number;
+}
 
 /** Creates or sets the cursors of a consumer group, forward or back (format 3). */
 export interface Commit {
@@ -95,6 +106,8 @@ type EndOf = (log: number) => number | undefined;
 export class CursorTable {
   /** Every new claim gets a higher epoch than this. undefined before format 3. */
   epochFloor: number | undefined;
+  /** The time of the last look. undefined before the first one, and after a restore. */
+  lookedMs: number | undefined;
   #nextCursor: number;
   readonly #rows = new Map<number, CursorRow>();
   /** By log and name. */
@@ -135,6 +148,7 @@ export class CursorTable {
 
   apply(change: CursorChange, movedMs: number): CursorAnswer {
     if (change.type === "create") return this.#create(change, movedMs);
+    if (change.type === "look") return this.#look(change);
     if (change.type === "commit") {
       const faults = change.offsets.map((one) => this.#commit(change, one, movedMs));
       return { row: undefined, faults };
@@ -168,6 +182,15 @@ export class CursorTable {
     return this.#changed(moved(row, offset, movedMs));
   }
 
+  #look({ nowMs, gapMsMax }: Look): CursorAnswer {
+    const gapMs = nowMs - (this.lookedMs ?? -Infinity);
+    this.lookedMs = nowMs;
+    for (const row of gapMs > gapMsMax ? this.rows() : []) {
+      if (row.usedMs !== undefined) this.#set(used(row, Math.min(row.usedMs + gapMs, nowMs)));
+    }
+    return { row: undefined };
+  }
+
   #commit(
     { name, canMoveAny, cursorsMax }: Commit,
     [log, sent, note]: Commit["offsets"][number],
@@ -185,7 +208,9 @@ export class CursorTable {
     if (row.holder !== "") return "taken";
     // Groups also commit offsets that haven't changed, and a stuck reader must look stuck.
     const movedMs = offset === row.offset ? row.movedMs : nowMs;
-    this.#set({ ...used(row, nowMs), offset, movedMs, commit: { offset: sent, note } });
+    // A time that has fallen back for a while must not make the commit look old.
+    const usedMs = Math.max(nowMs, this.lookedMs ?? 0);
+    this.#set({ ...used(row, usedMs), offset, movedMs, commit: { offset: sent, note } });
     return undefined;
   }
 

@@ -19,7 +19,7 @@ import {
   formatWithLogs,
   formatWithQueues,
 } from "../storage/checkpoint/checkpoint.js";
-import type { Checkpoint, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, Floors, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
@@ -28,6 +28,7 @@ import { decodeCommand, decodeConditions, decodeParts } from "./command.js";
 import type { Condition, DecodedPart, Settings } from "./command.js";
 import { CursorTable } from "./cursor-table.js";
 import type { CursorAnswer } from "./cursor-table.js";
+import { GroupTable } from "./group-table.js";
 import { LogTable } from "./log-table.js";
 import type { LogChanges } from "./log-table.js";
 import { Producers, idIn, isGapless } from "./producers.js";
@@ -119,6 +120,7 @@ export class StateMachine {
   readonly #table: LogTable;
   readonly #cursors: CursorTable;
   readonly #queues: QueueTable;
+  readonly #groups: GroupTable;
   readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
@@ -154,7 +156,9 @@ export class StateMachine {
       (log) => boundsOf(log)?.endOffset,
     );
     this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, boundsOf);
-    this.#tables = { cursors: this.#cursors, queues: this.#queues };
+    this.#groups = new GroupTable(checkpoint, checkpoint.floors?.generation ?? 0);
+    this.#tables = { cursors: this.#cursors, queues: this.#queues, groups: this.#groups };
+    this.#cursors.lookedMs = checkpoint.floors?.lookedMs;
     this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#format = formatOf(checkpoint);
     this.#appliedIndex = checkpoint.appliedIndex;
@@ -203,6 +207,10 @@ export class StateMachine {
 
   get queues(): Pick<QueueTable, "all" | "get" | "find" | "faultOf" | "firstKept" | "parkedCount"> {
     return this.#queues;
+  }
+
+  get groups(): Pick<GroupTable, "all" | "generationFloor"> {
+    return this.#groups;
   }
 
   /**
@@ -257,7 +265,7 @@ export class StateMachine {
   capture(): Checkpoint {
     const { segments, startOffset, endOffset } = this.#logs.default.state();
     const named = this.#captureNamed();
-    const { epochFloor: epoch } = this.#cursors;
+    const floors = this.#captureFloors();
     const checkpoint = {
       appliedIndex: this.#appliedIndex,
       appliedTerm: this.#appliedTerm,
@@ -272,13 +280,24 @@ export class StateMachine {
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
-      ...(epoch === undefined
-        ? {}
-        : { floors: { epoch, position: this.#producers.floor, queue: this.#queues.lastQueue } }),
+      ...(floors === undefined ? {} : { floors }),
       ...(this.#format >= formatWithGroups && { format: this.#format }),
     };
     for (const table of Object.values(this.#tables)) Object.assign(checkpoint, table.capture());
     return checkpoint;
+  }
+
+  #captureFloors(): Floors | undefined {
+    const { epochFloor: epoch, lookedMs } = this.#cursors;
+    if (epoch === undefined) return undefined;
+    const { generationFloor: generation } = this.#groups;
+    return {
+      epoch,
+      position: this.#producers.floor,
+      queue: this.#queues.lastQueue,
+      ...(generation > 0 && { generation }),
+      ...(lookedMs !== undefined && { lookedMs }),
+    };
   }
 
   #captureNamed(): NamedLogs | undefined {

@@ -5,17 +5,23 @@
  * Invariants: nothing in a table depends on a clock or on chance. Changing a row creates a new
  * object, because a checkpoint compares the objects to find out what has changed.
  */
-import { formatWithLogs, formatWithQueues } from "../storage/checkpoint/checkpoint.js";
-import type { Rows } from "../storage/checkpoint/rows.js";
+import {
+  formatWithGroups,
+  formatWithLogs,
+  formatWithQueues,
+} from "../storage/checkpoint/checkpoint.js";
+import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
 import type { CursorAnswer, CursorChange } from "./cursor-table.js";
+import type { GroupChange } from "./group-table.js";
 import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
 
 /** The changes that each table takes, and its answer to each. */
 interface Shapes {
   readonly cursors: [CursorChange, CursorAnswer];
   readonly queues: [QueueChange, QueueAnswer];
+  readonly groups: [GroupChange, GroupRow];
 }
 
 export type TableName = keyof Shapes;
@@ -39,6 +45,7 @@ export const tableEntries: Readonly<
 > = {
   cursors: { kind: frameKinds.cursors, format: formatWithLogs },
   queues: { kind: frameKinds.queues, format: formatWithQueues },
+  groups: { kind: frameKinds.groups, format: formatWithGroups },
 };
 
 /** The table that entries of this kind change. */

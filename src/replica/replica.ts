@@ -179,6 +179,11 @@ export class Replica {
     return this.#loop.applier.machine.queues;
   }
 
+  /** The members of Kafka's consumer groups. */
+  get groups(): StateMachine["groups"] {
+    return this.#loop.applier.machine.groups;
+  }
+
   /** The cursors of all logs. */
   get cursors(): StateMachine["cursors"] {
     return this.#loop.applier.machine.cursors;

@@ -70,6 +70,8 @@ export const frameKinds = {
   format: 9,
   /** Entry: changes queues, their workers and their jobs. */
   queues: 10,
+  /** Entry: replaces consumer groups and their members. */
+  groups: 11,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */

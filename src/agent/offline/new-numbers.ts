@@ -1,8 +1,9 @@
 /**
  * Prepares the state of a lost cluster for a new one, which a restore or a recovery founds.
  *
- * Programs may keep running meanwhile. They hold numbers of logs and cursors, and epochs, that the
- * lost cluster gave out after this state was saved. The new cluster must not give them out again.
+ * Programs may keep running meanwhile. They hold numbers of logs and cursors, epochs and
+ * generations that the lost cluster gave out after this state was saved. The new cluster must not
+ * give them out again.
  */
 import { assert } from "../../common/assert.js";
 import { randomInteger } from "../../common/random.js";
@@ -17,14 +18,17 @@ const skipRandomMax = 2 ** 22;
 /** Entries store the numbers of logs and cursors in 32 bits. */
 const numberMax = 2 ** 32 - skipMin;
 const epochSkip = 2 ** 20;
-/** Epochs are at least the seconds since then, so they also rise if a state is restored twice. */
+/**
+ * Epochs and generations are at least the seconds since then, so they also rise if a state is
+ * restored twice.
+ */
 const epochZeroMs = Date.UTC(2020, 0, 1);
 
 const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1 };
 
 /**
- * The state in format 3 or later, with no claims or workers, and with numbers and epochs that skip ahead.
- * Existing logs and cursors keep their numbers.
+ * The state in format 3 or later, with no claims, workers or members of groups, and with numbers,
+ * epochs and generations that skip ahead. Existing logs and cursors keep their numbers.
  */
 export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {
   const named: NamedLogs = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
@@ -33,10 +37,12 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
     assert(number < numberMax, "a new cluster has numbers left for logs and cursors");
     return number;
   };
-  const highest = checkpoint.cursors.reduce(
-    (epoch, row) => Math.max(epoch, row.epoch),
-    checkpoint.floors?.epoch ?? 0,
-  );
+  const above = (used: readonly number[], floor = 0): number => {
+    const highest = used.reduce((one, other) => Math.max(one, other), floor);
+    return Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000));
+  };
+  const epochs = checkpoint.cursors.map(({ epoch }) => epoch);
+  const generations = checkpoint.groups.map(({ generation }) => generation);
   return {
     ...checkpoint,
     named: {
@@ -46,8 +52,12 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
     },
     cursors: checkpoint.cursors.map(released),
     workers: [],
+    groups: [],
+    groupMembers: [],
+    // Without `lookedMs`, the time until the offsets of groups expire starts again.
     floors: {
-      epoch: Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
+      epoch: above(epochs, checkpoint.floors?.epoch),
+      generation: above(generations, checkpoint.floors?.generation),
       // Older formats don't say which producers they have forgotten.
       position: checkpoint.floors?.position ?? named.position,
       queue: skipped(checkpoint.floors?.queue ?? 0),

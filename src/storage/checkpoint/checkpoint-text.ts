@@ -170,8 +170,8 @@ function isHead(head: Head): boolean {
   );
 }
 
-function areFloors({ epoch, position, queue }: Floors): boolean {
-  return [epoch, position, queue].every(isCount);
+function areFloors({ epoch, position, queue, generation = 0, lookedMs = 0 }: Floors): boolean {
+  return [epoch, position, queue, generation, lookedMs].every(isCount);
 }
 
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {

@@ -68,6 +68,10 @@ export interface Floors {
   readonly position: number;
   /** Every new queue gets a higher number than this. */
   readonly queue: number;
+  /** Every new consumer group starts with a higher generation than this. Missing if it's 0. */
+  readonly generation?: number;
+  /** Format 4: when a leader last looked for groups' cursors that have expired. */
+  readonly lookedMs?: number;
 }
 
 export interface Checkpoint extends Rows {

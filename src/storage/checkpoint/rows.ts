@@ -116,6 +116,36 @@ export interface JobPageRow {
   readonly delayed?: readonly number[];
 }
 
+/** A consumer group that has members (machine/group-table.ts, format 4). */
+export interface GroupRow {
+  /** Written as the name of its cursors is, so it has no slash. */
+  readonly group: string;
+  readonly generation: number;
+  /** False during a rebalance. The assignments of its members mean nothing then. */
+  readonly isStable: boolean;
+  readonly protocolType: string;
+  readonly protocol: string;
+  readonly leaderId: string;
+  readonly memberIds: readonly string[];
+}
+
+/** A member of a consumer group, with the fields of its profile (kafka/groups/member.ts). */
+export interface GroupMemberRow {
+  readonly group: string;
+  readonly id: string;
+  readonly instanceId: string | null;
+  readonly clientId: string;
+  readonly clientHost: string;
+  readonly sessionTimeoutMs: number;
+  readonly rebalanceTimeoutMs: number;
+  /** The metadata is in base64. */
+  readonly protocols: readonly (readonly [name: string, metadata: string])[];
+  readonly topics?: readonly string[];
+  readonly isUnlimited: boolean;
+  /** In base64. */
+  readonly assignment: string;
+}
+
 export interface Rows {
   /** In any order, because the state machine sorts them. */
   readonly producers: readonly ProducerRow[];
@@ -125,9 +155,19 @@ export interface Rows {
   readonly queues: readonly QueueRow[];
   readonly workers: readonly WorkerRow[];
   readonly jobPages: readonly JobPageRow[];
+  readonly groups: readonly GroupRow[];
+  readonly groupMembers: readonly GroupMemberRow[];
 }
 
-export const noRows: Rows = { producers: [], cursors: [], queues: [], workers: [], jobPages: [] };
+export const noRows: Rows = {
+  producers: [],
+  cursors: [],
+  queues: [],
+  workers: [],
+  jobPages: [],
+  groups: [],
+  groupMembers: [],
+};
 
 export interface RowCodec<Row = object> {
   /** The start of its keys in the store. */
@@ -180,6 +220,24 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       closed?.length === 8 &&
       parked?.every((job) => isCount(job.offset) && isCount(job.atMs) && isText(job.state)) ===
         true,
+  },
+  groups: {
+    prefix: "group/",
+    key: ({ group }) => group,
+    isRow: (row) =>
+      [row.group, row.protocolType, row.protocol, row.leaderId].every(isText) &&
+      isCount(row.generation) &&
+      row.memberIds?.every(isText) === true,
+  },
+  groupMembers: {
+    prefix: "member/",
+    key: ({ group, id }) => `${group}/${id}`,
+    isRow: (row) =>
+      [row.group, row.id, row.instanceId ?? "", row.clientId, row.clientHost].every(isText) &&
+      [row.sessionTimeoutMs, row.rebalanceTimeoutMs].every(isCount) &&
+      isText(row.assignment) &&
+      (row.topics ?? []).every(isText) &&
+      row.protocols?.every(([name, metadata]) => isText(name) && isText(metadata)) === true,
   },
 };
 

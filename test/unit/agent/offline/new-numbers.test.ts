@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 
 import { withNewNumbers } from "../../../../src/agent/offline/new-numbers.js";
 import type { Random } from "../../../../src/common/random.js";
+import { CursorTable } from "../../../../src/machine/cursor-table.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 
@@ -48,9 +49,31 @@ describe("the numbers of a new cluster", () => {
     expect(withNewNumbers({ ...old, floors }, always(0), 0).floors).toEqual({
       queue: 3 + 2 ** 16,
       epoch: 500 + 2 ** 20,
+      generation: 2 ** 20,
       position: 6,
     });
     const inAYear = withNewNumbers(old, always(0), Date.UTC(2021, 0, 1));
     expect(inAYear.floors?.epoch).toBe(366 * 86_400);
+  });
+
+  it("include generations above those of all groups, whose members are dropped", () => {
+    const texts = { protocolType: "consumer", protocol: "range", leaderId: "m" };
+    const groups = [{ ...texts, group: "g", generation: 70, isStable: true, memberIds: ["m"] }];
+    const floors = { queue: 0, epoch: 0, position: 0, generation: 9 };
+    const next = withNewNumbers({ ...old, groups, floors }, always(0), 0);
+    expect(next).toMatchObject({ groups: [], floors: { generation: 70 + 2 ** 20 } });
+    expect(withNewNumbers(next, always(0), 0).floors?.generation).toBe(70 + 2 ** 21);
+  });
+});
+
+describe("the offsets of groups in a new cluster", () => {
+  it("count as used at the first look, however old they are", () => {
+    const cursors = [{ ...cursor, cursor: 2, name: "g", epoch: 0, holder: "", usedMs: 7 }];
+    const floors = { queue: 0, epoch: 0, position: 0, lookedMs: 9000 };
+    const next = withNewNumbers({ ...old, cursors, floors }, always(0), 0);
+    const table = new CursorTable(next.cursors, 9, () => 3);
+    table.lookedMs = next.floors?.lookedMs;
+    table.apply({ type: "look", nowMs: 9500, gapMsMax: 1000 }, 9500);
+    expect(table.rows()).toMatchObject([{ usedMs: 9500 }]);
   });
 });

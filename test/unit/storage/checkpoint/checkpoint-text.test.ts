@@ -18,7 +18,7 @@ const checkpoint: Checkpoint = {
   timestampMs: 99,
   segmentBytes: 4096,
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
-  ...{ cursors: [], queues: [], workers: [], jobPages: [] },
+  ...{ cursors: [], queues: [], workers: [], jobPages: [], groups: [], groupMembers: [] },
   clusterId: "c1",
   segments: [{ log: 0, baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
 };
@@ -123,7 +123,8 @@ test("format 3 has its rows in short lines, which may arrive cut anywhere", () =
 
 test("older formats are one text, in the form that their releases read", () => {
   const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
-  const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...rest } = checkpoint;
+  const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...newer } = checkpoint;
+  const { groups: _4, groupMembers: _5, ...rest } = newer;
   expect(JSON.parse(text)).toEqual({
     ...rest,
     segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],

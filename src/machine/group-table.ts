@@ -1,0 +1,78 @@
+/**
+ * The members of Kafka's consumer groups, with their generation and their assignments (ADR-0043).
+ * The leader decides everything about a group. This table only keeps it for the next leader.
+ *
+ * Invariants: a group without members has no rows. A member has a row only while its group lists
+ * it. The leader keeps the table within its limits for groups (kafka/groups/coordinator.ts).
+ */
+import type { GroupMemberRow, GroupRow, Rows } from "../storage/checkpoint/rows.js";
+
+/** Replaces a group's row, and deletes the members that it doesn't list. */
+export interface GroupChange extends GroupRow {
+  /** The members that are new or have changed. The other listed ones keep their rows. */
+  readonly members: readonly GroupMemberRow[];
+}
+
+export interface StoredGroup {
+  readonly row: GroupRow;
+  /** By id. A listed member is missing if only the first entries of a large group were applied. */
+  readonly members: ReadonlyMap<string, GroupMemberRow>;
+}
+
+type GroupRows = Pick<Rows, "groups" | "groupMembers">;
+
+export class GroupTable {
+  readonly #groups = new Map<string, { row: GroupRow; members: Map<string, GroupMemberRow> }>();
+  #generationFloor: number;
+
+  constructor({ groups, groupMembers }: GroupRows, generationFloor: number) {
+    this.#generationFloor = generationFloor;
+    for (const row of groups) this.#groups.set(row.group, { row, members: new Map() });
+    for (const member of groupMembers) {
+      this.#groups.get(member.group)?.members.set(member.id, member);
+    }
+  }
+
+  /** The highest generation of the groups that are gone. A new group starts above it. */
+  get generationFloor(): number {
+    return this.#generationFloor;
+  }
+
+  all(): StoredGroup[] {
+    return [...this.#groups.values()];
+  }
+
+  apply({ members: changed, ...row }: GroupChange): GroupRow {
+    if (row.memberIds.length === 0) {
+      this.#groups.delete(row.group);
+      this.#generationFloor = Math.max(this.#generationFloor, row.generation);
+      return row;
+    }
+    const members = this.#groups.get(row.group)?.members ?? new Map<string, GroupMemberRow>();
+    for (const member of changed) members.set(member.id, member);
+    const listed = new Set(row.memberIds);
+    for (const id of members.keys()) if (!listed.has(id)) members.delete(id);
+    this.#groups.set(row.group, { row, members });
+    return row;
+  }
+
+  /** In the order in which a checkpoint loads them, so that all nodes have the same state. */
+  capture(): GroupRows {
+    const all = this.all();
+    const groups = all.map(({ row }) => row);
+    const members = all.flatMap((one) => [...one.members.values()]);
+    return {
+      groups: sortedBy(groups, ({ group }) => group),
+      groupMembers: sortedBy(members, ({ group, id }) => `${group}/${id}`),
+    };
+  }
+
+  dropLog(): void {
+    // A group doesn't belong to a log. Its members notice a deleted topic, and assign again.
+  }
+}
+
+function sortedBy<Row>(rows: readonly Row[], keyOf: (row: Row) => string): Row[] {
+  const keyed = rows.map((row) => ({ key: keyOf(row), row }));
+  return keyed.sort((one, other) => (one.key < other.key ? -1 : 1)).map(({ row }) => row);
+}
