@@ -5,10 +5,12 @@
  * caller that may only use some logs sees only groups that work on those logs.
  */
 import { topicOf } from "../../common/api/log-description.js";
+import type { Right } from "../../security/access.js";
 import type { StoredOffset } from "../../service/cursors/group-offsets.js";
 import { api, surveyWork } from "../api.js";
-import type { Api, KafkaCall } from "../api.js";
+import type { Api, KafkaCall, Leadership } from "../api.js";
 import { KafkaError, codes } from "../wire/codes.js";
+import { allowedOperations, operationsNotAsked } from "../wire/operations.js";
 import {
   boolean,
   bytes,
@@ -33,10 +35,10 @@ interface Survey {
 
 async function survey({ coordinator, offsets }: GroupsParts, call: KafkaCall): Promise<Survey> {
   const errorCode = await codeAfter(async () => {
-    coordinator.groups();
+    await coordinator.open();
     await offsets.confirm();
     await call.turn(surveyWork);
-    coordinator.groups();
+    coordinator.checkOpen();
   });
   return { errorCode, stored: errorCode === codes.none ? offsets.all() : new Map() };
 }
@@ -56,34 +58,62 @@ function summaryOf(
   return { state: group?.state ?? "Empty", protocolType: group?.protocolType ?? "consumer" };
 }
 
-export function listGroups(parts: GroupsParts): Api {
+/**
+ * Version 1 adds the throttle time. 2 adds nothing. 3 is flexible. 4 adds the state of a group, and
+ * 5 its type, each with a filter.
+ */
+export function listGroups(parts: GroupsParts, brokers: Leadership): Api {
+  const { coordinator } = parts;
+  const later = { errorCode: codes.coordinatorNotAvailable, groups: [] };
+  const none = { errorCode: codes.none, groups: [] };
   return api({
     key: 16,
     name: "ListGroups",
-    versions: [0, 4],
+    versions: [0, 5],
     flexibleFrom: 3,
-    request: struct({ states: since(4, list(string)) }),
+    request: struct({ states: since(4, list(string)), types: since(5, list(string)) }),
     response: struct({
       throttleTimeMs: fixed(since(1, int32)),
       errorCode: int16,
-      groups: list(struct({ groupId: string, protocolType: string, state: since(4, string) })),
+      groups: list(
+        struct({
+          groupId: string,
+          protocolType: string,
+          state: since(4, string),
+          type: fixed(since(5, string), groupType),
+        }),
+      ),
     }),
-    async handle({ states }, call) {
-      // Clients add up the lists of all brokers.
-      if (parts.offsets.leadingTerm === undefined) return { errorCode: codes.none, groups: [] };
+    async handle({ states, types }, call) {
+      // Clients add up the lists of all brokers. Without a leader, the sum would say "no groups".
+      if (!brokers.isLeader()) return brokers.leader() === undefined ? later : none;
+      if (!filterOf(types)(groupType)) return none;
       const { errorCode, stored } = await survey(parts, call);
-      if (errorCode !== codes.none) return { errorCode: codes.coordinatorNotAvailable, groups: [] };
-      const live = parts.coordinator.groups();
-      const wanted = new Set(states.map((state) => state.toLowerCase()));
+      if (errorCode !== codes.none || !coordinator.isOpen) return later;
+      const isWanted = filterOf(states);
+      const live = coordinator.groups();
       const groups = [...new Set([...live.keys(), ...stored.keys()])].flatMap((groupId) => {
         const summary = summaryOf(call, live.get(groupId), stored.get(groupId));
-        if (summary === undefined) return [];
-        const isWanted = wanted.size === 0 || wanted.has(summary.state.toLowerCase());
-        return isWanted ? [{ groupId, ...summary }] : [];
+        return summary !== undefined && isWanted(summary.state) ? [{ groupId, ...summary }] : [];
       });
       return { errorCode, groups };
     },
   });
+}
+
+/** All groups use Kafka's classic protocol. */
+const groupType = "classic";
+
+/** An empty list lets everything pass. */
+function filterOf(names: readonly string[]): (name: string) => boolean {
+  const wanted = new Set(names.map((name) => name.toLowerCase()));
+  return (name) => wanted.size === 0 || wanted.has(name.toLowerCase());
+}
+
+/** Deleting a group needs the right `write` for all logs in which it has offsets. */
+function mayDelete(call: KafkaCall, stored: readonly StoredOffset[]): boolean {
+  const topics = stored.length === 0 ? [undefined] : stored.map(({ log }) => topicOf(log));
+  return topics.every((topic) => call.may("write", topic));
 }
 
 const described = struct({
@@ -102,23 +132,30 @@ const described = struct({
       assignment: bytes,
     }),
   ),
-  // This value says that the rights weren't looked up.
-  allowedOperations: fixed(since(3, int32), -(2 ** 31)),
+  operations: since(3, int32),
 });
 
+/**
+ * Version 1 adds the throttle time. 2 adds nothing. 3 adds the operations that the caller is
+ * allowed, and 4 the instance ids of static members. 5 is flexible.
+ */
 export function describeGroups(parts: GroupsParts): Api {
-  const blank = { state: "", protocolType: "", protocol: "", members: [] };
   return api({
     key: 15,
     name: "DescribeGroups",
     versions: [0, 5],
     flexibleFrom: 5,
-    request: struct({ groupIds: list(string), hasOperations: fixed(since(3, boolean)) }),
+    request: struct({ groupIds: list(string), hasOperations: since(3, boolean) }),
     response: struct({ throttleTimeMs: fixed(since(1, int32)), groups: list(described) }),
-    async handle({ groupIds }, call) {
+    async handle({ groupIds, hasOperations }, call) {
       const { errorCode, stored } = await survey(parts, call);
       const describing = Array.from(new Set(groupIds), async (groupId) => {
         await call.turn(1);
+        const has = (right: Right): boolean =>
+          right === "read" || mayDelete(call, stored.get(groupId) ?? []);
+        // Clients decode this value even beside an error.
+        const operations = hasOperations ? allowedOperations("group", has) : operationsNotAsked;
+        const blank = { state: "", protocolType: "", protocol: "", members: [], operations };
         if (errorCode !== codes.none) return { ...blank, groupId, errorCode };
         try {
           const group = parts.coordinator.findFor(call, groupId);
@@ -140,16 +177,14 @@ export function describeGroups(parts: GroupsParts): Api {
   });
 }
 
+/** Version 1 adds nothing. 2 is flexible. */
 export function deleteGroups(parts: GroupsParts): Api {
   const { coordinator, offsets } = parts;
   const remove = async (call: KafkaCall, groupId: string, all: Survey): Promise<void> => {
     const group = coordinator.findFor(call, groupId);
     const stored = all.stored.get(groupId) ?? [];
     if (summaryOf(call, group, stored) === undefined) throw new KafkaError("groupIdNotFound");
-    const topics = stored.length === 0 ? [undefined] : stored.map(({ log }) => topicOf(log));
-    if (!topics.every((topic) => call.may("write", topic))) {
-      throw new KafkaError("groupAuthorizationFailed");
-    }
+    if (!mayDelete(call, stored)) throw new KafkaError("groupAuthorizationFailed");
     if ((group?.state ?? "Empty") !== "Empty" || stored.some(({ isClaimed }) => isClaimed)) {
       throw new KafkaError("nonEmptyGroup");
     }

@@ -1,6 +1,7 @@
 /**
  * The APIs of consumer groups. They share one coordinator, which lives as long as the listener.
- * Only the leader serves them, except for FindCoordinator and ListGroups.
+ * Only the leader serves them. Clients send FindCoordinator and ListGroups to any broker, and all
+ * others to the coordinator that FindCoordinator has named.
  */
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import type { Topics } from "../../service/logs/topics.js";
@@ -23,7 +24,7 @@ export function groupApis(
 ): readonly Api[] {
   const { cursors, topics } = parts.services;
   const offsets = cursors.groups;
-  const coordinator = new Coordinator({ ...parts, offsets, limits });
+  const coordinator = new Coordinator({ ...parts, offsets, store: offsets.members, limits });
   const groups = { coordinator, offsets };
   return [
     offsetCommit(groups),
@@ -34,7 +35,7 @@ export function groupApis(
     leaveGroup(coordinator),
     syncGroup(coordinator),
     describeGroups(groups),
-    listGroups(groups),
+    listGroups(groups, parts.brokers),
     deleteGroups(groups),
     offsetDelete(groups, topics),
   ];

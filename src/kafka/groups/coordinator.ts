@@ -1,22 +1,27 @@
 /**
- * The coordinator of all groups, which is the Raft leader. Members exist only in its memory, and
- * only for one term. After an election, they are told that they are unknown, and join again.
+ * The coordinator of all groups, which is the Raft leader. It works on the groups in its memory,
+ * and saves them for the next leader, so members keep their partitions in an election (ADR-0043).
+ * Before disk format 4, nothing is saved, and members join again after an election.
  *
- * A leader may have been replaced without knowing it. It may then still form generations, but it
- * can neither commit offsets nor confirm them.
+ * A leader may have been replaced without knowing it. So a member gets an answer only after the
+ * group is saved, and after a majority has confirmed that this node still leads.
  *
- * Invariant: a member's id is valid only in the term and the group for which it was made.
+ * Invariant: a member's id is valid only in the group for which it was made.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { isGroupName } from "../../service/cursors/group-names.js";
+import type { GroupMembers } from "../../service/cursors/group-members.js";
+import { groupOf, isGroupName } from "../../service/cursors/group-names.js";
 import type { GroupOffsets } from "../../service/cursors/group-offsets.js";
 import { KafkaError } from "../wire/codes.js";
-import { Group } from "./group.js";
-import type { GroupParts, Joined, Membership } from "./group.js";
+import { rosterOf } from "./group-rows.js";
+import { emptyRoster } from "./group.js";
+import type { Group, Joined, Membership, Roster } from "./group.js";
 import { profileOf } from "./member.js";
 import type { Application, Caller } from "./member.js";
+import { SavedGroup } from "./saved-group.js";
+import type { SavedGroupParts } from "./saved-group.js";
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -29,20 +34,23 @@ const groupLimits = {
   bytesMax: 32 * 1024 * 1024,
   /** Ids that were given out, but that nobody has joined with yet. The oldest are forgotten. */
   offeredMax: 10_000,
+  /** A group with more changed bytes than this is saved in several entries. */
+  entryBytes: 1024 * 1024,
   sessionMsMin: 100,
   sessionMsMax: 30 * minuteMs,
   rebalanceMsMax: dayMs,
   gatherMs: 500,
-  /** The offsets of a group expire after this long without members or commits. */
+  /** A group's offsets expire once the cluster has run this long without its members or commits. */
   unusedMs: 7 * dayMs,
-  /** How often to look for such offsets. After an election, members have this long to return. */
+  /** How often to look for such offsets. */
   lookMs: 10 * minuteMs,
 };
 
 export type GroupLimits = typeof groupLimits;
 
 interface CoordinatorParts {
-  readonly offsets: Pick<GroupOffsets, "leadingTerm" | "onChange" | "expire">;
+  readonly offsets: Pick<GroupOffsets, "expire">;
+  readonly store: GroupMembers;
   readonly clock: Clock;
   readonly random: Random;
   readonly stopping: AbortSignal;
@@ -61,38 +69,101 @@ export interface JoinRequest extends Application {
 export class Coordinator {
   readonly #parts: CoordinatorParts;
   readonly #limits: GroupLimits;
-  readonly #groupParts: GroupParts;
+  readonly #groupParts: SavedGroupParts;
   /** Has the groups with members, and those that have had members since the last look. */
-  readonly #groups = new Map<string, Group>();
+  readonly #groups = new Map<string, SavedGroup>();
   /** The group of each id that is on offer. */
   readonly #offered = new Map<string, string>();
+  /** The term in which this node has taken over the groups; undefined while it doesn't lead. */
   #term: number | undefined;
   #timer: Timer | undefined;
 
   constructor(parts: CoordinatorParts) {
+    const { clock, store, stopping } = parts;
     this.#parts = parts;
     this.#limits = { ...groupLimits, ...parts.limits };
     const room = { bytes: this.#limits.bytesMax };
-    this.#groupParts = { ...this.#limits, clock: parts.clock, room };
-    const unsubscribe = parts.offsets.onChange(() => this.#followTerm());
-    parts.stopping.addEventListener("abort", () => {
-      unsubscribe();
-      this.#followTerm();
+    // An instance that an election makes the cluster forget couldn't be fenced.
+    const hasStaticMembers = (): boolean => store.canSave;
+    this.#groupParts = { ...this.#limits, clock, room, store, hasStaticMembers };
+    const stop = store.whileLeading((term, signal) => {
+      signal.addEventListener("abort", () => this.#endTerm());
+      this.#startTerm(term);
     });
-    this.#followTerm();
+    stopping.addEventListener("abort", stop);
   }
 
-  /** @throws KafkaError if this node doesn't lead. */
-  groups(): ReadonlyMap<string, Group> {
-    this.#followTerm();
-    if (this.#term === undefined) throw new KafkaError("notCoordinator");
-    return this.#groups;
+  /** True if this node leads, and has taken over the groups of the leader before it. */
+  get isOpen(): boolean {
+    return this.#term !== undefined;
   }
 
-  /** @throws KafkaError if this node doesn't lead, or if no group can have this name. */
+  /** Lets a new leader take over the groups first. @throws KafkaError as `checkOpen` does. */
+  async open(): Promise<void> {
+    if (!this.isOpen) await asLeader(this.#parts.store.catchUp());
+    this.checkOpen();
+  }
+
+  /** Runs a member's request. Its result or its error comes only after `confirm`. */
+  async answer<Result>(groupId: string, step: () => Result | Promise<Result>): Promise<Result> {
+    await this.open();
+    await asLeader(this.#parts.store.raiseFormat());
+    try {
+      return await step();
+    } finally {
+      await this.confirm(groupId);
+    }
+  }
+
+  /**
+   * As `answer`, for a request whose success tells a member that it owns its partitions. The member
+   * counts its session from the answer, so it must still have its place after the wait.
+   */
+  async answerOwner<Result>(
+    request: Membership & { readonly groupId: string },
+    step: (group: Group) => Result | Promise<Result>,
+  ): Promise<Result> {
+    const { groupId } = request;
+    const result = await this.answer(groupId, async () => step(this.#groupOf(groupId)));
+    try {
+      this.#groupOf(groupId).check(request);
+    } catch (error) {
+      await this.confirm(groupId);
+      throw error;
+    }
+    return result;
+  }
+
+  /**
+   * Waits until no later leader can contradict what this node has decided about a group so far.
+   *
+   * @throws KafkaError `notCoordinator` if that isn't sure. Clients then look for the coordinator,
+   *   and keep their partitions.
+   */
+  async confirm(groupId: string): Promise<void> {
+    this.checkOpen();
+    const term = this.#term;
+    const saving = this.#groups.get(groupId)?.saved();
+    await asLeader(Promise.all([saving, this.#parts.store.confirmLead()]));
+    if (term !== this.#term) throw new KafkaError("notCoordinator");
+  }
+
+  /** @throws KafkaError unless `isOpen`. */
+  checkOpen(): void {
+    if (!this.isOpen) throw new KafkaError("notCoordinator");
+  }
+
+  /** @throws KafkaError as `checkOpen` does. */
+  groups(): Map<string, Group> {
+    this.checkOpen();
+    return new Map(Array.from(this.#groups, ([groupId, { group }]) => [groupId, group]));
+  }
+
+  /** @throws KafkaError as `checkOpen` does, and if no group can have this name. */
   find(groupId: string): Group | undefined {
     if (!isGroupName(groupId)) throw new KafkaError("invalidGroupId");
-    return this.groups().get(groupId);
+    this.checkOpen();
+    return this.#groups.get(groupId)?.group;
   }
 
   /** As `find`. @throws KafkaError if the members read topics that the caller may not read. */
@@ -103,7 +174,7 @@ export class Coordinator {
   }
 
   /** The group of a caller that believes to be its member. Knowing a member's id is enough. */
-  groupOf(groupId: string): Group {
+  #groupOf(groupId: string): Group {
     const group = this.find(groupId);
     if (group === undefined) throw new KafkaError("unknownMemberId");
     return group;
@@ -116,16 +187,19 @@ export class Coordinator {
   ): Promise<Joined | { readonly offeredId: string }> {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { sessionMsMin, sessionMsMax, rebalanceMsMax } = this.#limits;
-    const isMember = this.find(groupId)?.has(memberId) === true;
+    const group = this.find(groupId);
     if (sessionTimeoutMs < sessionMsMin || sessionTimeoutMs > sessionMsMax) {
       throw new KafkaError("invalidSessionTimeout");
     }
     const wantedMs = request.rebalanceTimeoutMs > 0 ? request.rebalanceTimeoutMs : sessionTimeoutMs;
     const rebalanceTimeoutMs = Math.min(wantedMs, rebalanceMsMax);
     const profile = profileOf({ ...request, rebalanceTimeoutMs }, call);
-    if (isMember) return this.groupOf(groupId).join(memberId, profile, call.signal);
+    if (group?.isFenced(request) === true) throw new KafkaError("fencedInstanceId");
+    if (group?.has(memberId) === true) return group.join(memberId, profile, call.signal);
     const known = this.findFor(call, groupId);
-    if (memberId === "" && request.needsId) return { offeredId: this.#offer(request) };
+    // A static member that repeats its join takes its own place, so it needs no id first.
+    const isStatic = request.instanceId !== null && this.#groupParts.hasStaticMembers();
+    if (memberId === "" && request.needsId && !isStatic) return { offeredId: this.#offer(request) };
     if (memberId !== "" && this.#offered.get(memberId) !== groupId) {
       throw new KafkaError("unknownMemberId");
     }
@@ -149,49 +223,69 @@ export class Coordinator {
   #create(groupId: string): Group {
     if (this.#groups.size >= this.#limits.groupsMax) this.#dropEmpty();
     if (this.#groups.size >= this.#limits.groupsMax) throw new KafkaError("groupMaxSizeReached");
-    const group = new Group(this.#groupParts);
-    this.#groups.set(groupId, group);
-    return group;
+    return this.#add(groupId, emptyRoster(this.#parts.store.generationFloor));
+  }
+
+  #add(groupId: string, roster: Roster): Group {
+    const saved = new SavedGroup(groupId, roster, this.#groupParts);
+    this.#groups.set(groupId, saved);
+    return saved.group;
   }
 
   /** @throws KafkaError unless the current generation commits, or the group has no members. */
   allowCommit(groupId: string, membership: Membership): void {
     const { state = "Empty" } = this.find(groupId) ?? {};
     if (state === "Empty" && membership.generation < 0) return;
-    this.groupOf(groupId).allowCommit(membership);
+    this.#groupOf(groupId).allowCommit(membership);
   }
 
-  /** Forgets a group, unless it has members. */
+  /** Forgets a group, unless it has members, or the cluster still believes so. */
   drop(groupId: string): void {
-    if (this.#groups.get(groupId)?.state === "Empty") this.#groups.delete(groupId);
+    const saved = this.#groups.get(groupId);
+    if (saved?.group.state !== "Empty") return;
+    if (saved.isSaved) this.#groups.delete(groupId);
+    else saved.saveSoon();
   }
 
   #dropEmpty(): void {
     for (const groupId of this.#groups.keys()) this.drop(groupId);
   }
 
-  /** Forgets all members if this node's term as the leader has ended. */
-  #followTerm(): void {
-    const { offsets, stopping } = this.#parts;
-    const term = stopping.aborted ? undefined : offsets.leadingTerm;
-    if (term === this.#term) return;
+  #startTerm(term: number): void {
     this.#term = term;
-    for (const group of this.#groups.values()) group.close();
+    for (const stored of this.#parts.store.all()) {
+      this.#add(groupOf(stored.row.group) ?? stored.row.group, rosterOf(stored));
+    }
+    this.#lookLater();
+  }
+
+  #endTerm(): void {
+    this.#term = undefined;
+    for (const saved of this.#groups.values()) saved.close();
     this.#groups.clear();
     this.#offered.clear();
     this.#timer?.cancel();
-    if (term !== undefined) this.#lookLater();
   }
 
   #lookLater(): void {
     const { clock, offsets } = this.#parts;
     this.#timer = clock.setTimer(this.#limits.lookMs, () => {
-      offsets.expire([...this.#groups.keys()], this.#limits.unusedMs).catch((error: unknown) => {
+      offsets.expire([...this.#groups.keys()], this.#limits).catch((error: unknown) => {
         // The next look, or the next leader, tries again.
         if (!(error instanceof ProglogError)) throw error;
       });
       this.#dropEmpty();
       this.#lookLater();
     });
+  }
+}
+
+/** Waits for work that needs a majority. @throws KafkaError `notCoordinator` if it fails. */
+async function asLeader(work: Promise<unknown>): Promise<void> {
+  try {
+    await work;
+  } catch (error) {
+    if (!(error instanceof ProglogError)) throw error;
+    throw new KafkaError("notCoordinator", error.message);
   }
 }

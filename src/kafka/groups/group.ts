@@ -6,29 +6,58 @@
  *                            ▲                                        │ the leader syncs
  *                            └── a member comes, goes or changes ── Stable
  *
+ * A static member has an instance id. If it restarts, it takes over its own place under a new member
+ * id, and the old id is fenced. It loses its place only if its session ends, or if it's removed.
+ *
  * Invariants: the generation rises each time that all members have joined. A member has a session
  * timer unless it waits for an answer. Every wait has a timer, and ends when the group closes.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { KafkaError } from "../wire/codes.js";
 import type { CodeName } from "../wire/codes.js";
-import { chosenProtocol, copyOf, isSame, sharedProtocols } from "./member.js";
+import { chosenProtocol, copyOf, hasSameTopics, isSame, sharedProtocols } from "./member.js";
 import type { Caller, Profile } from "./member.js";
 
 export type GroupState = "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable";
 
-/** Names a member, and the generation that it believes to be the current one. */
-export interface Membership {
+/** Names a member. */
+export interface Identity {
   readonly memberId: string;
+  readonly instanceId?: string | null;
+}
+
+/** Names a member, and the generation that it believes to be the current one. */
+export interface Membership extends Identity {
   readonly generation: number;
 }
 
 /** The answer to a join. */
 export interface Joined extends Membership {
+  readonly protocolType: string;
   readonly protocol: string;
   readonly leaderId: string;
   /** Empty, except for the group's leader. */
   readonly members: readonly MemberDescription[];
+  /** Only if the group's leader has restarted, and must not assign again: its former id. */
+  readonly formerLeaderId?: string;
+}
+
+/** A member's place in its group. */
+export interface Seat {
+  readonly id: string;
+  readonly profile: Profile;
+  readonly assignment: Buffer;
+}
+
+/** What the next coordinator needs to know about a group. */
+export interface Roster {
+  readonly generation: number;
+  /** False during a rebalance. The next coordinator starts that rebalance again. */
+  readonly isStable: boolean;
+  readonly protocolType: string;
+  readonly protocol: string;
+  readonly leaderId: string;
+  readonly seats: readonly Seat[];
 }
 
 export interface MemberDescription extends Pick<Profile, "instanceId" | "clientId" | "clientHost"> {
@@ -37,8 +66,17 @@ export interface MemberDescription extends Pick<Profile, "instanceId" | "clientI
   readonly assignment: Buffer;
 }
 
-export interface Assignment {
-  readonly memberId: string;
+export interface SyncRequest extends Membership {
+  /** Null if the member doesn't say. */
+  readonly protocolType: string | null;
+  readonly protocol: string | null;
+  readonly assignments: readonly { readonly memberId: string; readonly assignment: Buffer }[];
+}
+
+/** The answer to a sync. */
+export interface Synced {
+  readonly protocolType: string;
+  readonly protocol: string;
   readonly assignment: Buffer;
 }
 
@@ -49,10 +87,14 @@ export interface GroupParts {
   readonly membersMax: number;
   /** The memory that is left for the members of all groups. */
   readonly room: { bytes: number };
+  /** False while instance ids have no effect. */
+  readonly hasStaticMembers: () => boolean;
+  /** Called when the roster has changed, possibly in the middle of a step. */
+  readonly onChange: () => void;
 }
 
 interface Member {
-  readonly id: string;
+  id: string;
   profile: Profile;
   assignment: Buffer;
   /** True until a join has been answered. */
@@ -63,21 +105,59 @@ interface Member {
 }
 
 const nothing = Buffer.alloc(0);
+/** A generation is an i32 on the wire. After this one, the count starts again. */
+const generationMax = 2 ** 31 - 1;
+
+/** A group without members, whose first generation follows the given one. */
+export function emptyRoster(generation: number): Roster {
+  return { generation, isStable: false, protocolType: "", protocol: "", leaderId: "", seats: [] };
+}
 
 export class Group {
   readonly #parts: GroupParts;
-  /** In the order in which they came. The first one is the group's leader. */
+  /** In the order in which they came. */
   readonly #members = new Map<string, Member>();
   #state: GroupState = "Empty";
-  #generation = 0;
-  #protocolType = "";
-  #protocol = "";
+  #generation: number;
+  #protocolType: string;
+  #protocol: string;
+  #leaderId: string;
   #isGathering = false;
   /** Ends the current phase of a rebalance. */
   #timer: Timer | undefined;
 
-  constructor(parts: GroupParts) {
+  /** Goes on from a roster. Each member's session starts now. */
+  constructor(roster: Roster, parts: GroupParts) {
     this.#parts = parts;
+    this.#generation = roster.generation;
+    this.#protocolType = roster.protocolType;
+    this.#protocol = roster.protocol;
+    this.#leaderId = roster.leaderId;
+    for (const seat of roster.seats) {
+      const member = { ...seat, isNew: false };
+      this.#members.set(seat.id, member);
+      parts.room.bytes -= seat.profile.bytes + seat.assignment.length;
+      this.#hear(member);
+    }
+    if (roster.seats.length > 0) this.#state = "Stable";
+    if (roster.seats.length > 0 && !roster.isStable) this.#prepare();
+    // An earlier coordinator has saved only a part of the group, and none of its members.
+    if (roster.seats.length === 0 && roster.protocolType !== "") parts.onChange();
+  }
+
+  /** Leaves out members that have never been in a generation. They can't own anything. */
+  roster(): Roster {
+    const seats = [...this.#members.values()]
+      .filter(({ isNew }) => !isNew)
+      .map(({ id, profile, assignment }) => ({ id, profile, assignment }));
+    return {
+      generation: this.#generation,
+      isStable: this.#state === "Stable",
+      protocolType: this.#protocolType,
+      protocol: this.#protocol,
+      leaderId: this.#leaderId,
+      seats,
+    };
   }
 
   get state(): GroupState {
@@ -95,6 +175,20 @@ export class Group {
 
   has(memberId: string): boolean {
     return this.#members.has(memberId);
+  }
+
+  /** True if a restarted or second program has taken this static member's place. */
+  isFenced({ memberId, instanceId }: Identity): boolean {
+    // librdkafka forgets its id if its session ends, and stops for good if it's told it's fenced.
+    if (memberId === "" || this.#members.get(memberId)?.profile.instanceId === instanceId) {
+      return false;
+    }
+    return this.#instance(instanceId) !== undefined;
+  }
+
+  #instance(instanceId: Identity["instanceId"] = null): Member | undefined {
+    if (instanceId === null || !this.#parts.hasStaticMembers()) return undefined;
+    return [...this.#members.values()].find(({ profile }) => profile.instanceId === instanceId);
   }
 
   members(protocol = this.protocol): MemberDescription[] {
@@ -121,32 +215,53 @@ export class Group {
     return Array.from(this.#members.values(), ({ profile }) => profile);
   }
 
-  get #leader(): Member | undefined {
-    return this.#members.values().next().value;
-  }
-
-  /** Adds a member, or takes its new profile. Resolves when its next generation is complete. */
+  /**
+   * Adds a member, or takes its new profile. With a new id and a known instance id, it takes over
+   * the place of that instance. Resolves when its next generation is complete.
+   */
   async join(memberId: string, profile: Profile, signal: AbortSignal): Promise<Joined> {
-    const known = this.#members.get(memberId);
+    const known = this.#members.get(memberId) ?? this.#instance(profile.instanceId);
     this.#checkJoin(known, profile);
-    // A member repeats its join if the answer was lost. The leader also joins to assign again.
-    const isRepeat =
-      known !== undefined &&
-      isSame(known.profile, profile) &&
-      (this.#state === "Stable" ? known !== this.#leader : this.#state === "CompletingRebalance");
+    const { id: formerId, profile: former } = known ?? { id: memberId };
     const member = known ?? { id: memberId, profile, assignment: nothing, isNew: true };
-    this.#parts.room.bytes -= profile.bytes - (known?.profile.bytes ?? 0);
+    const isRestart = formerId !== memberId;
+    if (isRestart) this.#rename(member, memberId);
+    this.#parts.room.bytes -= profile.bytes - (former?.bytes ?? 0);
     member.profile = profile;
     this.#members.set(memberId, member);
     this.#protocolType = profile.protocolType;
-    if (isRepeat) {
+    if (former !== undefined && this.#keepsGeneration(member, former, isRestart)) {
       this.#hear(member);
-      return this.#joined(member);
+      this.#parts.onChange();
+      const isLeader = isRestart && memberId === this.#leaderId;
+      return { ...this.#joined(member), ...(isLeader && { formerLeaderId: formerId }) };
     }
     this.#prepare();
     const joined = this.#wait(member, signal, () => this.#joined(member));
     this.#completeIfReady();
     return joined;
+  }
+
+  #rename(member: Member, memberId: string): void {
+    member.wait?.(new KafkaError("fencedInstanceId"));
+    this.#members.delete(member.id);
+    if (this.#leaderId === member.id) this.#leaderId = memberId;
+    member.id = memberId;
+    this.#parts.onChange();
+  }
+
+  /** True if a member that joins again can go on without a rebalance. */
+  #keepsGeneration({ id, profile }: Member, former: Profile, isRestart: boolean): boolean {
+    if (isRestart) {
+      // Its metadata has changed, because it owns nothing now. Before the group is stable, the
+      // group's leader may be assigning to the former id.
+      const isSameWork = hasSameTopics(former, profile);
+      const isSameWay = chosenProtocol(this.#profiles()) === this.#protocol;
+      return this.#state === "Stable" && isSameWork && isSameWay;
+    }
+    // A member repeats its join if the answer was lost. The leader also joins to assign again.
+    if (!isSame(former, profile)) return false;
+    return this.#state === "Stable" ? id !== this.#leaderId : this.#state === "CompletingRebalance";
   }
 
   #checkJoin(known: Member | undefined, profile: Profile): void {
@@ -165,22 +280,26 @@ export class Group {
     return {
       memberId: member.id,
       generation: this.#generation,
+      protocolType: this.#protocolType,
       protocol: this.#protocol,
-      leaderId: this.#leader?.id ?? "",
-      members: member === this.#leader ? this.members(this.#protocol) : [],
+      leaderId: this.#leaderId,
+      members: member.id === this.#leaderId ? this.members(this.#protocol) : [],
     };
   }
 
   /** Resolves with the member's assignment. Only the assignments of the group's leader count. */
-  async sync(
-    membership: Membership,
-    assignments: readonly Assignment[],
-    signal: AbortSignal,
-  ): Promise<Buffer> {
-    const member = this.#current(membership);
+  async sync(request: SyncRequest, signal: AbortSignal): Promise<Synced> {
+    const member = this.#current(request);
+    const used = { protocolType: this.#protocolType, protocol: this.#protocol };
+    const isOtherType = (request.protocolType ?? used.protocolType) !== used.protocolType;
+    if (isOtherType || (request.protocol ?? used.protocol) !== used.protocol) {
+      throw new KafkaError("inconsistentGroupProtocol");
+    }
+    const synced = (): Synced => ({ ...used, assignment: member.assignment });
     if (this.#state === "PreparingRebalance") throw new KafkaError("rebalanceInProgress");
-    if (this.#state === "Stable") return member.assignment;
-    if (member !== this.#leader) return this.#wait(member, signal, () => member.assignment);
+    if (this.#state === "Stable") return synced();
+    if (member.id !== this.#leaderId) return this.#wait(member, signal, synced);
+    const { assignments } = request;
     const assigned = new Map(assignments.map(({ memberId, assignment }) => [memberId, assignment]));
     const members = [...this.#members.values()];
     const bytes = members.reduce((sum, { id }) => sum + (assigned.get(id)?.length ?? 0), 0);
@@ -191,7 +310,7 @@ export class Group {
     for (const one of members) this.#assign(one, copyOf(assigned.get(one.id) ?? nothing));
     this.#enter("Stable");
     for (const one of members) one.wait?.();
-    return member.assignment;
+    return synced();
   }
 
   /** @throws KafkaError if the member has to join again. */
@@ -211,17 +330,28 @@ export class Group {
     if (this.#state === "CompletingRebalance") throw new KafkaError("rebalanceInProgress");
   }
 
-  /** Removes members by their ids, or else by their instance ids. @returns Which were found. */
-  leave(leaving: readonly Pick<MemberDescription, "memberId" | "instanceId">[]): boolean[] {
+  /** @throws KafkaError if the member isn't in the current generation. */
+  check(membership: Membership): void {
+    this.#current(membership);
+  }
+
+  /** Removes members by their ids, or else by their instance ids. @returns A code for each. */
+  leave(leaving: readonly Identity[]): CodeName[] {
     const members = [...this.#members.values()];
     const byInstance = new Map(members.map((member) => [member.profile.instanceId, member]));
     byInstance.delete(null);
-    const found = leaving.map(({ memberId, instanceId }) =>
-      memberId === "" ? byInstance.get(instanceId) : this.#members.get(memberId),
-    );
-    const meant = new Set(found.filter((member) => member !== undefined));
+    const meant = new Set<Member>();
+    const answers = leaving.map(({ memberId, instanceId = null }): CodeName => {
+      const holder = byInstance.get(instanceId);
+      const member = memberId === "" ? holder : this.#members.get(memberId);
+      const isTaken = holder !== undefined && member?.profile.instanceId !== instanceId;
+      if (isTaken && this.#parts.hasStaticMembers()) return "fencedInstanceId";
+      if (member === undefined) return "unknownMemberId";
+      meant.add(member);
+      return "none";
+    });
     if (meant.size > 0) this.#remove([...meant]);
-    return found.map((member) => member !== undefined);
+    return answers;
   }
 
   /** Drops all members, because this node doesn't coordinate any more. */
@@ -230,7 +360,9 @@ export class Group {
   }
 
   /** Returns a member of the current generation, and notes that it's alive. */
-  #current({ memberId, generation }: Membership): Member {
+  #current(membership: Membership): Member {
+    const { memberId, generation } = membership;
+    if (this.isFenced(membership)) throw new KafkaError("fencedInstanceId");
     const member = this.#members.get(memberId);
     if (member === undefined) throw new KafkaError("unknownMemberId");
     if (generation !== this.#generation || member.isNew) throw new KafkaError("illegalGeneration");
@@ -278,6 +410,7 @@ export class Group {
       member.timer?.cancel();
       this.#members.delete(member.id);
       this.#parts.room.bytes += member.profile.bytes + member.assignment.length;
+      this.#parts.onChange();
     }
     if (this.#members.size === 0) this.#enter("Empty");
     else this.#prepare();
@@ -295,29 +428,49 @@ export class Group {
   }
 
   #completeIfReady(): void {
-    const members = [...this.#members.values()];
     if (this.#state !== "PreparingRebalance" || this.#isGathering) return;
-    if (members.some(({ wait }) => wait === undefined)) return;
-    this.#generation += 1;
+    if ([...this.#members.values()].every(isWaiting)) this.#complete();
+  }
+
+  /** Starts the next generation. Its leader is one of the members that have joined. */
+  #complete(): void {
+    const joined = [...this.#members.values()].filter(isWaiting);
+    this.#generation = (this.#generation % generationMax) + 1;
     this.#protocol = chosenProtocol(this.#profiles());
+    this.#leaderId = (joined.find(({ id }) => id === this.#leaderId) ?? joined[0])?.id ?? "";
     this.#enter("CompletingRebalance");
-    for (const member of members) {
+    for (const member of joined) {
       member.isNew = false;
       member.wait?.();
     }
   }
 
-  /** Changes the state. A phase of a rebalance goes on without the members that are too late. */
+  /** Changes the state. Each phase of a rebalance has a time limit. */
   #enter(state: GroupState): void {
-    const { clock, gatherMs } = this.#parts;
+    const { clock, gatherMs, onChange } = this.#parts;
     this.#isGathering = this.#state === "Empty";
     this.#state = state;
     this.#timer?.cancel();
+    onChange();
     if (state === "Empty" || state === "Stable") return;
     const timeoutsMs = this.#profiles().map(({ rebalanceTimeoutMs }) => rebalanceTimeoutMs);
-    this.#timer = clock.setTimer(this.#isGathering ? gatherMs : Math.max(...timeoutsMs), () => {
-      this.#isGathering = false;
-      this.#remove([...this.#members.values()].filter(({ wait }) => wait === undefined));
-    });
+    const limitMs = this.#isGathering ? gatherMs : Math.max(...timeoutsMs);
+    this.#timer = clock.setTimer(limitMs, () => this.#endPhase());
   }
+
+  /** Goes on without the members that are too late. Static ones that haven't joined still stay. */
+  #endPhase(): void {
+    this.#isGathering = false;
+    const keepsStatic = this.#state === "PreparingRebalance" && this.#parts.hasStaticMembers();
+    const late = [...this.#members.values()].filter((member) => !isWaiting(member));
+    const gone = late.filter(({ profile }) => !keepsStatic || profile.instanceId === null);
+    this.#remove(gone);
+    if (gone.length === late.length) return;
+    if ([...this.#members.values()].some(isWaiting)) this.#complete();
+    else this.#enter("PreparingRebalance");
+  }
+}
+
+function isWaiting({ wait }: Member): boolean {
+  return wait !== undefined;
 }

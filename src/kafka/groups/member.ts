@@ -13,6 +13,7 @@ export interface Caller {
 
 /** A member describes itself like this each time that it joins. */
 export interface Application {
+  /** Names a static member, which keeps its place if it restarts. */
   readonly instanceId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
@@ -36,6 +37,8 @@ export interface Profile extends Omit<Application, "protocols"> {
 
 const protocolsMax = 32;
 const metadataBytesMax = 1024 * 1024;
+/** Keeps a member's row small enough for an entry. */
+const textBytesMax = 2 * 1024 * 1024;
 /** Estimates of the memory for the objects around a member's texts and bytes. */
 const memberBytes = 1024;
 const itemBytes = 128;
@@ -50,9 +53,7 @@ export function profileOf(application: Application, caller: Caller): Profile {
   if (metadataBytes > metadataBytesMax) throw new KafkaError("groupMaxSizeReached");
   const subscribed = protocolType === "consumer" ? topicsIn(protocols[0]?.metadata) : undefined;
   const topics = subscribed?.filter((topic) => caller.may("read", topic));
-  const names = protocols.map(({ name }) => name);
-  const texts = [instanceId ?? "", clientId, protocolType, ...names].concat(topics ?? []);
-  return {
+  const profile = {
     instanceId,
     clientId,
     clientHost,
@@ -62,8 +63,27 @@ export function profileOf(application: Application, caller: Caller): Profile {
     protocols: new Map(protocols.map(({ name, metadata }) => [name, copyOf(metadata)])),
     topics,
     isUnlimited: caller.may("read"),
-    bytes: texts.reduce((sum, text) => sum + itemBytes + text.length, memberBytes + metadataBytes),
   };
+  if (storedBytesOf(textsOf(profile)) > textBytesMax) throw new KafkaError("groupMaxSizeReached");
+  return withBytes(profile);
+}
+
+/** Adds the memory that a profile takes. */
+export function withBytes(profile: Omit<Profile, "bytes">): Profile {
+  const texts = textsOf(profile);
+  const metadataBytes = [...profile.protocols.values()].reduce((sum, one) => sum + one.length, 0);
+  const bytes = memberBytes + metadataBytes + texts.length * itemBytes + storedBytesOf(texts);
+  return { ...profile, bytes };
+}
+
+function textsOf(profile: Omit<Profile, "bytes">): string[] {
+  const { instanceId, clientId, protocolType, protocols, topics = [] } = profile;
+  return [instanceId ?? "", clientId, protocolType, ...protocols.keys()].concat(topics);
+}
+
+/** A control character takes six bytes in a row. */
+function storedBytesOf(texts: readonly string[]): number {
+  return Buffer.byteLength(JSON.stringify(texts));
 }
 
 /** A copy that doesn't keep a block of Node's shared pool in memory. */
@@ -93,6 +113,13 @@ export function isSame(one: Profile, other: Profile): boolean {
       ([name, metadata], at) => others[at]?.[0] === name && others[at][1].equals(metadata),
     )
   );
+}
+
+/** True unless the two are consumers of different topics. */
+export function hasSameTopics(one: Profile, other: Profile): boolean {
+  const topics = new Set(one.topics);
+  const others = other.topics ?? [];
+  return topics.size === others.length && others.every((topic) => topics.has(topic));
 }
 
 /** The protocols that all of these members know. */

@@ -58,21 +58,26 @@ const committed = struct({
   index: int32,
   offset: int64,
   leaderEpoch: fixed(since(6, int32)),
-  timestamp: fixed(until(1, int64)),
+  timestamp: fixed(between([1, 1], int64)),
   note: string,
 });
 
+/**
+ * Version 0 has no members. 1 adds the member, and a time for each offset. 2 replaces that time
+ * with a retention, and 5 drops it again; both are ignored. 3 adds the throttle time. 4 adds
+ * nothing. 6 adds the leader epoch, and 7 static members. 8 is flexible.
+ */
 export function offsetCommit({ coordinator, offsets }: GroupsParts): Api {
   return api({
     key: 8,
     name: "OffsetCommit",
-    versions: [1, 8],
+    versions: [0, 8],
     flexibleFrom: 8,
     request: struct({
       groupId: string,
-      generation: int32,
-      memberId: string,
-      instanceId: fixed(since(7, nullableString)),
+      generation: since(1, int32, -1),
+      memberId: since(1, string),
+      instanceId: since(7, nullableString),
       retentionMs: fixed(between([2, 4], int64)),
       topics: list(byTopic(committed)),
     }),
@@ -86,8 +91,14 @@ export function offsetCommit({ coordinator, offsets }: GroupsParts): Api {
       const allow = (): void => coordinator.allowCommit(request.groupId, request);
       let errorCodes: number[];
       try {
-        coordinator.find(request.groupId);
-        const faults = await offsets.commit(request.groupId, wanted, { canMoveAny, allow });
+        await coordinator.open();
+        const committing = offsets.commit(request.groupId, wanted, { canMoveAny, allow });
+        const faults = await committing.catch(async (error: unknown) => {
+          // An entry proves that this node leads. A refusal has none, and it makes the member give
+          // up its partitions.
+          if (error instanceof KafkaError) await coordinator.confirm(request.groupId);
+          throw error;
+        });
         errorCodes = faults.map((fault) => (fault === undefined ? codes.none : faultCodes[fault]));
       } catch (error) {
         errorCodes = new Array<number>(wanted.length).fill(codeOf(error));
@@ -118,11 +129,16 @@ const fetched = list(
   ),
 );
 
+/**
+ * Versions 0 and 1 are the same here. 2 can ask for all offsets, and has an error for the group. 3
+ * adds the throttle time. 4 adds nothing. 5 adds the leader epoch. 6 is flexible. 7 can wait for
+ * transactions, of which there are none. 8 asks about several groups.
+ */
 export function offsetFetch(parts: GroupsParts): Api {
   return api({
     key: 9,
     name: "OffsetFetch",
-    versions: [1, 8],
+    versions: [0, 8],
     flexibleFrom: 6,
     request: struct({
       groupId: until(7, string),
@@ -139,15 +155,15 @@ export function offsetFetch(parts: GroupsParts): Api {
     async handle(request, call) {
       const wanted = call.version < 8 ? [request] : distinct(request.groups, (one) => one.groupId);
       const errorCode = await codeAfter(async () => {
-        parts.coordinator.groups();
+        await parts.coordinator.open();
         await parts.offsets.confirm();
         await call.turn(wanted.reduce((sum, { topics }) => sum + lookupWork(topics), 0));
-        parts.coordinator.groups();
+        parts.coordinator.checkOpen();
       });
       const isAll = errorCode === codes.none && wanted.some(({ topics }) => topics === null);
       const all = isAll ? parts.offsets.all() : undefined;
       const groups = wanted.map(({ groupId, topics }) => {
-        // Version 1 has errors only for partitions.
+        // Versions 0 and 1 have errors only for partitions.
         if (errorCode !== codes.none && call.version > 1) return { groupId, topics: [], errorCode };
         const places = topics ?? placesOf(all?.get(groupId) ?? [], call);
         return { groupId, errorCode, topics: fetch(parts, call, { groupId, places, errorCode }) };
@@ -199,6 +215,7 @@ function fetch({ offsets }: GroupsParts, call: KafkaCall, lookup: Lookup): Value
   });
 }
 
+/** There is only version 0. */
 export function offsetDelete(parts: GroupsParts, topics: Pick<Topics, "logOf">): Api {
   const { coordinator, offsets } = parts;
   return api({
@@ -209,6 +226,7 @@ export function offsetDelete(parts: GroupsParts, topics: Pick<Topics, "logOf">):
     response: struct({ errorCode: int16, throttleTimeMs: fixed(int32), topics: outcomes }),
     async handle({ groupId, topics: wanted }, call) {
       try {
+        await coordinator.open();
         coordinator.find(groupId);
         await offsets.confirm();
         await call.turn(surveyWork);

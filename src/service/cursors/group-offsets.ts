@@ -9,17 +9,18 @@ import { present } from "../../common/assert.js";
 import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
-import { formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
+import { formatWithGroups, formatWithQueues } from "../../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../storage/checkpoint/rows.js";
 import { noLeaderError } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { GroupMembers, bytesPerWeight } from "./group-members.js";
 import { cursorNameOf, groupOf, isGroupName } from "./group-names.js";
 
 const noteBytesMax = 4096;
 /** All offsets of a commit go into one entry. */
 const commitBytesMax = 2 * 1024 * 1024;
-/** This many bytes of notes weigh as much in an entry as one more row. */
-const bytesPerWeight = 512;
+/** If this many looks in a row are missing, the cluster was stopped, or its time has jumped. */
+const missedLooksMax = 3;
 
 /** Where a group goes on in a log. */
 export interface GroupOffset {
@@ -54,23 +55,15 @@ interface GroupOffsetsParts {
 }
 
 export class GroupOffsets {
+  /** The members of the same groups. */
+  readonly members: GroupMembers;
   readonly #parts: GroupOffsetsParts;
   /** Commits that are proposed but not answered. */
   readonly #underWay = new Map<Commit, Promise<unknown>>();
 
   constructor(parts: GroupOffsetsParts) {
     this.#parts = parts;
-  }
-
-  /** The term in which this node leads; undefined if it doesn't. */
-  get leadingTerm(): number | undefined {
-    const { replica } = this.#parts;
-    return replica.isLeader ? replica.term : undefined;
-  }
-
-  /** Calls back when `leadingTerm` may have changed. @returns A function that ends this. */
-  onChange(listener: () => void): () => void {
-    return this.#parts.replica.onChange(listener);
+    this.members = new GroupMembers(parts);
   }
 
   /** How many cursors the commits that are under way may create. */
@@ -172,20 +165,27 @@ export class GroupOffsets {
 
   /**
    * Notes that some groups are in use, so that later leaders know it too. Deletes the cursors of
-   * other groups if they haven't been used for `unusedMs`.
+   * other groups if the cluster has run for `unusedMs` since they were used. Call this every
+   * `lookMs`.
    *
    * @throws ProglogError as `commit` does.
    */
-  async expire(inUse: Iterable<string>, unusedMs: number): Promise<void> {
+  async expire(
+    inUse: Iterable<string>,
+    { unusedMs, lookMs }: { readonly unusedMs: number; readonly lookMs: number },
+  ): Promise<void> {
     const { replica } = this.#parts;
     const names = new Set(Array.from(inUse, cursorNameOf));
-    const beforeMs = replica.nowMs() - unusedMs;
-    const changeOf = (row: CursorRow): CursorChange[] => {
-      const { cursor, name, usedMs } = row;
-      if (usedMs !== undefined && names.has(name)) return [{ type: "keep", cursor }];
-      return isUnused(row, beforeMs) ? [{ type: "expire", cursor, beforeMs }] : [];
-    };
-    await this.#change(replica.cursors.rows().flatMap(changeOf));
+    const rows = replica.cursors.rows().filter(({ usedMs }) => usedMs !== undefined);
+    const kept = rows.filter(({ name }) => names.has(name));
+    const keeps = kept.map(({ cursor }): CursorChange => ({ type: "keep", cursor }));
+    // An older format can't tell a group that was idle from a cluster that was stopped.
+    if (rows.length === 0 || replica.formats.applied < formatWithGroups) return this.#change(keeps);
+    const nowMs = replica.nowMs();
+    await this.#change([{ type: "look", nowMs, gapMsMax: missedLooksMax * lookMs }, ...keeps]);
+    const beforeMs = nowMs - unusedMs;
+    const unused = replica.cursors.rows().filter((row) => isUnused(row, beforeMs));
+    await this.#change(unused.map(({ cursor }) => ({ type: "expire", cursor, beforeMs })));
   }
 
   async #change(changes: readonly CursorChange[]): Promise<void> {

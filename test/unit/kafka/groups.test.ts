@@ -1,143 +1,27 @@
 /** The APIs of groups, over three real replicas and with a clock that the test moves. */
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
 import { surveyWork } from "../../../src/kafka/api.js";
 import type { KafkaCall } from "../../../src/kafka/api.js";
-import { groupApis } from "../../../src/kafka/groups/apis.js";
 import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
-import type { Joined, Membership } from "../../../src/kafka/groups/group.js";
 import { codes } from "../../../src/kafka/wire/codes.js";
-import { Cursors } from "../../../src/service/cursors/cursors.js";
+import { operationsNotAsked } from "../../../src/kafka/wire/operations.js";
+import { Reader } from "../../../src/kafka/wire/reader.js";
 import { cursorNameOf, groupOf } from "../../../src/service/cursors/group-names.js";
-import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
-import { Topics } from "../../../src/service/logs/topics.js";
-import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { ReplicaNet, until } from "../replica/replica-net.js";
-import { manualClock, settled } from "../storage/simulated.js";
+import { settled } from "../storage/simulated.js";
+import { Node, outside, subscription } from "./group-node.js";
+import type { ByTopic, Outcome, Terms } from "./group-node.js";
 
-const retention = { retentionBytes: 0, retentionMs: 0 };
 const dayMs = 86_400_000;
-const outside = { generation: -1, memberId: "" };
-
-type Terms = Partial<KafkaCall>;
-interface Outcome {
-  readonly errorCode: number;
-}
-interface ByTopic<Partition> {
-  readonly topics: readonly { readonly name: string; readonly partitions: readonly Partition[] }[];
-}
-
-function subscription(topic: string): Buffer {
-  return Buffer.concat([Buffer.from([0, 0, 0, 0, 0, 1, 0, topic.length]), Buffer.from(topic)]);
-}
-
 const reader: Terms = { may: (right) => right === "read" };
 const stranger: Terms = { may: (_right, topic) => topic === "other" };
-
-/** One node's services, and requests about the group `g` and the topic `t`. */
-class Node {
-  readonly clock = manualClock();
-  readonly stopping = new AbortController();
-  readonly logs: ReplicatedLogs;
-  readonly topics: Topics;
-  readonly cursors: Cursors;
-  readonly #apis: ReturnType<typeof groupApis>;
-
-  constructor(id: string, limits: Partial<GroupLimits> = {}, format = 3) {
-    const replica = net.replica(id);
-    for (const member of net.members) replica.hearAddress({ ...member, format });
-    const sizes = { recordBytesMax: 1000, appendBytesMax: 4000 };
-    const logs = new ReplicatedLogs({
-      replica,
-      retention,
-      peers: {} as PeerCalls,
-      clock: systemClock,
-      nodeName: id,
-      options: { ...sizes, requestTimeoutMs: 5000, forwardsWrites: false },
-      logsMax: 10,
-      onDamage: () => undefined,
-    });
-    const clock = { ...this.clock, wallNow: () => Date.now() + this.clock.now() };
-    this.logs = logs;
-    this.topics = new Topics(replica, logs, retention);
-    this.cursors = new Cursors({ replica, logs, clock, cursorsMax: 3 });
-    const brokers = { isLeader: () => true, term: () => 1, leader: () => undefined };
-    const parts = { services: this, brokers, clock, random: systemRandom };
-    this.#apis = groupApis({ ...parts, stopping: this.stopping.signal }, limits);
-  }
-
-  async ask<Answer = Outcome>(name: string, request: object, terms: Terms = {}): Promise<Answer> {
-    const call = {
-      ...{ version: 3, clientId: "c", clientHost: "h", signal: new AbortController().signal },
-      ...{ may: () => true, proceed: () => undefined, reserve: async () => undefined },
-      ...{ shareBytes: () => Infinity, turn: () => undefined, ...terms },
-    };
-    const api = this.#apis.find((one) => one.name === name);
-    return (await api?.handle({ groupId: "g", ...request }, call)) as Answer;
-  }
-
-  async code(name: string, request: object, terms?: Terms): Promise<number> {
-    return (await this.ask(name, request, terms)).errorCode;
-  }
-
-  async join(request: object = {}, terms?: Terms): Promise<Joined & Outcome> {
-    const protocols = [{ name: "range", metadata: subscription("t") }];
-    const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 30_000 };
-    const usual = { memberId: "", instanceId: null, protocolType: "consumer", protocols };
-    return this.ask("JoinGroup", { ...usual, ...timeouts, ...request }, terms);
-  }
-
-  async sync(member: Joined): Promise<Outcome & { assignment: Buffer }> {
-    const assignments = member.members.map(({ memberId }) => ({
-      memberId,
-      assignment: Buffer.from(memberId),
-    }));
-    return this.ask("SyncGroup", { ...member, assignments });
-  }
-
-  /** Forms a stable group of two. The first one leads it. */
-  async pair(): Promise<[Joined, Joined]> {
-    const joining = Promise.all([this.join(), this.join()]);
-    this.clock.advance(500);
-    const members = await joining;
-    await Promise.all(members.map(async (member) => this.sync(member)));
-    return members;
-  }
-
-  /** Commits an offset for each partition from 0 on. */
-  async commit(
-    who: Membership & { groupId?: string; note?: string },
-    offsets: readonly number[],
-    terms?: Terms,
-  ): Promise<number[]> {
-    const partitions = offsets.map((offset, index) => ({ index, offset, note: who.note ?? "" }));
-    const request = { ...who, topics: [{ name: "t", partitions }] };
-    const { topics } = await this.ask<ByTopic<Outcome>>("OffsetCommit", request, terms);
-    return topics.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode));
-  }
-
-  /** The offsets and notes of both partitions, or the error. */
-  async fetch(groupId = "g"): Promise<string[] | number> {
-    const request = { groupId, topics: [{ name: "t", partitions: [0, 1, 0] }] };
-    type Answer = Outcome & ByTopic<{ offset: number; note: string }>;
-    const { errorCode, topics } = await this.ask<Answer>("OffsetFetch", request);
-    if (errorCode !== codes.none) return errorCode;
-    return topics.flatMap(({ partitions }) => partitions.map((one) => `${one.offset}${one.note}`));
-  }
-
-  async groups(name: string, terms?: Terms): Promise<object[]> {
-    const request = { groupIds: ["g"], states: [] };
-    return (await this.ask<{ groups: object[] }>(name, request, terms)).groups;
-  }
-}
 
 let net: ReplicaNet;
 let node: Node;
 
 beforeEach(async () => {
-  net = new ReplicaNet(3, 5);
+  net = new ReplicaNet(3, 5, { clockPatienceMs: 0 });
   await net.startVoters();
 });
 
@@ -146,10 +30,8 @@ afterEach(async () => {
 });
 
 async function start(limits?: Partial<GroupLimits>): Promise<void> {
-  node = new Node("n1", limits);
-  await node.topics.create("t", 2, { config: {} });
-  const records = encodeRecords(Array.from({ length: 10 }, () => ({ value: Buffer.from("x") })));
-  await node.logs.records(node.topics.logOf("t", 0) ?? -1).produce({ records });
+  node = new Node(net, "n1", limits);
+  await node.createTopic();
 }
 
 describe("members", () => {
@@ -165,7 +47,7 @@ describe("members", () => {
       node.join({ protocols: knowing("b", "a") }),
     ]);
     expect(await node.join({ protocols: knowing("c") })).toMatchObject({ errorCode: 23 });
-    node.clock.advance(500);
+    await node.advance(500);
     const [first, second] = await joining;
     const shared = { generation: 1, protocol: "b", leaderId: offered.memberId };
     expect(first).toMatchObject({ ...shared, members: [{ metadata }, { metadata }, { metadata }] });
@@ -180,14 +62,14 @@ describe("members", () => {
   test("go on without one that is silent, and without one that doesn't join again", async () => {
     await start();
     const [first, second] = await node.pair();
-    node.clock.advance(9000);
+    await node.advance(9000);
     expect(await node.code("Heartbeat", first)).toBe(codes.none);
-    node.clock.advance(1000);
+    await node.advance(1000);
     expect(await node.code("Heartbeat", second)).toBe(codes.unknownMemberId);
     const joining = node.join();
     for (let count = 0; count < 6; count += 1) {
       expect(await node.code("Heartbeat", first)).toBe(codes.rebalanceInProgress);
-      node.clock.advance(5000);
+      await node.advance(5000);
     }
     expect(await joining).toMatchObject({ generation: 2, members: [{}] });
     expect(await node.code("Heartbeat", first)).toBe(codes.unknownMemberId);
@@ -200,11 +82,11 @@ describe("members", () => {
     const gone = { signal: closing.signal };
     const joining = Promise.all([node.join(long), node.join(), node.join({}, gone)]);
     closing.abort();
-    node.clock.advance(500);
+    await node.advance(500);
     const [first, second] = await joining;
     expect(first.members).toHaveLength(2);
     const syncing = node.sync(second);
-    node.clock.advance(30_000);
+    await node.advance(30_000);
     expect((await syncing).errorCode).toBe(codes.rebalanceInProgress);
     expect(await node.join(second)).toMatchObject({ generation: 2, leaderId: second.memberId });
   });
@@ -225,6 +107,7 @@ describe("members", () => {
       });
     }
     const joining = node.join({ groupId: "h" });
+    await settled();
     node.stopping.abort();
     expect((await joining).errorCode).toBe(codes.notCoordinator);
     expect(node.clock.pendingCount).toBe(0);
@@ -261,7 +144,7 @@ describe("offsets", () => {
     expect(await node.cursors.find("t", "my~20group")).toMatchObject({ offset: 10, lag: 0 });
     for (const { id } of net.members) await net.stop(id);
     for (const { id } of net.members) await net.start(id);
-    node = new Node((await net.leader()).status().id);
+    node = new Node(net, (await net.leader()).status().id);
     expect(await node.fetch("my group")).toEqual([`${2 ** 60} é`, "-2 é"]);
     const place = { log: "t", name: "my~20group" };
     await node.cursors.change({ ...place, type: "put", offset: 3, reset: true });
@@ -275,9 +158,8 @@ describe("offsets", () => {
     net.cut("n1");
     const stale = Promise.all([node.fetch(), node.commit(first, [1]), node.join()]);
     const id = await until(() => ["n2", "n3"].find((one) => net.replica(one).status().isReady));
-    const next = new Node(id);
-    expect(await next.code("Heartbeat", first)).toBe(codes.unknownMemberId);
-    expect(await next.commit(outside, [7])).toEqual([0]);
+    const next = new Node(net, id);
+    expect(await next.commit(first, [7])).toEqual([0]);
     await until(() => (net.replica("n1").isLeader ? undefined : true));
     net.heal();
     const [fetched, [committed], joined] = await stale;
@@ -309,26 +191,54 @@ describe("offsets", () => {
     expect((await Promise.all(commits)).flat()).toEqual([0, 0, 0, codes.policyViolation]);
   });
 
+  /** Lets days pass for the whole cluster, and then lets the leader look once. */
+  async function namesAfter(days: number): Promise<string[]> {
+    const replica = net.replica("n1");
+    const wantedMs = replica.nowMs() + days * dayMs;
+    onTestFinished(() => void vi.useRealTimers());
+    vi.setSystemTime(wantedMs + 60_000);
+    await until(() => (replica.nowMs() >= wantedMs ? true : undefined));
+    await node.advance(dayMs);
+    // A look takes up to two entries, and entries are applied in order.
+    for (const offset of [0, 0, 0]) {
+      await node.cursors.change({ type: "put", log: "t", name: "own", offset, reset: true });
+    }
+    return replica.cursors.rows().map(({ name }) => name);
+  }
+
   test("expire after seven days, unless the group has members or didn't create them", async () => {
-    await start({ sessionMsMax: 30 * dayMs });
-    const { cursors } = net.replica("n1");
+    await start({ sessionMsMax: 30 * dayMs, lookMs: dayMs });
     await node.cursors.change({ type: "put", log: "t", name: "own", offset: 0 });
     for (const groupId of ["g", "gone", "own"]) await node.commit({ ...outside, groupId }, [1]);
     const joining = node.join({ sessionTimeoutMs: 30 * dayMs });
-    node.clock.advance(500);
+    await node.advance(500);
     await node.sync(await joining);
-    const namesAfter = async (days: number): Promise<string[]> => {
-      const before = cursors.rows()[1];
-      node.clock.advance(days * dayMs);
-      await until(() => (cursors.rows()[1] === before ? undefined : true));
-      return cursors.rows().map(({ name }) => name);
-    };
-    expect(await namesAfter(6.9)).toEqual(["own", "g", "gone"]);
+    for (const days of [0, 2, 2, 2.9]) expect(await namesAfter(days)).toEqual(["own", "g", "gone"]);
     expect(await namesAfter(0.2)).toEqual(["own", "g"]);
   });
 
+  test("don't age while the cluster is stopped, or when its time jumps", async () => {
+    await start({ lookMs: dayMs });
+    await node.cursors.change({ type: "put", log: "t", name: "own", offset: 0 });
+    await node.commit(outside, [1]);
+    for (const days of [30, 2, 2, 400, 2.9]) expect(await namesAfter(days)).toEqual(["own", "g"]);
+    expect(await namesAfter(0.2)).toEqual(["own"]);
+  });
+
+  test("are committed without a member in version 0", async () => {
+    await start();
+    const offsetCommit = node.api("OffsetCommit");
+    expect(offsetCommit.versions[0]).toBe(0);
+    // The group g, and the offset 7 with an empty note in partition 0 of t.
+    const hex = "000167 00000001 000174 00000001 00000000 0000000000000007 0000";
+    const bytes = Buffer.from(hex.replaceAll(" ", ""), "hex");
+    const request = offsetCommit.request.read(new Reader(bytes, { version: 0, isFlexible: false }));
+    await node.ask("OffsetCommit", request as object, { version: 0 });
+    expect(await node.fetch()).toEqual(["7", "-1"]);
+  });
+
   test("aren't committed while a member of the cluster is too old", async () => {
-    node = new Node("n1", {}, 2);
+    node = new Node(net, "n1", {}, 2);
     await node.logs.put("t", {});
     expect(await node.commit(outside, [0])).toEqual([codes.policyViolation]);
     expect(net.replica("n1").formats.applied).toBe(2);
@@ -353,6 +263,33 @@ test("a caller that may only use other logs can't see or disturb a group", async
   expect(one).toMatchObject({ topics: [{ partitions: [{ offset: -1, errorCode: 29 }] }] });
   const sibling: Terms = { may: (_right, topic) => topic === "t" };
   expect(await node.groups("DescribeGroups", sibling)).toMatchObject([{ members: [{}, {}] }]);
+});
+
+test("a description has the caller's operations if it asks for them", async () => {
+  await start();
+  const operationsOf = async (hasOperations: boolean, terms?: Terms): Promise<unknown> => {
+    type Answer = { groups: { operations: number }[] };
+    const request = { groupIds: ["g"], hasOperations };
+    return (await node.ask<Answer>("DescribeGroups", request, terms)).groups[0]?.operations;
+  };
+  const [read, remove, describe] = [1 << 3, 1 << 6, 1 << 8];
+  expect(await operationsOf(true)).toBe(read | remove | describe);
+  expect(await operationsOf(true, reader)).toBe(read | describe);
+  expect(await operationsOf(false)).toBe(operationsNotAsked);
+});
+
+test("only the leader lists groups, and a node without a leader doesn't say there are none", async () => {
+  await start();
+  await node.pair();
+  const list = async (at: Node, types: string[] = []): Promise<unknown> =>
+    at.ask("ListGroups", { states: [], types });
+  expect(await list(node, ["Classic"])).toMatchObject({ groups: [{ groupId: "g" }] });
+  expect(await list(node, ["consumer"])).toEqual({ errorCode: 0, groups: [] });
+  const follower = new Node(net, "n2");
+  expect(await list(follower)).toEqual({ errorCode: 0, groups: [] });
+  net.cut("n2");
+  await until(() => (net.replica("n2").status().leaderId === null ? true : undefined));
+  expect(await list(follower)).toMatchObject({ errorCode: codes.coordinatorNotAvailable });
 });
 
 test("offsets are deleted only if no member reads their topic", async () => {
@@ -382,7 +319,7 @@ test.each(["ListGroups", "DescribeGroups", "DeleteGroups", "OffsetFetch", "Offse
       return undefined;
     };
     const topics = name === "OffsetFetch" ? null : [];
-    await node.ask(name, { states: [], groupIds: ["g"], topics }, { turn });
+    await node.ask(name, { states: [], types: [], groupIds: ["g"], topics }, { turn });
     expect(work).toBeGreaterThanOrEqual(surveyWork);
   },
 );

@@ -9,6 +9,7 @@ import type { Program } from "../program.js";
 import { Member } from "./member.js";
 import type { MemberParts } from "./member.js";
 import { Offsets } from "./offsets.js";
+import { Owners } from "./owners.js";
 import { Producers } from "./producers.js";
 import { TopicKeeper, partitionsOf } from "./topics.js";
 
@@ -17,14 +18,20 @@ export function kafka(scene: Scene): Feature {
   if (plan === undefined) return { actions: {} };
   const keeper = new TopicKeeper(scene, plan);
   const producers = new Producers(scene);
-  const parts = { scene, plan, offsets: new Offsets(scene, plan) };
+  const owners = new Map(plan.groups.map((group) => [group, new Owners(scene, plan, group)]));
+  const parts = { scene, plan, owners, offsets: new Offsets(scene, plan) };
   const onAny =
     (run: (program: Program, log: TrueLog) => Promise<unknown>) => async (program: Program) => {
       const logs = liveLogs(parts);
       if (logs.length > 0) await run(program, program.random.pick(logs));
     };
   const member = (program: Program): Member =>
-    new Member(parts, program, program.random.pick(plan.groups));
+    new Member(
+      parts,
+      program,
+      program.random.pick(plan.groups),
+      program.random.pick(plan.instanceIds),
+    );
   const read = async (program: Program): Promise<void> => member(program).run();
   const produce = onAny(async (program, log) => producers.run(program, log));
   return {
@@ -59,7 +66,7 @@ async function rewind({ plan }: MemberParts, program: Program, log: TrueLog): Pr
 /** A last member of each group reads what the others have left. Then nothing may be missing. */
 async function drain(parts: MemberParts, program: Program): Promise<boolean> {
   for (const group of parts.plan.groups) {
-    const member = new Member(parts, program, group);
+    const member = new Member(parts, program, group, null);
     const isDrained = await member.drain();
     for (const log of isDrained ? liveLogs(parts) : []) {
       const { read, skippedBelow } = parts.offsets.placeOf(log, group);

@@ -1,9 +1,10 @@
 /**
  * A member of a group, which behaves as Kafka's consumers do. It also stalls, vanishes, and sends
- * commits late. It takes its records from the ledger, because reads have their own checks.
+ * commits late. Static members share a few instance ids, so they replace each other. It takes its records from the ledger, because reads have their own checks.
  */
 import type { NodeCore } from "../../../../src/agent/node-core.js";
 import { partitionName } from "../../../../src/common/api/log-description.js";
+import { present } from "../../../../src/common/assert.js";
 import type { Joined, Membership } from "../../../../src/kafka/groups/group.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";
 import type { Scene } from "../feature.js";
@@ -11,7 +12,9 @@ import type { TrueLog } from "../ledger.js";
 import type { Program } from "../program.js";
 import { Connection } from "./connection.js";
 import type { Serve } from "./connection.js";
-import type { Generation, Offsets } from "./offsets.js";
+import type { Offsets } from "./offsets.js";
+import { seatOf } from "./owners.js";
+import type { Owners } from "./owners.js";
 import type { KafkaPlan } from "./plan.js";
 import { partitionsOf } from "./topics.js";
 
@@ -27,14 +30,25 @@ type Partition = readonly [topic: string, index: number];
 
 /** A member's partitions in one generation. */
 interface Share extends Membership {
-  readonly formed: Generation;
+  /** False if the cluster couldn't store groups yet when the member joined. */
+  readonly isStored: boolean;
   readonly positions: { readonly of: Partition; readonly log: TrueLog; offset: number }[];
+}
+
+type JoinAnswer = Joined & Outcome & Pick<Share, "isStored"> & { readonly joinNumber: number };
+type SyncAnswer = Outcome & { readonly assignment: Buffer };
+
+/** An assignment names its owner and its generation. */
+function assignedIn({ assignment }: SyncAnswer): [label?: string, own?: Partition[]] {
+  return JSON.parse(assignment.toString() || "[]") as [string, Partition[]];
 }
 
 export interface MemberParts {
   readonly scene: Scene;
   readonly plan: KafkaPlan;
   readonly offsets: Offsets;
+  /** By group. */
+  readonly owners: ReadonlyMap<string, Owners>;
 }
 
 export class Member {
@@ -42,11 +56,16 @@ export class Member {
   readonly #program: Program;
   readonly #groupId: string;
   readonly #connection: Connection;
+  readonly #instanceId: string | null;
+  readonly #owners: Owners;
   #memberId = "";
+  #isFenced = false;
   #share: Share | undefined;
   #formerShare: Share | undefined;
 
-  constructor(parts: MemberParts, program: Program, groupId: string) {
+  constructor(parts: MemberParts, program: Program, groupId: string, instanceId: string | null) {
+    this.#instanceId = instanceId;
+    this.#owners = present(parts.owners.get(groupId), "each group has owners");
     this.#parts = parts;
     this.#program = program;
     this.#groupId = groupId;
@@ -63,14 +82,23 @@ export class Member {
         await this.#commit(this.#formerShare);
       }
       await this.#poll(random.integer(0, 4));
+      // Clients stop for good, but a commit may already be on its way.
+      if (this.#isFenced && random.chance(0.5)) return;
       await program.pause(random.chance(0.02) ? 2 * sessionMs : pollMs);
       if (!this.#connection.isOpen) await program.pause(200);
     }
-    if (random.chance(0.7)) await this.leave();
+    if (random.chance(this.#instanceId === null ? 0.7 : 0.2)) await this.leave();
   }
 
   async leave(): Promise<void> {
-    await this.#ask("LeaveGroup", { members: [{ memberId: this.#memberId, instanceId: null }] });
+    const member = { memberId: this.#memberId, instanceId: this.#instanceId };
+    type Answer = Outcome & { readonly members: readonly Outcome[] };
+    await this.#ask<Answer>("LeaveGroup", { members: [member] }, async (serve) => {
+      this.#owners.requested(seatOf(member));
+      const answer = await serve();
+      if (answer.members[0]?.errorCode === codes.none) this.#owners.left(member.memberId);
+      return answer;
+    });
   }
 
   /** Fetches the group's offsets from outside, as a tool that shows the lag does. */
@@ -117,6 +145,7 @@ export class Member {
     const code = outcome?.errorCode;
     if (code === undefined || code === codes.none) return code === codes.none;
     if (code === codes.unknownMemberId) this.#memberId = "";
+    if (code === codes.fencedInstanceId) this.#isFenced = true;
     if (code === codes.notCoordinator || code === codes.coordinatorNotAvailable) {
       this.#connection.close();
     } else {
@@ -131,50 +160,60 @@ export class Member {
   }
 
   async #join(): Promise<void> {
-    const { plan, offsets } = this.#parts;
+    const { plan } = this.#parts;
     this.#dropShare();
+    const instanceId = this.#instanceId;
     const request = {
       memberId: this.#memberId,
-      instanceId: null,
+      instanceId,
       sessionTimeoutMs: plan.sessionMs,
       rebalanceTimeoutMs: plan.sessionMs,
       protocolType: "consumer",
       protocols: [{ name: "in turn", metadata: Buffer.alloc(6) }],
     };
-    type Answer = Joined & Outcome & { formed?: Generation };
-    const joined = await this.#ask<Answer>("JoinGroup", request, async (serve, { replica }) => {
+    const joined = await this.#ask<JoinAnswer>("JoinGroup", request, async (serve, { cursors }) => {
+      const isStored = cursors.groups.members.canSave;
+      const joinNumber = this.#owners.requested(seatOf(request));
+      const note = this.#owners.joining(instanceId);
       const answer = await serve();
-      if (answer.errorCode !== codes.none) return answer;
-      const membership = `${answer.memberId}/${answer.generation}`;
-      return { ...answer, formed: offsets.joined(this.#groupId, replica.term, membership) };
+      if (answer.errorCode === codes.none && isStored) note(answer);
+      return { ...answer, isStored, joinNumber };
     });
     if (joined?.errorCode === codes.memberIdRequired) {
       this.#memberId = joined.memberId;
       return this.#join();
     }
-    if (!this.#isFine(joined) || joined.formed === undefined) return;
-    const partitions = await this.#sync(joined);
+    if (!this.#isFine(joined)) return;
+    const { memberId, generation, isStored } = joined;
+    this.#memberId = memberId;
+    const membership = { memberId, instanceId, generation };
+    const partitions = await this.#sync(membership, joined);
     const positions = partitions && (await this.#fetch(partitions));
-    const { memberId, generation, formed } = joined;
-    if (positions !== undefined) this.#share = { memberId, generation, formed, positions };
+    if (positions !== undefined) this.#share = { ...membership, isStored, positions };
   }
 
-  async #sync(joined: Joined): Promise<Partition[] | undefined> {
-    const { scene } = this.#parts;
-    const { memberId, generation, leaderId, members } = joined;
+  async #sync(membership: Membership, joined: JoinAnswer): Promise<Partition[] | undefined> {
+    const { generation, members, isStored, joinNumber } = joined;
     const all = this.#partitions();
-    const labelOf = (id: string): string => `${id} in generation ${generation} of ${leaderId}`;
-    const assignments = members.map(({ memberId: id }, nth) => {
+    const labelOf = (seat: string): string => `${seat} in generation ${generation}`;
+    const assignments = members.map((member, nth) => {
       const own = all.filter((_, at) => at % members.length === nth);
-      return { memberId: id, assignment: Buffer.from(JSON.stringify([labelOf(id), own])) };
+      const assignment = Buffer.from(JSON.stringify([labelOf(seatOf(member)), own]));
+      return { memberId: member.memberId, assignment };
     });
-    const request = { memberId, generation, assignments };
-    const synced = await this.#ask<Outcome & { assignment: Buffer }>("SyncGroup", request);
+    const request = { ...membership, assignments };
+    const synced = await this.#ask<SyncAnswer>("SyncGroup", request, async (serve) => {
+      const note = this.#owners.syncing(membership, joinNumber);
+      const answer = await serve();
+      const [, own = []] = assignedIn(answer);
+      if (answer.errorCode === codes.none && isStored) note(own.map((of) => partitionName(...of)));
+      return answer;
+    });
     if (!this.#isFine(synced)) return undefined;
-    const text = synced.assignment.toString() || "[]";
-    const [label, own] = JSON.parse(text) as [string, Partition[]];
-    if (label === labelOf(memberId)) return own;
-    return scene.world.violate("assignment", `${labelOf(memberId)} got ${text}`);
+    const [label, own] = assignedIn(synced);
+    const wanted = labelOf(seatOf(membership));
+    if (label === wanted) return own;
+    return this.#parts.scene.world.violate("assignment", `${wanted} got that of ${String(label)}`);
   }
 
   async #fetch(partitions: readonly Partition[]): Promise<Share["positions"] | undefined> {
@@ -215,15 +254,22 @@ export class Member {
       }
     }
     if (scene.tally.reads > before && !this.#isFine(await this.#commit(share))) return;
-    const { memberId, generation } = share;
-    this.#isFine(await this.#ask("Heartbeat", { memberId, generation }));
+    const { positions: _, isStored, ...membership } = share;
+    const outcome = await this.#ask("Heartbeat", membership, async (serve) => {
+      const note = this.#owners.beating(membership);
+      const answer = await serve();
+      if (isStored) note(answer.errorCode);
+      return answer;
+    });
+    this.#isFine(outcome);
   }
 
-  async #commit({ positions, formed, ...membership }: Share): Promise<Outcome | undefined> {
+  async #commit({ positions, isStored, ...membership }: Share): Promise<Outcome | undefined> {
     const { scene, offsets } = this.#parts;
     const group = this.#groupId;
     const beganAt = scene.ledger.now;
-    const commit = offsets.make({ group, generation: formed, logs: positions.map((p) => p.log) });
+    const generation = isStored ? membership.generation : undefined;
+    const commit = offsets.make({ group, generation, logs: positions.map((p) => p.log) });
     const { note } = commit;
     const topics = positions.map(({ of: [name, index], offset }) => ({
       name,
@@ -231,7 +277,7 @@ export class Member {
     }));
     const request = { ...membership, topics };
     const answer = await this.#ask<ByTopic<Outcome>>("OffsetCommit", request, async (serve) => {
-      offsets.arrived(commit);
+      commit.isLate = this.#owners.isOutdated(membership);
       return serve();
     });
     const outcomes = answer?.topics.flatMap(({ partitions }) => partitions) ?? [];

@@ -10,20 +10,15 @@ import type { Scene } from "../feature.js";
 import type { TrueLog } from "../ledger.js";
 import type { KafkaPlan } from "./plan.js";
 
-export interface Generation {
-  /** Of the coordinator that formed it. */
-  readonly term: number;
-  readonly formedAt: number;
-}
-
 export interface SentCommit {
   readonly group: string;
   /** Unique in the run. */
   readonly note: string;
-  readonly generation: Generation;
+  /** Undefined for a generation from before the disk format that stores groups. */
+  readonly generation: number | undefined;
   /** The logs that the member has read. Others may have their names by now. */
   readonly logs: readonly TrueLog[];
-  /** True if the coordinator had formed a later generation when the commit arrived. */
+  /** True if a later generation had been formed, or the member was gone, when the commit arrived. */
   isLate?: boolean;
 }
 
@@ -49,12 +44,8 @@ export class Offsets {
   readonly #plan: KafkaPlan;
   readonly #places = new Map<string, Place>();
   readonly #sent = new Map<string, SentCommit>();
-  /** By member and number. */
-  readonly #generations = new Map<string, Generation>();
-  /** When the newest generation was formed, by term and group. */
-  readonly #newest = new Map<string, number>();
   /** The generation of the last commit that was applied, by group. */
-  readonly #applied = new Map<string, Generation>();
+  readonly #applied = new Map<string, number>();
 
   constructor(scene: Scene, plan: KafkaPlan) {
     this.#scene = scene;
@@ -74,28 +65,10 @@ export class Offsets {
     return place;
   }
 
-  /** Call this at the coordinator, in the step in which it answers a join. */
-  joined(group: string, term: number, membership: string): Generation {
-    const generation = this.#generations.get(membership) ?? {
-      term,
-      formedAt: this.#scene.ledger.now,
-    };
-    this.#generations.set(membership, generation);
-    const key = `${term}/${group}`;
-    this.#newest.set(key, Math.max(generation.formedAt, this.#newest.get(key) ?? 0));
-    return generation;
-  }
-
   make(commit: Omit<SentCommit, "note">): SentCommit {
     const sent = { ...commit, note: `c${this.#sent.size}` };
     this.#sent.set(sent.note, sent);
     return sent;
-  }
-
-  /** Call this at the coordinator, when a commit arrives. */
-  arrived(commit: SentCommit): void {
-    const { term, formedAt } = commit.generation;
-    commit.isLate = formedAt < (this.#newest.get(`${term}/${commit.group}`) ?? 0);
   }
 
   /** The states that a group's cursor in a log with this name has had since a step. */
@@ -139,15 +112,12 @@ export class Offsets {
 
   #check(note: string): SentCommit | undefined {
     const commit = this.#sent.get(note);
-    if (commit === undefined) return undefined;
+    if (commit?.generation === undefined) return commit;
     const { group, generation, isLate } = commit;
-    const before = this.#applied.get(group) ?? generation;
-    this.#applied.set(group, generation);
-    const isBehind = before.term === generation.term && before.formedAt > generation.formedAt;
-    if (isLate === true || isBehind || generation.term !== this.#scene.ledger.term) {
-      const formed = `at step ${generation.formedAt}, in term ${generation.term}`;
-      this.#fail("old-generation", `the commit ${note} is from a generation formed ${formed}`);
+    if (isLate === true || generation < (this.#applied.get(group) ?? 0)) {
+      this.#fail("old-generation", `the commit ${note} of generation ${generation} came too late`);
     }
+    this.#applied.set(group, generation);
     return commit;
   }
 

@@ -6,6 +6,8 @@ import type { Plan } from "../../plan.js";
 export interface KafkaPlan {
   readonly topics: readonly [string, ...string[]];
   readonly groups: readonly string[];
+  /** What a member picks its instance id from. Null makes it a dynamic member. */
+  readonly instanceIds: readonly (string | null)[];
   readonly sessionMs: number;
   /** The pause of a member between two rounds of reading. */
   readonly pollMs: number;
@@ -20,10 +22,12 @@ export function withKafka(plan: Plan): Plan {
   const kafka: KafkaPlan = {
     topics: random.chance(0.7) ? ["t"] : ["t", "u"],
     groups: random.pick([["g"], ["g"], ["g", "h é"]]),
-    sessionMs: random.pick([300, 800]),
+    instanceIds: random.pick([[null], [null, null, "a", "b"], ["a", "b", "c", "d"]]),
+    sessionMs: random.pick([300, 800, 2000]),
     pollMs: random.pick([30, 80]),
     limits: {
       gatherMs: random.pick([0, 50]),
+      entryBytes: random.pick([1, 1e6, 1e6]),
       ...random.pick([{ unusedMs: 1e9 }, { unusedMs: 600, lookMs: 200 }]),
       ...(random.chance(0.3) ? { ...tiny, offeredMax: random.pick([1, 100]) } : {}),
     },

@@ -1,0 +1,34 @@
+/** Turns a group into the rows of the state machine's table, and back. */
+import type { StoredGroup } from "../../machine/group-table.js";
+import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
+import type { Roster, Seat } from "./group.js";
+import { copyOf, withBytes } from "./member.js";
+
+export function rowOf(group: string, { id, profile, assignment }: Seat): GroupMemberRow {
+  const { protocolType: _type, bytes: _bytes, protocols, topics, ...rest } = profile;
+  return {
+    group,
+    id,
+    ...rest,
+    ...(topics !== undefined && { topics }),
+    protocols: Array.from(protocols, ([name, metadata]) => [name, metadata.toString("base64")]),
+    assignment: assignment.toString("base64"),
+  };
+}
+
+export function rosterOf({ row, members }: StoredGroup): Roster {
+  const { group: _group, memberIds, ...rest } = row;
+  const rows = memberIds.flatMap((id) => members.get(id) ?? []);
+  return { ...rest, seats: rows.map((member) => seatOf(member, row.protocolType)) };
+}
+
+function seatOf(row: GroupMemberRow, protocolType: string): Seat {
+  const { group: _group, id, assignment, topics, ...rest } = row;
+  const protocols = new Map(row.protocols.map(([name, metadata]) => [name, bytesIn(metadata)]));
+  const profile = withBytes({ ...rest, protocolType, protocols, topics });
+  return { id, profile, assignment: bytesIn(assignment) };
+}
+
+function bytesIn(base64: string): Buffer {
+  return copyOf(Buffer.from(base64, "base64"));
+}
