@@ -471,6 +471,7 @@ class Node implements RunningNode {
         cluster: core.cluster,
         isLeader: () => replica.isLeader,
         term: () => replica.status().term,
+        format: () => replica.formats.applied,
         kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
         hasFailed: (id) => history.since(id)?.alive === false,
       },

@@ -1,10 +1,14 @@
 /**
  * The members of the cluster as Kafka's brokers. Each member announces its Kafka address when it
  * connects to the others, so the address is never stored, and may change with each start.
+ *
+ * Invariant: nodes with the same members and the same disk format give each broker the same id, and
+ * no two brokers share one (ADR-0044).
  */
 import { crc32 } from "node:zlib";
 
 import type { ClusterService } from "../service/api.js";
+import { formatWithGroups } from "../storage/checkpoint/checkpoint.js";
 import { parseAddress } from "../wire/addresses.js";
 import type { Broker, Leadership } from "./api.js";
 
@@ -12,6 +16,8 @@ export interface BrokerSources {
   readonly cluster: Pick<ClusterService, "localStatus">;
   readonly isLeader: () => boolean;
   readonly term: () => number;
+  /** The disk format of the entries that this node has applied. */
+  readonly format: () => number;
   /** Empty or undefined if the member has no listener, or hasn't connected yet. */
   readonly kafkaAddrOf: (id: string) => string | undefined;
   /** True if the leader has lost contact with the member. */
@@ -22,17 +28,46 @@ export interface BrokerSources {
 export interface BrokerView {
   readonly clusterId: string | null;
   readonly selfId: number;
-  /** Only members that work, because admin tools wait for an answer from each broker. */
+  /**
+   * Only members that work, because admin tools wait for an answer from each broker. Without a
+   * leader, this node may be the one that is cut off. Then all are listed, so that clients leave it.
+   */
   readonly brokers: readonly Broker[];
   readonly leader: Broker | undefined;
+  /** The broker that clients send admin calls to, or -1. */
+  readonly controllerId: number;
   /** The voters. */
   readonly replicas: readonly number[];
   /** The voters that haven't failed. */
   readonly inSync: readonly number[];
 }
 
-function nodeIdOf(memberId: string): number {
-  return crc32(memberId) & 0x7fffffff;
+/**
+ * librdkafka reads the cluster's id up to the next zero byte. The controller's id comes next in a
+ * Metadata answer, so its first byte must be zero.
+ */
+const shortIdCount = 2 ** 24;
+const longIdCount = 2 ** 31;
+
+/**
+ * The id of each member's broker, which is a checksum of the member's id. If an earlier member has
+ * that number, the broker takes the next free one. New members come last, so they change no id.
+ */
+function brokerIds(
+  members: readonly { readonly id: string }[],
+  idCount: number,
+): Map<string, number> {
+  const sums = members.map(({ id }) => [id, crc32(id) % idCount] as const);
+  const taken = new Set(sums.map(([, sum]) => sum));
+  return new Map(
+    sums.map(([id, sum], at) => {
+      if (sums.findIndex(([, other]) => other === sum) === at) return [id, sum];
+      let free = sum;
+      while (taken.has(free)) free = (free + 1) % idCount;
+      taken.add(free);
+      return [id, free];
+    }),
+  );
 }
 
 export class Brokers implements Leadership {
@@ -54,22 +89,42 @@ export class Brokers implements Leadership {
     return this.view().leader;
   }
 
+  /** True once the disk format shows that no member runs release 0.3.0 or an earlier one. */
+  get isUpgraded(): boolean {
+    return this.#sources.format() >= formatWithGroups;
+  }
+
+  /** True if this node knows a leader, even one without a Kafka address. */
+  get hasLeader(): boolean {
+    return this.#sources.cluster.localStatus().leader !== null;
+  }
+
   view(): BrokerView {
     const { cluster, kafkaAddrOf, hasFailed } = this.#sources;
-    const { clusterId, node, leader, members } = cluster.localStatus();
+    const { clusterId, node, leader, quorum, members } = cluster.localStatus();
+    // A node that isn't a member yet, or any more, still has an id.
+    const known = members.some(({ id }) => id === node.id) ? members : [...members, node];
+    const ids = brokerIds(known, this.isUpgraded ? shortIdCount : longIdCount);
+    const nodeIdOf = (id: string | undefined): number => ids.get(id ?? "") ?? -1;
     const working = members.filter(({ id, alive }) => alive || id === leader?.id || !hasFailed(id));
-    const brokers = working.flatMap(({ id, tags }) => {
+    const brokers = (leader !== null && quorum ? working : members).flatMap(({ id, tags }) => {
       const address = parseAddress(kafkaAddrOf(id) ?? "");
       const rack = tags?.["zone"] ?? null;
       return address === undefined ? [] : [{ nodeId: nodeIdOf(id), ...address, rack }];
     });
     const votersOf = (some: typeof members): number[] =>
       some.filter(({ voter }) => voter).map(({ id }) => nodeIdOf(id));
+    const brokerOf = (id?: string): Broker | undefined =>
+      brokers.find(({ nodeId }) => nodeId === nodeIdOf(id));
+    const leading = brokerOf(leader?.id);
+    // Any upgraded broker passes admin calls on, and -1 doesn't start with a zero byte.
+    const controller = leading ?? (this.isUpgraded ? brokerOf(node.id) : undefined);
     return {
       clusterId,
       selfId: nodeIdOf(node.id),
       brokers,
-      leader: brokers.find(({ nodeId }) => leader !== null && nodeId === nodeIdOf(leader.id)),
+      leader: leading,
+      controllerId: controller?.nodeId ?? -1,
       replicas: votersOf(members),
       inSync: votersOf(working),
     };

@@ -2,6 +2,12 @@
  * Who is at the other end of a connection, and the three APIs that work before that is known. A
  * caller is known by its certificate, or by a token that it sends as the password of SASL PLAIN.
  *
+ * | API              | what its versions add                                          |
+ * | ---------------- | -------------------------------------------------------------- |
+ * | ApiVersions      | 1 the throttle time, 3 the name and the release of the client  |
+ * | SaslHandshake    | 1 the token comes in SaslAuthenticate, and not without a header |
+ * | SaslAuthenticate | 1 the lifetime of the session, 2 the flexible layout           |
+ *
  * Invariant: a failed SASL exchange is final, so each guess of a token costs a new connection.
  */
 import type { Caller } from "../common/caller.js";
@@ -143,8 +149,19 @@ const saslAuthenticate = sessionApi({
   },
 });
 
-/** The APIs of sessions. ApiVersions offers them and `others`. */
-export function sessionApis(others: readonly Tables[]): readonly SessionApi[] {
+/** The first and the last version of each API. */
+export type Offer = readonly {
+  readonly key: number;
+  readonly name: string;
+  readonly first: number;
+  readonly last: number;
+}[];
+
+/** The APIs of sessions. ApiVersions offers them and `others`, as far as `promised` keeps them. */
+export function sessionApis(
+  others: readonly Tables[],
+  promised: (offer: Offer) => Offer,
+): readonly SessionApi[] {
   const apiVersions = sessionApi({
     key: apiVersionsKey,
     name: "ApiVersions",
@@ -158,12 +175,12 @@ export function sessionApis(others: readonly Tables[]): readonly SessionApi[] {
     }),
     greet: (_request, _session, version) => ({
       errorCode: version <= 3 ? codes.none : codes.unsupportedVersion,
-      apis: offer,
+      apis: promised(offer),
     }),
   });
   const own = [apiVersions, saslHandshake, saslAuthenticate];
-  const offer: readonly { key: number; first: number; last: number }[] = [...own, ...others]
-    .map(({ key, versions: [first, last] }) => ({ key, first, last }))
+  const offer: Offer = [...own, ...others]
+    .map(({ key, name, versions: [first, last] }) => ({ key, name, first, last }))
     .sort((one, other) => one.key - other.key);
   return own;
 }

@@ -1,10 +1,10 @@
 /**
- * The APIs for topics and brokers. Every node describes them and changes settings. Only the leader
- * creates, grows, trims and deletes topics.
+ * The APIs for topics and brokers. Every node takes them, and passes changes on to the leader.
  */
 import type { Api } from "../api.js";
 import { alterConfigsApi, describeConfigsApi, incrementalAlterConfigsApi } from "./configs.js";
-import { describeLogDirsApi, metadataApi } from "./metadata.js";
+import { leftOutApis } from "./left-out.js";
+import { describeLogDirsApi, metadataApis } from "./metadata.js";
 import type { AdminParts } from "./parts.js";
 import {
   createPartitionsApi,
@@ -14,8 +14,7 @@ import {
 } from "./topics.js";
 
 export function adminApis(parts: AdminParts): readonly Api[] {
-  return [
-    metadataApi,
+  const others = [
     describeLogDirsApi,
     createTopicsApi,
     createPartitionsApi,
@@ -25,4 +24,5 @@ export function adminApis(parts: AdminParts): readonly Api[] {
     alterConfigsApi,
     incrementalAlterConfigsApi,
   ].map((make) => make(parts));
+  return [...metadataApis(parts), ...others, ...leftOutApis];
 }

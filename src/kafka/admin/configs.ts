@@ -1,9 +1,15 @@
 /**
  * The APIs that describe and change settings. Only the settings of topics can be changed, because
  * those of a broker are the node's options.
+ *
+ * | API                     | what its versions add                                             |
+ * | ----------------------- | ----------------------------------------------------------------- |
+ * | DescribeConfigs         | 1 sources and synonyms, 3 types, 4 the flexible layout            |
+ * | AlterConfigs            | 2 the flexible layout                                             |
+ * | IncrementalAlterConfigs | 1 the flexible layout                                             |
  */
 import { everyLog } from "../../security/log-scope.js";
-import { stampOf } from "../../service/logs/topics.js";
+import { configBytesMax, stampOf } from "../../service/logs/topics.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
@@ -19,12 +25,15 @@ import {
   since,
   string,
   struct,
+  until,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
-import { catchUp, checkTopic, mapEach } from "./parts.js";
+import { catchUp, checkTopic, mapChanges, mapEach, unknownTopic } from "./parts.js";
 import type { AdminParts } from "./parts.js";
+import { itemsOf, typeOf, types } from "./setting-rules.js";
 import {
   configOf,
+  sources,
   describeBroker,
   describeTopic,
   topicDefaults,
@@ -48,9 +57,10 @@ const described = struct({
   name: string,
   value: nullableString,
   isReadOnly: boolean,
-  source: int8,
+  isDefault: until(0, boolean),
+  source: since(1, int8),
   isSensitive: fixed(boolean),
-  synonyms: list(struct({ name: string, value: nullableString, source: int8 })),
+  synonyms: since(1, list(struct({ name: string, value: nullableString, source: int8 }))),
   type: since(3, int8),
   documentation: fixed(since(3, nullableString)),
 });
@@ -62,11 +72,11 @@ export function describeConfigsApi(parts: AdminParts): Api {
   return api({
     key: 32,
     name: "DescribeConfigs",
-    versions: [1, 4],
+    versions: [0, 4],
     flexibleFrom: 4,
     request: struct({
       resources: list(struct({ type: int8, name: string, keys: list(string) })),
-      includeSynonyms: boolean,
+      includeSynonyms: since(1, boolean),
       includeDocumentation: fixed(since(3, boolean)),
     }),
     response: struct({
@@ -84,7 +94,11 @@ export function describeConfigsApi(parts: AdminParts): Api {
               throw new KafkaError("invalidRequest", "Ask for fewer resources.");
             const configs = settingsOf(parts, call, resource, isCurrent)
               .filter(({ name }) => keys.length === 0 || keys.includes(name))
-              .map((setting) => ({ ...setting, synonyms: includeSynonyms ? [setting] : [] }));
+              .map((setting) => ({
+                ...setting,
+                isDefault: setting.source === sources.default,
+                synonyms: includeSynonyms ? [setting] : [],
+              }));
             return { ...resource, ...noFailure, configs };
           } catch (error) {
             return { ...resource, ...failureOf(error, "controller"), configs: [] };
@@ -104,7 +118,7 @@ function settingsOf(
   isCurrent: boolean,
 ): Setting[] {
   // The broker without a name stands for the changes that apply to all brokers.
-  if (type === resourceTypes.broker) return name === "" ? [] : describeBroker(parts);
+  if (type === resourceTypes.broker) return name === "" ? [] : describeBroker(parts, name);
   if (type !== resourceTypes.topic) {
     throw new KafkaError("invalidRequest", "Only topics and brokers have settings.");
   }
@@ -137,7 +151,7 @@ export function alterConfigsApi(parts: AdminParts): Api {
     }),
     response: altered,
     handle: async ({ resources, isTrial }, call) => ({
-      results: await mapEach(resources, call, async ({ configs, ...resource }) =>
+      results: await mapChanges(parts, resources, call, async ({ configs, ...resource }) =>
         alter(parts, call, { ...resource, isTrial }, () => configs),
       ),
     }),
@@ -157,7 +171,7 @@ export function incrementalAlterConfigsApi(parts: AdminParts): Api {
     }),
     response: altered,
     handle: async ({ resources, isTrial }, call) => ({
-      results: await mapEach(resources, call, async ({ edits, ...resource }) =>
+      results: await mapChanges(parts, resources, call, async ({ edits, ...resource }) =>
         alter(parts, call, { ...resource, isTrial }, (config) =>
           edited(config, edits, topicDefaults(parts)),
         ),
@@ -166,7 +180,7 @@ export function incrementalAlterConfigsApi(parts: AdminParts): Api {
   });
 }
 
-type Given = Parameters<typeof topicSettings>[0];
+type Given = Parameters<typeof topicSettings>[1];
 
 async function alter(
   parts: AdminParts,
@@ -192,44 +206,41 @@ async function alter(
  * made from the old ones here, so the leader takes them only if the old ones still hold.
  */
 async function change(
-  { services: { topics, logs, call } }: AdminParts,
+  parts: AdminParts,
   log: string,
   isTrial: boolean,
   replace: (config: Config) => Given,
 ): Promise<void> {
+  const { topics, logs, call } = parts.services;
   for (let tries = 0; tries < triesMax; tries += 1) {
     await logs.confirm();
     const topic = topics.get(log);
     if (topic === undefined) throw unknownTopic();
-    const settings = topicSettings(replace(configOf(topic, topics.defaults)), topics.defaults);
+    const config = configOf(topic, topics.defaults);
+    const settings = topicSettings(parts, replace(config), config);
     const asked = { log, before: stampOf(topic), isTrial, ...settings };
     if ((await call("changeTopic", asked, { scope: everyLog })).isChanged) return;
   }
   throw new KafkaError("requestTimedOut", "Others keep changing the topic's settings. Try again.");
 }
 
-function unknownTopic(): KafkaError {
-  return new KafkaError("unknownTopicOrPartition", "There is no such topic.");
-}
-
 /** @throws KafkaError */
 function edited(config: Config, edits: readonly Edit[], defaults: Config): Given {
   const values = new Map<string, string | null>(Object.entries(config));
-  const itemsOf = (text?: string | null): string[] =>
-    (text ?? "").split(",").flatMap((item) => (item.trim() === "" ? [] : [item.trim()]));
   for (const { name, operation, value } of edits) {
     if (operation === operations.set) values.set(name, value);
     else if (operation === operations.delete) values.delete(name);
-    else if (name !== "cleanup.policy" || operation < 0 || operation > operations.subtract) {
-      const detail = "Items can only be added to and removed from the setting cleanup.policy.";
+    else if (typeOf(name) !== types.list || operation < 0 || operation > operations.subtract) {
+      const detail = "Items can only be added to and removed from a setting that is a list.";
       throw new KafkaError("invalidConfig", detail);
     } else {
-      const items = new Set(itemsOf(values.get(name) ?? defaults[name]));
-      for (const item of itemsOf(value))
+      const items = new Set(itemsOf(values.get(name) ?? defaults[name] ?? ""));
+      for (const item of itemsOf(value ?? ""))
         items[operation === operations.append ? "add" : "delete"](item);
-      values.set(name, [...items].join(","));
-      // An invalid list is refused at once, so that further edits can't make it grow.
-      if (items.size > 2) break;
+      const text = [...items].join(",");
+      values.set(name, text);
+      // Such a list will be refused, and further edits mustn't make it grow.
+      if (text.length > configBytesMax) break;
     }
   }
   return [...values].map(([name, value]) => ({ name, value }));

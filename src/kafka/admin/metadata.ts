@@ -1,6 +1,15 @@
 /**
  * Metadata, which tells clients the brokers, the topics, and whom to ask. Every node answers it.
- * DescribeLogDirs adds the sizes.
+ * DescribeCluster tells only the brokers, and DescribeLogDirs the sizes.
+ *
+ * | API             | what its versions add                                                        |
+ * | --------------- | ---------------------------------------------------------------------------- |
+ * | Metadata        | 1 the controller and racks, 2 the cluster's id, 3 the throttle time,         |
+ * |                 | 4 the choice to create topics, 5 offline replicas, 7 the leader epoch,       |
+ * |                 | 8 allowed operations, 9 the flexible layout, 10 topic ids, 11 drops the      |
+ * |                 | operations on the cluster, 12 topics that are asked for by their ids         |
+ * | DescribeCluster | 1 the kind of endpoint                                                       |
+ * | DescribeLogDirs | 2 the flexible layout, 3 an error code, 4 the size of the disk               |
  *
  * Invariant: a topic is only called unknown once the leader has confirmed that this node knows all
  * topics. Until then it has no leader, which makes clients ask again. A node that hasn't caught up
@@ -10,8 +19,12 @@ import { everyLog } from "../../security/log-scope.js";
 import type { Topic } from "../../service/logs/topics.js";
 import { api, surveyWork } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
-import { codes, failureOf } from "../wire/codes.js";
+import { codes, failureOf, noFailure } from "../wire/codes.js";
+import { allowedOperations, operationsNotAsked } from "../wire/operations.js";
 import {
+  between,
+  int8,
+  uuid,
   boolean,
   fixed,
   int16,
@@ -24,17 +37,18 @@ import {
   string,
   struct,
 } from "../wire/types.js";
-import { catchUp, checkTopic, mapEach } from "./parts.js";
+import type { ValueOf } from "../wire/types.js";
+import { catchUp, checkTopic, isTopicId, mapEach } from "./parts.js";
 import type { AdminParts } from "./parts.js";
 
-/** Stands for "not asked for" in place of a set of allowed operations. */
-const noOperations = fixed(since(8, int32), -(2 ** 31));
+const wanted = struct({ id: since(10, uuid), name: string });
+type Wanted = ValueOf<typeof wanted>;
 
 const request = struct({
-  topics: nullableList(struct({ name: string })),
+  topics: nullableList(wanted),
   mayCreate: since(4, boolean, true),
-  includeClusterOperations: fixed(since(8, boolean)),
-  includeTopicOperations: fixed(since(8, boolean)),
+  wantsClusterOperations: between([8, 10], boolean),
+  wantsTopicOperations: since(8, boolean),
 });
 
 const response = struct({
@@ -47,7 +61,8 @@ const response = struct({
   topics: list(
     struct({
       errorCode: int16,
-      name: string,
+      name: nullableString,
+      id: since(10, uuid),
       isInternal: fixed(since(1, boolean)),
       partitions: list(
         struct({
@@ -60,67 +75,142 @@ const response = struct({
           offline: since(5, list(int32)),
         }),
       ),
-      operations: noOperations,
+      operations: since(8, int32),
     }),
   ),
-  operations: noOperations,
+  operations: between([8, 10], int32),
 });
 
 /** A topic, or the code that says why it's missing. */
-type Found = readonly [name: string, topic: Topic | number];
+type Found = readonly [wanted: Wanted, topic: Topic | number];
 
 /** The most topics that one request creates. Clients ask again for the others. */
 const createdMax = 100;
 
-export function metadataApi(parts: AdminParts): Api {
-  const { services, brokers } = parts;
+/** Metadata and DescribeCluster. */
+export function metadataApis(parts: AdminParts): readonly Api[] {
   let hasBeenCurrent = false;
+  const look: Look = async () => {
+    const isCurrent = await catchUp(parts);
+    hasBeenCurrent ||= isCurrent;
+    // The ids of brokers depend on the disk format, which this node may not have heard of yet.
+    return hasBeenCurrent || parts.brokers.isUpgraded ? { isCurrent, hasBeenCurrent } : undefined;
+  };
+  return [metadataApi(parts, look), describeClusterApi(parts, look)];
+}
+
+/** Waits briefly until the node has caught up. Undefined if it can't even describe the brokers. */
+type Look = () => Promise<
+  { readonly isCurrent: boolean; readonly hasBeenCurrent: boolean } | undefined
+>;
+
+function metadataApi(parts: AdminParts, look: Look): Api {
+  const { services } = parts;
   return api({
     key: 3,
     name: "Metadata",
-    versions: [0, 9],
+    versions: [0, 12],
     flexibleFrom: 9,
     request,
     response,
-    async handle({ topics, mayCreate }, call) {
-      const isCurrent = await catchUp(parts);
-      hasBeenCurrent ||= isCurrent;
+    async handle(asked, call) {
+      const state = await look();
+      if (state === undefined) return "close";
+      const { topics, mayCreate } = asked;
       const wantsAll = topics === null || (call.version === 0 && topics.length === 0);
-      const names = [...new Set(topics?.map(({ name }) => name))];
+      const keyOf = ({ id, name }: Wanted): string =>
+        isTopicId(id) ? id.toString("hex") : ` ${name}`;
+      const some = [...new Map(topics?.map((one) => [keyOf(one), one])).values()];
       // After a start, topics may be missing for long. A list can't say so, and librdkafka tells
       // its program that a topic without partitions is unknown. So the client must ask elsewhere.
-      const isMissing = (name: string): boolean =>
-        call.may("read", name) && services.topics.logOf(name, 0) === undefined;
-      if (!hasBeenCurrent && (wantsAll || names.some(isMissing))) return "close";
+      const isMissing = ({ id, name }: Wanted): boolean =>
+        isTopicId(id)
+          ? services.topics.nameOf(id) === undefined
+          : call.may("read", name) && services.topics.logOf(name, 0) === undefined;
+      if (!state.hasBeenCurrent && (wantsAll || some.some(isMissing))) return "close";
       if (wantsAll) await call.turn(surveyWork);
       const found = wantsAll
-        ? visibleTopics(services, call).map((topic): Found => [topic.name, topic])
-        : await findTopics(parts, call, names, { isCurrent, mayCreate });
+        ? visibleTopics(services, call).map((topic): Found => [wanted.absent, topic])
+        : await findTopics(parts, call, some, { isCurrent: state.isCurrent, mayCreate });
       const counts = found.map(([, one]) => (typeof one === "number" ? 1 : one.partitions.length));
       await call.turn(counts.reduce((sum, count) => sum + count / 4, 0));
-      const { leader, replicas, inSync, ...view } = brokers.view();
-      const leaderId = leader?.nodeId ?? -1;
-      const partition = {
-        errorCode: leader === undefined ? codes.leaderNotAvailable : codes.none,
-        leaderId,
-        leaderEpoch: brokers.term(),
-        replicas,
-        inSync,
-        offline: replicas.filter((id) => !inSync.includes(id)),
+      return described(parts, call, asked, found);
+    },
+  });
+}
+
+function described(
+  { services, brokers }: AdminParts,
+  call: KafkaCall,
+  asked: ValueOf<typeof request>,
+  found: readonly Found[],
+): ValueOf<typeof response> {
+  const { leader, replicas, inSync, ...view } = brokers.view();
+  const partition = {
+    errorCode: leader === undefined ? codes.leaderNotAvailable : codes.none,
+    leaderId: leader?.nodeId ?? -1,
+    leaderEpoch: brokers.term(),
+    replicas,
+    inSync,
+    offline: replicas.filter((id) => !inSync.includes(id)),
+  };
+  const operationsOn = (name: string): number =>
+    asked.wantsTopicOperations
+      ? allowedOperations("topic", (right) => call.may(right, name))
+      : operationsNotAsked;
+  const topics = found.map(([{ id, name }, topic]) => {
+    if (typeof topic === "number") {
+      const shown = isTopicId(id) && call.version >= 12 ? null : name;
+      return { name: shown, id, errorCode: topic, partitions: [], operations: operationsOn(name) };
+    }
+    return {
+      name: topic.name,
+      id: services.topics.idOf(topic.partitions[0] ?? 0, topic.name),
+      errorCode: codes.none,
+      partitions: topic.partitions.map((_, index) => ({ ...partition, index })),
+      operations: operationsOn(topic.name),
+    };
+  });
+  return { ...view, topics, operations: clusterOperations(call, asked.wantsClusterOperations) };
+}
+
+function clusterOperations(call: KafkaCall, isWanted: boolean): number {
+  if (!isWanted) return operationsNotAsked;
+  // Every known caller may describe the cluster, even if it may only read some topics.
+  return allowedOperations("cluster", (right) => right === "read" || call.may(right));
+}
+
+const endpoints = { brokers: 1, controllers: 2 };
+
+function describeClusterApi({ brokers }: AdminParts, look: Look): Api {
+  return api({
+    key: 60,
+    name: "DescribeCluster",
+    versions: [0, 1],
+    flexibleFrom: 0,
+    request: struct({ wantsOperations: boolean, endpoint: since(1, int8, endpoints.brokers) }),
+    response: struct({
+      throttleTimeMs: fixed(int32),
+      errorCode: int16,
+      errorMessage: nullableString,
+      endpoint: fixed(since(1, int8), endpoints.brokers),
+      clusterId: string,
+      controllerId: int32,
+      brokers: list(struct({ nodeId: int32, host: string, port: int32, rack: nullableString })),
+      operations: int32,
+    }),
+    async handle({ wantsOperations, endpoint }, call) {
+      if ((await look()) === undefined) return "close";
+      const view = brokers.view();
+      const refusal = endpoint !== endpoints.brokers && {
+        errorCode:
+          endpoint === endpoints.controllers
+            ? codes.mismatchedEndpointType
+            : codes.unsupportedEndpointType,
+        errorMessage: "The cluster has only brokers.",
       };
-      return {
-        ...view,
-        controllerId: leaderId,
-        topics: found.map(([name, topic]) =>
-          typeof topic === "number"
-            ? { name, errorCode: topic, partitions: [] }
-            : {
-                name,
-                errorCode: codes.none,
-                partitions: topic.partitions.map((_, index) => ({ ...partition, index })),
-              },
-        ),
-      };
+      const operations = clusterOperations(call, wantsOperations);
+      return { ...view, ...noFailure, ...refusal, clusterId: view.clusterId ?? "", operations };
     },
   });
 }
@@ -132,12 +222,17 @@ function visibleTopics({ topics }: AdminParts["services"], call: KafkaCall): Top
 async function findTopics(
   parts: AdminParts,
   call: KafkaCall,
-  names: readonly string[],
+  some: readonly Wanted[],
   { isCurrent, mayCreate }: { readonly isCurrent: boolean; readonly mayCreate: boolean },
 ): Promise<Found[]> {
   const { services } = parts;
   let createdCount = 0;
-  const find = async (name: string): Promise<Topic | number> => {
+  const find = async ({ id, name }: Wanted): Promise<Topic | number> => {
+    if (isTopicId(id)) {
+      const topic = services.topics.get(services.topics.nameOf(id) ?? "");
+      if (topic === undefined) return isCurrent ? codes.unknownTopicId : codes.leaderNotAvailable;
+      return call.may("read", topic.name) ? topic : codes.topicAuthorizationFailed;
+    }
     checkTopic(call, "read", name);
     const topic = services.topics.get(name);
     if (topic !== undefined || !isCurrent) return topic ?? codes.leaderNotAvailable;
@@ -156,7 +251,7 @@ async function findTopics(
     const { errorCode } = failureOf(error, "controller");
     return lasting.includes(errorCode) ? errorCode : codes.leaderNotAvailable;
   };
-  return mapEach(names, call, async (name) => [name, await find(name).catch(codeOf)]);
+  return mapEach(some, call, async (one) => [one, await find(one).catch(codeOf)]);
 }
 
 export function describeLogDirsApi({ services }: AdminParts): Api {
@@ -172,7 +267,7 @@ export function describeLogDirsApi({ services }: AdminParts): Api {
   return api({
     key: 35,
     name: "DescribeLogDirs",
-    versions: [1, 4],
+    versions: [0, 4],
     flexibleFrom: 2,
     request: struct({ topics: nullableList(struct({ name: string, partitions: list(int32) })) }),
     response: struct({

@@ -3,6 +3,7 @@
  * topic of a request succeeds or fails by itself.
  */
 import type { Call } from "../../common/api/operations.js";
+import { sleep } from "../../common/clock.js";
 import type { Right } from "../../security/access.js";
 import type { Context } from "../../service/handlers.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
@@ -13,10 +14,11 @@ import type { ApiParts, KafkaCall } from "../api.js";
 import type { Brokers } from "../brokers.js";
 import { failureOf, KafkaError, noFailure } from "../wire/codes.js";
 import type { Failure } from "../wire/codes.js";
+import { uuid } from "../wire/types.js";
 
 export interface AdminServices {
   readonly topics: Topics;
-  readonly logs: Pick<ReplicatedLogs, "confirm" | "delete" | "list">;
+  readonly logs: Pick<ReplicatedLogs, "confirm" | "list">;
   readonly call: Call<Context>;
 }
 
@@ -26,6 +28,9 @@ export interface AdminParts extends ApiParts<AdminServices> {
 
 /** How long a description waits for the leader. Clients need one most while there is no leader. */
 const catchUpMs = 500;
+/** How long a change waits for an election. Most clients don't retry admin calls. */
+const electionMsMax = 5000;
+const lookEveryMs = 50;
 /** How many changes of one request are under way at once. */
 const togetherMax = 32;
 /** Even an item that is refused at once takes this long, in the units of `Turns`. */
@@ -52,6 +57,15 @@ export function checkTopic(call: KafkaCall, right: Right, name: string): void {
   }
 }
 
+export function unknownTopic(): KafkaError {
+  return new KafkaError("unknownTopicOrPartition", "There is no such topic.");
+}
+
+/** True if a request names a topic by this id. All zeros stand for no id. */
+export function isTopicId(id: Buffer): boolean {
+  return !id.equals(uuid.absent);
+}
+
 /** Maps the items of a request, a few at a time. @throws The signal's reason. */
 export async function mapEach<Item, Result>(
   items: readonly Item[],
@@ -68,16 +82,34 @@ export async function mapEach<Item, Result>(
   return results;
 }
 
-/** Runs a change of a topic, which needs the right `admin` and the leader. */
+/** Maps the changes of a request, as `mapEach` does, once an election has had time to end. */
+export async function mapChanges<Item, Result>(
+  { brokers, clock }: AdminParts,
+  items: readonly Item[],
+  call: KafkaCall,
+  map: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const deadlineMs = clock.now() + electionMsMax;
+  while (!brokers.hasLeader && clock.now() < deadlineMs && !call.signal.aborted)
+    await sleep(clock, lookEveryMs);
+  return mapEach(items, call, map);
+}
+
+/** True if this node leads, or if the leader is certain to know the calls that pass changes on. */
+export function takesChanges({ brokers }: AdminParts): boolean {
+  return brokers.isLeader() || brokers.isUpgraded;
+}
+
+/** Runs a change of a topic, which needs the right `admin`. */
 export async function changeTopic(
-  { brokers }: AdminParts,
+  parts: AdminParts,
   call: KafkaCall,
   name: string,
   change: () => Promise<void>,
 ): Promise<Failure> {
   try {
     checkTopic(call, "admin", name);
-    if (!brokers.isLeader()) {
+    if (!takesChanges(parts)) {
       throw new KafkaError("notController", "Only the controller changes topics. Ask that broker.");
     }
     await change();

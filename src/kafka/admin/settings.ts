@@ -4,18 +4,18 @@
  * A topic stores each setting as the text that it was given, and reports this text back. Only the
  * retention may differ, because our own clients can change it too.
  */
+import { quorumCount } from "../../raft/index.js";
 import type { Topic, TopicSettings } from "../../service/logs/topics.js";
+import type { KafkaLimits } from "../api.js";
 import { KafkaError } from "../wire/codes.js";
 import type { AdminParts } from "./parts.js";
+import { faultOf, typeOf, types, usualValues } from "./setting-rules.js";
 
 export type Config = Topic["config"];
 type Retention = Pick<Topic, "retentionBytes" | "retentionMs">;
 
 /** Where the value of a setting comes from. */
 export const sources = { topic: 1, broker: 4, default: 5 } as const;
-
-/** Kafka's numbers for the types of values. */
-const types = { boolean: 1, string: 2, int: 3, long: 5, double: 6, list: 7 } as const;
 
 export interface Setting {
   readonly name: string;
@@ -25,62 +25,28 @@ export interface Setting {
   readonly isReadOnly: boolean;
 }
 
-type Rule = readonly [type: keyof typeof types, pattern: RegExp, allowed: string];
-
-const long: Rule = ["long", /^-?\d{1,19}$/, "an integer"];
-const int: Rule = ["int", /^-?\d{1,10}$/, "an integer"];
-const flag: Rule = ["boolean", /^(true|false)$/i, "true or false"];
-const text: Rule = ["string", /^/, "a text"];
-const all = (rule: Rule, names: string): [string, Rule][] =>
-  names.split(/\s+/).map((name) => [name, rule]);
-
-/** Kafka's settings of a topic. Another name is refused, because it's probably a typing error. */
-const rules = new Map<string, Rule>([
-  [
-    "cleanup.policy",
-    ["list", /^ *(compact|delete)( *, *(compact|delete))* *$/, "compact or delete"],
-  ],
-  [
-    "message.timestamp.type",
-    ["string", /^(CreateTime|LogAppendTime)$/, "CreateTime or LogAppendTime"],
-  ],
-  ["min.cleanable.dirty.ratio", ["double", /^[\d.eE-]+$/, "a number"]],
-  ...all(
-    long,
-    `retention.ms retention.bytes delete.retention.ms file.delete.delay.ms flush.messages flush.ms
-    local.retention.bytes local.retention.ms max.compaction.lag.ms min.compaction.lag.ms segment.ms
-    segment.jitter.ms message.timestamp.after.max.ms message.timestamp.before.max.ms
-    message.timestamp.difference.max.ms`,
-  ),
-  ...all(
-    int,
-    `max.message.bytes min.insync.replicas index.interval.bytes segment.bytes segment.index.bytes
-    compression.gzip.level compression.lz4.level compression.zstd.level`,
-  ),
-  ...all(
-    flag,
-    `preallocate unclean.leader.election.enable message.downconversion.enable remote.storage.enable
-    remote.log.copy.disable remote.log.delete.on.disable`,
-  ),
-  ...all(
-    text,
-    `compression.type message.format.version leader.replication.throttled.replicas
-    follower.replication.throttled.replicas`,
-  ),
-]);
-
 const retentionNames = [
   ["retention.bytes", "retentionBytes"],
   ["retention.ms", "retentionMs"],
 ] as const;
 
-/** @throws KafkaError if Kafka has no such setting, or if the value doesn't fit it. */
-function check(name: string, value: string): void {
-  const [, pattern, allowed] = rules.get(name) ?? [];
-  if (pattern?.test(value.trim()) === true) return;
-  const shown = JSON.stringify(name.slice(0, 100));
-  const fault = allowed === undefined ? "is unknown" : `must be ${allowed}`;
-  throw new KafkaError("invalidConfig", `The setting ${shown} ${fault}.`);
+/** A batch with one record has at least this many other bytes. */
+const batchHeaderBytes = 61;
+
+function refuse(name: string, fault: string): never {
+  throw new KafkaError(
+    "invalidConfig",
+    `The setting ${JSON.stringify(name.slice(0, 100))} ${fault}.`,
+  );
+}
+
+/** @throws KafkaError if Kafka has no such setting, or if the value doesn't fit it or this node. */
+function check(name: string, value: string | null, { recordBytesMax }: KafkaLimits): void {
+  const fault = faultOf(name, value);
+  if (fault !== undefined) refuse(name, fault);
+  const bytesMax = recordBytesMax + batchHeaderBytes;
+  if (name !== "max.message.bytes" || Number(value) <= bytesMax) return;
+  refuse(name, `can be at most ${bytesMax}. To allow more, raise --max-record-bytes on every node`);
 }
 
 /** A compacted topic keeps every record, because its newest record of a key may be old. */
@@ -102,18 +68,28 @@ function textOf(limit: number): string {
   return String(limit === 0 ? -1 : limit);
 }
 
-/** What to store for these settings. A null value means the default. @throws KafkaError */
+/**
+ * What to store for these settings. A null value means the default.
+ *
+ * @param before The topic's settings so far. Those that stay aren't checked again, because release
+ *   0.3.0 has stored bad values, and because a node's limit can change.
+ * @throws KafkaError
+ */
 export function topicSettings(
+  { services, limits }: AdminParts,
   given: Iterable<{ readonly name: string; readonly value: string | null }>,
-  defaults: Retention,
+  before: Config = {},
 ): TopicSettings & Retention {
   const config: Record<string, string> = {};
   for (const { name, value } of given) {
-    if (value === null) continue;
-    check(name, value);
-    config[name] = value;
+    if (value !== before[name]) check(name, value, limits);
+    if (value !== null) config[name] = value;
   }
-  return { config, ...retentionOf(config, defaults) };
+  const [least, most] = ["min.compaction.lag.ms", "max.compaction.lag.ms"];
+  const hasNewLags = config[least] !== before[least] || config[most] !== before[most];
+  if (hasNewLags && Number(valueOf(config, least)) > Number(valueOf(config, most)))
+    refuse(least, `can't be above ${most}`);
+  return { config, ...retentionOf(config, services.topics.defaults) };
 }
 
 /** The settings that a topic has been given, by Kafka's clients or by ours. */
@@ -125,12 +101,12 @@ export function configOf(topic: Retention & Pick<Topic, "config">, defaults: Ret
 }
 
 /** The values of the settings that a topic hasn't been given. */
-export function topicDefaults({ services, limits }: AdminParts): Config {
+export function topicDefaults({ services, limits, brokers }: AdminParts): Config {
   const { retentionBytes, retentionMs } = services.topics.defaults;
   return {
-    "cleanup.policy": "delete",
+    ...usualValues,
     "max.message.bytes": String(limits.recordBytesMax),
-    "message.timestamp.type": "CreateTime",
+    "min.insync.replicas": String(quorumCount(brokers.view().replicas.length)),
     "retention.bytes": textOf(retentionBytes),
     "retention.ms": textOf(retentionMs),
   };
@@ -145,32 +121,79 @@ export function describeTopic(
     name,
     value,
     source: name in config ? sources.topic : sources.default,
-    type: types[(rules.get(name) ?? text)[0]],
+    type: typeOf(name),
     isReadOnly: false,
   }));
 }
 
-export function describeBroker({ services, limits, brokers }: AdminParts): Setting[] {
-  const { retentionBytes, retentionMs } = services.topics.defaults;
-  const { selfId, replicas } = brokers.view();
+/** The settings of a broker that are the defaults of topics, with their names there. */
+const topicNames = {
+  "compression.type": "compression.type",
+  "log.cleanup.policy": "cleanup.policy",
+  "log.message.timestamp.type": "message.timestamp.type",
+  "log.retention.bytes": "retention.bytes",
+  "log.retention.ms": "retention.ms",
+  "log.segment.bytes": "segment.bytes",
+  "message.max.bytes": "max.message.bytes",
+  "min.insync.replicas": "min.insync.replicas",
+  "unclean.leader.election.enable": "unclean.leader.election.enable",
+};
+
+/** Any node describes any broker, with its own options. */
+export function describeBroker(parts: AdminParts, id: string): Setting[] {
+  const { selfId, brokers, replicas } = parts.brokers.view();
+  const defaults = topicDefaults(parts);
   const rows = [
-    ["auto.create.topics.enable", "boolean", true],
-    ["broker.id", "int", selfId],
-    ["default.replication.factor", "int", replicas.length],
-    ["delete.topic.enable", "boolean", true],
+    ["auto.create.topics.enable", types.boolean, true],
+    ["broker.id", types.int, brokers.some(({ nodeId }) => String(nodeId) === id) ? id : selfId],
+    ["default.replication.factor", types.int, replicas.length],
+    ["delete.topic.enable", types.boolean, true],
     // Tools choose by this whether they use IncrementalAlterConfigs.
-    ["inter.broker.protocol.version", "string", "2.8"],
-    ["log.cleanup.policy", "list", "delete"],
-    ["log.retention.bytes", "long", textOf(retentionBytes)],
-    ["log.retention.ms", "long", textOf(retentionMs)],
-    ["message.max.bytes", "int", limits.recordBytesMax],
-    ["num.partitions", "int", 1],
+    ["inter.broker.protocol.version", types.string, "2.8"],
+    ["num.partitions", types.int, 1],
+    ...Object.entries(topicNames).map(
+      ([name, same]) => [name, typeOf(same), defaults[same]] as const,
+    ),
   ] as const;
   return rows.map(([name, type, value]) => ({
     name,
     value: String(value),
     source: sources.broker,
-    type: types[type],
+    type,
     isReadOnly: true,
   }));
+}
+
+/** What the settings of a topic ask of a batch. */
+export interface WriteRules {
+  readonly batchBytesMax: number;
+  /** False if records get the time of their append. */
+  readonly keepsTime: boolean;
+  /** How many members must have a batch that a producer with `acks=all` has sent. */
+  readonly replicasMin: number;
+  /** How far a record's time may lie before and after the node's time. */
+  readonly beforeMsMax: number;
+  readonly afterMsMax: number;
+}
+
+/** A bad value, which release 0.3.0 may have stored, counts as missing. */
+export function writeRulesOf(config: Config): WriteRules {
+  const numberOf = (name: string): number | undefined => {
+    const text = valueOf(config, name);
+    return text === undefined ? undefined : Number(text);
+  };
+  const differenceMsMax = numberOf("message.timestamp.difference.max.ms") ?? Infinity;
+  return {
+    batchBytesMax: numberOf("max.message.bytes") ?? Infinity,
+    keepsTime: valueOf(config, "message.timestamp.type") !== "LogAppendTime",
+    replicasMin: numberOf("min.insync.replicas") ?? 1,
+    beforeMsMax: numberOf("message.timestamp.before.max.ms") ?? differenceMsMax,
+    afterMsMax: numberOf("message.timestamp.after.max.ms") ?? differenceMsMax,
+  };
+}
+
+/** The value that a topic has been given, if it's valid. */
+function valueOf(config: Config, name: string): string | undefined {
+  const text = config[name];
+  return text !== undefined && faultOf(name, text) === undefined ? text.trim() : undefined;
 }

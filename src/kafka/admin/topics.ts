@@ -2,8 +2,17 @@
  * The APIs that create, grow, trim and delete topics.
  *
  * Every voter has every partition, so replication factors and assignments have no effect. Each call
- * waits for its commit, whatever timeout it names.
+ * waits for its commit, whatever timeout it names. Any node takes them, and passes them on.
+ *
+ * | API              | what its versions add                                                    |
+ * | ---------------- | ------------------------------------------------------------------------ |
+ * | CreateTopics     | 1 trials and error messages, 2 the throttle time, 4 -1 for a default,    |
+ * |                  | 5 the flexible layout and the topic's settings, 7 the topic's id         |
+ * | CreatePartitions | 2 the flexible layout                                                    |
+ * | DeleteTopics     | 1 the throttle time, 4 the flexible layout, 5 error messages, 6 topic ids |
+ * | DeleteRecords    | 2 the flexible layout                                                    |
  */
+import { everyLog } from "../../security/log-scope.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf, KafkaError } from "../wire/codes.js";
@@ -22,13 +31,25 @@ import {
   until,
   uuid,
 } from "../wire/types.js";
+import type { Failure } from "../wire/codes.js";
 import type { ValueOf } from "../wire/types.js";
-import { changeTopic, checkTopic, mapEach } from "./parts.js";
+import {
+  catchUp,
+  changeTopic,
+  checkTopic,
+  isTopicId,
+  mapChanges,
+  mapEach,
+  takesChanges,
+  unknownTopic,
+} from "./parts.js";
 import type { AdminParts } from "./parts.js";
 import { describeTopic, topicSettings } from "./settings.js";
 
 const throttleTimeMs = fixed(int32);
 const timeoutMs = fixed(int32);
+/** The handlers have checked the caller's rights. */
+const context = { scope: everyLog };
 
 const newTopic = struct({
   name: string,
@@ -48,9 +69,9 @@ const createdSetting = struct({
 
 const created = struct({
   name: string,
-  id: fixed(since(7, uuid)),
+  id: since(7, uuid),
   errorCode: int16,
-  errorMessage: nullableString,
+  errorMessage: since(1, nullableString),
   partitions: since(5, int32),
   replicationFactor: since(5, int16),
   configs: since(5, list(createdSetting)),
@@ -60,12 +81,14 @@ export function createTopicsApi(parts: AdminParts): Api {
   return api({
     key: 19,
     name: "CreateTopics",
-    versions: [2, 7],
+    versions: [0, 7],
     flexibleFrom: 5,
-    request: struct({ topics: list(newTopic), timeoutMs, isTrial: boolean }),
-    response: struct({ throttleTimeMs, topics: list(created) }),
+    request: struct({ topics: list(newTopic), timeoutMs, isTrial: since(1, boolean) }),
+    response: struct({ throttleTimeMs: fixed(since(2, int32)), topics: list(created) }),
     handle: async ({ topics, isTrial }, call) => ({
-      topics: await mapEach(topics, call, async (topic) => create(parts, call, topic, isTrial)),
+      topics: await mapChanges(parts, topics, call, async (topic) =>
+        create(parts, call, topic, isTrial),
+      ),
     }),
   });
 }
@@ -78,7 +101,8 @@ async function create(
 ): Promise<ValueOf<typeof created>> {
   const { topics } = parts.services;
   const partitions = asked.partitions === -1 ? Math.max(1, assignments.length) : asked.partitions;
-  let made: Pick<ValueOf<typeof created>, "partitions" | "replicationFactor" | "configs"> = {
+  let made: Pick<ValueOf<typeof created>, "id" | "partitions" | "replicationFactor" | "configs"> = {
+    id: uuid.absent,
     partitions: -1,
     replicationFactor: -1,
     configs: [],
@@ -88,12 +112,13 @@ async function create(
     if (asked.replicationFactor < 1 && asked.replicationFactor !== -1) {
       throw new KafkaError("invalidReplicationFactor", "The factor must be positive, or -1.");
     }
-    const settings = topicSettings(configs, topics.defaults);
-    if (!(await topics.create(name, partitions, settings, { isTrial }))) {
-      throw new KafkaError("topicAlreadyExists", `Topic '${name}' already exists.`);
-    }
+    const settings = topicSettings(parts, configs);
+    const request = { log: name, partitions, isTrial, ...settings };
+    const { isNew, logId } = await parts.services.call("createTopic", request, context);
+    if (!isNew) throw new KafkaError("topicAlreadyExists", `Topic '${name}' already exists.`);
+    const id = logId === undefined ? uuid.absent : topics.idOf(logId, name);
     const replicationFactor = parts.brokers.view().replicas.length;
-    made = { partitions, replicationFactor, configs: describeTopic(parts, settings) };
+    made = { id, partitions, replicationFactor, configs: describeTopic(parts, settings) };
   });
   return { name, ...failure, ...made };
 }
@@ -104,11 +129,12 @@ export function createPartitionsApi(parts: AdminParts): Api {
     const { topics, logs } = parts.services;
     await logs.confirm();
     const current = topics.get(name)?.partitions.length;
-    if (current !== undefined && count <= current) {
+    if (current === undefined) throw unknownTopic();
+    if (count <= current) {
       const detail = `The topic already has ${current} partitions. Their number can only grow.`;
       throw new KafkaError("invalidPartitions", detail);
     }
-    await topics.grow(name, count, { isTrial });
+    await parts.services.call("growTopic", { log: name, partitions: count, isTrial }, context);
   };
   return api({
     key: 37,
@@ -125,7 +151,7 @@ export function createPartitionsApi(parts: AdminParts): Api {
       results: list(struct({ name: string, errorCode: int16, errorMessage: nullableString })),
     }),
     handle: async ({ topics, isTrial }, call) => ({
-      results: await mapEach(topics, call, async ({ name, count }) => ({
+      results: await mapChanges(parts, topics, call, async ({ name, count }) => ({
         name,
         ...(await changeTopic(parts, call, name, async () => grow(name, count, isTrial))),
       })),
@@ -134,11 +160,10 @@ export function createPartitionsApi(parts: AdminParts): Api {
 }
 
 export function deleteTopicsApi(parts: AdminParts): Api {
-  const withoutIds = { errorCode: codes.unknownTopicId, errorMessage: "Topics have no ids here." };
   return api({
     key: 20,
     name: "DeleteTopics",
-    versions: [1, 6],
+    versions: [0, 6],
     flexibleFrom: 4,
     request: struct({
       topics: since(6, list(struct({ name: nullableString, id: uuid }))),
@@ -146,7 +171,7 @@ export function deleteTopicsApi(parts: AdminParts): Api {
       timeoutMs,
     }),
     response: struct({
-      throttleTimeMs,
+      throttleTimeMs: fixed(since(1, int32)),
       results: list(
         struct({
           name: nullableString,
@@ -158,19 +183,51 @@ export function deleteTopicsApi(parts: AdminParts): Api {
     }),
     async handle({ topics, names }, call) {
       const all = [...topics, ...names.map((name) => ({ name, id: uuid.absent }))];
-      const results = await mapEach(all, call, async ({ name, id }) => {
-        if (name === null) return { name, id, ...withoutIds };
-        const remove = async (): Promise<void> => parts.services.logs.delete(name);
-        return { name, id, ...(await changeTopic(parts, call, name, remove)) };
-      });
+      const results = await mapChanges(parts, all, call, async ({ name, id }) =>
+        name === null || isTopicId(id)
+          ? deleteById(parts, call, id)
+          : { name, id, ...(await remove(parts, call, name)) },
+      );
       return { results };
     },
   });
 }
 
+async function remove(
+  parts: AdminParts,
+  call: KafkaCall,
+  log: string,
+  logId?: number,
+): Promise<Failure> {
+  return changeTopic(parts, call, log, async () =>
+    parts.services.call("deleteLog", { log, logId }, context),
+  );
+}
+
+async function deleteById(
+  parts: AdminParts,
+  call: KafkaCall,
+  id: Buffer,
+): Promise<Failure & { readonly name: string | null; readonly id: Buffer }> {
+  const { topics } = parts.services;
+  const isCurrent = await catchUp(parts);
+  const name = topics.nameOf(id);
+  const unknown = new KafkaError(isCurrent ? "unknownTopicId" : "notController");
+  if (name === undefined) return { name: null, id, ...failureOf(unknown, "controller") };
+  // The log's id spares a topic that has taken the name in the meantime.
+  const failure = await remove(parts, call, name, topics.logOf(name, 0));
+  const isGone = failure.errorCode === codes.unknownTopicOrPartition;
+  return {
+    name: call.may("read", name) ? name : null,
+    id,
+    ...failure,
+    ...(isGone && { errorCode: codes.unknownTopicId }),
+  };
+}
+
 export function deleteRecordsApi(parts: AdminParts): Api {
   const trimmed = struct({ index: int32, startOffset: int64, errorCode: int16 });
-  const { services, brokers } = parts;
+  const { services } = parts;
   const trim = async (
     call: KafkaCall,
     name: string,
@@ -178,12 +235,17 @@ export function deleteRecordsApi(parts: AdminParts): Api {
     offset: number,
   ): Promise<number> => {
     checkTopic(call, "admin", name);
-    if (!brokers.isLeader()) throw new KafkaError("notLeaderOrFollower");
-    if (services.topics.logOf(name, index) === undefined) await services.logs.confirm();
+    if (!takesChanges(parts)) throw new KafkaError("notLeaderOrFollower");
+    await services.logs.confirm();
     const log = services.topics.logOf(name, index);
     if (log === undefined) throw new KafkaError("unknownTopicOrPartition");
     if (log === 0) throw new KafkaError("policyViolation");
-    return services.topics.trim(log, offset === -1 ? undefined : offset);
+    if (offset < -1 || !Number.isSafeInteger(offset)) throw new KafkaError("offsetOutOfRange");
+    return services.call(
+      "trimPartition",
+      { logId: log, offset: offset === -1 ? undefined : offset },
+      context,
+    );
   };
   return api({
     key: 21,
@@ -201,7 +263,7 @@ export function deleteRecordsApi(parts: AdminParts): Api {
       topics: list(struct({ name: string, partitions: list(trimmed) })),
     }),
     handle: async ({ topics }, call) => ({
-      topics: await mapEach(topics, call, async ({ name, partitions }) => ({
+      topics: await mapChanges(parts, topics, call, async ({ name, partitions }) => ({
         name,
         partitions: await mapEach(partitions, call, async ({ index, offset }) =>
           trim(call, name, index, offset).then(

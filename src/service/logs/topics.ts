@@ -5,7 +5,7 @@
  * Lookups use what this node has applied. Only the leader makes changes, and it confirms that it
  * still leads before it judges one.
  */
-import { createHash } from "node:crypto";
+import { crc32 } from "node:zlib";
 
 import { partitionName, topicOf } from "../../common/api/log-description.js";
 import { ProglogError } from "../../common/errors.js";
@@ -44,9 +44,10 @@ interface Trial {
 
 /** The first disk format with topics, and with everything else that Kafka's clients store. */
 const formatWithTopics = 3;
-const configBytesMax = 4096;
-/** A topic's id has 16 bytes. These stand for the cluster, and the others are its first log's id. */
-const clusterBytes = 10;
+/** The most bytes of all settings of a topic, as JSON. */
+export const configBytesMax = 4096;
+/** Keeps a topic's id apart from the ids that Kafka reserves, which start with zeros. */
+const idPrefix = "proglog";
 
 export class Topics {
   /** The retention of new topics. */
@@ -55,7 +56,6 @@ export class Topics {
   readonly #logs: ReplicatedLogs;
   /** The changes of settings that are under way, by the topic's name. */
   readonly #changing = new Map<string, Promise<void>>();
-  #idStart: { readonly clusterId: string; readonly bytes: Buffer } | undefined;
 
   constructor(replica: Replica, logs: ReplicatedLogs, { retentionBytes, retentionMs }: Kept) {
     this.#replica = replica;
@@ -91,27 +91,25 @@ export class Topics {
   }
 
   /**
-   * Kafka's id of the topic that starts with this log. No other topic ever has it, because a cluster
-   * doesn't use a log's id twice, and a restored cluster has a new id itself.
+   * Kafka's id of the topic that starts with this log: a prefix, a checksum of the name, and the
+   * log's id. A topic that is created again has a new id, because no log's id is used twice. A
+   * restore keeps it, because some clients stop reading a topic whose id changes.
    */
-  idOf(log: number): Buffer {
-    const { clusterId } = this.#replica;
-    if (this.#idStart?.clusterId !== clusterId) {
-      const bytes = createHash("sha256").update(clusterId).digest().subarray(0, clusterBytes);
-      // Kafka's commands would take an id for an option if its Base64 started with a hyphen.
-      bytes.writeUInt8(bytes.readUInt8() & 0x7f);
-      this.#idStart = { clusterId, bytes };
-    }
-    const id = Buffer.concat([this.#idStart.bytes], 16);
-    id.writeUIntBE(log, clusterBytes, id.length - clusterBytes);
+  idOf(log: number, name: string): Buffer {
+    const id = Buffer.alloc(16);
+    id.write(idPrefix);
+    id.writeUInt32BE(crc32(name), 8);
+    id.writeUInt32BE(log, 12);
     return id;
   }
 
   /** The name of the topic that has this id of 16 bytes now. */
   nameOf(id: Buffer): string | undefined {
-    const log = id.readUIntBE(clusterBytes, id.length - clusterBytes);
-    const found = this.idOf(log).equals(id) ? this.partitionOf(log) : undefined;
-    return found?.partition === 0 ? found.topic : undefined;
+    const log = id.readUInt32BE(12);
+    const found = this.partitionOf(log);
+    return found?.partition === 0 && this.idOf(log, found.topic).equals(id)
+      ? found.topic
+      : undefined;
   }
 
   /** True if the cluster can store what Kafka's clients send. */
@@ -123,6 +121,10 @@ export class Topics {
   async ready(): Promise<void> {
     if (this.isReady) return;
     await this.#lead();
+    await this.#raise();
+  }
+
+  async #raise(): Promise<void> {
     await this.#replica.formats.raise();
     this.#replica.formats.require(formatWithTopics);
   }
@@ -148,7 +150,7 @@ export class Topics {
     await this.#lead();
     if (this.get(name) !== undefined) return false;
     if (isTrial) return this.#logs.add(name, { count: () => partitions, make: nothing });
-    await this.ready();
+    await this.#raise();
     return this.#logs.create(name, retention, { partitions, config });
   }
 
@@ -156,7 +158,7 @@ export class Topics {
   async grow(name: string, partitions: number, { isTrial = false }: Trial = {}): Promise<void> {
     await this.#lead();
     checkCount(partitions, this.#changeable(name).partitions.length);
-    if (!isTrial) await this.ready();
+    if (!isTrial) await this.#raise();
     const grow = async (): Promise<void> =>
       this.#replica.changeLogs({ change: [{ log: this.#changeable(name).log, partitions }] });
     await this.#logs.add(name, {
@@ -176,7 +178,7 @@ export class Topics {
     { isTrial = false }: Trial = {},
   ): Promise<void> {
     await this.#lead();
-    if (!isTrial) await this.ready();
+    if (!isTrial) await this.#raise();
     while (this.#changing.has(name)) await this.#changing.get(name)?.catch(nothing);
     const { log, ...topic } = this.#changeable(name);
     const { config, ...retention } = checked(edit(topic));

@@ -9,6 +9,7 @@ import type { TestCluster } from "../../support/cluster/harness.js";
 import { ask } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { tables } from "../../unit/kafka/invented-requests.js";
 import {
   brokersOf,
   kafkaAddrOf,
@@ -130,6 +131,8 @@ test.for([
   ["POLICY_VIOLATION", "many", 2 ** 31 - 1, {}],
   ["INVALID_CONFIG", "mistyped", 1, { "retention.mss": "1" }],
   ["INVALID_CONFIG", "wordy", 1, { "retention.ms": "a week" }],
+  ["INVALID_CONFIG", "bogus", 1, { "compression.type": "bogus" }],
+  ["INVALID_CONFIG", "huge", 1, { "max.message.bytes": "5000000" }],
 ] as const)("%s refuses the topic %s", async ([type, name, partitions, config]) => {
   await expect(create(name, partitions, config)).rejects.toMatchObject({ errors: [{ type }] });
 });
@@ -171,12 +174,17 @@ const incrementalAlterConfigs = {
   }),
 };
 
-async function editAt(address: string, name: string, one: t.ValueOf<typeof edit>): Promise<void> {
+async function editAt(
+  address: string,
+  name: string,
+  one: t.ValueOf<typeof edit>,
+  code = 0,
+): Promise<void> {
   const client = await RawClient.connect(address);
   const request = { resources: [{ type: 2, name, edits: [one] }], isTrial: false };
   const { results } = await client.ask(incrementalAlterConfigs, 1, request);
   client.close();
-  expect(results).toMatchObject([{ code: 0, message: "" }]);
+  expect(results).toMatchObject([{ code, ...(code === 0 && { message: "" }) }]);
 }
 
 test("a compacted topic keeps everything, until an edit adds the policy delete", async () => {
@@ -189,6 +197,118 @@ test("a compacted topic keeps everything, until an edit adds the policy delete",
     "retention.ms": "60000",
   });
   expect(await logOf("table")).toMatchObject({ retentionMs: 60_000 });
+});
+
+test("a bad value changes nothing, however it is set", async () => {
+  await create("checked", 1, { "max.message.bytes": "1000" });
+  const bad = { name: "max.message.bytes", value: "-1" };
+  const resources = [{ type: ConfigResourceTypes.TOPIC, name: "checked", configEntries: [bad] }];
+  await expect(admin.alterConfigs({ resources, validateOnly: false })).rejects.toMatchObject({
+    type: "INVALID_CONFIG",
+  });
+  const address = kafkaAddrOf(cluster.node(0));
+  await editAt(address, "checked", { ...bad, operation: 0 }, codes.invalidConfig);
+  await editAt(
+    address,
+    "checked",
+    { name: "cleanup.policy", operation: 2, value: "erase" },
+    codes.invalidConfig,
+  );
+  expect(await settingsOf("checked")).toEqual({ "max.message.bytes": "1000" });
+});
+
+/** Sends one request to a follower, with the node's own tables. */
+async function askFollower<Answer = unknown>(
+  name: string,
+  version: number,
+  request: object,
+): Promise<Answer> {
+  const [follower = cluster.node(0)] = await cluster.followers();
+  const api = [...tables.values()].find((one) => one.name === name);
+  if (api === undefined) throw new Error(`${name} isn't offered`);
+  const client = await RawClient.connect(kafkaAddrOf(follower));
+  return (await client.ask(api, version, request).finally(() => client.close())) as Answer;
+}
+
+function creation(name: string): object {
+  return { topics: [{ name, partitions: 2, replicationFactor: 3, assignments: [], configs: [] }] };
+}
+
+test("a follower creates, grows, trims and deletes a topic, even in the oldest versions", async () => {
+  const name = "relayed";
+  const create = async (): Promise<unknown> => askFollower("CreateTopics", 0, creation(name));
+  expect(await create()).toMatchObject({ topics: [{ name, errorCode: 0 }] });
+  expect(await create()).toMatchObject({ topics: [{ errorCode: codes.topicAlreadyExists }] });
+  const grown = await askFollower("CreatePartitions", 0, { topics: [{ name, count: 3 }] });
+  expect(grown).toMatchObject({ results: [{ errorCode: 0 }] });
+
+  const producer = kafkaJs(brokersOf(cluster)).producer();
+  await producer.connect();
+  const messages = ["a", "b"].map((value) => ({ value, partition: 2 }));
+  await producer.send({ topic: name, messages }).finally(async () => producer.disconnect());
+  const partitions = [1, 3, -2].map((offset) => ({ index: 2, offset }));
+  const outside = { errorCode: codes.offsetOutOfRange };
+  expect(await askFollower("DeleteRecords", 0, { topics: [{ name, partitions }] })).toMatchObject({
+    topics: [{ partitions: [{ startOffset: 1, errorCode: 0 }, outside, outside] }],
+  });
+
+  const resources = [{ type: 2, name, keys: ["min.insync.replicas"] }];
+  expect(await askFollower("DescribeConfigs", 0, { resources })).toMatchObject({
+    results: [{ configs: [{ value: "2", isDefault: true }] }],
+  });
+  expect(await askFollower("DeleteTopics", 0, { names: [name] })).toMatchObject({
+    results: [{ errorCode: 0 }],
+  });
+  expect(await logOf(name)).toMatchObject({ code: "unknown-log" });
+});
+
+test("a topic is found and deleted by its id, which a later topic of that name doesn't have", async () => {
+  const name = "reborn";
+  const create = async (): Promise<Buffer | undefined> =>
+    (await askFollower<{ topics: { id: Buffer }[] }>("CreateTopics", 7, creation(name))).topics[0]
+      ?.id;
+  const find = async (id: Buffer | undefined, byName = ""): Promise<unknown> =>
+    askFollower("Metadata", 12, { topics: [{ id, name: byName }] });
+  const remove = async (id: Buffer | undefined): Promise<unknown> =>
+    askFollower("DeleteTopics", 6, { topics: [{ name: null, id }] });
+
+  const id = await create();
+  const found = { topics: [{ name, id, errorCode: 0 }] };
+  expect([await find(id), await find(t.uuid.absent, name)]).toMatchObject([found, found]);
+  expect(await remove(id)).toMatchObject({ results: found.topics });
+  expect(await create()).not.toEqual(id);
+  const unknown = [{ name: null, id, errorCode: codes.unknownTopicId }];
+  expect([await find(id), await remove(id)]).toMatchObject([
+    { topics: unknown },
+    { results: unknown },
+  ]);
+  expect(await logOf(name)).toMatchObject({ name });
+});
+
+test("DescribeCluster and Metadata 10 name the same brokers, and the allowed operations", async () => {
+  await untilListed(brokersOf(cluster));
+  const asked = { topics: [], wantsClusterOperations: true };
+  const listed = await askFollower<{ brokers: { nodeId: number }[]; operations: number }>(
+    "Metadata",
+    10,
+    asked,
+  );
+  for (const { nodeId } of listed.brokers) expect(nodeId).toBeLessThan(2 ** 24);
+  expect(listed.operations).toBeGreaterThan(0);
+  const { brokers, operations } = listed;
+  expect(await askFollower("DescribeCluster", 0, { wantsOperations: true })).toMatchObject({
+    errorCode: 0,
+    brokers,
+    operations,
+  });
+});
+
+test("kafkajs learns that no partition moves, and that none can", async () => {
+  expect(await admin.listPartitionReassignments({})).toEqual({ topics: [] });
+  const topics = [{ topic: "default", partitionAssignment: [{ partition: 0, replicas: [1] }] }];
+  await expect(admin.alterPartitionReassignments({ topics })).rejects.toMatchObject({
+    errors: [{ type: "INVALID_REPLICA_ASSIGNMENT" }],
+  });
 });
 
 test("edits that reach all nodes at once are all kept", async () => {

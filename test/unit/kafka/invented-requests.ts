@@ -15,15 +15,19 @@ const anything: never = new Proxy(() => undefined, {
 }) as never;
 
 /** The tables of all APIs, by their keys. */
-export const tables: ReadonlyMap<number, Tables> = offeredApis({
-  services: anything,
-  brokers: new Brokers(anything),
-  limits: { recordBytesMax: 1024, appendBytesMax: 4096 },
-  clock: new HandClock(),
-  random: new SeededRandom(1),
-  logger: silentLogger,
-  stopping: new AbortController().signal,
-});
+export const tables = tablesWith(new Brokers(anything));
+
+export function tablesWith(brokers: Brokers): ReadonlyMap<number, Tables> {
+  return offeredApis({
+    services: anything,
+    brokers,
+    limits: { recordBytesMax: 1024, appendBytesMax: 4096 },
+    clock: new HandClock(),
+    random: new SeededRandom(1),
+    logger: silentLogger,
+    stopping: new AbortController().signal,
+  });
+}
 
 const texts = [
   ...["", "a", "a", "b", "default", "a~1", "..", "__proto__", "grüße", "x".repeat(300)],
