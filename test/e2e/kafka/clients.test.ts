@@ -16,7 +16,14 @@ import { freePorts } from "../../support/cluster/ports.js";
 import { cleanEnvironment } from "../../support/environment.js";
 import { skipWithout } from "../../support/needs.js";
 import { clientProgram, installedClients } from "./installed-clients.js";
-import { kafkaJs, kcat, needKafkaTools, outputOf, python } from "./kafka-cluster.js";
+import {
+  kafkaJs,
+  kcat,
+  needKafkaTools,
+  needPython,
+  outputOf,
+  pythonSources,
+} from "./kafka-cluster.js";
 
 const guide = read("docs/guide/kafka.md");
 const directory = mkdtempSync(join(tmpdir(), "proglog-kafka-"));
@@ -83,20 +90,20 @@ const pythonWriters = `
 import confluent_kafka, kafka, sys
 value = "grüße".encode()
 old = kafka.KafkaProducer(bootstrap_servers=sys.argv[1].split(","), compression_type="gzip")
-old.send("all", value, b"kafka-python", [("by", b"kafka-python")]).get(60)
+old.send(sys.argv[2], value, b"kafka-python", [("by", b"kafka-python")]).get(60)
 new = confluent_kafka.Producer({"bootstrap.servers": sys.argv[1], "enable.idempotence": True})
-new.produce("all", value, b"confluent", headers=[("by", b"confluent")])
+new.produce(sys.argv[2], value, b"confluent", headers=[("by", b"confluent")])
 assert new.flush(60) == 0`;
 
 const pythonReaders = `
 import confluent_kafka, kafka, sys
 def show(key, value, headers):
     sys.stdout.buffer.write(b"%s %s by=%s\\n" % (key, value, dict(headers)["by"]))
-old = kafka.KafkaConsumer("all", bootstrap_servers=sys.argv[1].split(","), group_id="old",
+old = kafka.KafkaConsumer(sys.argv[2], bootstrap_servers=sys.argv[1].split(","), group_id="old",
     auto_offset_reset="earliest")
 new = confluent_kafka.Consumer({"bootstrap.servers": sys.argv[1], "group.id": "new",
     "auto.offset.reset": "earliest"})
-new.subscribe(["all"])
+new.subscribe([sys.argv[2]])
 for _, record in zip(range(6), old):
     show(record.key, record.value, record.headers)
 for record in new.consume(6, 60):
@@ -104,11 +111,11 @@ for record in new.consume(6, 60):
 old.close()
 new.close()`;
 
-async function readWithKafkaJs(count: number): Promise<string> {
-  const consumer = kafkaJs(brokers).consumer({ groupId: "kafkajs", maxWaitTimeInMs: 100 });
+async function readWithKafkaJs(topic: string, count: number): Promise<string> {
+  const consumer = kafkaJs(brokers).consumer({ groupId: topic, maxWaitTimeInMs: 100 });
   onTestFinished(async () => consumer.disconnect());
   await consumer.connect();
-  await consumer.subscribe({ topic: "all", fromBeginning: true });
+  await consumer.subscribe({ topic, fromBeginning: true });
   const lines: string[] = [];
   await consumer.run({
     async eachMessage({ message: { key, value, headers } }) {
@@ -118,37 +125,61 @@ async function readWithKafkaJs(count: number): Promise<string> {
   return until("all records", async () => (lines.length < count ? undefined : lines.join("")));
 }
 
-test("six clients each read what all of them wrote", async (context) => {
-  needKafkaTools(context);
-  const place = await clientsDirectory(context);
-  const log = client.log("all", { create: true });
-  await log.produce("grüße", { key: "Client", headers: { by: "Client" } });
-  const producer = kafkaJs(brokers).producer();
-  await producer.connect();
-  const messages = [{ key: "kafkajs", value: "grüße", headers: { by: "kafkajs" } }];
-  await producer.send({ topic: "all", messages }).finally(async () => producer.disconnect());
-  await kcat(brokers, ["-P", "-t", "all", "-k", "kcat", "-H", "by=kcat"], "grüße\n");
-  await python(brokers, pythonWriters);
-  const platformatic = await node(
-    clientProgram("platformatic.mjs"),
-    place,
-    brokers.join(),
-    "all",
-    "6",
-  );
+test.for(pythonSources)(
+  "six clients each read what all of them wrote, with %s's Python",
+  async (topic, context) => {
+    needKafkaTools(context);
+    const program = needPython(context, topic);
+    const python = async (source: string): Promise<string> =>
+      outputOf(program, ["-", brokers.join(), topic], source);
+    const place = await clientsDirectory(context);
+    const log = client.log(topic, { create: true });
+    await log.produce("grüße", { key: "Client", headers: { by: "Client" } });
+    const producer = kafkaJs(brokers).producer();
+    await producer.connect();
+    const messages = [{ key: "kafkajs", value: "grüße", headers: { by: "kafkajs" } }];
+    await producer.send({ topic, messages }).finally(async () => producer.disconnect());
+    await kcat(brokers, ["-P", "-t", topic, "-k", "kcat", "-H", "by=kcat"], "grüße\n");
+    await python(pythonWriters);
+    const platformatic = await node(
+      clientProgram("platformatic.mjs"),
+      place,
+      brokers.join(),
+      topic,
+      "6",
+    );
 
-  const writers = ["Client", "kafkajs", "kcat", "kafka-python", "confluent", "platformatic"];
-  const expected = writers.map((name) => `${name} grüße by=${name}\n`).join("");
-  let own = "";
-  for await (const record of log.consume()) {
-    own += `${record.key ?? ""} ${record.text()} by=${record.headers["by"] ?? ""}\n`;
-  }
-  const others = await Promise.all([
-    readWithKafkaJs(writers.length),
-    kcat(brokers, ["-C", "-t", "all", "-c", "6", "-f", "%k %s %h\n"]),
-    python(brokers, pythonReaders),
-  ]);
-  expect([own, platformatic, ...others]).toEqual([...Array(4).fill(expected), expected + expected]);
+    const writers = ["Client", "kafkajs", "kcat", "kafka-python", "confluent", "platformatic"];
+    const expected = writers.map((name) => `${name} grüße by=${name}\n`).join("");
+    let own = "";
+    for await (const record of log.consume()) {
+      own += `${record.key ?? ""} ${record.text()} by=${record.headers["by"] ?? ""}\n`;
+    }
+    const others = await Promise.all([
+      readWithKafkaJs(topic, writers.length),
+      kcat(brokers, ["-C", "-t", topic, "-c", "6", "-f", "%k %s %h\n"]),
+      python(pythonReaders),
+    ]);
+    expect([own, platformatic, ...others]).toEqual([
+      ...Array(4).fill(expected),
+      expected + expected,
+    ]);
+  },
+);
+
+test.for(
+  pythonSources.flatMap(
+    (source) =>
+      [
+        [source, "confluent"],
+        [source, "kafka-python"],
+      ] as const,
+  ),
+)("the admin calls of %s's %s work", async ([source, name], context) => {
+  const words = ["-", brokers.join(), `${source}-${name}`];
+  expect(
+    await outputOf(needPython(context, source), words, clientProgram(`${name}-admin.py`)),
+  ).toBe("done\n");
 });
 
 test("a NestJS microservice answers requests", async (context) => {

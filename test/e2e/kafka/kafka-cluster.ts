@@ -1,5 +1,8 @@
 /** A cluster of real processes that listens for Kafka's clients, and those clients. */
 import { execFile, spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join } from "node:path";
 
 import { Kafka, logLevel } from "kafkajs";
 import type { KafkaConfig } from "kafkajs";
@@ -66,6 +69,22 @@ export function needKafkaTools(context: TestContext): void {
         : "install kcat, python3-kafka and python3-confluent-kafka",
   };
   skipWithout(context, "kafka", lack.reason);
+}
+
+/** Who has packaged the Python clients. Debian's are old, and conda-forge's are current. */
+export const pythonSources = ["Debian", "conda-forge"] as const;
+
+/** The Python that has these clients. Skips the test if the machine lacks it. */
+export function needPython(context: TestContext, source: (typeof pythonSources)[number]): string {
+  if (source === "Debian") {
+    needKafkaTools(context);
+    return debianPython;
+  }
+  const cache = process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache");
+  const place = join(cache, "proglog", "kafka-python");
+  const advice = "run test/e2e/kafka/get-python-clients.sh, which needs micromamba";
+  skipWithout(context, "conda", existsSync(join(place, "installed")) ? undefined : advice);
+  return join(place, "bin", "python");
 }
 
 /** Runs a program with this input, and returns its output. Rejects with what it complained about. */
