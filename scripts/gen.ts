@@ -75,6 +75,7 @@ update([
   [descriptorsPath, descriptorsModule()],
   [assetsPath, assetsModule()],
 ]);
-// These two import parts of src, which may need the files above.
+// These import parts of src, which may need the files above.
 update(await (await import("./options.js")).optionFiles());
 update(await (await import("./monitoring.js")).monitoringFiles());
+update(await (await import("./kafka-offer.js")).kafkaFiles());
