@@ -44,7 +44,7 @@ import { leaderHint } from "../service/leader.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
 import { Topics } from "../service/logs/topics.js";
 import type { PeerCalls } from "../service/peer-calls.js";
-import type { BacklogLimits } from "../service/queues/backlog.js";
+import type { QueueLimits } from "../service/queues/parking.js";
 import { Queues } from "../service/queues/queues.js";
 import { LogWaits } from "../service/records/log-waits.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
@@ -128,7 +128,7 @@ export interface NodeLimits {
   readonly retentionLookMs?: number;
   /** Maximum number of cursors. */
   readonly cursorsMax?: number;
-  readonly queues?: BacklogLimits;
+  readonly queues?: QueueLimits;
   /** How many producers are remembered. Must be equal on all nodes. */
   readonly producers?: ProducerLimits;
   /** The disk format of a cluster that this node founds. With 2, it starts as release 0.2.0 did. */

@@ -205,7 +205,10 @@ export class StateMachine {
     return this.#cursors;
   }
 
-  get queues(): Pick<QueueTable, "all" | "get" | "find" | "faultOf" | "firstKept" | "parkedCount"> {
+  get queues(): Pick<
+    QueueTable,
+    "all" | "get" | "find" | "faultOf" | "firstKept" | "size" | "parkedCount" | "pageCount"
+  > {
     return this.#queues;
   }
 

@@ -11,7 +11,8 @@
  */
 import type { JobPageRow, ParkedJob } from "../../storage/checkpoint/rows.js";
 
-const pageJobs = 256;
+/** The number of jobs in a page. */
+export const pageJobs = 256;
 const wordBits = 32;
 
 interface Page extends JobPageRow {
@@ -80,6 +81,28 @@ export class JobPages {
 
   hasPage(page: number): boolean {
     return this.#pages.has(page);
+  }
+
+  /** The numbers of the pages, in any order. */
+  pageNumbers(): Iterable<number> {
+    return this.#pages.keys();
+  }
+
+  get pageCount(): number {
+    return this.#pages.size;
+  }
+
+  /** Calls `visit` for each parked job that is due at this time, in any order. */
+  eachDue(nowMs: number, visit: (offset: number, atMs: number) => void): void {
+    if (this.parkedCount === this.deadCount) return;
+    for (const { parked, delayed = [] } of this.#pages.values()) {
+      for (const { offset, state, atMs } of parked)
+        if (state === "waiting" || (state === "retry" && atMs <= nowMs)) visit(offset, atMs);
+      for (let at = 0; at < delayed.length; at += 3) {
+        const atMs = delayed[at + 1] ?? 0;
+        if (atMs <= nowMs) visit(delayed[at] ?? 0, atMs);
+      }
+    }
   }
 
   /** The parked jobs from an offset on, by offset, a page at a time. Jobs may change in between. */

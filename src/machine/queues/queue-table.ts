@@ -80,6 +80,7 @@ export class QueueTable {
   lastQueue: number;
   /** In all queues. */
   parkedCount = 0;
+  pageCount = 0;
   readonly #queues = new Map<number, Queue>();
   /** By log, then by name. */
   readonly #named = new Map<number, Map<string, Queue>>();
@@ -91,7 +92,18 @@ export class QueueTable {
     for (const row of queues) this.#add(row);
     for (const row of workers) this.#queues.get(row.queue)?.workers.set(row.worker, row);
     for (const row of jobPages) this.#queues.get(row.queue)?.jobs.load(row);
-    for (const { jobs } of this.#queues.values()) this.parkedCount += jobs.parkedCount;
+    for (const queue of this.#queues.values()) this.#count(queue, 1);
+  }
+
+  /** Adds a queue to the sums, or takes it out of them. */
+  #count({ jobs }: Queue, sign: 1 | -1): void {
+    this.parkedCount += sign * jobs.parkedCount;
+    this.pageCount += sign * jobs.pageCount;
+  }
+
+  /** The number of queues. */
+  get size(): number {
+    return this.#queues.size;
   }
 
   /** By rising number. */
@@ -196,10 +208,10 @@ export class QueueTable {
   #set(queue: Queue, offset: number, job: ParkedJob | undefined): true {
     const error =
       this.parkedCount > longErrorsMax ? job?.error?.slice(0, shortErrorLength) : undefined;
-    this.parkedCount -= queue.jobs.parkedCount;
+    this.#count(queue, -1);
     // A slice would keep the whole text in memory, so it's copied.
     queue.jobs.set(offset, job && error ? { ...job, error: Buffer.from(error).toString() } : job);
-    this.parkedCount += queue.jobs.parkedCount;
+    this.#count(queue, 1);
     queue.onChange?.(offset);
     return true;
   }
@@ -210,7 +222,7 @@ export class QueueTable {
   }
 
   #delete(queue: Queue): void {
-    this.parkedCount -= queue.jobs.parkedCount;
+    this.#count(queue, -1);
     this.#queues.delete(queue.queue);
     this.#named.get(queue.log)?.delete(queue.name);
     queue.onChange?.();
@@ -243,9 +255,9 @@ export class QueueTable {
   /** Skips the jobs whose records a trim has deleted. */
   trimmed(log: number, startOffset: number): void {
     for (const queue of this.#of(log)) {
-      this.parkedCount -= queue.jobs.parkedCount;
+      this.#count(queue, -1);
       const count = queue.jobs.skipTo(startOffset);
-      this.parkedCount += queue.jobs.parkedCount;
+      this.#count(queue, 1);
       queue.skipped += count;
       if (count > 0) queue.onChange?.();
     }

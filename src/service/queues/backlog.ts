@@ -1,98 +1,101 @@
 /**
- * The unfinished jobs of one queue, as its leader sees them in one term. It follows the queue's
- * table, reads the log ahead, parks the jobs that can't run now, and knows when they are due.
+ * Finds the next job of one queue, for one term of its leader (ADR-0037).
  *
- * Open jobs are only read while workers need some, and at most `aheadMax` are kept in memory.
+ * Jobs reach the lines (lines.ts) in four ways:
+ * - Open jobs are read in order, but only until one may start. Delayed ones are parked on the way.
+ * - A line that has run empty gets its next jobs from its gap.
+ * - Parked jobs are fetched when they are due (timetable.ts).
+ * - A retry is added as soon as its key is known, because it holds up that key.
  *
- * Invariant: of the jobs of a key that were never delayed, none is in the lines before all earlier
- * ones are. Such jobs are read in order, parked in order, and loaded before any job starts.
+ * Each way may have to wait for a read. Then `first` finds nothing, and `onChange` follows.
+ *
+ * Invariant: a job starts only after every open or due job with a lower offset has been added to
+ * its line. So a key's jobs start in order, whoever has parked or counted them meanwhile.
  */
 import type { Clock } from "../../common/clock.js";
-import { pageOf } from "../../machine/queues/job-pages.js";
-import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
-import type { Replica } from "../../replica/replica.js";
+import { pageJobs, pageOf } from "../../machine/queues/job-pages.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import { Heap } from "./heap.js";
-import { jobOf, readRecords, recordsAt } from "./job-records.js";
+import type { Block } from "./job-index.js";
+import { endOf } from "./job-index.js";
+import type { KeyId } from "./job-keys.js";
+import { keyIdOf, noKey } from "./job-keys.js";
+import { recordsAt } from "./job-records.js";
+import type { Gap, KeyedJob, LinesParts } from "./lines.js";
 import { Lines } from "./lines.js";
+import type { ParkingParts } from "./parking.js";
+import { changeJobsMax, Parking } from "./parking.js";
+import { Tasks } from "./tasks.js";
+import { Timetable } from "./timetable.js";
 
-export interface BacklogLimits {
-  /** Maximum number of open jobs that the leader keeps in memory for a queue. */
-  readonly aheadMax: number;
-  /** Maximum number of parked jobs in the cluster. Only failed jobs are parked beyond it. */
-  readonly parkedMax: number;
-}
-
-export interface BacklogParts {
-  readonly replica: Replica;
+export interface BacklogParts extends ParkingParts, Pick<LinesParts, "room"> {
   readonly clock: Clock;
-  readonly limits: BacklogLimits;
-  readonly queue: Queue;
-  /** False if the job is held, or can't be given out for another reason. */
-  readonly isFree: (job: ParkedJob) => boolean;
+  /** True if a worker holds the job. */
+  readonly isHeld: (offset: number) => boolean;
   /** Called when jobs may have become ready. */
   readonly onChange: () => void;
-  /** Proposes a change. Rejects once the term is over. @returns How many jobs have changed. */
-  readonly change: (change: QueueChange, weight: number) => Promise<number>;
 }
 
-/** Maximum number of jobs in one change. */
-export const changeJobsMax = 1000;
-/** Maximum number of jobs that are sorted in during one turn of the event loop. */
+/** Maximum number of parked jobs that are sorted in during one turn of the event loop. */
 const turnJobsMax = 5000;
+/** Maximum number of pages whose due jobs are read together. */
+const duePagesMax = 64;
+/** The search for a job asks for this much work at a time, and takes this many steps for it. */
+const search = { work: 25, steps: 4000, firstSteps: 50 };
 
 export class Backlog {
   readonly lines: Lines;
-  /** True while the cluster has too many parked jobs for this queue to read on. */
+  /** True while the table is too large for this queue to read on. */
   isStalled = false;
   readonly #parts: BacklogParts;
+  readonly #parking: Parking;
+  readonly #timetable: Timetable;
+  readonly #tasks: Tasks<"parked" | "open" | "gap" | "due" | "retries" | "stragglers" | "turn">;
   /** Resolves when all parked jobs are known. */
   readonly #loaded: Promise<void>;
   #isLoaded = false;
-  /** False if nothing has happened since `#crowded` has found no job. */
-  #mayBeCrowded = true;
-  /** All open jobs below this offset are in the lines. */
+  #isOrdered = true;
+  /**
+   * Defined while workers may hold jobs that this leader doesn't know: where the log ended when the
+   * term began. Until then, only later jobs can start, and only if they have no order.
+   */
+  #freeFrom: number | undefined;
+  /** All open jobs below this offset have been added to the lines. */
   #next = 0;
-  /** No open job below this offset has to be parked for its delay. */
-  #scanned = 0;
-  /** The open jobs in the lines, by rising offset. */
-  readonly #open = new Set<number>();
-  /** Retries that are in the lines, but aren't due. */
-  readonly #early = new Set<number>();
+  /** See `#entersTimed`. */
+  #enteredTo = 0;
+  /** The retries of earlier terms whose keys haven't been read: the hash of each, by offset. */
+  readonly #unkeyed = new Map<number, number>();
   /** For each job that entries are about to change: how many. */
   readonly #changing = new Map<number, number>();
-  /** For each page, the delayed job that is due first. It may have been cancelled since. */
-  readonly #earliest = new Map<number, ParkedJob>();
-  /** The jobs of `#early` and `#earliest`. */
-  readonly #delayed: Heap<ParkedJob>;
-  readonly #dead: Heap<ParkedJob>;
-  #reading: Promise<void> | undefined;
-  #scanning: Promise<void> | undefined;
+  #stepsLeft = search.firstSteps;
 
   constructor(parts: BacklogParts) {
+    const { queue, replica, room, isHeld } = parts;
     this.#parts = parts;
-    const { jobs } = parts.queue;
-    const isCurrent = (job: ParkedJob): boolean => jobs.parked(job.offset) === job;
-    const isAwaited = (job: ParkedJob): boolean => {
-      if (job.state === "retry") return isCurrent(job);
-      const page = pageOf(job.offset);
-      if (!jobs.hasPage(page)) this.#earliest.delete(page);
-      return this.#earliest.get(page) === job;
-    };
-    this.#delayed = new Heap(({ atMs }) => atMs, isAwaited);
-    this.#dead = new Heap(({ atMs }) => atMs, isCurrent);
-    this.lines = new Lines(
-      (job) => !this.#early.has(job.offset) && !this.#changing.has(job.offset) && parts.isFree(job),
-    );
+    this.#parking = new Parking(parts);
+    this.#timetable = new Timetable(queue, replica.nowMs());
+    this.#tasks = new Tasks(parts.clock, parts.onChange);
+    this.#freeFrom = replica.logs.stateOf(queue.log).endOffset;
+    this.lines = new Lines({
+      room,
+      isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
+      isEarly: (offset) => this.#timetable.isEarly(offset),
+      isFree: (job) => !isHeld(job.offset) && !this.#changing.has(job.offset) && this.#mayRun(job),
+    });
     this.#loaded = this.#load();
+    this.#tasks.start("parked", async () => this.#loaded);
   }
 
   async #load(): Promise<void> {
-    const { queue, onChange } = this.#parts;
     await Promise.resolve();
     for await (const jobs of this.parkedFrom(0)) for (const { offset } of jobs) this.follow(offset);
     this.#isLoaded = true;
-    if (queue.jobs.parkedCount > 0) onChange();
+  }
+
+  /** Stops all work, and frees the room of the lines. */
+  close(): void {
+    this.#tasks.close();
+    this.lines.clear();
   }
 
   /** The parked jobs, a page at a time. It lets other work run in between. */
@@ -107,65 +110,75 @@ export class Backlog {
     }
   }
 
-  /** Call this when the table has changed a job that isn't open afterwards. */
-  follow(offset: number): void {
-    const job = this.#parts.queue.jobs.parked(offset);
-    const isEarly = job?.state !== "waiting" && (job?.atMs ?? 0) > this.#parts.clock.wallNow();
-    this.#open.delete(offset);
-    this.#early.delete(offset);
-    this.#mayBeCrowded ||= job?.state === "retry";
-    if (job?.state === "dead") this.#dead.push(job);
-    else if (job !== undefined && isEarly) this.#await(job);
-    const isInLine =
-      job !== undefined && job.state !== "dead" && (job.state === "retry" || !isEarly);
-    if (isInLine) this.lines.put(job);
-    else this.lines.remove(offset);
+  /** Call this once every lease is known. */
+  freeAll(): void {
+    [this.#freeFrom, this.#next] = [undefined, 0];
+    this.lines.offerAll();
   }
 
-  #await(job: ParkedJob): void {
-    const page = pageOf(job.offset);
-    if (job.state === "retry") this.#early.add(job.offset);
-    else if ((this.#earliest.get(page)?.atMs ?? Infinity) <= job.atMs) return;
-    else this.#earliest.set(page, job);
-    this.#delayed.push(job);
+  #mayRun({ offset, key }: KeyedJob): boolean {
+    if (this.#freeFrom === undefined) return true;
+    return offset >= this.#freeFrom && (key === noKey || !this.#isOrdered);
+  }
+
+  /** Finds all jobs again, by the queue's order. @param held The key of each job that is held. */
+  reorder(held: Iterable<KeyId>): void {
+    const { settings, jobs } = this.#parts.queue;
+    this.#isOrdered = settings.order === "key";
+    this.#next = 0;
+    this.lines.reorder(this.#isOrdered, held);
+    if (this.#isLoaded) for (const page of jobs.pageNumbers()) this.#timetable.recheck(page);
+  }
+
+  /** Call this when the table has changed a job. @param heldKey Its key, if a lease has it. */
+  follow(offset: number, heldKey?: KeyId): void {
+    const job = this.#parts.queue.jobs.parked(offset);
+    this.#timetable.follow(offset, job);
+    if (job?.state !== "retry") {
+      this.lines.removeRetry(offset);
+      this.#keyed(offset);
+      return;
+    }
+    const key = job.hash === noKey ? noKey : (heldKey ?? this.lines.retries.get(offset));
+    if (key !== undefined) this.lines.addRetry({ offset, key });
+    else if (!this.#unkeyed.has(offset)) {
+      this.#unkeyed.set(offset, job.hash);
+      this.lines.holdHash(job.hash, 1);
+    }
+  }
+
+  /** A retry no longer has to hold up all keys with its hash. */
+  #keyed(offset: number): void {
+    const hash = this.#unkeyed.get(offset);
+    if (hash === undefined) return;
+    this.#unkeyed.delete(offset);
+    this.lines.holdHash(hash, -1);
   }
 
   /** Call this when a trim has skipped jobs. */
   trimmed(startOffset: number): void {
-    for (const offset of this.lines.jobs.keys()) if (offset < startOffset) this.follow(offset);
+    for (const retries of [this.lines.retries, this.#unkeyed])
+      for (const offset of retries.keys()) if (offset < startOffset) this.follow(offset);
   }
 
-  /** Puts jobs that are due into the lines. @returns When the next job is due or is dropped. */
+  /**
+   * Notes which jobs are due now, and drops old dead ones. Call this after `first` has had its
+   * chance. Otherwise, jobs that become due faster than they are read would keep all from starting.
+   *
+   * @returns The time until the next job is due or is dropped.
+   */
   wake(): number {
-    const { clock, queue } = this.#parts;
-    const nowMs = clock.wallNow();
-    for (let count = 0; count < turnJobsMax; count += 1) {
-      const job = this.#delayed.peek();
-      if (job === undefined || job.atMs > nowMs) break;
-      this.#delayed.pop();
-      if (job.state !== "retry") count += this.#wakePage(pageOf(job.offset), nowMs);
-      else if (this.#early.delete(job.offset)) this.lines.offer(job.offset);
-    }
-    const dropAtMs = (): number => (this.#dead.peek()?.atMs ?? Infinity) + queue.settings.deadMs;
-    const old: number[] = [];
-    while (old.length < changeJobsMax && dropAtMs() <= nowMs) {
-      old.push(this.#dead.peek()?.offset ?? 0);
-      this.#dead.pop();
-    }
+    const nowMs = this.#parts.replica.nowMs();
+    // The end of the task leads to another call.
+    if (this.#tasks.has("due")) return Infinity;
+    if (
+      this.#timetable.wake(nowMs, (offset) => this.lines.offer(offset)) &&
+      !this.#timetable.isWaking
+    )
+      this.#parts.onChange();
+    const old = this.#timetable.takeExpired(nowMs, changeJobsMax);
     if (old.length > 0) void this.#dropOld(old);
-    return Math.min(this.#delayed.peek()?.atMs ?? Infinity, dropAtMs());
-  }
-
-  /** @returns The number of jobs that it has looked at. */
-  #wakePage(page: number, nowMs: number): number {
-    const jobs = this.#parts.queue.jobs.parkedIn(page);
-    this.#earliest.delete(page);
-    for (const job of jobs) {
-      if (job.state !== "delayed" || this.lines.jobs.has(job.offset)) continue;
-      if (job.atMs > nowMs) this.#await(job);
-      else this.lines.put(job);
-    }
-    return jobs.length;
+    return this.#timetable.nextMs - nowMs;
   }
 
   /** Jobs that are still dead afterwards are tried again a second later. */
@@ -176,15 +189,9 @@ export class Backlog {
     const left = all.filter((offset) => queue.jobs.parked(offset)?.state === "dead");
     if (left.length === 0) return;
     clock.setTimer(1000, () => {
-      for (const offset of left) if (!queue.jobs.isOpen(offset)) this.follow(offset);
+      for (const offset of left) this.follow(offset);
       onChange();
     });
-  }
-
-  /** True for a job that is parked until a time in the future. */
-  isDelayed(job: ParkedJob): boolean {
-    const isTimed = job.state === "delayed" || job.state === "retry";
-    return isTimed && (this.#early.has(job.offset) || !this.lines.jobs.has(job.offset));
   }
 
   /** Runs or drops parked jobs. They don't start meanwhile. @returns How many have changed. */
@@ -212,155 +219,183 @@ export class Backlog {
     };
   }
 
-  /** The job to start next. If there is none, `read` may find one. */
-  get first(): ParkedJob | undefined {
-    const job = this.#isLoaded ? this.lines.first : undefined;
-    if (job?.state === "delayed" && this.#isWaking(job.atMs)) return undefined;
-    // A parked job may have earlier jobs of its key that aren't read yet.
-    const isAhead = job !== undefined && job.offset > this.#unread;
-    return isAhead && !this.#isFull && !this.isStalled ? undefined : job;
+  /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */
+  async scan(): Promise<void> {
+    await this.#loaded;
+    await this.#parking.scan(this.#freeFrom === undefined ? this.#next : 0);
   }
 
-  /** True if `wake` has left jobs for its next turn that were due by this time. */
-  #isWaking(byMs: number): boolean {
-    return (this.#delayed.peek()?.atMs ?? Infinity) <= Math.min(byMs, this.#parts.clock.wallNow());
-  }
-
-  /** Reading starts again only when it's worth it. */
-  get #isFull(): boolean {
-    return this.#open.size > 0.9 * this.#parts.limits.aheadMax;
-  }
-
-  /** The read that is under way. */
+  /** Resolves when a read ends that may find a job; undefined if none is under way. */
   get reading(): Promise<void> | undefined {
-    return this.#isLoaded ? this.#reading : this.#loaded;
+    return this.#tasks.any;
   }
 
-  /** The first open job that isn't in the lines. */
-  get #unread(): number {
-    this.#next = this.#parts.queue.jobs.nextOpen(this.#next);
-    return this.#next;
-  }
-
-  /** Reads further jobs, unless that is under way. @returns undefined if there are none to read. */
-  read(): Promise<void> | undefined {
+  /** The job to start next. If it has to be read first, starts that and returns undefined. */
+  get first(): KeyedJob | undefined {
     const { replica, queue } = this.#parts;
-    if (this.reading !== undefined) return this.reading;
-    this.isStalled = false;
-    if (this.#unread >= replica.logs.stateOf(queue.log).endOffset) return undefined;
-    const crowded = this.#crowded();
-    if (this.#isFull && crowded.length === 0) return undefined;
-    this.#reading = this.#read(crowded).finally(() => {
-      this.#reading = undefined;
-    });
-    return this.#reading;
+    if (!this.#isLoaded || this.#timetable.isWaking || this.#tasks.has("due")) return undefined;
+    if (this.#unkeyed.size > 0) this.#tasks.start("retries", async () => this.#readRetries());
+    const { endOffset } = replica.logs.stateOf(queue.log);
+    this.isStalled &&= this.#tasks.has("open");
+    let hasWoken = false;
+    while (this.#hasTime()) {
+      if (this.#fillGap()) continue;
+      const job = this.lines.first;
+      const due = this.#freeFrom === undefined ? this.#timetable.firstDuePage * pageJobs : Infinity;
+      const next = (this.#next = queue.jobs.nextOpen(Math.max(this.#next, this.#freeFrom ?? 0)));
+      const ready = job?.offset ?? Infinity;
+      if (due <= Math.min(ready, next)) {
+        if (this.#fetchDue()) return undefined;
+      } else if (ready < next || next >= endOffset) return job;
+      // The open job may be due too, and mustn't overtake a parked one that is due as early.
+      else if (!hasWoken && this.#timetable.isBehind(replica)) {
+        hasWoken = true;
+        this.wake();
+        if (this.#timetable.isWaking) return undefined;
+      } else if (!this.#readOpen(next, Math.min(ready, due) < Infinity)) return undefined;
+    }
+    return undefined;
+  }
+
+  /** Takes a step of the search. @returns False if it must wait for a later turn. */
+  #hasTime(): boolean {
+    this.#stepsLeft -= 1;
+    if (this.#stepsLeft >= 0) return true;
+    if (this.#tasks.has("turn")) return false;
+    const turn = this.#parts.replica.keys.readTurns.take(search.work);
+    if (turn === undefined) this.#stepsLeft = search.steps;
+    else
+      this.#tasks.start("turn", async () => {
+        await turn;
+        this.#stepsLeft = search.steps;
+      });
+    return turn === undefined;
   }
 
   /**
-   * Open jobs to park, because they would keep others from being read, or the floor from rising.
-   * They are the first open jobs of their keys.
+   * Adds the next open job to its line, or passes over a whole block of keys that are held up.
+   *
+   * @param isNeeded True if a parked job with a higher offset is due. The queue must then read on
+   *   despite the limits, because only running parked jobs makes room.
+   * @returns False if it has to wait.
    */
-  #crowded(): ParkedJob[] {
-    const { aheadMax } = this.#parts.limits;
-    const isFull = this.#isFull;
-    const crowded: ParkedJob[] = [];
-    if (!isFull && this.#next - this.#parts.queue.jobs.floor <= 4 * aheadMax) return crowded;
-    if (isFull && !this.#mayBeCrowded) return crowded;
-    for (const offset of this.#open) {
-      const job = this.lines.jobs.get(offset);
-      const isOld = offset < this.#next - 2 * aheadMax;
-      if (crowded.length >= changeJobsMax || (!isFull && !isOld)) break;
-      if (job !== undefined && (isOld || this.lines.isHeldUp(job))) crowded.push(job);
+  #readOpen(offset: number, isNeeded: boolean): boolean {
+    const { index, queue } = this.#parts;
+    if (this.#tasks.has("open")) return false;
+    if (this.#freeFrom === undefined && this.#parking.hasStragglers(offset))
+      this.#tasks.start("stragglers", async () => this.#parking.parkStragglers(offset));
+    const block = index.at(queue.log, offset);
+    const mustPark = this.#parking.mustPark(block?.timed?.get(offset));
+    this.isStalled =
+      !isNeeded && (this.#parking.isOverShare(offset) || (mustPark && this.#parking.room === 0));
+    if (this.isStalled) this.#tasks.pause("open");
+    else if (block === undefined)
+      this.#tasks.start("open", async () => index.load(queue.log, offset));
+    else if (mustPark || this.#entersTimed(block, offset)) {
+      const countMax = mustPark && isNeeded ? Infinity : this.#parking.room;
+      this.#tasks.start("open", async () => this.#parking.parkTimed(block, countMax));
+    } else {
+      this.#addOpen(block, offset);
+      return true;
     }
-    if (isFull) this.#mayBeCrowded = crowded.length > 0;
-    return crowded;
+    return false;
   }
 
-  async #read(crowded: readonly ParkedJob[]): Promise<void> {
-    const { replica, queue, limits, clock } = this.#parts;
-    this.isStalled = (!(await this.#park(crowded)) && this.#isFull) || this.#isOverShare;
-    if (this.#isFull || this.isStalled) return;
-    const wanted = (from: number): number => queue.jobs.nextOpen(Math.max(from, this.#next));
-    for await (const records of readRecords(replica, queue.log, wanted)) {
-      const jobs = records.map((record) => jobOf(record, clock.wallNow()));
-      await this.#park(jobs.filter(({ state }) => state !== "waiting"));
-      for (const job of jobs.filter(({ offset }) => queue.jobs.isOpen(offset))) {
-        this.isStalled ||= job.state !== "waiting";
-        if (job.state !== "waiting" || this.#open.size >= limits.aheadMax) return;
-        this.#open.add(job.offset);
-        this.lines.put(job);
-        this.#next = job.offset + 1;
-        this.#mayBeCrowded = true;
+  /** True once for records with delays among them. Parking these first lets one call take the rest. */
+  #entersTimed(block: Block, offset: number): boolean {
+    if (block.timed === undefined || offset < this.#enteredTo) return false;
+    this.#enteredTo = endOf(block);
+    return true;
+  }
+
+  #addOpen(block: Block, offset: number): void {
+    const { from, keys, fewKeys, timed } = block;
+    const key = keys[offset - from] ?? noKey;
+    const to = endOf(block);
+    if (timed === undefined && fewKeys && this.lines.passOver(fewKeys, { from: offset, to })) {
+      this.#next = to;
+      return;
+    }
+    this.#next = offset + 1;
+    if (this.#mayRun({ offset, key })) this.lines.add(offset, key);
+  }
+
+  /** Searches one block for the next jobs of a line that has run empty. @returns False if it can't. */
+  #fillGap(): boolean {
+    const { replica, index, queue } = this.#parts;
+    const { gap } = this.lines;
+    if (gap === undefined) return false;
+    const { startOffset } = replica.logs.stateOf(queue.log);
+    const block = index.at(queue.log, gap.from);
+    if (gap.from < startOffset) this.lines.fill(gap, [], startOffset);
+    else if (block !== undefined) this.lines.fill(gap, this.#jobsIn(block, gap), endOf(block));
+    else {
+      this.#tasks.start("gap", async () => index.load(queue.log, gap.from));
+      return false;
+    }
+    this.#stepsLeft -= 20;
+    return true;
+  }
+
+  /** The jobs of a gap in a block that have been added to their line before, and still wait. */
+  #jobsIn(block: Block, { key, from, to }: Gap): number[] {
+    const { jobs } = this.#parts.queue;
+    const offsets: number[] = [];
+    let at = block.keys.indexOf(key, from - block.from);
+    for (; at >= 0 && block.from + at < to; at = block.keys.indexOf(key, at + 1)) {
+      const offset = block.from + at;
+      const job = jobs.parked(offset);
+      if (job === undefined) {
+        if (offset < this.#next && jobs.isOpen(offset)) offsets.push(offset);
+      } else if (isWaiting(job) && this.#timetable.isDue(job)) offsets.push(offset);
+      // The job may have been due before the time was corrected.
+      else if (isWaiting(job)) this.#timetable.follow(offset, job);
+    }
+    this.#stepsLeft -= offsets.length / 4;
+    return offsets;
+  }
+
+  /** Starts to read the keys of the lowest due jobs. @returns False if their pages have none. */
+  #fetchDue(): boolean {
+    const timetable = this.#timetable;
+    const offsets: number[] = [];
+    for (let pages = 0; pages < duePagesMax && offsets.length < pageJobs; pages += 1) {
+      if (timetable.firstDuePage === Infinity) break;
+      offsets.push(...timetable.fetch());
+      this.#stepsLeft -= 100;
+    }
+    if (offsets.length === 0) return false;
+    this.#tasks.start("due", async () => {
+      try {
+        await this.#readKeys(offsets, ({ offset, key }) => this.lines.add(offset, key));
+      } catch (error) {
+        for (const offset of offsets) timetable.recheck(pageOf(offset));
+        throw error;
       }
-      if (jobs.length > 0) return;
-    }
+    });
+    return true;
   }
 
-  /** A failed job is always parked, so a queue with more than its share must start no new ones. */
-  get #isOverShare(): boolean {
-    const { replica, queue, limits } = this.#parts;
-    if (replica.queues.parkedCount <= limits.parkedMax) return false;
-    return queue.jobs.parkedCount * replica.queues.all().length > limits.parkedMax;
+  async #readRetries(): Promise<void> {
+    const offsets: number[] = [];
+    for (const offset of this.#unkeyed.keys()) if (offsets.push(offset) === changeJobsMax) break;
+    offsets.sort((one, other) => one - other);
+    await this.#readKeys(offsets, (job) => {
+      if (this.#unkeyed.has(job.offset)) this.lines.addRetry(job);
+      this.#keyed(job.offset);
+    });
   }
 
-  /** Parks as many of the jobs as the cluster has room for. @returns False if some are left. */
-  async #park(jobs: readonly ParkedJob[]): Promise<boolean> {
-    const { replica, queue, limits, change } = this.#parts;
-    const fitting = jobs.slice(0, Math.max(0, limits.parkedMax - replica.queues.parkedCount));
-    if (fitting.length > 0)
-      await change({ type: "park", queue: queue.queue, jobs: fitting }, fitting.length);
-    return fitting.length === jobs.length;
-  }
-
-  /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */
-  async scan(): Promise<void> {
+  async #readKeys(offsets: readonly number[], use: (job: KeyedJob) => void): Promise<void> {
     const { replica, queue } = this.#parts;
-    const { endOffset = 0 } = replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log) : {};
-    await this.#loaded;
-    while (queue.jobs.nextOpen(Math.max(this.#scanned, this.#next)) < endOffset) {
-      this.#scanning ??= this.#scanTo(endOffset).finally(() => {
-        this.#scanning = undefined;
-      });
-      await this.#scanning;
-      if (replica.queues.parkedCount >= this.#parts.limits.parkedMax) return;
+    for await (const records of recordsAt(replica, queue.log, offsets)) {
+      if (this.#tasks.isClosed) return;
+      for (const record of records) use({ offset: record.offset, key: keyIdOf(record) });
     }
   }
+}
 
-  async #scanTo(endOffset: number): Promise<void> {
-    const { replica, queue, clock } = this.#parts;
-    const wanted = (from: number): number =>
-      from < endOffset ? queue.jobs.nextOpen(Math.max(from, this.#scanned, this.#next)) : Infinity;
-    for await (const records of readRecords(replica, queue.log, wanted)) {
-      const jobs = records.map((record) => jobOf(record, clock.wallNow()));
-      const unread = jobs.filter(
-        ({ state, offset }) => state !== "waiting" && offset >= this.#next,
-      );
-      if (!(await this.#park(unread))) return;
-      this.#scanned = Math.max(this.#scanned, (jobs.at(-1)?.offset ?? -1) + 1);
-    }
-    this.#scanned = Math.max(this.#scanned, endOffset);
-  }
-
-  /** The number of parked jobs that are due. */
-  get dueCount(): number {
-    return this.lines.jobs.size - this.#open.size - this.#early.size;
-  }
-
-  /** When the first job that isn't in the lines became due; Infinity if there is none. */
-  async unreadAtMs(): Promise<number> {
-    const { replica, queue, clock } = this.#parts;
-    for await (const [record] of recordsAt(replica, queue.log, [this.#unread])) {
-      if (record !== undefined) return jobOf(record, clock.wallNow()).atMs;
-    }
-    return Infinity;
-  }
-
-  /** When the oldest job in the lines that isn't held became due; Infinity if there is none. */
-  oldestAtMs(isHeld: (offset: number) => boolean): number {
-    let oldest = Infinity;
-    for (const { offset, atMs } of this.lines.jobs.values()) {
-      if (atMs < oldest && !isHeld(offset) && !this.#early.has(offset)) oldest = atMs;
-    }
-    return oldest;
-  }
+/** True for a parked job that takes its place in its line by offset, once it is due. */
+function isWaiting(job: ParkedJob | undefined): boolean {
+  return job?.state === "waiting" || job?.state === "delayed";
 }

@@ -6,7 +6,8 @@
  *
  * A worker starts the jobs of an answer in order, and one of them may kill it. So a job may lose an
  * attempt without having run. Its last attempt then comes first in an answer. If the lost attempt
- * was its only one, it gets another.
+ * was its only one, it gets another. A last attempt also goes only to a call that has just arrived,
+ * because a worker that has waited for long may have lost its network meanwhile.
  */
 import type * as api from "../../common/api/queues.js";
 import type { Clock, Timer } from "../../common/clock.js";
@@ -21,18 +22,19 @@ import { jobError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { waitForCall } from "../waiting.js";
-import type { BacklogLimits } from "./backlog.js";
-import { Backlog, changeJobsMax } from "./backlog.js";
-import { Holders } from "./holders.js";
+import type { BacklogParts } from "./backlog.js";
+import { Backlog } from "./backlog.js";
+import { Holders, idleMsMax } from "./holders.js";
+import { noKey } from "./job-keys.js";
 import { answerBytesMax, recordsAt } from "./job-records.js";
 import type { Lease, Worker } from "./leases.js";
+import { changeJobsMax } from "./parking.js";
 
-export interface DispatcherParts {
+export interface DispatcherParts extends Pick<BacklogParts, "index" | "room" | "limits"> {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<Logger, "warn">;
-  readonly limits: BacklogLimits;
   /** Confirms that this node still leads. @throws ProglogError */
   readonly confirmLead: () => Promise<void>;
 }
@@ -42,6 +44,8 @@ interface Waiting {
   readonly max: number;
   /** True if the worker sends `turn`. Then its next call shows which jobs it has started. */
   readonly isListing: boolean;
+  /** When the call arrived, by the monotonic clock. */
+  readonly sinceMs: number;
   readonly leases: Lease[];
   grantedMs: number;
   readonly end: () => void;
@@ -53,9 +57,14 @@ const errorBytesMax = 1024;
 const expiry: Failure = { error: "The worker's lease has expired." };
 /** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
 const pausing = { waitMs: 1000, lookMs: 10 };
-/** The pause after a read or an entry has failed. */
+/**
+ * A call counts as new for `ms`. If a last attempt finds no such call, `count` old ones are ended,
+ * so that their workers call again. That is repeated after `againMs`.
+ */
+const newCall = { ms: 250, count: 16, againMs: 100 };
+/** The pause after an entry has failed. */
 const retryMs = 1000;
-/** The wall clock may jump, so a due time is checked at least this often. */
+/** The time may be corrected, so a due time is checked at least this often. */
 const lookMsMax = 60_000;
 
 export class Dispatcher {
@@ -67,12 +76,11 @@ export class Dispatcher {
   readonly #waiting = new Map<Worker, Waiting>();
   readonly #unsubscribe: () => void;
   readonly #onClose: () => void;
-  /** The queue's order and its number of skipped jobs, when it last changed. */
-  #seen: { readonly order: string; readonly skipped: number };
+  /** The queue's settings and its number of skipped jobs, when it last changed. */
+  #seen: Pick<Queue, "settings" | "skipped">;
   /** Why the dispatcher has closed. */
   #ended: ProglogError | undefined;
   #isPumpDue = false;
-  #isReading = false;
   #timer: Timer | undefined;
   /** When the timer fires, by the monotonic clock. */
   #lookAtMs = Infinity;
@@ -81,34 +89,34 @@ export class Dispatcher {
     this.#onClose = onClose;
     this.#parts = parts;
     this.queue = queue;
-    this.#seen = { order: queue.settings.order, skipped: queue.skipped };
+    this.#seen = { settings: queue.settings, skipped: queue.skipped };
     const shared = { ...parts, queue, change: this.#change.bind(this) };
-    // No earlier leader can have given out the records from here on.
-    const { endOffset } = parts.replica.logs.stateOf(queue.log);
     this.backlog = new Backlog({
       ...shared,
-      isFree: ({ offset, hash }) =>
-        !this.holders.leases.has(offset) &&
-        (this.holders.areKnown ||
-          (offset >= endOffset && (hash === 0 || this.#seen.order === "none"))),
+      isHeld: (offset) => this.holders.leases.has(offset),
       onChange: () => this.#pumpSoon(),
     });
     this.holders = new Holders({
       ...shared,
       onLease: (lease, change) => this.#leaseChanged(lease, change),
-      onKnown: () => this.#reorder(),
+      onKnown: () => {
+        this.backlog.freeAll();
+        this.#pumpSoon();
+      },
     });
-    this.backlog.lines.reorder(queue.settings.order === "key", []);
+    this.#reorder();
     queue.onChange = (offset) =>
       offset === undefined ? this.#queueChanged() : this.#jobChanged(offset);
-    this.#unsubscribe = parts.replica.onApplied(() => this.#pumpSoon(), queue.log);
-    if (!this.holders.areKnown) this.#lookAt(parts.clock.now());
+    this.#unsubscribe = parts.replica.onApplied(() => this.#logChanged(), queue.log);
+    if (this.holders.areKnown) this.backlog.freeAll();
+    else this.#lookAt(parts.clock.now());
   }
 
   /** Ends all calls with this error. */
   close(error: ProglogError): void {
     this.#ended ??= error;
     this.queue.onChange = undefined;
+    this.backlog.close();
     this.#unsubscribe();
     this.#onClose();
     this.#timer?.cancel();
@@ -131,9 +139,15 @@ export class Dispatcher {
     this.#checkOpen();
   }
 
+  #logChanged(): void {
+    // While timestamps are ahead, a delay counts from when the job is read. So that can't wait.
+    if (this.#parts.replica.timestampsAheadMs > 0) this.backlog.scan().catch(() => undefined);
+    this.#pumpSoon();
+  }
+
   #jobChanged(offset: number): void {
-    this.backlog.follow(offset);
     const lease = this.holders.leases.get(offset);
+    this.backlog.follow(offset, lease?.key);
     // An append has finished the job. Other entries end their leases themselves.
     if (lease !== undefined && this.queue.jobs.parked(offset) === undefined)
       this.holders.end(lease);
@@ -148,27 +162,28 @@ export class Dispatcher {
       return;
     }
     const before = this.#seen;
-    this.#seen = { order: settings.order, skipped };
+    this.#seen = { settings, skipped };
     if (skipped > before.skipped) {
       this.backlog.trimmed(replica.logs.stateOf(log).startOffset);
       const count = skipped - before.skipped;
       logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
-    if (settings.order !== before.order) this.#reorder();
+    if (settings.order !== before.settings.order) this.#reorder();
+    if (settings.leaseMs < before.settings.leaseMs) this.#lookAt(this.#parts.clock.now());
     this.#pumpSoon();
   }
 
   #reorder(): void {
-    const held = Array.from(this.holders.leases.values(), ({ hash }) => hash);
-    this.backlog.lines.reorder(this.queue.settings.order === "key", held);
-    this.#pumpSoon();
+    this.backlog.reorder([...this.holders.leases.values()].flatMap(({ key }) => key ?? []));
   }
 
-  #leaseChanged({ offset, hash, untilMs }: Lease, change: 1 | -1): void {
-    this.backlog.lines.hold(hash, change);
-    this.#lookAt(untilMs);
+  #leaseChanged({ offset, key, hash, untilMs }: Lease, change: 1 | -1): void {
+    const { lines } = this.backlog;
+    if (key !== undefined) lines.hold(key, change);
+    else if (hash !== noKey) lines.holdHash(hash, change);
+    this.#lookAt(change > 0 ? untilMs : this.#parts.clock.now() + idleMsMax);
     if (change > 0) return;
-    this.backlog.lines.offer(offset);
+    lines.offer(offset);
     this.#pumpSoon();
   }
 
@@ -181,34 +196,43 @@ export class Dispatcher {
     });
   }
 
-  /** Gives the jobs that may start to the waiting calls, one to each in turn. */
   #pump(): void {
-    const { clock } = this.#parts;
-    const dueMs = this.backlog.wake() - clock.wallNow();
-    if (dueMs < Infinity) this.#lookAt(clock.now() + Math.min(dueMs, lookMsMax));
-    const wanting = [...this.#waiting].filter(
-      ([, { max }]) => max > 0 && !this.queue.settings.paused,
-    );
+    if (this.#waiting.size > 0 && !this.queue.settings.paused) this.#giveOut();
+    const dueMs = this.backlog.wake();
+    if (dueMs < Infinity) this.#lookAt(this.#parts.clock.now() + Math.min(dueMs, lookMsMax));
+  }
+
+  /** Gives the jobs that may start to the waiting calls, one to each in turn. */
+  #giveOut(): void {
+    const nowMs = this.#parts.clock.now();
+    const wanting = [...this.#waiting].filter(([, { max }]) => max > 0);
+    /** The calls that are too old for the job that is next. */
+    let old: Waiting[] = [];
     let count = 0;
     for (const [worker, call] of wanting) {
       const job = count < 5 * changeJobsMax ? this.backlog.first : undefined;
       if (job === undefined) break;
+      const { attempts = 0, error } = this.queue.jobs.parked(job.offset) ?? {};
+      const isLast = attempts + 1 >= this.queue.settings.attempts;
+      // Other workers may not expect an early answer without jobs.
+      if (isLast && call.isListing && nowMs - call.sinceMs > newCall.ms) {
+        old.push(call);
+        continue;
+      }
       const mayWait = call.isListing && call.leases.length > 0;
-      if (mayWait && this.#mustStart(job)) continue;
+      if (mayWait && isLast && error === expiry.error) continue;
       count += 1;
-      call.grantedMs = call.leases.length === 0 ? clock.now() : call.grantedMs;
-      const lease = this.holders.grant(worker, job.offset, job.attempts + 1, job.hash);
+      call.grantedMs = call.leases.length === 0 ? nowMs : call.grantedMs;
+      const lease = this.holders.grant(worker, job, attempts + 1);
       lease.mayWait = mayWait;
       call.leases.push(lease);
       if (call.leases.length < call.max) wanting.push([worker, call]);
     }
+    if (old.length > 0 && this.backlog.first === undefined) old = [];
+    if (old.length > 0) this.#lookAt(nowMs + newCall.againMs);
+    for (const { end } of old.slice(-newCall.count)) end();
     for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
-    if (count < wanting.length) this.#read();
-  }
-
-  /** True for the last attempt of a job that may never have run. */
-  #mustStart({ error, attempts }: ParkedJob): boolean {
-    return error === expiry.error && attempts + 1 >= this.queue.settings.attempts;
+    if (count >= 5 * changeJobsMax) this.#lookAt(nowMs);
   }
 
   /** Waits until the workers have started or given back the jobs that they have taken. */
@@ -217,18 +241,6 @@ export class Dispatcher {
     const untilMs = clock.now() + pausing.waitMs;
     while (this.#ended === undefined && this.holders.mayWait && clock.now() < untilMs)
       await sleep(clock, pausing.lookMs);
-  }
-
-  #read(): void {
-    const reading = this.#isReading ? undefined : this.backlog.read();
-    if (reading === undefined) return;
-    this.#isReading = true;
-    const again = (): void => {
-      this.#isReading = false;
-      this.#pumpSoon();
-    };
-    const later = (): void => void this.#parts.clock.setTimer(retryMs, again);
-    reading.then(() => (this.backlog.isStalled ? later() : again()), later);
   }
 
   #lookAt(atMs: number): void {
@@ -261,7 +273,7 @@ export class Dispatcher {
     const leftMs = leases.map(({ untilMs }) => Math.floor(untilMs - grantedMs + 0.001));
     const leaseMs = Math.min(this.queue.settings.leaseMs, ...leftMs);
     worker.heardMs = clock.now();
-    this.#lookAt(worker.heardMs + leaseMs);
+    this.#lookAt(worker.heardMs + Math.min(leaseMs, idleMsMax));
     let jobs: api.LeasedJob[] = [];
     try {
       // A thousand workers may get their jobs at the same moment.
@@ -294,7 +306,8 @@ export class Dispatcher {
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
       this.#waiting.get(worker)?.end();
-      call = { max, isListing, leases: [], grantedMs: clock.now(), end: listener };
+      const sinceMs = clock.now();
+      call = { max, isListing, sinceMs, leases: [], grantedMs: sinceMs, end: listener };
       this.#waiting.set(worker, call);
       this.#pumpSoon();
       // Even a call that doesn't wait gets the jobs that are in the log already.
@@ -311,7 +324,7 @@ export class Dispatcher {
   /** Resolves when no read is under way. */
   async #whenRead(): Promise<void> {
     while (this.backlog.reading !== undefined) {
-      await this.backlog.reading.catch(() => undefined);
+      await this.backlog.reading;
       await new Promise<void>((resolve) => this.#parts.clock.defer(resolve));
     }
   }
@@ -338,8 +351,8 @@ export class Dispatcher {
   async settle(request: api.SettleRequest): Promise<api.Settled> {
     const { done = [], failed = [], renew = [], release = [] } = request;
     const { clock } = this.#parts;
-    const { leaseMs } = this.queue.settings;
     const worker = this.holders.find(request.worker);
+    const leaseMs = this.holders.leaseMsOf(worker);
     const lost: string[] = [];
     const earlier: Promise<unknown>[] = [];
     const seen = new Set<string>();
@@ -412,9 +425,9 @@ export class Dispatcher {
 
   /** What a job becomes after a failed attempt. */
   #failed({ offset, attempt, hash, mayWait }: Lease, failure: Failure): ParkedJob {
-    const { clock, random } = this.#parts;
+    const { replica, random } = this.#parts;
     const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
-    const nowMs = clock.wallNow();
+    const nowMs = replica.nowMs();
     const error = cutToBytes(failure.error ?? "The attempt has failed.", errorBytesMax);
     const job = { offset, state: "retry", atMs: nowMs, attempts: attempt, hash, error } as const;
     if (failure.retryMs !== undefined && failure.giveUp !== true) {

@@ -12,6 +12,9 @@
 import { ProglogError } from "../../common/errors.js";
 import { workerCountMax } from "../../machine/queues/queue-table.js";
 import type { BacklogParts } from "./backlog.js";
+import type { KeyId } from "./job-keys.js";
+import { hashOf } from "./job-keys.js";
+import type { KeyedJob } from "./lines.js";
 import type { Lease, LeaseName, Worker } from "./leases.js";
 import { isNewer, leaseText, parseLease } from "./leases.js";
 
@@ -21,6 +24,9 @@ export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "
   /** Called when no worker can hold unknown leases any more. */
   readonly onKnown: () => void;
 }
+
+/** A worker without jobs loses its row after this much silence, so that no election waits for it. */
+export const idleMsMax = 10_000;
 
 export class Holders {
   /** By the offset of their job. */
@@ -55,7 +61,7 @@ export class Holders {
   /** Notes that a worker is alive. */
   heard(id: string): Worker {
     const heardMs = this.#parts.clock.now();
-    const fresh = { id, joined: undefined, heardMs };
+    const fresh = { id, joined: undefined, heardMs, leaseMsMax: Infinity };
     const worker = this.#workers.get(id) ?? { ...fresh, leases: new Map(), turn: this.#nextTurn() };
     worker.heardMs = heardMs;
     this.#workers.set(id, worker);
@@ -129,21 +135,27 @@ export class Holders {
     if (this.#awaited.delete(id) && this.areKnown) this.#parts.onKnown();
   }
 
-  grant(worker: Worker, offset: number, attempt: number, hash: number): Lease {
+  /** How long a lease lasts that this worker gets or renews now. */
+  leaseMsOf(worker: Worker | undefined): number {
+    return Math.min(this.#parts.queue.settings.leaseMs, worker?.leaseMsMax ?? Infinity);
+  }
+
+  grant(worker: Worker, { offset, key }: KeyedJob, attempt: number): Lease {
+    const hash = hashOf(key);
     worker.turn = this.#nextTurn();
     const { queue } = this.#parts.queue;
     const name = { queue, offset, attempt, hash, term: this.#term, serial: this.#serial };
-    return this.#begin(worker, name);
+    return this.#begin(worker, name, key);
   }
 
-  #begin(worker: Worker, name: LeaseName): Lease {
+  #begin(worker: Worker, name: LeaseName, key?: KeyId): Lease {
     const { clock, onLease } = this.#parts;
-    const { leaseMs } = this.#parts.queue.settings;
+    const leaseMs = this.leaseMsOf(worker);
     const { queue, offset, attempt, hash, term, serial } = name;
     // A lease of an earlier term may be longer than the queue's setting is now.
     const untilMs = Math.max(clock.now() + leaseMs, this.#awaited.get(worker.id) ?? 0);
     const text = leaseText(name);
-    const lease = { queue, offset, attempt, hash, term, serial, text, worker, untilMs };
+    const lease = { queue, offset, attempt, hash, key, term, serial, text, worker, untilMs };
     this.leases.set(offset, lease);
     worker.leases.set(text, lease);
     onLease(lease, 1);
@@ -203,7 +215,7 @@ export class Holders {
   }
 
   /**
-   * Gives up on silent workers.
+   * Gives up on silent workers, and lowers the leases in the rows of the others if it can.
    *
    * @param isWaiting True if the worker waits in a call.
    * @returns The leases that have expired, and when to look again.
@@ -218,14 +230,40 @@ export class Holders {
     };
     for (const [id, untilMs] of this.#awaited) if (hasPassed(untilMs)) this.#stopAwaiting(id);
     for (const worker of this.#workers.values()) {
-      const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? queue.settings.leaseMs;
-      if (worker.leases.size > 0 || isWaiting(worker) || !hasPassed(worker.heardMs + leaseMs))
-        continue;
-      this.leave(worker).catch(() => undefined);
+      const leaseMs = queue.workers.get(worker.id)?.leaseMs ?? 0;
+      const awaitedMs = this.#awaited.get(worker.id) ?? 0;
+      const goneMs = Math.max(
+        worker.heardMs + Math.min(queue.settings.leaseMs, idleMsMax),
+        awaitedMs,
+      );
+      if (worker.leases.size === 0 && !isWaiting(worker) && hasPassed(goneMs)) {
+        this.leave(worker).catch(() => undefined);
+      } else if (leaseMs > queue.settings.leaseMs) {
+        let lastMs = awaitedMs;
+        for (const { untilMs } of worker.leases.values()) lastMs = Math.max(lastMs, untilMs);
+        const isShort = lastMs <= nowMs + queue.settings.leaseMs;
+        if (isShort) void this.#lowerLease(worker);
+        nextMs = Math.min(nextMs, nowMs + Math.min(queue.settings.leaseMs, idleMsMax));
+      }
     }
     const expired = [...this.leases.values()].filter(
       (lease) => hasPassed(lease.untilMs) && !lease.settling,
     );
     return { expired, nextMs };
+  }
+
+  /** Gives the worker a new row, which has the queue's present lease. If that fails, it keeps the old one. */
+  async #lowerLease(worker: Worker): Promise<void> {
+    const { queue, change } = this.#parts;
+    const row = queue.workers.get(worker.id);
+    if (row === undefined || worker.leaseMsMax < Infinity) return;
+    const who = { queue: queue.queue, worker: worker.id };
+    worker.leaseMsMax = queue.settings.leaseMs;
+    // A change without weight shares the entry of the one before it, so no leader misses the row.
+    await Promise.allSettled([
+      change({ type: "leave", ...who }, 1),
+      change({ type: "join", ...who, name: row.name }, 0),
+    ]);
+    worker.leaseMsMax = Infinity;
   }
 }

@@ -2,11 +2,9 @@
  * Reads the records of jobs, and what they say about their job: its key and its delay. Long reads
  * share the turns of the event loop with all other readers.
  */
-import { crc32 } from "node:zlib";
-
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
-import type { LogRecord } from "../../common/record.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
 import { decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import { unknownLog } from "../../replica/refusals.js";
@@ -14,10 +12,34 @@ import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
+import { hashOf, keyIdOf } from "./job-keys.js";
 
 const readBytes = 256 * 1024;
 /** An answer ends with the record that makes it larger than this. */
 export const answerBytesMax = 1024 * 1024;
+
+/**
+ * Reads batches from an offset on, or from the start of the log if that is later. A trim during the
+ * read leaves none.
+ *
+ * @throws ProglogError `data-damaged`, `unknown-log`
+ */
+export async function readBatches(
+  { logs }: Replica,
+  log: number,
+  offset: number,
+  bytesMax: number,
+): Promise<RecordBatch[]> {
+  if (!logs.has(log)) throw unknownLog("The log was deleted.");
+  const commitLog = logs.at(log);
+  const from = Math.max(offset, commitLog.startOffset);
+  return commitLog.read(from, bytesMax).catch((cause: unknown) => {
+    if (isTrimmedError(cause) || !logs.has(log)) return [];
+    if (!(cause instanceof DamageError)) throw cause;
+    const detail = "A job's record is damaged on the leader. Retry.";
+    throw new ProglogError("data-damaged", detail, { cause });
+  });
+}
 
 /**
  * Reads some records of a log, a few at a time. Trimmed records are left out.
@@ -25,23 +47,19 @@ export const answerBytesMax = 1024 * 1024;
  * @param wanted Returns the first offset to read from its argument on, or Infinity.
  * @throws ProglogError `data-damaged`, `unknown-log`
  */
-export async function* readRecords(
-  { logs, keys }: Replica,
+async function* readRecords(
+  replica: Replica,
   log: number,
   wanted: (from: number) => number,
 ): AsyncGenerator<LogRecord[], void> {
+  const { logs, keys } = replica;
   for (let next = 0; ;) {
     if (!logs.has(log)) throw unknownLog("The log was deleted.");
     const commitLog = logs.at(log);
     next = wanted(Math.max(next, commitLog.startOffset));
     if (next >= commitLog.endOffset) return;
     const isAlone = wanted(next + 1) > next + 64;
-    const batches = await commitLog.read(next, isAlone ? 1 : readBytes).catch((cause: unknown) => {
-      if (isTrimmedError(cause) || !logs.has(log)) return [];
-      if (!(cause instanceof DamageError)) throw cause;
-      const detail = "A job's record is damaged on the leader. Retry.";
-      throw new ProglogError("data-damaged", detail, { cause });
-    });
+    const batches = await readBatches(replica, log, next, isAlone ? 1 : readBytes);
     let records: LogRecord[] = [];
     for (const slice of batches.flatMap((batch) => [...slicesOf(batch, 1000)])) {
       if (next >= slice.offset + slice.count) continue;
@@ -78,22 +96,19 @@ export function recordsAt(
   return readRecords(replica, log, wanted);
 }
 
-/** 0 stands for no key. Keys with the same hash take turns as if they were one key. */
-export function hashOf(key: string | Uint8Array | undefined): number {
-  return key === undefined ? 0 : crc32(key) | 0 || 1;
-}
-
 /** The job of a record that nobody has tried yet. */
 export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
-  const { offset, timestampMs, headers } = record;
-  const hash = hashOf(record.key ?? record.keyBytes);
+  const { offset, headers } = record;
+  const hash = hashOf(keyIdOf(record));
+  // Timestamps never fall, so a wrong clock can leave them ahead of the time for hours.
+  const timestampMs = Math.min(record.timestampMs, nowMs);
   const delay = headers?.[delayHeaders.delayMs];
   const runAt = headers?.[delayHeaders.runAt];
   const delayMs = delay === undefined ? 0 : /^\d{1,16}$/.test(delay) ? Number(delay) : Number.NaN;
   const runAtMs = runAt === undefined ? 0 : (parseTimestamp(runAt) ?? Number.NaN);
   const atMs = Math.max(timestampMs + delayMs, runAtMs);
   if (atMs - timestampMs <= queueRanges.delayMs.maximum) {
-    const state = atMs > timestampMs && atMs > nowMs ? "delayed" : "waiting";
+    const state = atMs > nowMs ? "delayed" : "waiting";
     return { offset, state, atMs, attempts: 0, hash };
   }
   const error = Number.isNaN(delayMs)

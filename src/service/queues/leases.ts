@@ -5,6 +5,7 @@
  * it. Callers must treat the text as opaque.
  */
 import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { KeyId } from "./job-keys.js";
 
 export interface LeaseName extends JobStep {
   /** Of the job's key. */
@@ -36,6 +37,8 @@ export function isNewer(one: LeaseName, other: LeaseName): boolean {
 export interface Lease extends LeaseName {
   readonly text: string;
   readonly worker: Worker;
+  /** undefined if an earlier leader gave the lease, because its text has only the hash. */
+  readonly key: KeyId | undefined;
   /** By the monotonic clock. */
   untilMs: number;
   /** True if other jobs stood before this one in its answer, until the worker lists it. */
@@ -52,6 +55,8 @@ export interface Worker {
   /** Resolves when the worker's row is committed, so that every later leader waits for it. */
   joined: Promise<void> | undefined;
   heardMs: number;
+  /** While an entry lowers the lease in the worker's row: the new value. Otherwise, Infinity. */
+  leaseMsMax: number;
   /** Changes whenever the worker gets jobs. */
   turn: string;
 }

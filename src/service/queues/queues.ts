@@ -18,17 +18,23 @@ import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
 import { waitFor, waitForCall } from "../waiting.js";
-import type { BacklogLimits } from "./backlog.js";
-import { changeJobsMax } from "./backlog.js";
 import { checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
-import { answerBytesMax, hashOf, recordsAt } from "./job-records.js";
+import { countJobs } from "./counts.js";
+import { JobIndex } from "./job-index.js";
+import { hashOf, keyIdOf } from "./job-keys.js";
+import { answerBytesMax, recordsAt } from "./job-records.js";
 import { parseLease } from "./leases.js";
+import type { QueueLimits } from "./parking.js";
+import { changeJobsMax } from "./parking.js";
 
-export interface QueuesParts extends Omit<DispatcherParts, "limits" | "confirmLead"> {
+export interface QueuesParts extends Pick<
+  DispatcherParts,
+  "replica" | "clock" | "random" | "logger"
+> {
   readonly logs: ReplicatedLogs;
-  readonly queueLimits?: BacklogLimits | undefined;
+  readonly queueLimits?: QueueLimits | undefined;
 }
 
 /** What findings need to know about a queue. */
@@ -39,7 +45,7 @@ export interface QueueTrouble extends Pick<api.QueueStatus, "log" | "name" | "sk
   readonly isAtStart: boolean;
 }
 
-const queueLimits: BacklogLimits = { aheadMax: 100_000, parkedMax: 2_000_000 };
+const queueLimits: QueueLimits = { aheadMax: 1_000_000, parkedMax: 2_000_000 };
 /** How long a status waits for delayed jobs to be found. Until then, they count as waiting. */
 const scanWaitMs = 1000;
 const startsPerTurn = 250;
@@ -47,7 +53,9 @@ const startsPerTurn = 250;
 const electionWaitMs = 400;
 
 export class Queues {
-  readonly #parts: QueuesParts & DispatcherParts;
+  readonly #parts: QueuesParts;
+  /** What the dispatchers of this term share; undefined if there are none. */
+  #shared: DispatcherParts | undefined;
   readonly #dispatchers = new Map<number, Dispatcher>();
   /** The term of the dispatchers; 0 if there are none. */
   #term = 0;
@@ -58,8 +66,11 @@ export class Queues {
 
   constructor(parts: QueuesParts) {
     const { replica, logs, queueLimits: limits = queueLimits } = parts;
-    this.#parts = { ...parts, limits, confirmLead: async () => logs.confirmLead() };
+    const confirmLead = async (): Promise<void> => logs.confirmLead();
+    this.#parts = parts;
     this.#unsubscribe = replica.whileLeading((term, signal) => {
+      const [index, room] = [new JobIndex(replica), { jobs: limits.aheadMax }];
+      this.#shared = { ...parts, limits, confirmLead, index, room };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
       this.#start(replica.queues.all(), term);
@@ -74,7 +85,7 @@ export class Queues {
   #end(): void {
     const error = this.#isClosed ? stopping() : refusalError("not-leader");
     for (const dispatcher of this.#dispatchers.values()) dispatcher.close(error);
-    [this.#term, this.#starting] = [0, undefined];
+    [this.#term, this.#shared, this.#starting] = [0, undefined, undefined];
   }
 
   /** Gives the queues their dispatchers, some in each turn. A call needn't wait for its queue's. */
@@ -91,11 +102,11 @@ export class Queues {
 
   #dispatcherOf(number: number | undefined): Dispatcher | undefined {
     const queue = this.#parts.replica.queues.get(number ?? 0);
-    if (queue === undefined || this.#term === 0) return undefined;
+    if (queue === undefined || this.#shared === undefined) return undefined;
     const known = this.#dispatchers.get(queue.queue);
     if (known !== undefined) return known;
     const onClose = (): void => void this.#dispatchers.delete(queue.queue);
-    const dispatcher = new Dispatcher(this.#parts, queue, onClose);
+    const dispatcher = new Dispatcher(this.#shared, queue, onClose);
     this.#dispatchers.set(queue.queue, dispatcher);
     return dispatcher;
   }
@@ -223,10 +234,13 @@ export class Queues {
    */
   async readings(countMax: number): Promise<api.QueueStatus[]> {
     while (this.#starting !== undefined) await this.#starting;
+    const nowMs = this.#parts.replica.nowMs();
     const sized = this.#all().map(({ dispatcher, log }) => {
       const { jobs, log: id } = dispatcher.queue;
       const open = this.#parts.replica.logs.stateOf(id).endOffset - jobs.floor - jobs.closedCount;
-      return { dispatcher, log, size: open + dispatcher.backlog.dueCount + jobs.deadCount };
+      let size = open + jobs.deadCount;
+      jobs.eachDue(nowMs, () => (size += 1));
+      return { dispatcher, log, size };
     });
     const all = sized.sort((one, other) => other.size - one.size).slice(0, countMax);
     await this.#scan(all.map(({ dispatcher }) => dispatcher));
@@ -242,37 +256,13 @@ export class Queues {
     await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
   }
 
-  async #status({ queue, backlog, holders }: Dispatcher, log: string): Promise<api.QueueStatus> {
-    const { replica, clock } = this.#parts;
-    await replica.keys.readTurns.take(2 + backlog.lines.jobs.size / 500);
-    const unreadAtMs = await backlog.unreadAtMs().catch(() => Infinity);
-    backlog.wake();
-    const { jobs, settings, done, skipped } = queue;
-    const end = replica.logs.has(queue.log)
-      ? replica.logs.stateOf(queue.log).endOffset
-      : jobs.floor;
-    const held = [...holders.leases.keys()].filter(
-      (offset) => jobs.isOpen(offset) || backlog.lines.jobs.has(offset),
-    );
-    const { dueCount } = backlog;
-    const counts: api.QueueCounts = {
-      waiting: Math.max(0, end - jobs.floor - jobs.closedCount + dueCount - held.length),
-      active: held.length,
-      delayed: jobs.parkedCount - jobs.deadCount - dueCount,
-      dead: jobs.deadCount,
-      done,
-      skipped,
-    };
-    const oldestAtMs = Math.min(
-      unreadAtMs,
-      backlog.oldestAtMs((offset) => holders.leases.has(offset)),
-    );
-    const oldestMs = counts.waiting === 0 ? 0 : Math.max(0, clock.wallNow() - oldestAtMs);
+  async #status({ queue, holders }: Dispatcher, log: string): Promise<api.QueueStatus> {
+    const counts = await countJobs(this.#parts.replica, queue, holders.leases);
     const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
       name,
       active: holders.countOf(worker),
     }));
-    return { log, name: queue.name, id: queue.queue, ...settings, ...counts, oldestMs, workers };
+    return { log, name: queue.name, id: queue.queue, ...queue.settings, ...counts, workers };
   }
 
   async take(request: api.TakeRequest, signal?: AbortSignal): Promise<api.Taken> {
@@ -332,7 +322,8 @@ export class Queues {
     try {
       for await (const some of this.#select(dispatcher, request, 0)) {
         // A job may have changed while its key was read.
-        const jobs = some.filter((job) => isIn(dispatcher, request, job));
+        const nowMs = this.#parts.replica.nowMs();
+        const jobs = some.filter((job) => isIn(dispatcher, request, job, nowMs));
         const offsets = jobs.map(({ offset }) => offset);
         count += await dispatcher.backlog.changeParked(request.action, isDead, offsets);
       }
@@ -354,7 +345,6 @@ export class Queues {
         ? new ProglogError("unavailable", message, { cause })
         : cause;
     });
-    dispatcher.backlog.wake();
     return dispatcher;
   }
 
@@ -365,7 +355,7 @@ export class Queues {
     from: number,
   ): AsyncGenerator<ParkedJob[], void> {
     const { key } = selection;
-    const hash = hashOf(key);
+    const hash = hashOf(keyIdOf(key === undefined ? {} : { key }));
     const offsets = selection.offsets && new Set(selection.offsets);
     const withKey = async (jobs: ParkedJob[]): Promise<ParkedJob[]> => {
       if (key === undefined) return jobs;
@@ -381,7 +371,8 @@ export class Queues {
       const named = page.filter(
         (job) => (key === undefined || job.hash === hash) && offsets?.has(job.offset) !== false,
       );
-      group.push(...named.filter((job) => isIn(dispatcher, selection, job)));
+      const nowMs = this.#parts.replica.nowMs();
+      group.push(...named.filter((job) => isIn(dispatcher, selection, job, nowMs)));
       if (group.length >= changeJobsMax) yield await withKey(group.splice(0, changeJobsMax));
     }
     yield await withKey(group);
@@ -420,14 +411,22 @@ export class Queues {
   }
 }
 
-function isIn(dispatcher: Dispatcher, { state }: api.JobSelection, job: ParkedJob): boolean {
-  const { queue, backlog, holders } = dispatcher;
+function isIn(
+  dispatcher: Dispatcher,
+  { state }: api.JobSelection,
+  job: ParkedJob,
+  nowMs: number,
+): boolean {
+  const { queue, holders } = dispatcher;
   const now = queue.jobs.parked(job.offset);
   // A job is delayed only once, and the table keeps no object for it.
   if (job.state === "delayed" ? now?.state !== "delayed" : now !== job) return false;
   return state === "dead"
     ? job.state === "dead"
-    : backlog.isDelayed(job) && !holders.leases.has(job.offset);
+    : job.state !== "dead" &&
+        job.state !== "waiting" &&
+        job.atMs > nowMs &&
+        !holders.leases.has(job.offset);
 }
 
 /** The error of a call that has already changed something. */

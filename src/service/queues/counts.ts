@@ -1,0 +1,54 @@
+/** Counts the jobs of a queue in each state, from its table and the leases in force. */
+import type { QueueCounts } from "../../common/api/queues.js";
+import type { Queue } from "../../machine/queues/queue-table.js";
+import type { Replica } from "../../replica/replica.js";
+import { jobOf, recordsAt } from "./job-records.js";
+
+/** The offsets of the jobs that workers hold. */
+type Held = ReadonlyMap<number, unknown>;
+
+/** Delayed jobs that aren't parked yet count as waiting. */
+export async function countJobs(
+  replica: Replica,
+  queue: Queue,
+  held: Held,
+): Promise<QueueCounts & { readonly oldestMs: number }> {
+  const { jobs, log } = queue;
+  await replica.keys.readTurns.take(
+    2 + (jobs.parkedCount - jobs.deadCount) / 2000 + held.size / 100,
+  );
+  let oldestAtMs = await firstOpenAtMs(replica, queue, held).catch(() => Infinity);
+  const nowMs = replica.nowMs();
+  let dueCount = 0;
+  jobs.eachDue(nowMs, (offset, atMs) => {
+    if (held.has(offset)) return;
+    dueCount += 1;
+    oldestAtMs = Math.min(oldestAtMs, atMs);
+  });
+  let [heldOpen, heldParked] = [0, 0];
+  for (const offset of held.keys()) {
+    if (jobs.isOpen(offset)) heldOpen += 1;
+    else if ((jobs.parked(offset)?.state ?? "dead") !== "dead") heldParked += 1;
+  }
+  const end = replica.logs.has(log) ? replica.logs.stateOf(log).endOffset : jobs.floor;
+  const waiting = Math.max(0, end - jobs.floor - jobs.closedCount - heldOpen + dueCount);
+  return {
+    waiting,
+    active: heldOpen + heldParked,
+    delayed: jobs.parkedCount - jobs.deadCount - heldParked - dueCount,
+    dead: jobs.deadCount,
+    done: queue.done,
+    skipped: queue.skipped,
+    oldestMs: waiting === 0 ? 0 : Math.max(0, nowMs - oldestAtMs),
+  };
+}
+
+/** When the first open job that isn't held became due; Infinity if there is none. */
+async function firstOpenAtMs(replica: Replica, { jobs, log }: Queue, held: Held): Promise<number> {
+  let offset = jobs.floor;
+  while (held.has(offset)) offset = jobs.nextOpen(offset + 1);
+  for await (const [record] of recordsAt(replica, log, [offset])) {
+    if (record !== undefined) return jobOf(record, replica.nowMs()).atMs;
+  }
+  return Infinity;
+}

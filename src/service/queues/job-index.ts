@@ -1,0 +1,157 @@
+/**
+ * What queues must know about records to choose the next job: their keys and their delays. All
+ * queues of the node share this cache, so a thousand queues on one log read its backlog once.
+ *
+ * Invariant: the cache has a limit for the whole node. A block may vanish between two turns of the
+ * event loop, so nobody keeps one.
+ */
+import { delayHeaders } from "../../common/api/queues.js";
+import type { RecordBatch } from "../../common/record.js";
+import { cutOut, decodeBatch, eachKeyPlace } from "../../common/record.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import type { KeyId } from "./job-keys.js";
+import { keyIdAt, noKey } from "./job-keys.js";
+import { jobOf, readBatches } from "./job-records.js";
+
+/** A block ends at the next multiple of this many offsets, at the latest. */
+const blockJobs = 1024;
+/** A block lists its different keys if it has no more than this. */
+const fewKeysMax = 16;
+/** Sizes in the cache, in units of eight bytes. A plain job takes one. */
+const sizes = { max: 2_000_000, block: 64, timedJob: 16 };
+/** How far one load reads. Every queue that waits for it wakes up once. */
+const loadBytes = 512 * 1024;
+
+/** Consecutive records of a log. */
+export interface Block {
+  /** The first offset. */
+  readonly from: number;
+  readonly keys: readonly KeyId[];
+  /** Each different key once; undefined if there are many. */
+  readonly fewKeys: readonly KeyId[] | undefined;
+  /** By offset: the jobs that were delayed when they were read, or whose delay is invalid. */
+  readonly timed: ReadonlyMap<number, ParkedJob> | undefined;
+}
+
+interface CachedBlock extends Block {
+  readonly keys: KeyId[];
+  fewKeys: KeyId[] | undefined;
+  timed: Map<number, ParkedJob> | undefined;
+}
+
+/** The offset after a block's last record. */
+export function endOf({ from, keys }: Block): number {
+  return from + keys.length;
+}
+
+export class JobIndex {
+  readonly #replica: Replica;
+  /** By log, then by the offset divided by `blockJobs`. */
+  readonly #logs = new Map<number, Map<number, CachedBlock>>();
+  /** The log of each block, oldest block first. */
+  readonly #ages = new Map<CachedBlock, number>();
+  /** By log and block. */
+  readonly #loading = new Map<string, Promise<void>>();
+  #size = 0;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  /** The block with this offset. If there is none, call `load`. */
+  at(log: number, offset: number): Block | undefined {
+    const block = this.#near(log, offset);
+    return block !== undefined && offset >= block.from && offset < endOf(block) ? block : undefined;
+  }
+
+  #near(log: number, offset: number): CachedBlock | undefined {
+    return this.#logs.get(log)?.get(Math.floor(offset / blockJobs));
+  }
+
+  /**
+   * Reads some records. If they are large, `at` finds the offset only after several calls.
+   *
+   * @throws ProglogError `data-damaged`, `unknown-log`
+   */
+  async load(log: number, offset: number): Promise<void> {
+    const name = `${log}/${Math.floor(offset / blockJobs)}`;
+    const loading =
+      this.#loading.get(name) ?? this.#load(log, offset).finally(() => this.#loading.delete(name));
+    this.#loading.set(name, loading);
+    return loading;
+  }
+
+  async #load(log: number, offset: number): Promise<void> {
+    const near = this.#near(log, offset);
+    const from = near !== undefined && near.from <= offset ? endOf(near) : offset;
+    for (const batch of await readBatches(this.#replica, log, from, loadBytes)) {
+      const end = batch.offset + batch.count;
+      for (let next = batch.offset; next < end;) {
+        const to = Math.min(end, (Math.floor(next / blockJobs) + 1) * blockJobs);
+        const part = cutOut(batch, next, to) ?? batch;
+        const work = 1 + part.count / 32 + part.records.length / 4096;
+        const turn = this.#replica.keys.readTurns.take(work);
+        if (turn !== undefined) await turn;
+        if (this.#add(log, part)) await this.#replica.keys.readTurns.take(part.count / 4);
+        next = to;
+      }
+    }
+    for (const [block, itsLog] of this.#ages) {
+      if (this.#size <= sizes.max) break;
+      this.#remove(itsLog, block);
+    }
+  }
+
+  /** Adds records of one block. @returns True if it had to decode them. */
+  #add(log: number, batch: RecordBatch): boolean {
+    const { offset, count, records } = batch;
+    const near = this.#near(log, offset);
+    if (near !== undefined && near.from <= offset && endOf(near) >= offset + count) return false;
+    const block = near !== undefined && endOf(near) === offset ? near : this.#begin(log, offset);
+    const { keys } = block;
+    const first = keys.length;
+    this.#size -= sizeOf(block);
+    for (let at = 0; at < count; at += 1) keys.push(noKey);
+    eachKeyPlace(records, (start, end, ordinal) => {
+      keys[first + ordinal] = keyIdAt(records, start, end);
+    });
+    for (let at = first; at < keys.length && block.fewKeys !== undefined; at += 1) {
+      const key = keys[at] ?? noKey;
+      if (block.fewKeys.includes(key)) continue;
+      if (block.fewKeys.push(key) > fewKeysMax) block.fewKeys = undefined;
+    }
+    const mayBeTimed = Object.values(delayHeaders).some((name) => records.includes(name));
+    const nowMs = mayBeTimed ? this.#replica.nowMs() : 0;
+    for (const record of mayBeTimed ? decodeBatch(batch) : []) {
+      const job = jobOf(record, nowMs);
+      if (job.state !== "waiting") (block.timed ??= new Map()).set(job.offset, job);
+    }
+    this.#size += sizeOf(block);
+    return mayBeTimed;
+  }
+
+  /** Starts a block, instead of any other in its place. */
+  #begin(log: number, from: number): CachedBlock {
+    const near = this.#near(log, from);
+    if (near !== undefined) this.#remove(log, near);
+    const block = { from, keys: [], fewKeys: [], timed: undefined };
+    const blocks = this.#logs.get(log) ?? new Map<number, CachedBlock>();
+    this.#logs.set(log, blocks.set(Math.floor(from / blockJobs), block));
+    this.#ages.set(block, log);
+    this.#size += sizeOf(block);
+    return block;
+  }
+
+  #remove(log: number, block: CachedBlock): void {
+    const blocks = this.#logs.get(log);
+    blocks?.delete(Math.floor(block.from / blockJobs));
+    if (blocks?.size === 0) this.#logs.delete(log);
+    this.#ages.delete(block);
+    this.#size -= sizeOf(block);
+  }
+}
+
+function sizeOf({ keys, timed }: Block): number {
+  return sizes.block + keys.length + (timed?.size ?? 0) * sizes.timedJob;
+}

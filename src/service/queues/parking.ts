@@ -1,0 +1,159 @@
+/**
+ * Parks the open jobs of one queue that are in the way: delayed ones, and a few old ones that keep
+ * the queue's floor from rising. It also says when the queue must stop reading new jobs, because the
+ * table has grown too large.
+ */
+import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
+import { pageOf } from "../../machine/queues/job-pages.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import type { Block, JobIndex } from "./job-index.js";
+import { endOf } from "./job-index.js";
+import { jobOf, recordsAt } from "./job-records.js";
+
+/** Limits for all queues together. */
+export interface QueueLimits {
+  /** Maximum number of jobs that the leader keeps in lines behind other jobs of their keys. */
+  readonly aheadMax: number;
+  /** Maximum number of parked jobs. Only failed jobs are parked beyond it. */
+  readonly parkedMax: number;
+  /** Maximum number of pages in the table, 256 jobs each; default 100 000. */
+  readonly pagesMax?: number | undefined;
+}
+
+export interface ParkingParts {
+  readonly replica: Replica;
+  readonly index: JobIndex;
+  readonly limits: QueueLimits;
+  readonly queue: Queue;
+  /** Proposes a change. Rejects once the term is over. @returns How many jobs have changed. */
+  readonly change: (change: QueueChange, weight: number) => Promise<number>;
+}
+
+/** Maximum number of jobs in one change. */
+export const changeJobsMax = 1000;
+/** A parked job takes as much memory as the bits of about this many finished ones. */
+const parkedCost = 64;
+
+export class Parking {
+  readonly #parts: ParkingParts;
+  /** No open job below this offset has to be parked for its delay. */
+  #scanned = 0;
+  #scanning: Promise<boolean> | undefined;
+
+  constructor(parts: ParkingParts) {
+    this.#parts = parts;
+  }
+
+  /** How many more jobs the cluster may park. */
+  get room(): number {
+    const { replica, limits } = this.#parts;
+    return Math.max(0, limits.parkedMax - replica.queues.parkedCount);
+  }
+
+  /**
+   * True if the table is too large, and this queue has more than its share of it. Then it must start
+   * no new jobs, because each may fail, or finish ahead of the floor.
+   *
+   * @param unread The first job that the queue hasn't read.
+   */
+  isOverShare(unread: number): boolean {
+    const { replica, queue, limits } = this.#parts;
+    const { parkedMax, pagesMax = 100_000 } = limits;
+    const { parkedCount, pageCount, size } = replica.queues;
+    if (parkedCount > parkedMax && queue.jobs.parkedCount * size > parkedMax) return true;
+    if (pageCount <= pagesMax) return false;
+    const pagesAhead = Math.min(queue.jobs.pageCount, pageOf(unread - queue.jobs.floor));
+    return pagesAhead * size > pagesMax;
+  }
+
+  /** True if this job of a block can't start now: it isn't due, or its delay is invalid. */
+  mustPark(job: ParkedJob | undefined): boolean {
+    return job !== undefined && (job.state === "dead" || job.atMs > this.#parts.replica.nowMs());
+  }
+
+  /**
+   * Parks the open jobs of a block that can't start now.
+   *
+   * @param countMax How many to park at most. @returns False if some are left.
+   */
+  async parkTimed({ timed }: Block, countMax = this.room): Promise<boolean> {
+    const { replica, queue } = this.#parts;
+    const nowMs = replica.nowMs();
+    const jobs = [...(timed?.values() ?? [])]
+      .filter(
+        ({ offset, state, atMs }) =>
+          queue.jobs.isOpen(offset) && (state === "dead" || atMs > nowMs),
+      )
+      .map((job) => (job.state === "dead" ? { ...job, atMs: nowMs } : job));
+    await this.#park(jobs.slice(0, countMax));
+    return jobs.length <= countMax;
+  }
+
+  async #park(jobs: readonly ParkedJob[]): Promise<void> {
+    const { queue, change } = this.#parts;
+    if (jobs.length > 0) await change({ type: "park", queue: queue.queue, jobs }, jobs.length);
+  }
+
+  /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */
+  async scan(from: number): Promise<void> {
+    const { replica, queue } = this.#parts;
+    const { endOffset = 0 } = replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log) : {};
+    while (queue.jobs.nextOpen(Math.max(this.#scanned, from)) < endOffset) {
+      this.#scanning ??= this.#scan(from, endOffset).finally(() => {
+        this.#scanning = undefined;
+      });
+      if (!(await this.#scanning)) return;
+    }
+  }
+
+  /** @returns False if the cluster has no room for a job. */
+  async #scan(from: number, to: number): Promise<boolean> {
+    const { replica, queue, index } = this.#parts;
+    for (let next = queue.jobs.nextOpen(Math.max(this.#scanned, from)); next < to;) {
+      const block = index.at(queue.log, next);
+      if (block === undefined) await index.load(queue.log, next);
+      else {
+        // The block may grow meanwhile.
+        const end = endOf(block);
+        if (block.timed !== undefined && !(await this.parkTimed(block))) return false;
+        next = this.#scanned = end;
+      }
+      const turn = replica.keys.readTurns.take(0.1);
+      if (turn !== undefined) await turn;
+      next = queue.jobs.nextOpen(next);
+    }
+    return true;
+  }
+
+  /** True if a few open jobs keep the floor far behind, so that the table has many bits above it. */
+  hasStragglers(unread: number): boolean {
+    const { queue, limits } = this.#parts;
+    const span = unread - queue.jobs.floor;
+    const cost = (span - queue.jobs.closedCount) * Math.min(parkedCost, limits.aheadMax);
+    return span > limits.aheadMax / 4 && cost < span && this.room > 0;
+  }
+
+  /** Parks the oldest open jobs. They go on waiting in their lines. */
+  async parkStragglers(unread: number): Promise<void> {
+    const { replica, queue } = this.#parts;
+    const { jobs } = queue;
+    const offsets: number[] = [];
+    const countMax = Math.min(changeJobsMax, this.room);
+    const to = (jobs.floor + unread) / 2;
+    for (
+      let next = jobs.floor;
+      next < to && offsets.length < countMax;
+      next = jobs.nextOpen(next + 1)
+    )
+      offsets.push(next);
+    const found: ParkedJob[] = [];
+    for await (const records of recordsAt(replica, queue.log, offsets)) {
+      const nowMs = replica.nowMs();
+      found.push(
+        ...records.map((record) => ({ ...jobOf(record, nowMs), state: "waiting" as const })),
+      );
+    }
+    await this.#park(found);
+  }
+}

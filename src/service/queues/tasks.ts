@@ -1,0 +1,62 @@
+/**
+ * The background work of one queue. Only one task of each name runs at a time.
+ *
+ * A task that fails isn't repeated here. Its name stays taken for a second, and then `onEnd` lets
+ * the queue start it again. Reads fail while a record is damaged, and entries when the term ends.
+ */
+import type { Clock } from "../../common/clock.js";
+
+const pauseMs = 1000;
+
+export class Tasks<Name extends string> {
+  isClosed = false;
+  readonly #clock: Clock;
+  readonly #onEnd: () => void;
+  readonly #running = new Map<Name, Promise<void>>();
+  readonly #paused = new Set<Name>();
+
+  constructor(clock: Clock, onEnd: () => void) {
+    this.#clock = clock;
+    this.#onEnd = onEnd;
+  }
+
+  /** True while the task runs or is paused. */
+  has(name: Name): boolean {
+    return this.#running.has(name) || this.#paused.has(name);
+  }
+
+  /** One of the tasks that run. It never rejects. */
+  get any(): Promise<void> | undefined {
+    return this.#running.values().next().value;
+  }
+
+  /** Starts a task, unless its name is taken. */
+  start(name: Name, work: () => Promise<unknown>): void {
+    if (this.has(name) || this.isClosed) return;
+    const end = (hasFailed: boolean): void => {
+      this.#running.delete(name);
+      if (hasFailed) this.pause(name);
+      else this.#onEnd();
+    };
+    this.#running.set(
+      name,
+      work().then(
+        () => end(false),
+        () => end(true),
+      ),
+    );
+  }
+
+  /** Keeps a task from starting for a second. */
+  pause(name: Name): void {
+    this.#paused.add(name);
+    this.#clock.setTimer(pauseMs, () => {
+      this.#paused.delete(name);
+      this.#onEnd();
+    });
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+}

@@ -1,0 +1,95 @@
+/** Queues and retention with wrong clocks, old leases and workers that are cut off. */
+import { describe, expect, test } from "vitest";
+
+import { delayed, hourMs, named, start } from "./world.js";
+
+describe("a wrong clock", () => {
+  test.each([
+    { nodes: 1, stepMs: 2 * hourMs, forMs: 55_000 },
+    { nodes: 1, stepMs: -2 * hourMs, forMs: 55_000 },
+    { nodes: 3, stepMs: 2 * hourMs, forMs: 120_000 },
+    { nodes: 3, stepMs: -2 * hourMs, forMs: 120_000 },
+  ])("of the leader fires, expires and delays nothing: %j", async ({ nodes, stepMs, forMs }) => {
+    const settings = { deadMs: hourMs, backoffMs: hourMs, backoffMsMax: hourMs, leaseMs: hourMs };
+    const { cluster, core, run, add, take, fail, done, status } = await start(settings, nodes);
+    await run(core().logs.put(named.log, { retentionMs: hourMs }));
+    await add(null, "retry", "dead", delayed(null, hourMs));
+    await take();
+    await done(0);
+    await fail(1);
+    await fail(2, { giveUp: true });
+    const leader = cluster.leader();
+    leader?.skewClock({ stepMs });
+    await cluster.advance(forMs - 5000);
+    await add(delayed(null, 2000), delayed(null, hourMs));
+    expect(await take("a", { waitMs: 1500 })).toEqual([]);
+    expect(await take("a", { waitMs: 1500 })).toEqual(["4/1"]);
+    leader?.skewClock({ stepMs: 0 });
+    expect(await take("a", { waitMs: 5000 })).toEqual([]);
+    expect(await status()).toMatchObject({ delayed: 3, dead: 1 });
+    expect(core().replica.logs.stateOf(1).startOffset).toBe(0);
+  });
+
+  test("that has left the timestamps ahead doesn't change when new jobs run", async () => {
+    const { cluster, add, take, done } = await start({ leaseMs: hourMs });
+    cluster.leader()?.skewClock({ stepMs: 2 * hourMs });
+    await cluster.advance(70_000);
+    await add(null);
+    await take();
+    await done(0);
+    cluster.leader()?.skewClock({ stepMs: 0 });
+    await cluster.advance(70_000);
+    const runAt = new Date(cluster.clock.wallNow() + 20_000).toISOString();
+    await add([null, { "proglog-run-at": runAt }], delayed(null, 10_000));
+    // No worker asks meanwhile.
+    await cluster.advance(9000);
+    expect(await take()).toEqual([]);
+    expect(await take("a", { waitMs: 2000 })).toEqual(["2/1"]);
+    expect(await take("a", { waitMs: 9000 })).toEqual([]);
+    expect(await take("a", { waitMs: 2000 })).toEqual(["1/1"]);
+  });
+});
+
+describe("after an election", () => {
+  test("a queue waits only for its present lease, once no longer one can exist", async () => {
+    const { cluster, add, take, done, set, newLeader } = await start({ leaseMs: hourMs }, 3);
+    await add("k");
+    await take();
+    await set({ leaseMs: 5000 });
+    await done(0);
+    await take("a", { waitMs: 11_000 });
+    await add("k");
+    expect(await take()).toEqual(["1/1"]);
+    await newLeader();
+    const electedMs = cluster.nowMs;
+    expect(await take("b", { waitMs: 60_000 })).toEqual(["1/1"]);
+    expect(cluster.nowMs - electedMs).toBeLessThan(6000);
+  });
+
+  test("a queue doesn't wait for an idle worker that fell silent long before", async () => {
+    const { cluster, add, take, newLeader } = await start({ leaseMs: hourMs }, 3);
+    await take();
+    await cluster.advance(11_000);
+    await newLeader();
+    await add("k");
+    expect(await take("b")).toEqual(["0/1"]);
+  });
+});
+
+test("a job's only attempt doesn't go to a worker that has lost its network", async () => {
+  const { cluster } = await start({ attempts: 1 }, 3);
+  const [cut, healthy] = [cluster.client(), cluster.client()];
+  let runs = 0;
+  for (const client of [cut, healthy]) {
+    client
+      .log(named.log)
+      .queue(named.name)
+      .work(() => (runs += 1), { onError: () => undefined });
+    await cluster.advance(500);
+  }
+  cluster.partition([cut], [healthy, ...cluster.nodes]);
+  await cluster.advance(1000);
+  await healthy.log(named.log).produce("pay");
+  await cluster.advance(1000);
+  expect(runs).toBe(1);
+});
