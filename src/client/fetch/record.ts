@@ -9,6 +9,7 @@ import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
 import type { AfterLoop } from "../core/options/append-options.js";
 import { heldOf } from "../core/queues/job.js";
+import { noteRead } from "../core/queues/delay.js";
 import { notOfNode } from "./errors.js";
 
 /** A record that was read from the log. */
@@ -117,6 +118,7 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
     marks.encoding === "base64" ? bytesOf : marks.unparsed === true ? parsed : undefined;
   const value = typeof message === "string" && decode !== undefined ? decode(message) : message;
   const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
+  noteRead(headers);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
   return withMethods(withDetails(record, detailsOf(marks)), isJson);
 }

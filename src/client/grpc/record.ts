@@ -10,6 +10,7 @@ import type { RecordHeader } from "../../common/api/record-details.js";
 import type { LogRecord, NewContent } from "../../common/record.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
+import { noteRead } from "../core/queues/delay.js";
 
 export { json, JsonValue } from "../core/options/record-input.js";
 export type { RecordInput, RecordValue } from "../core/options/record-input.js";
@@ -80,6 +81,7 @@ export class ConsumedRecord {
     this.timestampMs = record.timestampMs;
     this.key = record.key;
     this.headers = record.headers ?? {};
+    if (record.headers !== undefined) noteRead(record.headers);
     this.value = record.value;
     this.isJson = record.json === true;
     withDetails(this, record);

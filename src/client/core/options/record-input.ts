@@ -5,6 +5,7 @@
  */
 import { shareClass } from "../../../common/shared-class.js";
 import { invalid } from "../errors.js";
+import { dropReadDelay } from "../queues/delay.js";
 
 /** A value that is stored as JSON, and that the REST API returns as JSON. Made by `json(value)`. */
 export class JsonValue {
@@ -61,14 +62,16 @@ export function inputOf(given: RecordInput | RecordValue): RecordInput {
  *   `Map` or the like.
  * @throws ProglogError `invalid-request`
  */
-export function checkRecord({ value, key, headers }: RecordInput): RecordInput["headers"] {
+export function checkRecord(record: RecordInput): RecordInput["headers"] {
+  const { value, key, headers } = record;
   const isValue = isText(value) || value instanceof Uint8Array || value instanceof JsonValue;
   if (!isValue) throw invalid("A value must be bytes, a string, or json(value).");
   if (key !== undefined) checkName(key);
   if (headers === undefined) return undefined;
   const given: unknown = headers;
   if (typeof given !== "object" || given === null) throw invalid(namesAreText);
-  const plain = plainOf(given);
+  // A read record that is appended as a whole is a copy, and keeps its delay.
+  const plain = "timestampMs" in record ? plainOf(given) : dropReadDelay(given, plainOf(given));
   for (const text of Object.entries(plain).flat()) checkName(text);
   return plain as Readonly<Record<string, string>>;
 }

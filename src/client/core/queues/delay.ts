@@ -1,6 +1,9 @@
 /**
  * Turns the options `delayMs` and `runAt` of an append into the headers that a queue reads.
  * A queue would make a job with a wrong header dead, so wrong values are refused here.
+ *
+ * A delay belongs to one append. If a program hands on the headers that it has read, the delay
+ * among them must not delay the next record too (ADR-0039).
  */
 import { delayHeaders, queueRanges } from "../../../common/api/queues.js";
 import { parseTimestamp } from "../../../common/api/time-text.js";
@@ -15,7 +18,55 @@ export interface Delay {
   readonly runAt?: Date | number | string | undefined;
 }
 
+type Headers = Readonly<Record<string, unknown>>;
+
 const { maximum } = queueRanges.delayMs;
+const delayNames: readonly string[] = Object.values(delayHeaders);
+/** A clock that shows an earlier time was never set, so it says nothing about the cluster's. */
+const believableFromMs = Date.UTC(2026, 0, 1);
+/** With such a clock, only a time after this is refused. It's most likely in microseconds. */
+const believableUntilMs = Date.UTC(3000, 0, 1);
+
+/** The headers of delayed records that were read, each with a copy from before any change. */
+const readHeaders = new WeakMap<object, Headers>();
+
+function hasDelay(headers: Headers): boolean {
+  return delayHeaders.delayMs in headers || delayHeaders.runAt in headers;
+}
+
+/** Notes the headers of a record that was read, so that `dropReadDelay` recognizes them. */
+export function noteRead(headers: Headers): void {
+  if (hasDelay(headers)) readHeaders.set(headers, { ...headers });
+}
+
+/** If the program has handed on the headers of a read record, removes its delay from their copy. */
+export function dropReadDelay(given: object, copy: Headers): Headers {
+  const read = readHeaders.get(given);
+  return read === undefined ? copy : without(copy, (name) => copy[name] === read[name]);
+}
+
+/** A job's delay is over. Its headers can still be read by name, but no copy gets them. */
+export function hideDelay(job: { headers?: Headers }): void {
+  const { headers } = job;
+  if (headers === undefined || !hasDelay(headers)) return;
+  job.headers = without(headers);
+  for (const name of delayNames.filter((one) => one in headers)) {
+    Object.defineProperty(job.headers, name, {
+      configurable: true,
+      get: () => headers[name],
+      // A delay that the program sets is meant for the next record.
+      set(this: object, value: unknown) {
+        Object.defineProperty(this, name, { value, enumerable: true, writable: true });
+      },
+    });
+  }
+}
+
+/** Copies headers without those that delay a job, or without some of those. */
+function without(headers: object, isOld: (name: string) => boolean = () => true): Headers {
+  const entries = Object.entries(headers);
+  return Object.fromEntries(entries.filter(([name]) => !delayNames.includes(name) || !isOld(name)));
+}
 
 /** @throws ProglogError `invalid-request` */
 export function withDelay<Item extends { readonly headers?: object | undefined }>(
@@ -26,12 +77,12 @@ export function withDelay<Item extends { readonly headers?: object | undefined }
   if (delayMs === undefined && runAt === undefined) return records;
   const header = runAt === undefined ? delayHeader(delayMs) : timeHeader(runAt, clock);
   if (delayMs !== undefined && runAt !== undefined) throw invalid("Give either delayMs or runAt.");
-  // Headers that were copied from a job may have its delay.
-  const old: readonly string[] = Object.values(delayHeaders);
-  return records.map((record) => {
-    const kept = Object.entries(record.headers ?? {}).filter(([name]) => !old.includes(name));
-    return { ...record, headers: Object.fromEntries([...kept, header]) };
-  });
+  const [name, value] = header;
+  // The option replaces a delay in the headers.
+  return records.map((record) => ({
+    ...record,
+    headers: { ...without(record.headers ?? {}), [name]: value },
+  }));
 }
 
 function delayHeader(delayMs: unknown): [string, string] {
@@ -46,9 +97,16 @@ function timeHeader(runAt: Date | number | string, clock: Clock): [string, strin
   const time = typeof runAt === "string" ? parseTimestamp(runAt) : runAt;
   const isTime = typeof time === "number" || "getTime" in Object(time);
   const atMs = isTime ? new Date(time ?? 0).getTime() : Number.NaN;
-  if (atMs >= 0 && atMs <= clock.wallNow() + maximum) {
-    return [delayHeaders.runAt, new Date(atMs).toISOString()];
+  if (!(atMs >= 0)) {
+    const forms = "a Date, milliseconds since 1970, or a text such as 2030-01-31T12:00:00Z";
+    throw invalid(`Option runAt must be ${forms}.`);
   }
-  const forms = "a Date, milliseconds since 1970, or a text such as 2030-01-31T12:00:00Z";
-  throw invalid(`Option runAt must be at most a year from now: ${forms}.`);
+  // The cluster's clock decides, and a queue makes a job dead that is too far ahead. This check
+  // only catches mistakes early. The limit is a day above a year, in case the clocks differ.
+  const nowMs = clock.wallNow();
+  if (atMs > (nowMs < believableFromMs ? believableUntilMs : nowMs + maximum)) {
+    const now = new Date(nowMs).toISOString();
+    throw invalid(`Option runAt must be at most a year from now. This machine's time is ${now}.`);
+  }
+  return [delayHeaders.runAt, new Date(atMs).toISOString()];
 }

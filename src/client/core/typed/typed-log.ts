@@ -95,8 +95,11 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   #inputOf(record: TypedInput<Input>): RecordInput {
     if (!("data" in Object(record))) throw invalid("Each record of the batch needs a field data.");
     // A record that was read can be appended again, although it has more fields.
-    if (!("timestampMs" in record)) refuseUnknownOptions(record, ["data", "key", "headers"]);
-    return { value: this.#values.encode(record.data), key: record.key, headers: record.headers };
+    const isCopy = "timestampMs" in record;
+    if (!isCopy) refuseUnknownOptions(record, ["data", "key", "headers"]);
+    // The headers of a copy aren't handed on, so they keep their delay.
+    const headers = isCopy ? { ...record.headers } : record.headers;
+    return { value: this.#values.encode(record.data), key: record.key, headers };
   }
 
   /** Resolves when every append so far has succeeded or failed. Doesn't reject if one fails. */
