@@ -78,7 +78,7 @@ export const queueMutants: readonly Mutant[] = [
     name: "queue-worker-lists-no-leases",
     rule: "R-L5",
     why: "a worker that asks for more jobs gives back those that it still runs",
-    file: "src/client/core/queues/worker.ts",
+    file: "src/client/core/queues/taker.ts",
     find: "Array.from(all, ({ lease }) => lease)",
     replace: "[]",
   },

@@ -11,6 +11,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { shareClass } from "../../../common/shared-class.js";
 import { shownValue } from "../../../common/shown-value.js";
 import { invalid } from "../errors.js";
+import { hideDelay } from "./delay.js";
 
 /** The members of every job, whichever client has taken it. */
 export interface AnyJob {
@@ -52,17 +53,10 @@ export class GiveUp extends Error {
   }
 }
 
-/** The text that the queue gets for a handler's error. The queue keeps 1 KiB of it. */
-export function failureOf(lease: string, thrown: unknown): Failure {
-  const { message = thrown } = Object(thrown) as { readonly message?: unknown };
-  const text = typeof message === "string" ? message : shownValue(thrown);
-  const error = text.slice(0, 1024).replace(/\p{Surrogate}/gu, "\ufffd") || undefined;
-  if (thrown instanceof RetryAfter) return { lease, error, retryMs: thrown.delayMs };
-  return thrown instanceof GiveUp ? { lease, error, giveUp: true } : { lease, error };
-}
-
-export function leaseLost(): ProglogError {
-  return new ProglogError("lease-lost", "The job's lease has ended, so it may run elsewhere.");
+/** @param why A further sentence. */
+export function leaseLost(why = ""): ProglogError {
+  const detail = `The job's lease has ended, so it may run elsewhere. ${why}`;
+  return new ProglogError("lease-lost", detail.trim());
 }
 
 /** The leases of a worker, as each of them needs them. */
@@ -127,6 +121,7 @@ export class Held<Item extends AnyJob> {
   constructor(holder: Holder, record: object, attempt: number, lease: string) {
     this.#holder = holder;
     this.lease = lease;
+    hideDelay(record);
     const job = Object.defineProperty(Object.assign(record, { attempt }), "signal", lazySignal);
     this.job = new Marked(job, this) as unknown as Item;
   }

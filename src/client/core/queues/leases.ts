@@ -6,6 +6,7 @@
  */
 import type { Failure, InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
 import { queueDefaults } from "../../../common/api/queues.js";
+import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls } from "../calls.js";
 import type { AnyJob, Held } from "./job.js";
@@ -36,6 +37,8 @@ export class Leases<Job extends AnyJob> {
   readonly #parts: LeasesParts<Job>;
   #isRenewalDue = false;
   #isLeaving = false;
+  /** How late the last look at the leases was. */
+  #lateMs = 0;
   #sending: Promise<void> | undefined;
   #look: { readonly atMs: number; readonly timer: Timer } | undefined;
 
@@ -58,6 +61,13 @@ export class Leases<Job extends AnyJob> {
     this.#sending ??= this.#send();
   }
 
+  /** Settles the jobs that have ended, and renews all others. Never rejects. */
+  async renew(): Promise<void> {
+    if (this.all.size === 0) return;
+    this.#isRenewalDue = true;
+    await (this.#sending ??= this.#send());
+  }
+
   /** Settles the jobs that have ended, and gives back all others. Never rejects. */
   async leave(): Promise<void> {
     this.#isLeaving = true;
@@ -73,7 +83,9 @@ export class Leases<Job extends AnyJob> {
 
   #lose(held: Held<Job>): void {
     if (!this.all.delete(held)) return;
-    const error = leaseLost();
+    const blockedMs = Math.round(this.#lateMs);
+    const why = `The event loop was blocked for at least ${blockedMs} ms: lower concurrency, or raise leaseMs.`;
+    const error = leaseLost(blockedMs > this.leaseMs * renewShare ? why : "");
     if (held.outcome === undefined) held.abort(error);
     this.#parts.onError(error, held.job);
   }
@@ -82,26 +94,26 @@ export class Leases<Job extends AnyJob> {
     if (atMs >= (this.#look?.atMs ?? Infinity)) return;
     const { clock } = this.calls.parts;
     this.#look?.timer.cancel();
+    const dueMs = Math.max(atMs, clock.now());
     const timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
       this.#look = undefined;
       const nowMs = clock.now();
+      this.#lateMs = nowMs - dueMs;
       let nextMs = nowMs + this.leaseMs * renewShare;
       for (const held of this.all) {
         if (held.untilMs <= nowMs) this.#lose(held);
         else nextMs = Math.min(nextMs, held.untilMs);
       }
       this.#parts.onSettled();
-      if (this.all.size === 0) return;
-      this.#lookAt(nextMs);
-      this.#isRenewalDue = true;
-      this.#sending ??= this.#send();
+      if (this.all.size > 0) this.#lookAt(nextMs);
+      void this.renew();
     });
     this.#look = { atMs, timer };
   }
 
   async #send(): Promise<void> {
     // Jobs that end in the same turn share a call.
-    await new Promise<void>((resolve) => this.calls.parts.clock.defer(resolve));
+    await nextTurn(this.calls.parts.clock);
     try {
       while (this.#isLeaving || this.#isRenewalDue || [...this.all].some((held) => held.outcome)) {
         await this.#call();

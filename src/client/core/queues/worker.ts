@@ -1,25 +1,36 @@
 /**
- * A worker of a queue: takes as many jobs as it has free slots, and runs their handlers. While
- * handlers are quicker than a call, it takes some more ahead. It forgets those that can't start
- * soon, so its next call releases them.
+ * A worker of a queue, from `work()` until it has closed. Its loop (`#work`) fetches jobs, runs
+ * them, and waits for a free slot. Each part of that has a file:
  *
- * Invariants: only the answer of the newest `takeJobs` is used. The leader releases the jobs of any
- * other answer, because the next call doesn't list them. No handler starts after its lease's time.
+ * | file        | what it does                                       |
+ * | ----------- | -------------------------------------------------- |
+ * | pace.ts     | decides how many jobs to ask for                   |
+ * | taker.ts    | fetches them                                       |
+ * | attempts.ts | runs their handlers                                |
+ * | leases.ts   | renews their leases, and says how each one ended   |
+ *
+ * Invariant: no handler starts after its lease's time. A job that can't start soon is forgotten,
+ * so the next call gives it back, which costs no attempt.
  */
-import type { InQueue, JobRecord, Taken } from "../../../common/api/queues.js";
-import { checkHolder, checkRange, queueRanges } from "../../../common/api/queues.js";
+import type { InQueue, JobRecord } from "../../../common/api/queues.js";
+import { checkHolder, checkRange } from "../../../common/api/queues.js";
+import { callSafely, nextTurn, printError } from "../../../common/callbacks.js";
 import { sleep } from "../../../common/clock.js";
-import type { Timer } from "../../../common/clock.js";
+import type { Clock, Timer } from "../../../common/clock.js";
 import type { Calls, OpenCall } from "../calls.js";
 import { hasCode, invalid } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { onAbort, signalOf } from "../on-abort.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { Deadline } from "../retries.js";
+import { Attempts } from "./attempts.js";
 import type { AnyJob } from "./job.js";
-import { failureOf, GiveUp, Held, RetryAfter } from "./job.js";
+import { Held } from "./job.js";
 import { Leases } from "./leases.js";
-import { isPassing, persist } from "./worker-calls.js";
+import { blockMsMax, Pace } from "./pace.js";
+import type { Batch } from "./taker.js";
+import { Taker } from "./taker.js";
+import { isPassing } from "./worker-calls.js";
 
 /** Options of `queue.work()`. */
 export interface WorkOptions<Job = AnyJob> {
@@ -31,7 +42,8 @@ export interface WorkOptions<Job = AnyJob> {
   readonly name?: string | undefined;
   /**
    * Hears of failed attempts and lost leases, with their job. Without a job, the cluster doesn't
-   * answer, or the worker has ended with this error. Default: `console.error`.
+   * answer, or the worker has ended with this error. Default: `console.error`. If it throws or
+   * rejects, the worker prints that and goes on.
    */
   readonly onError?: ((error: unknown, job?: Job) => void) | undefined;
   /** Closes the worker, as `close()` does. */
@@ -40,6 +52,11 @@ export interface WorkOptions<Job = AnyJob> {
 
 /** Runs the jobs of a queue. `queue.work()` returns one. */
 export interface QueueWorker {
+  /**
+   * Resolves once the queue exists and the worker takes jobs. Rejects if the worker ends before
+   * that: with its error, or with an `AbortError` if it was closed. You needn't await it.
+   */
+  readonly ready?: Promise<void>;
   /** Resolves when the worker has closed. Rejects if an error has ended it. */
   readonly closed: Promise<void>;
   /**
@@ -64,44 +81,57 @@ export interface WorkerParts {
   readonly records: JobRecords;
   /** Finds the queue, or creates it. */
   readonly place: (limits: Deadline) => Promise<InQueue>;
+  /** Only if the queue would miss earlier records: as in `LogLookup`. */
+  readonly holdAppends?: (() => () => void) | undefined;
   /** Hears first of the error that ends the worker. */
   readonly onFailure: (error: unknown) => void;
 }
 
 const times = {
   graceMs: 30_000,
-  /** How long an aborted handler may take to end. Until then, its key's next job doesn't start. */
-  stopMs: 1000,
   /** How long a closing client waits for its workers to leave. */
   hurryMs: 400,
   /** A busy worker usually has a free slot again within this time, and saves a call. */
   busyMs: 50,
-  /** A handler that ends within this time is quick. */
-  quickMs: 5,
   /** How long jobs that were taken ahead may wait for a slot. */
   aheadMs: 25,
-  idleMs: 20_000,
   /** The pause after the queue couldn't be found. */
   againMs: 200,
 };
 /** The number of leases at which a worker takes no more jobs, until some are settled. */
 const leasesMax = 3000;
-/** The most jobs that are taken ahead for each free slot. */
-const aheadPerSlot = 4;
+const outageCodes = [
+  "unavailable",
+  "outcome-unknown",
+  "not-leader",
+  "no-leader",
+  "no-quorum",
+  "cannot-confirm",
+] as const;
 
-export class Worker<Job extends AnyJob> implements QueueWorker {
+/** The parts of a worker that exist once its queue is found. */
+interface Joined<Job extends AnyJob> {
+  readonly taker: Taker<Job>;
+  readonly attempts: Attempts<Job>;
+  readonly leases: Leases<Job>;
+}
+
+export class Worker<Job extends AnyJob> implements Required<QueueWorker> {
+  readonly ready: Promise<void>;
   readonly closed: Promise<void>;
   readonly #parts: WorkerParts;
+  readonly #clock: Clock;
   readonly #handler: (job: Job) => unknown;
   readonly #options: WorkOptions<Job>;
+  readonly #pace = new Pace();
   readonly #ended = new AbortController();
-  readonly #running = new Set<Held<Job>>();
   readonly #timers: Timer[] = [];
-  #leases: Leases<Job> | undefined;
+  readonly #releaseAppends: (() => void) | undefined;
+  #joined: Joined<Job> | undefined;
+  /** A closing worker waits for its handlers. A leaving one waits only for its last call. */
   #state: "working" | "closing" | "leaving" = "working";
   #failure: { readonly error: unknown } | undefined;
-  /** First attempts that were quick since the last answer. A later one may kill its process. */
-  #quickCount = 0;
+  #resolveReady: (() => void) | undefined;
   /** Called when a slot may have become free, or the worker starts to close. */
   #wake: (() => void) | undefined;
   #unfollow: (() => void) | undefined;
@@ -111,14 +141,20 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
     checkWork(handler, options);
     const signal = signalOf(options.signal);
     this.#parts = parts;
+    this.#clock = parts.calls.parts.clock;
     this.#handler = handler;
     this.#options = { ...options };
     const open = parts.calls.begin();
     const forget = signal && onAbort(signal, () => void this.close());
     onAbort(open.signal, () => this.#hurry());
+    this.#releaseAppends = parts.holdAppends?.();
     this.closed = this.#live(open).finally(forget);
-    // `onError` has heard the error.
-    this.closed.catch(() => undefined);
+    this.ready = new Promise((resolve, reject) => {
+      this.#resolveReady = resolve;
+      // This also handles the error of `closed`, which `onError` has heard.
+      this.closed.then(() => reject(closingReason()), reject);
+    });
+    this.ready.catch(() => undefined);
     if (signal?.aborted === true) void this.close();
   }
 
@@ -129,90 +165,28 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       throw invalid("Option graceMs must be a number from 0 up.");
     }
     if (this.#state === "working") this.#state = "closing";
-    this.#after(Math.min(graceMs, 2 ** 31 - 1), () => {
-      for (const held of this.#running) this.#stop(held, closingReason());
-    });
+    const stop = (): void => this.#joined?.attempts.stopAll(closingReason());
+    this.#after(Math.min(graceMs, 2 ** 31 - 1), stop);
     this.#follow();
     this.#changed();
     await this.closed.catch(() => undefined);
   }
 
-  #after(delayMs: number, fire: () => void): void {
-    if (this.#ended.signal.aborted) return;
-    this.#timers.push(this.#parts.calls.parts.clock.setTimer(delayMs, fire));
-  }
+  // The loop
 
-  /** The client closes. */
-  #hurry(): void {
-    this.#parts.calls.leaving.push(this.close());
-    this.#abandon(closingReason());
-    this.#after(times.hurryMs, () => this.#ended.abort());
-  }
-
-  #abandon(reason: Error): void {
-    for (const held of this.#running) {
-      held.abort(reason);
-      this.#end(held, undefined);
+  async #work(): Promise<void> {
+    const joined = this.#join(await this.#findQueue());
+    this.#releaseAppends?.();
+    while (this.#state !== "leaving") {
+      const batch = await this.#fetch(joined);
+      if (batch === undefined || batch.jobs.length === 0) continue;
+      await this.#run(joined, batch);
+      await this.#untilRoom();
     }
   }
 
-  #fail(error: unknown): void {
-    if (this.#ended.signal.aborted) return;
-    this.#failure = { error };
-    this.#parts.onFailure(error);
-    this.#state = "leaving";
-    this.#abandon(error as Error);
-    this.#ended.abort();
-    this.#report(error);
-  }
-
-  readonly #report = (error: unknown, job?: Job): void => {
-    try {
-      (this.#options.onError ?? print)(error, job);
-    } catch (thrown) {
-      print(thrown);
-    }
-  };
-
-  /** In a test's cluster, time moves for the next job as it does for the next record of a loop. */
-  #follow(): void {
-    this.#unfollow?.();
-    if (this.#ended.signal.aborted) return;
-    const next = new Promise<void>((resolve) => (this.#unfollow = resolve));
-    this.#parts.calls.attend(next, "follow").catch(() => (this.#unfollow = undefined));
-  }
-
-  async #live(open: OpenCall): Promise<void> {
-    this.#follow();
-    this.#work().catch((error: unknown) => this.#fail(error));
-    await new Promise<void>((resolve) => onAbort(this.#ended.signal, resolve));
-    for (const timer of this.#timers) timer.cancel();
-    this.#leases?.end();
-    this.#unfollow?.();
-    open.end();
-    if (this.#failure !== undefined) throw this.#failure.error;
-  }
-
-  #changed(): void {
-    if (this.#state === "closing" && this.#running.size === 0) {
-      const { calls } = this.#parts;
-      const end = (): void => this.#ended.abort();
-      this.#state = "leaving";
-      this.#after(calls.parts.readTimeoutMs, end);
-      if (this.#leases === undefined) end();
-      else calls.attend(this.#leases.leave()).then(end, end);
-    }
-    this.#wake?.();
-  }
-
-  /** How many jobs the worker can take now. */
-  get #room(): number {
-    if (this.#state !== "working") return 0;
-    const free = (this.#options.concurrency ?? 1) - this.#running.size;
-    return Math.min(free, leasesMax - (this.#leases?.all.size ?? 0));
-  }
-
-  async #place(): Promise<InQueue> {
+  /** Finds or creates the queue, however long the cluster is away. */
+  async #findQueue(): Promise<InQueue> {
     const { clock, readTimeoutMs } = this.#parts.calls.parts;
     const { signal } = this.#ended;
     for (let isFirst = true; ; isFirst = false) {
@@ -221,56 +195,98 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
       } catch (error) {
         if (!isPassing(error)) throw error;
         if (isFirst) this.#report(error);
+        // Appends fail in an outage anyway. Any other trouble of the queue must not stop them.
+        if (!outageCodes.some((code) => hasCode(error, code))) this.#releaseAppends?.();
         await sleep(clock, times.againMs, signal);
       }
     }
   }
 
-  async #work(): Promise<void> {
+  #join(queue: InQueue): Joined<Job> {
     const { calls, records } = this.#parts;
-    const { clock, random, transport } = calls.parts;
-    const { idleMs = times.idleMs } = transport;
-    const place = { ...(await this.#place()), worker: random.uuid() };
+    const { name = records.reader, timeoutMs } = this.#options;
     const line = { calls, signal: this.#ended.signal, onError: this.#report };
-    const onFatal = (error: unknown): void => this.#fail(error);
-    const leases = new Leases({ ...line, onFatal, onSettled: () => this.#wake?.() }, place);
-    const workerName = this.#options.name ?? records.reader;
-    this.#leases = leases;
-    let [turn, hadJobs, newest] = ["", false, 0];
-    /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
-    let first: string | undefined;
-    while (this.#state !== "leaving") {
-      if (this.#unfollow === undefined) this.#follow();
-      const { leaseMs, all } = leases;
-      const room = this.#room;
-      const ahead = Math.min(2 * this.#quickCount, aheadPerSlot * room);
-      const max = Math.min(room + ahead, queueRanges.max.maximum);
-      // While jobs are held, a silent leader must be noticed well within a lease.
-      const shortMs = Math.min(idleMs, Math.ceil(leaseMs / 5));
-      const waitMs = hadJobs || all.size > 0 ? shortMs : idleMs;
-      const number = newest;
-      let tries = 0;
-      const call = persist(line, { name: "takeJobs", leaseMs, first }, () => {
-        if (number !== newest) throw closingReason();
-        const holding = Array.from(all, ({ lease }) => lease);
-        // A further try may reach a frozen leader again, so it must fail soon.
-        tries += 1;
-        return { ...place, workerName, max, waitMs: tries > 1 ? 0 : waitMs, holding, turn };
-      });
-      // The leader ends a call that is left behind, when the next one arrives.
-      const taken = await this.#unless(call, () => (max === 0) !== (this.#room === 0));
-      newest += 1;
-      first = taken?.answer.jobs.length === 0 ? taken.server : undefined;
-      if (taken === undefined) continue;
-      ({ turn } = taken.answer);
-      hadJobs = taken.answer.jobs.length > 0;
-      if (hadJobs) this.#follow();
-      await this.#startAll(leases, taken.answer, taken.sentMs);
-      if (!hadJobs) continue;
-      // Quick handlers end in this turn, so the next call can fill their slots too.
-      await new Promise<void>((resolve) => clock.defer(resolve));
-      if (this.#room === 0) await this.#unless(sleep(clock, times.busyMs), () => this.#room > 0);
+    const leases = new Leases<Job>(
+      { ...line, onFatal: (error) => this.#fail(error), onSettled: () => this.#wake?.() },
+      { ...queue, worker: calls.parts.random.uuid() },
+    );
+    const attempts = new Attempts({
+      clock: this.#clock,
+      leases,
+      pace: this.#pace,
+      handler: this.#handler,
+      addData: records.addData,
+      timeoutMs,
+      onError: this.#report,
+      onEnd: () => this.#changed(),
+    });
+    return (this.#joined = { leases, attempts, taker: new Taker(line, leases, name) });
+  }
+
+  /** A worker without room asks too, for no jobs, because a new leader waits to hear from it. */
+  async #fetch({ taker }: Joined<Job>): Promise<Batch | undefined> {
+    if (this.#unfollow === undefined) this.#follow();
+    const max = this.#pace.wanted(this.#room);
+    const isOutdated = (): boolean => (max === 0) !== (this.#room === 0);
+    const batch = await taker.next(max, async (call) => this.#unless(call, isOutdated));
+    if (batch === undefined) return undefined;
+    this.#pace.answered();
+    this.#resolveReady?.();
+    return batch;
+  }
+
+  /** Starts the handlers of a batch, and learns how long they keep the event loop from turning. */
+  async #run(joined: Joined<Job>, batch: Batch): Promise<void> {
+    const clock = this.#clock;
+    const { leases } = joined;
+    const [startMs, limitMs] = [clock.now(), blockMsMax(leases.leaseMs)];
+    this.#follow();
+    const count = await this.#startAll(joined, batch, Math.min(batch.untilMs, startMs + limitMs));
+    // Quick handlers end in this turn, so the next call can fill their slots too.
+    await nextTurn(clock);
+    const overrun = (clock.now() - startMs) / limitMs;
+    this.#pace.started({ count, overrun });
+    // The next handler may block too, and no answer could be read meanwhile.
+    if (overrun >= 1) await Promise.race([leases.renew(), sleep(clock, limitMs)]);
+  }
+
+  /** Starts jobs in order, and forgets those that can't start before `lastMs`. @returns How many. */
+  async #startAll(
+    { leases, attempts }: Joined<Job>,
+    batch: Batch,
+    lastMs: number,
+  ): Promise<number> {
+    const clock = this.#clock;
+    const aheadUntilMs = clock.now() + times.aheadMs;
+    const hasRoom = (): boolean => this.#state !== "working" || this.#room > 0;
+    let late: Promise<void> | undefined;
+    let count = 0;
+    for (const { record, attempt, lease } of batch.jobs) {
+      if (!hasRoom()) {
+        await this.#unless((late ??= sleep(clock, times.aheadMs)), hasRoom);
+        if (clock.now() >= aheadUntilMs) break;
+      }
+      // An earlier handler may have closed the worker, or blocked the event loop.
+      const nowMs = clock.now();
+      if (this.#room <= 0 || nowMs >= lastMs) break;
+      const held = new Held<Job>(leases, this.#parts.records.itemOf(record), attempt, lease);
+      leases.add(held, batch.untilMs);
+      void attempts.run(held, nowMs);
+      count += 1;
     }
+    return count;
+  }
+
+  async #untilRoom(): Promise<void> {
+    if (this.#room > 0) return;
+    await this.#unless(sleep(this.#clock, times.busyMs), () => this.#room > 0);
+  }
+
+  /** How many jobs the worker can start now. */
+  get #room(): number {
+    if (this.#state !== "working" || this.#joined === undefined) return 0;
+    const { attempts, leases } = this.#joined;
+    return Math.min((this.#options.concurrency ?? 1) - attempts.size, leasesMax - leases.all.size);
   }
 
   /** Waits for a step. Returns undefined if the step is no longer wanted, or the worker leaves. */
@@ -283,88 +299,76 @@ export class Worker<Job extends AnyJob> implements QueueWorker {
     });
   }
 
-  async #startAll(leases: Leases<Job>, taken: Taken, sentMs: number): Promise<void> {
-    const { calls, records } = this.#parts;
-    const { clock } = calls.parts;
-    const untilMs = sentMs + taken.waitedMs + taken.leaseMs;
-    const aheadUntilMs = clock.now() + times.aheadMs;
-    const hasRoom = (): boolean => this.#state !== "working" || this.#room > 0;
-    let late: Promise<void> | undefined;
-    leases.leaseMs = taken.leaseMs;
-    this.#quickCount = 0;
-    for (const { record, attempt, lease } of taken.jobs) {
-      if (!hasRoom()) {
-        await this.#unless((late ??= sleep(clock, times.aheadMs)), hasRoom);
-        if (clock.now() >= aheadUntilMs) return;
-      }
-      // An earlier handler may have closed the worker, or blocked the event loop.
-      const nowMs = clock.now();
-      if (this.#room <= 0 || nowMs >= untilMs) return;
-      const held = new Held<Job>(leases, records.itemOf(record), attempt, lease);
-      leases.add(held, untilMs);
-      this.#running.add(held);
-      void this.#run(held, nowMs);
+  // The start and the end
+
+  async #live(open: OpenCall): Promise<void> {
+    const { signal } = this.#ended;
+    this.#follow();
+    // A program may start a new worker whenever one ends. If they ended without a turn of the event
+    // loop, the process would freeze. This wait fails only if a test's cluster has closed.
+    await this.#parts.calls.attend(nextTurn(this.#clock)).catch(() => undefined);
+    if (!signal.aborted) {
+      this.#work().catch((error: unknown) => this.#fail(error));
+      await new Promise<void>((resolve) => onAbort(signal, resolve));
     }
+    for (const timer of this.#timers) timer.cancel();
+    this.#releaseAppends?.();
+    this.#joined?.leases.end();
+    this.#unfollow?.();
+    open.end();
+    if (this.#failure !== undefined) throw this.#failure.error;
   }
 
-  async #run(held: Held<Job>, startMs: number): Promise<void> {
-    const { clock } = this.#parts.calls.parts;
-    const { timeoutMs } = this.#options;
-    const handler = this.#handler;
-    let failure: { readonly error: unknown } | undefined;
-    if (timeoutMs !== undefined) {
-      held.timer = clock.setTimer(timeoutMs, () => {
-        const detail = `The job has run for longer than ${timeoutMs} ms (timeoutMs).`;
-        this.#stop(held, new DOMException(detail, "TimeoutError"));
-      });
+  /** Leaves the queue once a closing worker has no running handlers, and wakes the loop. */
+  #changed(): void {
+    if (this.#state === "closing" && (this.#joined?.attempts.size ?? 0) === 0) {
+      const { calls } = this.#parts;
+      const end = (): void => this.#ended.abort();
+      this.#state = "leaving";
+      this.#after(calls.parts.readTimeoutMs, end);
+      if (this.#joined === undefined) end();
+      else calls.attend(this.#joined.leases.leave()).then(end, end);
     }
-    try {
-      this.#addData(held.job);
-      await handler(held.job);
-    } catch (error) {
-      failure = { error };
-    }
-    if (held.appends !== undefined) {
-      // The handler hasn't awaited these. If the job were settled first, its result would be lost.
-      for (const end of await Promise.allSettled(held.appends)) {
-        if (end.status === "rejected") failure ??= { error: end.reason };
-      }
-    }
-    if (held.job.attempt === 1 && clock.now() - startMs <= times.quickMs) this.#quickCount += 1;
-    this.#end(held, failure);
+    this.#wake?.();
   }
 
-  #addData(job: Job): void {
-    try {
-      // A job is an item of this transport, and only the transport knows that type.
-      this.#parts.records.addData?.(job as never);
-    } catch (cause) {
-      throw hasCode(cause, "invalid-value") ? new GiveUp(cause.message, { cause }) : cause;
-    }
+  /** The client closes. */
+  #hurry(): void {
+    this.#parts.calls.leaving.push(this.close());
+    this.#joined?.attempts.abandon(closingReason());
+    this.#after(times.hurryMs, () => this.#ended.abort());
   }
 
-  /** Tells a handler to stop, and soon goes on without it. */
-  #stop(held: Held<Job>, reason: Error): void {
-    held.timer?.cancel();
-    held.timer = this.#parts.calls.parts.clock.setTimer(times.stopMs, () =>
-      this.#end(held, undefined),
+  /** Ends the worker because of an error that no retry can fix. */
+  #fail(error: unknown): void {
+    if (this.#ended.signal.aborted) return;
+    this.#failure = { error };
+    this.#parts.onFailure(error);
+    this.#state = "leaving";
+    this.#joined?.attempts.abandon(error as Error);
+    this.#ended.abort();
+    this.#report(error);
+  }
+
+  /** Sets a timer that ends with the worker. */
+  #after(delayMs: number, fire: () => void): void {
+    if (!this.#ended.signal.aborted) this.#timers.push(this.#clock.setTimer(delayMs, fire));
+  }
+
+  readonly #report = (error: unknown, job?: Job): void => {
+    const { onError = print } = this.#options;
+    callSafely(
+      () => onError(error, job),
+      (thrown) => printError("a worker's onError", thrown),
     );
-    held.abort(reason);
-  }
+  };
 
-  /** Frees the job's slot, and settles it. A handler that was told to stop can't finish its job. */
-  #end(held: Held<Job>, thrown: { readonly error: unknown } | undefined): void {
-    if (!this.#running.delete(held)) return;
-    const { reason, timer, lease, job } = held;
-    timer?.cancel();
-    const failure = reason === undefined ? thrown : { error: reason };
-    if (failure === undefined) this.#leases?.settle(held, "done");
-    else if (reason !== undefined && reason.name !== "TimeoutError") this.#leases?.all.delete(held);
-    else {
-      this.#leases?.settle(held, failureOf(lease, failure.error));
-      if (!(failure.error instanceof RetryAfter)) this.#report(failure.error, job);
-    }
-    this.#changed();
+  /** In a test's cluster, time moves for the next job as it does for the next record of a loop. */
+  #follow(): void {
+    this.#unfollow?.();
+    if (this.#ended.signal.aborted) return;
+    const next = new Promise<void>((resolve) => (this.#unfollow = resolve));
+    this.#parts.calls.attend(next, "follow").catch(() => (this.#unfollow = undefined));
   }
 }
 
@@ -374,8 +378,7 @@ function closingReason(): Error {
 
 function print(error: unknown, job?: AnyJob): void {
   const what = job === undefined ? "a worker" : `attempt ${job.attempt} of job ${job.offset}`;
-  // eslint-disable-next-line no-console -- nothing else would show why jobs aren't done
-  console.error(`proglog: an error in ${what}:`, error);
+  printError(what, error);
 }
 
 function checkWork(handler: unknown, options: WorkOptions<never>): void {

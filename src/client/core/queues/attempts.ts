@@ -1,0 +1,124 @@
+/**
+ * The handlers that a worker runs: starts them, tells them to stop, and settles their jobs.
+ *
+ * Invariants: each attempt ends once, whatever its handler does or throws. A handler that was told
+ * to stop can't finish its job.
+ */
+import type { Clock } from "../../../common/clock.js";
+import { hasCode } from "../errors.js";
+import { failureOf } from "./failure.js";
+import type { AnyJob, Held } from "./job.js";
+import { GiveUp } from "./job.js";
+import type { Leases } from "./leases.js";
+import type { Pace } from "./pace.js";
+
+export interface AttemptsParts<Job extends AnyJob> {
+  readonly clock: Clock;
+  readonly leases: Leases<Job>;
+  readonly pace: Pace;
+  readonly handler: (job: Job) => unknown;
+  /** As in `JobRecords`. */
+  readonly addData: ((item: never) => unknown) | undefined;
+  readonly timeoutMs: number | undefined;
+  /** Hears of each failed attempt. */
+  readonly onError: (error: unknown, job: Job) => void;
+  /** Called when a slot has become free. */
+  readonly onEnd: () => void;
+}
+
+/** Wraps what a handler has thrown, which may be `undefined`. */
+interface Thrown {
+  readonly error: unknown;
+}
+
+/** How long an aborted handler may take to end. Until then, its key's next job doesn't start. */
+const stopMs = 1000;
+
+export class Attempts<Job extends AnyJob> {
+  readonly #parts: AttemptsParts<Job>;
+  readonly #running = new Set<Held<Job>>();
+
+  constructor(parts: AttemptsParts<Job>) {
+    this.#parts = parts;
+  }
+
+  /** The number of slots in use. */
+  get size(): number {
+    return this.#running.size;
+  }
+
+  /** Calls the handler at once. Never rejects. */
+  async run(held: Held<Job>, startMs: number): Promise<void> {
+    const { clock, pace, handler, timeoutMs } = this.#parts;
+    let thrown: Thrown | undefined;
+    this.#running.add(held);
+    if (timeoutMs !== undefined) {
+      held.timer = clock.setTimer(timeoutMs, () => {
+        const detail = `The job has run for longer than ${timeoutMs} ms (timeoutMs).`;
+        this.#stop(held, new DOMException(detail, "TimeoutError"));
+      });
+    }
+    try {
+      this.#addData(held.job);
+      await handler(held.job);
+    } catch (error) {
+      thrown = { error };
+    }
+    if (held.appends !== undefined) {
+      // The handler hasn't awaited these. If the job were settled first, its result would be lost.
+      for (const end of await Promise.allSettled(held.appends)) {
+        if (end.status === "rejected") thrown ??= { error: end.reason };
+      }
+    }
+    pace.ran(held.job, clock.now() - startMs);
+    this.#end(held, thrown);
+  }
+
+  /** Tells all handlers to stop, and soon goes on without them. */
+  stopAll(reason: Error): void {
+    for (const held of this.#running) this.#stop(held, reason);
+  }
+
+  /** Tells all handlers to stop, and goes on without them at once. */
+  abandon(reason: Error): void {
+    for (const held of this.#running) {
+      held.abort(reason);
+      this.#end(held, undefined);
+    }
+  }
+
+  #addData(job: Job): void {
+    try {
+      // A job is an item of this transport, and only the transport knows that type.
+      this.#parts.addData?.(job as never);
+    } catch (cause) {
+      throw hasCode(cause, "invalid-value") ? new GiveUp(cause.message, { cause }) : cause;
+    }
+  }
+
+  #stop(held: Held<Job>, reason: Error): void {
+    held.timer?.cancel();
+    held.timer = this.#parts.clock.setTimer(stopMs, () => this.#end(held, undefined));
+    held.abort(reason);
+  }
+
+  /** Frees the job's slot, and settles the job. */
+  #end(held: Held<Job>, thrown: Thrown | undefined): void {
+    if (!this.#running.delete(held)) return;
+    const { leases, onEnd } = this.#parts;
+    const { reason, timer } = held;
+    timer?.cancel();
+    if (reason?.name === "TimeoutError") this.#fail(held, reason);
+    // The job isn't to blame. The worker's next call leaves it out, and so gives it back.
+    else if (reason !== undefined) leases.all.delete(held);
+    else if (thrown !== undefined) this.#fail(held, thrown.error);
+    else leases.settle(held, "done");
+    onEnd();
+  }
+
+  #fail(held: Held<Job>, error: unknown): void {
+    const failure = failureOf(held.lease, error);
+    this.#parts.leases.settle(held, failure);
+    if (failure.retryMs === undefined) this.#parts.onError(error, held.job);
+  }
+}

@@ -1,0 +1,52 @@
+/**
+ * Decides how many jobs a worker asks for, from how its handlers have behaved.
+ *
+ * Quick handlers would mostly wait for calls, so the worker takes some jobs ahead for them.
+ * Handlers that block the event loop add up if they start together, and meanwhile no lease is
+ * renewed. So a worker starts with one job, and takes larger batches only while they don't block.
+ */
+import { queueRanges } from "../../../common/api/queues.js";
+
+/** A handler that ends within this time is quick. */
+const quickMs = 5;
+/** The most jobs that are taken ahead for each free slot. */
+const aheadPerSlot = 4;
+/** A batch may be this many times as large as one that didn't block. */
+const growth = 4;
+/** How long the handlers of a batch may block. The least is above the wait for a slot. */
+const blocking = { leaseShare: 1 / 10, leastMs: 50, mostMs: 250 };
+
+/** How long the handlers of one batch may keep the event loop from turning. */
+export function blockMsMax(leaseMs: number): number {
+  return Math.min(blocking.mostMs, Math.max(blocking.leastMs, leaseMs * blocking.leaseShare));
+}
+
+export class Pace {
+  /** First attempts that were quick since the last answer. A later one may kill its process. */
+  #quickCount = 0;
+  #batchMax = 1;
+
+  /** How many jobs to ask for, with this many free slots. */
+  wanted(room: number): number {
+    const ahead = Math.min(2 * this.#quickCount, aheadPerSlot * room);
+    return Math.min(room + ahead, this.#batchMax, queueRanges.max.maximum);
+  }
+
+  /** An answer has arrived. */
+  answered(): void {
+    this.#quickCount = 0;
+  }
+
+  /** A handler has ended. */
+  ran({ attempt }: { readonly attempt: number }, tookMs: number): void {
+    if (attempt === 1 && tookMs <= quickMs) this.#quickCount += 1;
+  }
+
+  /** @param overrun The time until the event loop turned, as a multiple of `blockMsMax`. */
+  started({ count, overrun }: { readonly count: number; readonly overrun: number }): void {
+    this.#batchMax =
+      overrun < 1
+        ? Math.max(this.#batchMax, growth * count)
+        : Math.max(1, Math.floor(count / overrun));
+  }
+}

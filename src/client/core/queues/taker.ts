@@ -1,0 +1,82 @@
+/**
+ * Fetches the jobs of one worker, with one `takeJobs` after another.
+ *
+ * Each call lists the leases that the worker holds, and the leader releases all others. So a worker
+ * gives a job back by leaving it out.
+ *
+ * Invariant: only the answer of the newest call is used. The next call doesn't list the jobs of any
+ * other answer, so the leader releases them.
+ */
+import type { Taken } from "../../../common/api/queues.js";
+import type { AnyJob } from "./job.js";
+import type { Leases } from "./leases.js";
+import type { WorkerLine } from "./worker-calls.js";
+import { persist } from "./worker-calls.js";
+
+/** The jobs of one answer. */
+export interface Batch extends Pick<Taken, "jobs"> {
+  /** Their leases certainly last until this time, by the monotonic clock. */
+  readonly untilMs: number;
+}
+
+/** Waits for a step, or returns undefined as soon as the worker no longer wants its result. */
+type WhileWanted = <T>(step: Promise<T>) => Promise<T | undefined>;
+
+/** How long the leader may hold the call of an idle worker, unless the transport has a limit. */
+const idleMsMax = 20_000;
+
+export class Taker<Job extends AnyJob> {
+  readonly #line: WorkerLine;
+  readonly #leases: Leases<Job>;
+  readonly #workerName: string;
+  /** From the last answer. It tells the leader that the list of leases isn't outdated. */
+  #turn = "";
+  #hadJobs = false;
+  /** An idle worker stays with its server. Otherwise, each call would ask for the members. */
+  #idleServer: string | undefined;
+
+  constructor(line: WorkerLine, leases: Leases<Job>, workerName: string) {
+    this.#line = line;
+    this.#leases = leases;
+    this.#workerName = workerName;
+  }
+
+  /**
+   * Asks for up to `max` jobs. With 0, the call only tells the leader what the worker holds.
+   *
+   * @returns Undefined if the call was left behind. The leader ends it when the next one arrives.
+   * @throws ProglogError that a retry can't fix.
+   */
+  async next(max: number, whileWanted: WhileWanted): Promise<Batch | undefined> {
+    const { all, place, leaseMs } = this.#leases;
+    const terms = { name: "takeJobs", leaseMs, first: this.#idleServer } as const;
+    let waitMs = this.#waitMs;
+    let isLeftBehind = false;
+    const call = persist(this.#line, terms, () => {
+      // Another try would end the newer call.
+      if (isLeftBehind) throw new Error("The worker has made a newer call.");
+      const holding = Array.from(all, ({ lease }) => lease);
+      const request = { ...place, workerName: this.#workerName, max, waitMs, holding };
+      // A further try may reach a frozen leader again, so it must fail soon.
+      waitMs = 0;
+      return { ...request, turn: this.#turn };
+    });
+    const answered = await whileWanted(call);
+    isLeftBehind = true;
+    this.#idleServer = answered?.answer.jobs.length === 0 ? answered.server : undefined;
+    if (answered === undefined) return undefined;
+    const { answer, sentMs } = answered;
+    this.#turn = answer.turn;
+    this.#hadJobs = answer.jobs.length > 0;
+    this.#leases.leaseMs = answer.leaseMs;
+    return { jobs: answer.jobs, untilMs: sentMs + answer.waitedMs + answer.leaseMs };
+  }
+
+  /** How long the leader may wait for a job before it answers. */
+  get #waitMs(): number {
+    const { idleMs = idleMsMax } = this.#line.calls.parts.transport;
+    const { all, leaseMs } = this.#leases;
+    // While jobs are held, a silent leader must be noticed well within a lease.
+    return this.#hadJobs || all.size > 0 ? Math.min(idleMs, Math.ceil(leaseMs / 5)) : idleMs;
+  }
+}
