@@ -19,7 +19,7 @@ import type { ClusterStatus } from "./client/grpc/cluster-admin.js";
 import type { SecretOptions } from "./client/grpc/secrets.js";
 import { ProglogError, errorTable } from "./common/errors.js";
 import type { Logger } from "./observability/logger.js";
-import { silentLogger } from "./observability/logger.js";
+import { guardedLogger, silentLogger } from "./observability/logger.js";
 import type { MembershipEvent } from "./service/api.js";
 
 /** Options that came after the release of the type `NodeOptions`, which can't require them. */
@@ -183,5 +183,5 @@ export async function startNode(
   const token = readAccess(accessFile, { requiresTls: tls === "require" })?.nodeToken;
   const secrets = tls === "off" ? { token } : { token, tlsCa, tlsCert, tlsKey };
   const { startNode: startResolved } = await import("./agent/node.js");
-  return new NodeWithClient(await startResolved(options, logger), secrets);
+  return new NodeWithClient(await startResolved(options, guardedLogger(logger)), secrets);
 }

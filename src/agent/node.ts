@@ -6,6 +6,7 @@
  */
 import { join } from "node:path";
 
+import { Listeners, textOfThrown } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
@@ -146,7 +147,9 @@ class Node implements RunningNode {
   #stopByMs = Infinity;
   /** Undefined if traces are off, and until the node starts. */
   #tracer: Tracer | undefined;
-  readonly #listeners = new Set<(event: MembershipEvent) => void>();
+  readonly #listeners = new Listeners<[MembershipEvent]>((error) => {
+    this.#logger.warn({ error: textOfThrown(error) }, "membership-listener-failed");
+  });
   #reportFailure: (error: Error) => void = () => undefined;
 
   constructor(options: NodeOptions, logger: Logger, ports: Ports) {
@@ -199,18 +202,7 @@ class Node implements RunningNode {
   }
 
   onMembership(listener: (event: MembershipEvent) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  #tell(event: MembershipEvent): void {
-    for (const listener of [...this.#listeners]) {
-      try {
-        listener(event);
-      } catch (error) {
-        this.#logger.warn({ error: String(error) }, "membership-listener-failed");
-      }
-    }
+    return this.#listeners.add(listener);
   }
 
   async start(): Promise<void> {
@@ -294,7 +286,7 @@ class Node implements RunningNode {
     const kafka = at.kafka && (await this.#listenForKafka(core, metrics, at.kafka));
     this.#servers = { ...servers, kafka };
     core.history.onEvent((event) => {
-      this.#tell(event);
+      this.#listeners.tell(event);
     });
     core.start();
     this.#core = core;

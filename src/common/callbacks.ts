@@ -6,6 +6,7 @@
  * proglog goes on and the process neither ends nor freezes.
  */
 import type { Clock } from "./clock.js";
+import { shownValue } from "./shown-value.js";
 
 /**
  * Calls a function of the program, and doesn't wait for it.
@@ -32,6 +33,24 @@ export function printError(where: string, error: unknown): void {
     console.error(`proglog: an error in ${where}:`, error);
   } catch {
     // The error can't be shown, or the program's console throws. There is nobody left to tell.
+  }
+}
+
+/** An `onFailure` for a function that is called all the time. It prints only the first error. */
+export function printFirstError(where: string): (error: unknown) => void {
+  let hasPrinted = false;
+  return (error) => {
+    if (!hasPrinted) printError(where, error);
+    hasPrinted = true;
+  };
+}
+
+/** Like `String`, which throws for some of the things that a program can throw. */
+export function textOfThrown(error: unknown): string {
+  try {
+    return String(error);
+  } catch {
+    return shownValue(error);
   }
 }
 

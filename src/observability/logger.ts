@@ -4,6 +4,7 @@
  * process-logger.ts implements the interface. That file is separate because it imports pino, which
  * takes a while to load.
  */
+import { callSafely, printFirstError } from "../common/callbacks.js";
 
 /** Log levels, from the most detailed to none. */
 export const logLevels = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
@@ -34,3 +35,14 @@ export const silentLogger: Logger = {
   warn() {},
   error() {},
 };
+
+/**
+ * Wraps the logger of a program, so that its errors can't interrupt the node that logs. A broken
+ * logger usually fails for every event, so only its first error is printed.
+ */
+export function guardedLogger(logger: Logger): Logger {
+  const onFailure = printFirstError("a node's logger");
+  const at = (level: keyof Logger) => (fields: object, event: string) =>
+    callSafely(() => logger[level](fields, event), onFailure);
+  return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+}

@@ -2,6 +2,7 @@
  * The clock that a simulated cluster lends to the program under test. The program's own timers then
  * run in virtual time, and in the same order in every run.
  */
+import { callSafely } from "../common/callbacks.js";
 import type { Timer } from "../common/clock.js";
 import { shownValue } from "../common/shown-value.js";
 import type { VirtualTime } from "./virtual-time.js";
@@ -18,24 +19,30 @@ export interface TestClock {
   readonly sleep: (delayMs: number, signal?: AbortSignal) => Promise<void>;
 }
 
+/** How many waits of no time may start at one moment. Further ones take a millisecond. */
+const instantWaitsMax = 1000;
+
 /** @param describe Makes the error for wrong use. */
 export function testClock(time: VirtualTime, describe: (what: string) => Error): TestClock {
-  const checked = (delayMs: number): number => {
-    if (Number.isFinite(delayMs) && delayMs >= 0) return delayMs;
-    throw describe(`delayMs must be a number that is at least 0, not ${shownValue(delayMs)}`);
+  let instant = { atMs: 0, count: 0 };
+  const waitMsOf = (delayMs: number): number => {
+    if (!Number.isFinite(delayMs) || delayMs < 0) {
+      throw describe(`delayMs must be a number that is at least 0, not ${shownValue(delayMs)}`);
+    }
+    if (delayMs > 0) return delayMs;
+    // A timer that always sets itself again would otherwise keep time from moving.
+    if (instant.atMs !== time.nowMs) instant = { atMs: time.nowMs, count: 0 };
+    instant.count += 1;
+    return instant.count > instantWaitsMax ? 1 : 0;
   };
+  // The program's error must not look like a failure of the simulation.
+  const end = (error: unknown): void =>
+    void time.end(error instanceof Error ? error : describe(shownValue(error)));
   return {
     now: () => time.nowMs,
     wallNow: () => time.clock.wallNow(),
     setTimer: (delayMs, fire) =>
-      time.clock.setTimer(checked(delayMs), () => {
-        try {
-          fire();
-        } catch (error) {
-          // The program's error must not look like a failure of the simulation.
-          void time.end(error instanceof Error ? error : describe(shownValue(error)));
-        }
-      }),
-    sleep: async (delayMs, signal) => time.advance(checked(delayMs), signal),
+      time.clock.setTimer(waitMsOf(delayMs), () => callSafely(fire, end)),
+    sleep: async (delayMs, signal) => time.advance(waitMsOf(delayMs), signal),
   };
 }

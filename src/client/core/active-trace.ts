@@ -4,6 +4,7 @@
  * Clients don't depend on OpenTelemetry. If the program uses OpenTelemetry, `@opentelemetry/api`
  * has registered itself under a global symbol.
  */
+import { callSafely, printFirstError } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatTraceparent, parseTraceparent, tracesMax } from "../../common/traceparent.js";
 
@@ -51,13 +52,26 @@ function valid(text: string | undefined): string | undefined {
 /** Reads a client's option `traceparent`. @throws ProglogError `invalid-request` */
 export function traceSourceOf(option: TraceOption | undefined): TraceSource {
   if (option === undefined) return activeTrace;
-  if (typeof option === "function") return () => valid(option());
+  if (typeof option === "function") return guarded(option);
   const isText: boolean = typeof option === "string";
   if (!isText) {
     throw new ProglogError("invalid-request", "Option traceparent must be a string or a function.");
   }
   const trace = valid(option);
   return () => trace;
+}
+
+/**
+ * A call goes on without a trace if the program's function fails. The function also runs for calls
+ * in the background, so only its first error is printed.
+ */
+function guarded(option: TraceSource): TraceSource {
+  const onFailure = printFirstError("the function in option traceparent");
+  return () => {
+    let given: unknown;
+    callSafely(() => (given = option()), onFailure);
+    return typeof given === "string" ? valid(given) : undefined;
+  };
 }
 
 /** The traces of the calls that share one message; undefined if no call has a trace. */
