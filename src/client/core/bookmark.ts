@@ -34,6 +34,8 @@ export class Bookmark {
   #mark: Mark | undefined;
   /** The offset after the mark, or where the reader began. */
   #resumeAt: number | undefined;
+  /** The log has no records before this offset. */
+  #startOffset = 0;
   #isFetching = false;
 
   get hasMark(): boolean {
@@ -49,17 +51,17 @@ export class Bookmark {
   note(mark: Mark): void {
     if (mark.offset < (this.#mark?.offset ?? 0)) return;
     this.#mark = mark;
-    this.skipTo(mark.offset + 1);
+    this.#resumeAt = Math.max(this.#resumeAt ?? 0, mark.offset + 1);
   }
 
-  /** Notes that the records before this offset needn't, or can't, be searched again. */
-  skipTo(offset: number): void {
-    this.#resumeAt = Math.max(this.#resumeAt ?? 0, offset);
+  /** Notes that retention has deleted the records before this offset. */
+  noteTrimmed(startOffset: number): void {
+    this.#startOffset = Math.max(this.#startOffset, startOffset);
   }
 
   /** Where the next stream of a reader by key starts, if the reader stands at `next`. */
   resumeAt(next: number): number {
-    return Math.min(this.#resumeAt ?? next, next);
+    return Math.min(Math.max(this.#resumeAt ?? next, this.#startOffset), next);
   }
 
   /** True if a reader that stands at `next` would have to search too far after a reconnect. */
@@ -69,7 +71,7 @@ export class Bookmark {
 
   /** Takes the record before `next` as the mark, in the background. */
   fetch(next: number, read: ReadMark): void {
-    if (next === 0 || this.#isFetching) return;
+    if (next <= this.#startOffset || this.#isFetching) return;
     this.#isFetching = true;
     void read(next - 1)
       .then((mark) => this.note(mark))

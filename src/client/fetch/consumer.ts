@@ -213,14 +213,13 @@ export class HttpConsumer {
 
   /** Moves the reader's start to the start of the log, if that is later and skips nothing. */
   #startsLater(startOffset: number): boolean {
-    this.#bookmark.skipTo(Math.min(startOffset, this.#next));
+    this.#bookmark.noteTrimmed(startOffset);
     // Only records that the reader has passed are gone.
     if (startOffset > this.#again.from && startOffset <= this.#next) return true;
     const isAllowed = this.#next === this.#start && startOffset <= this.#startMax;
     if (!isAllowed || startOffset <= this.#next) return false;
     this.#start = startOffset;
     this.#next = startOffset;
-    this.#bookmark.skipTo(startOffset);
     return true;
   }
 

@@ -336,17 +336,14 @@ export class RangeReader {
     if (!(failure instanceof ProglogError)) throw failure;
     this.#request.limit.failed(failure);
     const startOffset = trimmedTo(failure);
-    if (startOffset > this.#again.from && startOffset <= this.#next) {
-      // Only records that the reader has passed are gone.
-      this.#bookmark.skipTo(startOffset);
-      return;
-    }
+    this.#bookmark.noteTrimmed(startOffset);
+    // Only records that the reader has passed are gone.
+    if (startOffset > this.#again.from && startOffset <= this.#next) return;
     if (startOffset > 0 && startOffset <= startMaxOf(this.#request, this.#endAtStart)) {
       // As long as no record has been returned, the reader can skip the trimmed records. After
       // that, skipping them would leave a gap.
       if (this.#isUntouched) {
         this.#next = startOffset;
-        this.#bookmark.skipTo(startOffset);
         return;
       }
     }
