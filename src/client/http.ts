@@ -7,7 +7,8 @@
  * again, to any server, until it is answered. Records that are appended meanwhile go together in
  * the next request. If a server fails, reads and loops continue at another server.
  *
- * Invariant: closing the client ends every call under way.
+ * Invariants: closing the client ends every call under way. Loading this module and making a client
+ * need no timer, signal or random number, because edge runtimes refuse those outside a request.
  */
 import type { ClusterStatus } from "../common/api/cluster-status.js";
 import type { CursorDescription, LogDescription } from "../common/api/log-description.js";
@@ -21,7 +22,7 @@ import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
 import type { ServerInfo } from "./core/cluster-admin.js";
-import { closedError, invalid } from "./core/errors.js";
+import { invalid } from "./core/errors.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import { queuesOf } from "./core/queues/queue.js";
@@ -137,7 +138,6 @@ export class HttpClient extends HttpLog {
   readonly #calls: Calls;
   readonly #pending: HttpLogParts["pending"];
   readonly #logs: Logs<HttpKinds, HttpLog>;
-  readonly #closing: AbortController;
 
   /** @throws ProglogError `invalid-request` for a wrong or unknown option. */
   constructor(options: HttpClientOptions) {
@@ -150,7 +150,6 @@ export class HttpClient extends HttpLog {
     }
     checkBounds(options);
     const { clock = webClock, random = webRandom } = options;
-    const closing = new AbortController();
     const servers = new HttpServers({
       urls,
       clock,
@@ -164,7 +163,6 @@ export class HttpClient extends HttpLog {
     const parts = {
       ...shared,
       servers,
-      closing: closing.signal,
       known: { position: 0 },
       pending: new Map<Promise<unknown>, LogLookup>(),
       appendsWaitingMax: options.appendsWaitingMax ?? 10_000,
@@ -172,7 +170,6 @@ export class HttpClient extends HttpLog {
     const lookup = new LogLookup(defaultLogName, new Calls(shared));
     super(lookup, parts);
     this.#calls = lookup.calls;
-    this.#closing = closing;
     this.#pending = parts.pending;
     // The server checks the form of an address.
     this.cluster = new ClusterAdmin(lookup.calls, (given) => typeof given === "string");
@@ -268,7 +265,6 @@ export class HttpClient extends HttpLog {
 
   /** Ends all calls and loops, in all logs. Appends without an answer are rejected. */
   close(): void {
-    this.#closing.abort(closedError(null));
     this.#calls.close();
   }
 }

@@ -23,7 +23,10 @@ export interface Deadline {
 }
 
 /** The limits of one try. */
-export interface Try extends Deadline, Omit<Limits, "signal"> {}
+export interface Try extends Deadline, Omit<Limits, "signal"> {
+  /** True if the call is sent again after a try without an answer. */
+  readonly isRepeatable?: boolean;
+}
 
 /** Chooses the servers for the tries of one call. */
 export interface Route {
@@ -76,7 +79,9 @@ export async function withRetries<T>(
         signal.throwIfAborted();
         server = next;
         const timeoutMs = Math.min(Math.max(1, deadlineMs - clock.now()), tryMsOf(rules, attempt));
-        const answer = await ask(server, { timeoutMs, signal, deadlineMs, traceparent });
+        const isRepeatable = rules.repeat === "safe";
+        const one = { timeoutMs, signal, deadlineMs, traceparent, isRepeatable };
+        const answer = await ask(server, one);
         route.note(server, undefined);
         return answer;
       } catch (error) {

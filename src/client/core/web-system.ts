@@ -12,7 +12,8 @@ import type { Random } from "../../common/random.js";
 
 /** The platform's clock. */
 export const webClock: Clock = {
-  now: () => performance.now(),
+  // Some edge runtimes have no monotonic clock.
+  now: () => (typeof performance === "undefined" ? Date.now() : performance.now()),
   wallNow: () => Date.now(),
   setTimer(delayMs, fire) {
     const timer = setTimeout(fire, delayMs);

@@ -15,7 +15,6 @@ import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
-import { linkedAbort } from "../core/linked-abort.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
 import { unlessAborted } from "../core/open-calls.js";
@@ -30,6 +29,7 @@ import type { Try } from "../core/retries.js";
 import { pauseBeforeTry } from "../core/try-pause.js";
 import { copyOf, isBare, newerNames, requestOf } from "./append-request.js";
 import { asError, unknownOutcome } from "./errors.js";
+import { overdueMs } from "./lookout.js";
 import type { HttpCursorRecord } from "./record.js";
 import { toJson } from "./servers.js";
 import type { HttpServers } from "./servers.js";
@@ -78,12 +78,12 @@ export interface HttpAppendsParts {
   readonly appendsWaitingMax: number;
   /** Shared by all queues of the client: a position that the cluster has reached, or 0. */
   readonly known: { position: number };
-  /** Aborts when the client closes. */
-  readonly closing: AbortSignal;
 }
 
 const backoff = { baseMs: 50, maxMs: 1000 };
 const tryMsMax = 12_000;
+/** An upload gets a millisecond for this many characters before it counts as overdue. */
+const charsPerMs = 1000;
 const messagesMax = 1000;
 const messageCharsMax = 256 * 1024;
 /** Errors that a single append in a request may have caused. */
@@ -168,8 +168,8 @@ class Sending {
   /** Aborts once no caller is waiting for any of this request's appends. */
   readonly givenUp = new AbortController();
   isUnderWay = false;
-  /** True if a try ended without saying whether it was applied. */
-  mayBeApplied = false;
+  /** Number of tries that ended without saying whether they were applied. */
+  unsureCount = 0;
   /** Why the last try failed. */
   last = notSent();
 
@@ -192,6 +192,19 @@ class Sending {
     return this.appends;
   }
 
+  get mayBeApplied(): boolean {
+    return this.unsureCount > 0;
+  }
+
+  /**
+   * How long a try may take before it is overdue. A slow upload can make any server seem silent, so
+   * each try gets more time than the one before.
+   */
+  get patienceMs(): number {
+    const chars = this.appends.reduce((sum, append) => sum + append.chars, 0);
+    return (overdueMs + chars / charsPerMs) * 2 ** Math.min(this.unsureCount, 5);
+  }
+
   /** True if the appends of this request may have been applied, or may still be applied. */
   get isOpen(): boolean {
     return this.isUnderWay || this.mayBeApplied;
@@ -204,7 +217,8 @@ class Sending {
 
 export class HttpAppends {
   readonly #parts: HttpAppendsParts;
-  readonly #producerId: string;
+  /** Chosen at the first append, because edge runtimes refuse random numbers outside a request. */
+  #producerId: string | undefined;
   #sequence = 0;
   /** The appends that wait to be sent, in the order of the calls. */
   #queue = new Set<Append>();
@@ -212,8 +226,6 @@ export class HttpAppends {
 
   constructor(parts: HttpAppendsParts) {
     this.#parts = parts;
-    // The cluster keeps ids that start with ~ apart from those that programs have chosen.
-    this.#producerId = `~${parts.random.uuid()}`;
   }
 
   /**
@@ -231,10 +243,10 @@ export class HttpAppends {
     checkTerms(options);
     const records = withDelay(given.map(copyOf), options, this.#parts.clock);
     if (records.length === 0) throw invalid("A batch must have at least one record.");
-    const { closing, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
+    const { log, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
     const { timeoutMs = deliveryTimeoutMs } = options;
     const signal = signalOf(options.signal);
-    if (closing.aborted) throw closedError("not_applied");
+    if (log.calls.isClosed) throw closedError("not_applied");
     if (this.#queue.size >= appendsWaitingMax) {
       throw new ProglogError(
         "overloaded",
@@ -268,7 +280,7 @@ export class HttpAppends {
     this.#isSending = true;
     // Wait, so that all calls of this turn of the event loop share a request.
     await Promise.resolve();
-    while (this.#queue.size > 0 && !this.#parts.closing.aborted) {
+    while (this.#queue.size > 0 && !this.#parts.log.calls.isClosed) {
       await this.#send(new Sending(this.#take(), this.#number()));
     }
     for (const append of this.#queue) append.settle(closedError("not_applied"));
@@ -312,8 +324,8 @@ export class HttpAppends {
    * more. Never rejects.
    */
   async #send(sending: Sending): Promise<void> {
-    const { servers, clock, random, closing } = this.#parts;
-    const call = linkedAbort(closing, sending.givenUp.signal);
+    const { servers, clock, random, log } = this.#parts;
+    const call = log.calls.begin(sending.givenUp.signal);
     const { deadlineMs } = sending;
     const limits = { timeoutMs: tryMsMax, deadlineMs, signal: call.signal };
     const failed = new Set<string>();
@@ -332,7 +344,7 @@ export class HttpAppends {
           if (this.#startsOver(sending, position)) continue;
         }
         sending.last = last;
-        if (last.outcome === "unknown") sending.mayBeApplied = true;
+        if (last.outcome === "unknown") sending.unsureCount += 1;
         if (!last.retryable && last.code !== "outcome-unknown") break;
         if (server !== undefined) servers.failed(server, failed);
         const pause = pauseBeforeTry(clock, backoffMs(random, tries, backoff), limits);
@@ -375,12 +387,13 @@ export class HttpAppends {
     step: AfterStep | undefined,
     limits: Try,
   ): Promise<void> {
-    const { log, servers, clock } = this.#parts;
+    const { log, servers, clock, random } = this.#parts;
     const open = sending.next();
     const timeoutMs = Math.min(tryMsMax, sending.deadlineMs - clock.now());
-    const { sequence, since } = sending;
+    const { sequence, since, patienceMs } = sending;
     const terms = {
-      producerId: this.#producerId,
+      // The cluster keeps ids that start with ~ apart from those that programs have chosen.
+      producerId: (this.#producerId ??= `~${random.uuid()}`),
       sequence,
       timeoutMs: copiesMs(timeoutMs),
       step,
@@ -390,7 +403,7 @@ export class HttpAppends {
       const [traceparent = null] = tracesOfCalls(open) ?? [];
       const answer = await servers.withNewer(server, newerNames, async (isOld) => {
         const request = requestOf(open, { ...terms, since, isOld }, log);
-        return servers.ask(server, { ...request, ...limits, traceparent }, toJson);
+        return servers.ask(server, { ...request, ...limits, patienceMs, traceparent }, toJson);
       });
       const { offset, timestampMs, duplicate } = receiptOf(answer);
       const keyed = open[0]?.terms.idempotencyKey === undefined ? {} : { duplicate };

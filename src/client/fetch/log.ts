@@ -196,8 +196,21 @@ interface Platform {
   };
 }
 
+/** The name only helps people, so a platform that tells nothing must not make the client fail. */
 function readerName(): string {
-  const { process, location } = globalThis as unknown as Platform;
-  const host = process?.getBuiltinModule?.("os")?.hostname() ?? location?.hostname;
-  return ["http", host?.slice(0, 150), process?.pid].filter((part) => part !== undefined).join("-");
+  const platform = globalThis as unknown as Platform;
+  const host =
+    tried(() => platform.process?.getBuiltinModule?.("os")?.hostname().slice(0, 150)) ??
+    tried(() => platform.location?.hostname?.slice(0, 150));
+  const pid = tried(() => platform.process?.pid?.toFixed(0));
+  return ["http", host, pid].filter((part) => part !== undefined).join("-");
+}
+
+function tried(ask: () => string | undefined): string | undefined {
+  try {
+    return ask();
+  } catch {
+    // Edge runtimes have stand-ins that throw, and Deno may lack the permission.
+    return undefined;
+  }
 }

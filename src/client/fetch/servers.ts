@@ -10,6 +10,7 @@ import { traceHeaders } from "../../common/traceparent.js";
 import type { TraceSource } from "../core/active-trace.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import { problemFrom, silent } from "./errors.js";
+import { Lookout } from "./lookout.js";
 
 export interface HttpServersParts {
   /** Base URLs, at least one. */
@@ -30,6 +31,11 @@ export interface Asked {
   readonly path: string;
   readonly init?: PlainInit;
   readonly timeoutMs: number;
+  /**
+   * Only for a request that is safe to repeat. After this time, and again and again, the client
+   * checks whether it should give up before `timeoutMs` (lookout.ts).
+   */
+  readonly patienceMs?: number | undefined;
   /** When the whole call ends. The request ends then too, even before `timeoutMs`. */
   readonly deadlineMs?: number;
   readonly signal: AbortSignal;
@@ -39,6 +45,8 @@ export interface Asked {
 
 /** How long a server counts as one of release 0.2.0 or earlier. It may be upgraded at any time. */
 const oldMs = 10_000;
+/** How long calls avoid a server that was silent while others answered. */
+const avoidMs = 5000;
 
 export class HttpServers {
   readonly fetch: typeof fetch;
@@ -47,6 +55,9 @@ export class HttpServers {
   readonly #clock: Clock;
   /** By server: until when it gets only the fields and parameters that release 0.2.0 knows. */
   readonly #oldUntilMs = new Map<string, number>();
+  /** By server: until when calls avoid it. */
+  readonly #avoidedUntilMs = new Map<string, number>();
+  readonly #lookout: Lookout;
   #at = 0;
 
   constructor({ urls, fetch, clock, traceparent }: HttpServersParts) {
@@ -54,6 +65,12 @@ export class HttpServers {
     this.fetch = fetch;
     this.traceparent = traceparent;
     this.#clock = clock;
+    this.#lookout = new Lookout({
+      clock,
+      fetch,
+      othersThan: (server) => this.othersThan(server),
+      onSilent: (server) => this.#avoidedUntilMs.set(server, clock.now() + avoidMs),
+    });
   }
 
   /** The server to use now. */
@@ -64,15 +81,19 @@ export class HttpServers {
   /**
    * The server for the next try of a call: the current one, unless the call has failed there in
    * this round. Other calls move the current server too, and could keep this call away from the
-   * only server that can answer it.
+   * only server that can answer it. Servers that hang are left out, because during an election
+   * every round would otherwise wait for the old leader.
    *
    * @param failed Where the call has failed. It's emptied once it has all servers.
    */
   untried(failed: Set<string>): string {
     const { current } = this;
-    if (failed.size >= this.#urls.length) failed.clear();
-    if (!failed.has(current)) return current;
-    return this.othersThan(current).find((server) => !failed.has(server)) ?? current;
+    const nowMs = this.#clock.now();
+    const all = [current, ...this.othersThan(current)];
+    const fit = all.filter((server) => (this.#avoidedUntilMs.get(server) ?? nowMs) <= nowMs);
+    const choices = fit.length > 0 ? fit : all;
+    if (choices.every((server) => failed.has(server))) failed.clear();
+    return choices.find((server) => !failed.has(server)) ?? current;
   }
 
   /** Returns the other servers, starting after this one. */
@@ -132,7 +153,11 @@ export class HttpServers {
     const timeoutMs = Math.max(1, Math.min(asked.timeoutMs, leftMs));
     const late = new AbortController();
     const call = linkedAbort(signal, late.signal);
-    const timer = this.#clock.setTimer(timeoutMs, () => late.abort(silent(server)));
+    const giveUp = (): void => late.abort(silent(server));
+    const timer = this.#clock.setTimer(timeoutMs, giveUp);
+    const { patienceMs } = asked;
+    const unwatch =
+      patienceMs === undefined ? undefined : this.#lookout.watch(server, patienceMs, giveUp);
     try {
       const response = await this.fetch(server + path, {
         ...init,
@@ -141,9 +166,12 @@ export class HttpServers {
           : { headers: { ...init?.headers, ...traceHeaders(traceparent) } }),
         signal: call.signal,
       });
+      unwatch?.();
+      this.#lookout.hear(response);
       if (response.ok) return await take(response);
       throw await problemFrom(response);
     } finally {
+      unwatch?.();
       timer.cancel();
       call.end();
     }

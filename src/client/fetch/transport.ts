@@ -3,7 +3,7 @@
  * server, and moves on after a failure that another server may not have.
  */
 import type { In, Out } from "../../common/api/operations.js";
-import { operations } from "../../common/api/operations.js";
+import { operations, waitMsOf } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
@@ -15,6 +15,7 @@ import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, notOfNode } from "./errors.js";
+import { overdueMs } from "./lookout.js";
 import type { HttpServers } from "./servers.js";
 
 export interface FetchParts {
@@ -53,9 +54,13 @@ export class FetchTransport implements Transport {
     const sent = send(asked);
     const read = async (response: Response): Promise<Out<N>> =>
       take(response.status === 204 ? {} : (Object(await response.json()) as object), response);
+    const waitMs = waitMsOf(name, asked);
+    // The caller of a request that waits, such as a claim, expects to lose it now and then.
+    const isWatched = operations[name].repeat === "safe" || one.isRepeatable === true || waitMs > 0;
+    const patienceMs = isWatched ? Math.min(waitMs, this.idleMs) + overdueMs : undefined;
     try {
       return await servers.withNewer(to, newerNamesOf(sent), async (isOld) =>
-        servers.ask(to, { ...requestOf(sent, isOld), ...one }, read),
+        servers.ask(to, { ...requestOf(sent, isOld), ...one, patienceMs }, read),
       );
     } catch (thrown) {
       const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");
@@ -71,7 +76,8 @@ export class FetchTransport implements Transport {
     const ask = async (): Promise<number> =>
       this.get(path, limits, async (response) => {
         const id = response.headers.get("x-proglog-log");
-        await response.body?.cancel();
+        // Don't await this. If a framework's `fetch` has kept a copy of the body, it never settles.
+        response.body?.cancel().catch(() => undefined);
         if (id === null) throw notOfNode();
         return Number(id);
       });
@@ -86,7 +92,7 @@ export class FetchTransport implements Transport {
   async get<T>(path: string, limits: Deadline, take: (from: Response) => Promise<T>): Promise<T> {
     const { servers, clock } = this.#parts;
     return withRetries({ clock, route: this.route(), rules: readRules }, limits, async (to, one) =>
-      servers.ask(to, { path, ...one }, take).catch((thrown: unknown) => {
+      servers.ask(to, { path, ...one, patienceMs: overdueMs }, take).catch((thrown: unknown) => {
         throw asError(thrown, null);
       }),
     );

@@ -121,11 +121,17 @@ export class FakeWeb {
     signal?.throwIfAborted();
     const server = this.servers.find(({ url: own }) => own === url.origin);
     if (server === undefined || server.life === "gone") throw new TypeError("fetch failed");
+    if (url.pathname === "/livez") return this.#probe(server, signal);
     server.requests.push(`${init?.method ?? "GET"} ${url.pathname}${url.search}`);
     if (server.life === "hung") return this.#hang(signal);
     if (init?.method === "POST") return this.#append(init.body as string);
     return this.#read(server, url.searchParams, signal);
   };
+
+  async #probe(server: FakeServer, signal: AbortSignal | null | undefined): Promise<Response> {
+    if (server.life === "hung") return this.#hang(signal);
+    return Response.json({ live: true }, { headers: { "x-proglog-term": "1" } });
+  }
 
   async #hang(signal: AbortSignal | null | undefined): Promise<never> {
     this.pending += 1;

@@ -142,6 +142,8 @@ export function openDesk(options: Partial<HttpClientOptions> = {}) {
   const clock = new HandClock();
   /** All requests so far, in order. */
   const requests: Asked[] = [];
+  /** The client's own questions whether servers are alive. */
+  const probes: Asked[] = [];
   let [taken, ids] = [0, 0];
   const client = new HttpClient({
     servers: ["http://a.test", "http://b.test"],
@@ -150,7 +152,7 @@ export function openDesk(options: Partial<HttpClientOptions> = {}) {
     fetch: async (input, init = {}) => {
       init.signal?.throwIfAborted();
       const asked = new Asked(new URL(input instanceof Request ? input.url : input), init);
-      requests.push(asked);
+      (asked.url.pathname === "/livez" ? probes : requests).push(asked);
       return asked.response;
     },
     ...options,
@@ -164,5 +166,5 @@ export function openDesk(options: Partial<HttpClientOptions> = {}) {
     taken += 1;
     return asked;
   };
-  return { client, clock, requests, next };
+  return { client, clock, requests, probes, next };
 }

@@ -1,0 +1,101 @@
+/** When an HTTP client gives up on a request that has no answer, and when it keeps waiting. */
+import { expect, test } from "vitest";
+
+import type { HttpClient } from "../../../../src/client/http.js";
+import { openDesk, timestamp, watch } from "./http-desk.js";
+
+const servers = ["a", "b", "c"].map((name) => `http://${name}.test`);
+
+function inTerm(term: number, json: object = {}): Response {
+  return Response.json(json, { headers: { "x-proglog-term": String(term) } });
+}
+
+function start() {
+  const desk = openDesk({ servers });
+  /** Lets time pass, while the servers with a term answer whether they are alive. */
+  const pass = async (ms: number, terms: Readonly<Record<string, number>>): Promise<void> => {
+    for (let passed = 0; passed < ms; passed += 100) {
+      await desk.clock.advance(100);
+      for (const probe of desk.probes.splice(0)) {
+        const term = terms[probe.line.slice(0, 1)];
+        if (term !== undefined) await probe.respond(inTerm(term));
+      }
+    }
+  };
+  return { ...desk, pass };
+}
+
+test("an append leaves a server that hangs, keeps its sequence, and doesn't come back", async () => {
+  const { client, next, pass } = start();
+  const append = watch(client.produce("a"));
+  const first = await next();
+  await pass(1000, { b: 1, c: 1 });
+  expect(first.init.signal?.aborted).toBe(true);
+  const tries = [];
+  for (let nth = 0; nth < 4; nth += 1) {
+    const again = await next(nth === 0 ? 0 : 50 * 2 ** nth);
+    tries.push(again.line.slice(0, 1));
+    expect(again.body).toEqual(first.body);
+    await (nth < 3 ? again.refuse("no-leader") : again.accept(7));
+  }
+  expect(tries.sort()).toEqual(["b", "b", "c", "c"]);
+  expect(append.value).toMatchObject({ offset: 7 });
+});
+
+test("an append that a server has relayed is sent again after an election", async () => {
+  const { client, next, pass, requests } = start();
+  watch(client.produce("before"));
+  await (await next()).respond(inTerm(1, { offset: 0, timestamp }));
+  watch(client.produce("after"));
+  const first = await next();
+  await pass(2000, { a: 1, b: 1 });
+  expect(requests).toHaveLength(2);
+  await pass(1500, { a: 2, b: 2 });
+  expect((await next()).body).toEqual(first.body);
+});
+
+test.each([
+  ["all servers are alive", { a: 1, b: 1, c: 1 }],
+  ["no server answers", {}],
+])("a slow append keeps its time if %s", async (_, terms) => {
+  const { client, next, pass, requests } = start();
+  const append = watch(client.produce("a"));
+  const first = await next();
+  await pass(8000, terms);
+  await first.accept(3);
+  expect([requests.length, append.value]).toMatchObject([1, { offset: 3 }]);
+});
+
+test("a proxy that refuses the question doesn't make its server count as silent", async () => {
+  const { client, clock, next, probes } = start();
+  watch(client.produce("a"));
+  const first = await next();
+  await clock.advance(450);
+  await probes[0]?.respond(new Response("", { status: 404 }));
+  await probes[1]?.respond(inTerm(1));
+  await clock.advance(1000);
+  expect(first.init.signal?.aborted).toBe(false);
+});
+
+test.each([
+  ["a slow read", (client: HttpClient) => client.cluster.explain(), true],
+  ["a change that is safe to repeat", (client: HttpClient) => client.createLog("x"), true],
+  ["any other change", (client: HttpClient) => client.cluster.transferLeader(undefined), false],
+])("whether %s leaves a server that hangs", async (_, call, isLeft) => {
+  const { client, next, pass } = start();
+  watch<unknown>(call(client));
+  const first = await next();
+  await pass(1000, { b: 1, c: 1 });
+  expect(first.init.signal?.aborted).toBe(isLeft);
+});
+
+test("many overdue requests share their questions, which end with the client", async () => {
+  const { client, clock, probes } = start();
+  for (let offset = 0; offset < 50; offset += 1) watch(client.read(offset));
+  await clock.advance(450);
+  expect(probes.map(({ line }) => line)).toEqual(["a", "b", "c"].map((at) => `${at} GET /livez`));
+  client.close();
+  await clock.advance(0);
+  expect(probes.map(({ init }) => init.signal?.aborted)).toEqual([true, true, true]);
+  expect(clock.timerCount).toBe(0);
+});
