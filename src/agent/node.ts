@@ -471,6 +471,8 @@ class Node implements RunningNode {
       tls: this.#security.tls,
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: options.kafkaConnectionsMax,
+      isInTouch: () => replica.isLeader || core.cluster.readiness().ready,
+      electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,
       tracer: this.#tracer,
       onRequest: (api) => metrics.kafkaRequested(api),

@@ -22,7 +22,8 @@ import type { Decoded } from "./wire/messages.js";
 import { MalformedError } from "./wire/reader.js";
 
 /** Why the node has closed a connection. */
-export type CloseCause = "malformed" | "unauthenticated" | "slow" | "overloaded" | "failed";
+export type CloseCause =
+  "malformed" | "unauthenticated" | "slow" | "overloaded" | "unready" | "failed";
 
 /** What all connections of a listener share. */
 export interface ConnectionParts {
@@ -63,6 +64,9 @@ const patienceMs = {
   inTheWay: 5000,
   idle: 600_000,
 };
+
+/** Each of these bytes of a request gives its client one more second to send the rest. */
+const bytesPerSecondMin = 1024 * 1024;
 
 /** A request, until its answer has been sent. */
 interface Exchange {
@@ -151,19 +155,23 @@ export class Connection {
   check(nowMs: number): void {
     const { answerMemory } = this.#parts;
     const { stalled, inTheWay } = patienceMs;
-    const receiving = this.#receiving;
+    const earnedMs = (1000 * this.#input.filledBytes) / bytesPerSecondMin;
+    const receiving = this.#receiving && {
+      ...this.#receiving,
+      sinceMs: this.#receiving.sinceMs + earnedMs,
+    };
     const isInTheWay = ({ memory, sharedBytes, sinceMs }: Holding): boolean =>
       sharedBytes > 0 && memory.isShort && nowMs - sinceMs > inTheWay;
     const holdsAnswers = [...this.#sending, ...this.#exchanges].some((one) => one.sharedBytes > 0);
     const sendMs = holdsAnswers && answerMemory.isShort ? inTheWay : stalled;
     if (!this.#wasKnown && nowMs - this.#openedMs > patienceMs.unknown && !this.#session.isKnown) {
-      this.#fail("unauthenticated", this.#session.refusal);
+      this.fail("unauthenticated", this.#session.refusal);
     } else if (receiving && (nowMs - receiving.sinceMs > stalled || isInTheWay(receiving))) {
-      this.#fail("slow", "The client doesn't finish its request.");
+      this.fail("slow", "The client doesn't finish its request.");
     } else if (this.#waiting !== undefined && isInTheWay(this.#waiting)) {
-      this.#fail("overloaded", "A large request waits, and others need its memory.");
+      this.fail("overloaded", "A large request waits, and others need its memory.");
     } else if (this.#sending.length > 0 && nowMs - this.#sentMs > sendMs) {
-      this.#fail("slow", "The client doesn't read its answers.");
+      this.fail("slow", "The client doesn't read its answers.");
     } else if (nowMs - this.#halfClosedMs > patienceMs.halfClosed) {
       this.destroy();
     } else if (this.#exchanges.length === 0 && nowMs - this.#activeMs > patienceMs.idle) {
@@ -171,15 +179,16 @@ export class Connection {
     }
   }
 
-  #fail(cause: CloseCause, detail: string): void {
+  /** Closes the connection at once, and reports why. */
+  fail(cause: CloseCause, detail: string): void {
     if (!this.#socket.destroyed) this.#parts.onClose(cause, detail, this.#host);
     this.destroy();
   }
 
   #failWith(error: unknown): void {
-    if (error instanceof MalformedError) this.#fail("malformed", error.message);
+    if (error instanceof MalformedError) this.fail("malformed", error.message);
     else if (error === this.#ending.signal.reason) this.destroy();
-    else this.#fail("failed", error instanceof Error ? (error.stack ?? "") : String(error));
+    else this.fail("failed", error instanceof Error ? (error.stack ?? "") : String(error));
   }
 
   async #serve(): Promise<void> {
@@ -261,7 +270,7 @@ export class Connection {
     const more = needed - exchange.sharedBytes;
     if (more <= 0) answerMemory.give(-more);
     if (more <= 0 || answerMemory.overdraw(more)) exchange.sharedBytes = needed;
-    else this.#fail("overloaded", "Too many answers wait to be sent.");
+    else this.fail("overloaded", "Too many answers wait to be sent.");
     this.#unsentBytes += size;
     exchange.answer = answer;
     this.#flush();
@@ -297,7 +306,7 @@ export class Connection {
     if (bytes <= ownBytesMax) return true;
     const fits = holding.memory.overdraw(bytes);
     if (fits) holding.sharedBytes += bytes;
-    else this.#fail("overloaded", "Too many requests with long lists are under way.");
+    else this.fail("overloaded", "Too many requests with long lists are under way.");
     return fits;
   }
 

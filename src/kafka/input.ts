@@ -42,6 +42,11 @@ export class Input {
     });
   }
 
+  /** How much of the current read has arrived. */
+  get filledBytes(): number {
+    return this.#filling?.filled ?? 0;
+  }
+
   /** No more bytes will come. Those that have arrived can still be read. */
   end(): void {
     this.#hasEnded = true;

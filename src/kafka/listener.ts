@@ -17,6 +17,8 @@ import type { Access } from "../security/access.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import { TlsListener } from "../wire/tls-listener.js";
+import { Absence } from "./absence.js";
+import type { AbsenceSources } from "./absence.js";
 import type { KafkaLimits } from "./api.js";
 import { Brokers } from "./brokers.js";
 import type { BrokerSources } from "./brokers.js";
@@ -27,7 +29,7 @@ import { offeredApis } from "./offer.js";
 import type { KafkaServices } from "./offer.js";
 import { Session } from "./session.js";
 
-export interface KafkaListenerParts {
+export interface KafkaListenerParts extends AbsenceSources {
   readonly services: KafkaServices;
   readonly members: BrokerSources;
   readonly access: Access | undefined;
@@ -43,9 +45,12 @@ export interface KafkaListenerParts {
 }
 
 const mebibyte = 1024 * 1024;
-/** The shared memory for Produce requests, and as much for other requests and for answers. */
+/** The shared memory for requests other than Produce, and as much for answers. */
 const sharedBytes = 64 * mebibyte;
+/** Kafka's limit for a request. Some clients fill their Produce requests up to it. */
+const produceBytesMax = 100 * mebibyte;
 const checkEveryMs = 1000;
+const absentDetail = "The node has no leader, or is far behind it. Clients must use another node.";
 
 export class KafkaListener {
   readonly #parts: KafkaListenerParts;
@@ -53,6 +58,7 @@ export class KafkaListener {
   readonly #server: Server;
   readonly #tls: TlsListener;
   readonly #throttle: LogThrottle;
+  readonly #absence: Absence;
   readonly #connections = new Set<Connection>();
   readonly #stopping = new AbortController();
   #timer: Timer | undefined;
@@ -61,17 +67,18 @@ export class KafkaListener {
     const { clock, limits, tls, onRequest } = parts;
     this.#parts = parts;
     this.#throttle = new LogThrottle(clock);
+    this.#absence = new Absence(parts, clock);
     const brokers = new Brokers(parts.members);
     this.#shared = {
       apis: offeredApis({ ...parts, brokers, stopping: this.#stopping.signal }),
       requestMemory: {
         produce: new SharedMemory(sharedBytes / 2),
-        hugeProduce: new SharedMemory(sharedBytes / 2),
+        hugeProduce: new SharedMemory(produceBytesMax),
         other: new SharedMemory(sharedBytes),
       },
       answerMemory: new SharedMemory(sharedBytes),
       // A request with too large a batch should get an answer that says so.
-      produceBytesMax: Math.max(16 * mebibyte, limits.appendBytesMax + mebibyte),
+      produceBytesMax: Math.max(produceBytesMax, limits.appendBytesMax + mebibyte),
       turns: new Turns(clock),
       handlerTurns: new Turns(clock),
       clock,
@@ -94,6 +101,7 @@ export class KafkaListener {
       onRefused: (address, reason) => this.#report("unauthenticated", reason, address),
     });
     this.#tls.attach(this.#server);
+    this.#server.prependListener("connection", (socket) => this.#resetIfAbsent(socket));
   }
 
   get connectionCount(): number {
@@ -127,6 +135,13 @@ export class KafkaListener {
     await closed;
   }
 
+  /** kafkajs tries its next address after a reset, but not after an orderly close. */
+  #resetIfAbsent(socket: Socket): void {
+    if (!this.#absence.check()) return;
+    this.#report("unready", absentDetail, socket.remoteAddress ?? "unknown");
+    socket.on("error", () => undefined).resetAndDestroy();
+  }
+
   #accept(socket: Socket): void {
     const session = new Session(this.#parts.access, this.#tls.callerOf(socket));
     const connection = new Connection(socket, socket.remoteAddress ?? "", session, this.#shared);
@@ -137,7 +152,11 @@ export class KafkaListener {
   /** One timer serves all connections, so that requests don't need any. */
   #check(): void {
     const { clock } = this.#parts;
-    for (const connection of this.#connections) connection.check(clock.now());
+    const isAbsent = this.#absence.check();
+    for (const connection of this.#connections) {
+      if (isAbsent) connection.fail("unready", absentDetail);
+      else connection.check(clock.now());
+    }
     this.#timer = clock.setTimer(checkEveryMs, () => this.#check());
   }
 

@@ -1,0 +1,39 @@
+/**
+ * Decides when a node must turn Kafka's clients away.
+ *
+ * Clients keep asking the broker that they are connected to, for as long as it answers. So a node
+ * that is cut off, removed or far behind must look like a broker that is down. An ordinary election
+ * must not count, and a leader is never absent.
+ */
+import type { Clock } from "../common/clock.js";
+
+export interface AbsenceSources {
+  /** True if this node leads, or knows its leader and keeps up with it. */
+  readonly isInTouch: () => boolean;
+  readonly electionTimeoutMs: number;
+}
+
+const patienceMsMin = 2000;
+/** An election whose first round fails takes up to this many timeouts more. */
+const patienceTimeouts = 2;
+
+export class Absence {
+  readonly #sources: AbsenceSources;
+  readonly #clock: Clock;
+  /** When the node was first seen to be out of touch. */
+  #sinceMs: number | undefined;
+
+  constructor(sources: AbsenceSources, clock: Clock) {
+    this.#sources = sources;
+    this.#clock = clock;
+  }
+
+  /** True if the node has been out of touch for too long. Call this regularly. */
+  check(): boolean {
+    const { isInTouch, electionTimeoutMs } = this.#sources;
+    const nowMs = this.#clock.now();
+    this.#sinceMs = isInTouch() ? undefined : (this.#sinceMs ?? nowMs);
+    const patienceMs = Math.max(patienceMsMin, patienceTimeouts * electionTimeoutMs);
+    return nowMs - (this.#sinceMs ?? nowMs) >= patienceMs;
+  }
+}
