@@ -46,6 +46,7 @@ import { Topics } from "../service/logs/topics.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import type { QueueLimits } from "../service/queues/parking.js";
 import { Queues } from "../service/queues/queues.js";
+import { GaplessAppends } from "../service/records/gapless-appends.js";
 import { LogWaits } from "../service/records/log-waits.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
@@ -162,6 +163,7 @@ export class NodeCore {
   readonly logs: ReplicatedLogs;
   readonly topics: Topics;
   readonly waits: LogWaits;
+  readonly gapless: GaplessAppends;
   readonly cursors: Cursors;
   readonly queues: Queues;
   readonly cluster: Cluster;
@@ -215,6 +217,7 @@ export class NodeCore {
     this.log = this.logs.default;
     this.topics = new Topics(replica, this.logs, parts.options);
     this.waits = new LogWaits(replica, parts.clock, parts.options);
+    this.gapless = new GaplessAppends(replica, this.logs, parts.clock);
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     this.cursors = new Cursors({

@@ -462,7 +462,7 @@ class Node implements RunningNode {
       members: {
         cluster: core.cluster,
         isLeader: () => replica.isLeader,
-        term: () => replica.status().term,
+        term: () => replica.leaderEpoch,
         format: () => replica.formats.applied,
         kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
         hasFailed: (id) => history.since(id)?.alive === false,

@@ -21,7 +21,7 @@ export interface Broker {
 /** Who leads, as far as this node knows. The leader leads every partition and every group. */
 export interface Leadership {
   isLeader(): boolean;
-  /** The Raft term, which is the leader epoch of every partition. */
+  /** The leader epoch of every partition. It rises with the Raft term, and over a restore. */
   term(): number;
   /** Undefined if there is no leader, or if its Kafka address isn't known. */
   leader(): Broker | undefined;

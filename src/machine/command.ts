@@ -20,7 +20,8 @@
  *
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
- *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job
+ *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
+ *              6 the producer may skip sequences (format 4)
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -30,6 +31,7 @@
  *              u32 its epoch, or 0 if nobody has claimed it
  *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
  *      …  u64  if bit 3 (format 3): a position from before the append's first try
+ *      …  u64  if bit 5 (format 4): the digest of its records
  *      …  u64  if bit 1: the producer's sequence
  *      …  utf8 if bit 1: the producer's id, to the end of the block
  *
@@ -62,7 +64,10 @@ const hasProducer = 2;
 const hasCursor = 4;
 const hasSince = 8;
 const hasJob = 16;
-const knownFlags = hasExpectedOffset | hasProducer | hasCursor | hasSince | hasJob;
+const hasDigest = 32;
+const maySkip = 64;
+const knownFlags =
+  hasExpectedOffset | hasProducer | hasCursor | hasSince | hasJob | hasDigest | maySkip;
 const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
@@ -95,8 +100,9 @@ export function conditionBytesOf({ expectedOffset, producer, cursor, job }: Appe
   const producerBytes = producer === undefined ? 0 : numberBytes + Buffer.byteLength(producer.id);
   const offsetBytes = expectedOffset === undefined ? 0 : numberBytes;
   const sinceBytes = producer?.since === undefined ? 0 : numberBytes;
+  const digestBytes = producer?.digest === undefined ? 0 : numberBytes;
   const stepBytes = (cursor === undefined ? 0 : cursorBytes) + (job === undefined ? 0 : jobBytes);
-  return placeBytes + offsetBytes + stepBytes + sinceBytes + producerBytes;
+  return placeBytes + offsetBytes + stepBytes + sinceBytes + digestBytes + producerBytes;
 }
 
 /** A condition, as the state machine reads it. */
@@ -249,6 +255,13 @@ export function decodeParts(frame: Buffer, header: FrameHeader): DecodedPart[] {
   return parts;
 }
 
+function producerFlags(producer: ProducerSequence | undefined): number {
+  if (producer === undefined) return 0;
+  const since = producer.since === undefined ? 0 : hasSince;
+  const digest = producer.digest === undefined ? 0 : hasDigest;
+  return hasProducer | since | digest | (producer.maySkip === true ? maySkip : 0);
+}
+
 /** @returns The position of the next condition. */
 function writeCondition(
   target: Buffer,
@@ -261,10 +274,9 @@ function writeCondition(
   const { expectedOffset, producer, cursor, job, records, count } = append;
   const flags =
     (expectedOffset === undefined ? 0 : hasExpectedOffset) |
-    (producer === undefined ? 0 : hasProducer) |
     (cursor === undefined ? 0 : hasCursor) |
     (job === undefined ? 0 : hasJob) |
-    (producer?.since === undefined ? 0 : hasSince);
+    producerFlags(producer);
   target.writeUInt16BE(bytes, at);
   target.writeUInt16BE(flags, at + 2);
   target.writeUInt32BE(place.firstRecord, at + 4);
@@ -287,8 +299,9 @@ function writeCondition(
     next = target.writeUInt32BE(job.attempt, next);
   }
   if (producer !== undefined) {
-    if (producer.since !== undefined) next = target.writeBigUInt64BE(BigInt(producer.since), next);
-    next = target.writeBigUInt64BE(BigInt(producer.sequence), next);
+    for (const number of [producer.since, producer.digest, producer.sequence]) {
+      if (number !== undefined) next = target.writeBigUInt64BE(BigInt(number), next);
+    }
     next += target.write(producer.id, next);
   }
   assert(next === at + bytes, "a condition is as long as computed");
@@ -335,6 +348,8 @@ function decodeCondition(block: Buffer): Condition {
   const job =
     (flags & hasJob) === 0 ? undefined : { queue: u32(), offset: number(), attempt: u32() };
   const since = (flags & hasSince) === 0 ? undefined : number();
+  const gapless =
+    (flags & hasDigest) === 0 ? undefined : { digest: number(), maySkip: (flags & maySkip) !== 0 };
   const sequence = (flags & hasProducer) === 0 ? undefined : number();
   const id = block.subarray(at).toString();
   assert((sequence === undefined) === (id === ""), "a condition has a known length");
@@ -346,7 +361,7 @@ function decodeCondition(block: Buffer): Condition {
     expectedOffset,
     cursor,
     job,
-    producer: sequence === undefined ? undefined : { id, sequence, since },
+    producer: sequence === undefined ? undefined : { id, sequence, since, ...gapless },
   };
 }
 

@@ -17,7 +17,7 @@
  *   again, so nothing else may affect the order.
  * - All logs share one table. An id starts with a one-letter prefix. In a named log, the log's
  *   number follows that letter (`idIn`).
- * - The sequences of a producer rise.
+ * - The sequences of a producer rise. Only those of appends with a digest may wrap.
  * - The limits below hold. They decide what an entry does, so changing a limit requires a new disk
  *   format.
  */
@@ -25,6 +25,7 @@ import { assert, present } from "../common/assert.js";
 import type { Clock } from "../common/clock.js";
 import { compareProducers, positionOf } from "../storage/checkpoint/rows.js";
 import type { ProducerRow } from "../storage/checkpoint/rows.js";
+import { distance, epochOf, epochSequences, wrapSequence } from "./kafka-sequences.js";
 
 /** Identifies an append. An append with the same id and sequence is the same append. */
 export interface ProducerSequence {
@@ -36,6 +37,10 @@ export interface ProducerSequence {
    * append is refused if the cluster may have applied and forgotten it.
    */
   readonly since?: number | undefined;
+  /** Only for a gapless producer, from format 4 on: the digest of the append's records. */
+  readonly digest?: number | undefined;
+  /** Only with a digest: the append may leave a gap, because a restore may have caused it. */
+  readonly maySkip?: boolean | undefined;
 }
 
 /**
@@ -56,8 +61,6 @@ const clientPattern = /^p\d*\/~/;
  * several appends may be under way, and none may overtake a lost one.
  */
 export const gaplessPrefix = "q/";
-/** Each epoch of such a producer starts at a multiple of this. */
-export const epochSequences = 2 ** 32;
 
 export function isGapless(id: string): boolean {
   return id.startsWith("q");
@@ -116,6 +119,16 @@ export type Verdict = "new" | "too-old" | Remembered;
  * - `uncertain`: nothing is known about its producer, which may have been forgotten
  */
 export type Settlement = Remembered | "never" | "open" | "forgotten" | "uncertain";
+
+/** What is known about a gapless producer. */
+export interface Standing {
+  /** Oldest first. */
+  readonly appends: readonly Remembered[];
+  /** True if it's unknown, and may start with any sequence. */
+  readonly mayBeForgotten: boolean;
+  /** True if the cluster was restored, and the producer hasn't appended since. */
+  readonly mayBeLost: boolean;
+}
 
 /** Everything that is remembered about producers. */
 export class Producers {
@@ -223,17 +236,37 @@ export class Producers {
     return last === undefined ? 0 : last.sequence + last.count;
   }
 
+  /** True if a gapless producer's new append neither follows its last one nor starts an epoch. */
+  leavesGap(producer: ProducerSequence, isDeleted: (log: number) => boolean): boolean {
+    const { id, sequence, digest, maySkip = false } = producer;
+    if (!isGapless(id) || maySkip || this.#mayStartAnywhere(id, isDeleted)) return false;
+    const next = this.nextSequence(id);
+    const isStart = sequence % epochSequences === 0;
+    if (digest === undefined || epochOf(sequence) !== epochOf(next))
+      return !isStart && sequence !== next;
+    // kafkajs wraps one sequence too early.
+    if (isStart && next % epochSequences === wrapSequence - 1) return false;
+    return distance({ from: next, to: sequence }) !== 0;
+  }
+
   /**
-   * True if a new append of a gapless producer neither follows its last one nor starts an epoch.
-   *
-   * An unknown producer may start anywhere if it has a reason to be unknown: it may have been
-   * forgotten, or it counts on from a deleted log that had the same name.
+   * True if a producer is unknown and has a reason for that: it may have been forgotten, or it
+   * counts on from a deleted log that had the same name.
    */
-  leavesGap({ id, sequence }: ProducerSequence, isDeleted: (log: number) => boolean): boolean {
-    if (!isGapless(id) || sequence % epochSequences === 0) return false;
-    if (this.#gapless.has(id)) return sequence !== this.nextSequence(id);
-    if (this.#gapless.forgottenBelow > 0) return false;
-    return this.#logsOf.get(id.slice(id.indexOf("/")))?.some(isDeleted) !== true;
+  #mayStartAnywhere(id: string, isDeleted: (log: number) => boolean): boolean {
+    if (this.#gapless.has(id)) return false;
+    if (this.#gapless.forgottenBelow > 0) return true;
+    return this.#logsOf.get(id.slice(id.indexOf("/")))?.some(isDeleted) === true;
+  }
+
+  /** @param restoredAt The position at which the cluster was last restored. */
+  standingOf(id: string, isDeleted: (log: number) => boolean, restoredAt?: number): Standing {
+    const row = this.#gapless.rowOf(id);
+    return {
+      appends: row?.appends ?? [],
+      mayBeForgotten: this.#mayStartAnywhere(id, isDeleted),
+      mayBeLost: restoredAt !== undefined && (row === undefined || positionOf(row) < restoredAt),
+    };
   }
 
   #noteLog(id: string): void {
@@ -346,8 +379,12 @@ class Kind {
     return this.#known.has(id);
   }
 
+  rowOf(id: string): ProducerRow | undefined {
+    return this.#known.get(id)?.row;
+  }
+
   appendsOf(id: string): readonly Remembered[] {
-    return this.#known.get(id)?.row.appends ?? [];
+    return this.rowOf(id)?.appends ?? [];
   }
 
   states(): readonly ProducerRow[] {
@@ -355,9 +392,10 @@ class Kind {
     return ids.map((id) => present(this.#known.get(id), "every listed producer is remembered").row);
   }
 
-  find({ id, sequence }: ProducerSequence): Verdict {
+  find(producer: ProducerSequence): Verdict {
+    const { id, sequence } = producer;
     const appends = this.appendsOf(id);
-    if (sequence > (appends.at(-1)?.sequence ?? -1)) return "new";
+    if (isAfter(appends.at(-1), producer)) return "new";
     return appends.find((append) => append.sequence === sequence) ?? "too-old";
   }
 
@@ -379,7 +417,7 @@ class Kind {
   note(id: string, append: Remembered, position: number | undefined): void {
     const known = this.#known.get(id);
     const before = known?.row.appends ?? [];
-    assert((before.at(-1)?.sequence ?? -1) < append.sequence, "sequences of a producer rise");
+    assert(isAfter(before.at(-1), append), "sequences of a producer rise");
     const appends = [...before.slice(1 - appendCountMax), append];
     this.#put({
       row: position === undefined ? { id, appends } : { id, position, appends },
@@ -430,6 +468,12 @@ class Kind {
       this.#known.delete(id);
     }
   }
+}
+
+function isAfter(last: Remembered | undefined, next: Omit<ProducerSequence, "id">): boolean {
+  if (last === undefined || next.digest === undefined)
+    return next.sequence > (last?.sequence ?? -1);
+  return distance({ from: last.sequence, to: next.sequence }) > 0;
 }
 
 /** Where an id is, or belongs, in a sorted list. */

@@ -32,7 +32,13 @@ import { GroupTable } from "./group-table.js";
 import { LogTable } from "./log-table.js";
 import type { LogChanges } from "./log-table.js";
 import { Producers, idIn, isGapless } from "./producers.js";
-import type { ProducerLimits, ProducerSequence, Remembered, Settlement } from "./producers.js";
+import type {
+  ProducerLimits,
+  ProducerSequence,
+  Remembered,
+  Settlement,
+  Standing,
+} from "./producers.js";
 import { QueueTable } from "./queues/queue-table.js";
 import type { JobFault } from "./queues/queue-table.js";
 import { tableEntries, tableOf } from "./table.js";
@@ -136,6 +142,8 @@ export class StateMachine {
   #segmentBytes: number;
   #clusterId: string;
   readonly #producers: Producers;
+  /** Only passed on to checkpoints and to the leader. It doesn't affect how entries apply. */
+  readonly restored: Checkpoint["restored"];
 
   /** @param clock Doesn't affect how entries are applied (machine/producers.ts). */
   constructor(
@@ -168,6 +176,7 @@ export class StateMachine {
     this.#timestampMs = checkpoint.timestampMs;
     this.#segmentBytes = checkpoint.segmentBytes;
     this.#clusterId = checkpoint.clusterId;
+    this.restored = checkpoint.restored;
     this.#producers = new Producers(
       checkpoint.producers,
       clock,
@@ -221,6 +230,11 @@ export class StateMachine {
    */
   settlementOf({ id, sequence }: ProducerSequence, log: number): Settlement {
     return this.#producers.settlementOf({ id: idIn(log, id), sequence });
+  }
+
+  standingOf({ id }: ProducerSequence, log: number): Standing {
+    const isDeleted = (other: number): boolean => !this.#logs.has(other);
+    return this.#producers.standingOf(idIn(log, id), isDeleted, this.restored?.position);
   }
 
   /**
@@ -279,6 +293,7 @@ export class StateMachine {
       timestampMs: this.#timestampMs,
       segmentBytes: this.#segmentBytes,
       clusterId: this.#clusterId,
+      ...(this.restored && { restored: this.restored }),
       ...noRows,
       producers: this.#producers.states(),
       segments,
@@ -507,9 +522,9 @@ export class StateMachine {
     if (job !== undefined) this.#queues.step(job);
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {
-      const { id, sequence } = producer;
+      const { id, sequence, digest } = producer;
       const append = { sequence, offset, count, timestampMs: this.#timestampMs };
-      this.#producers.note(id, append, position);
+      this.#producers.note(id, digest === undefined ? append : { ...append, digest }, position);
     }
     return undefined;
   }
@@ -517,7 +532,7 @@ export class StateMachine {
 
 /** The producer, with the id that it has in the table that all logs share. */
 function producerIn(log: number, producer: ProducerSequence): ProducerSequence {
-  return { id: idIn(log, producer.id), sequence: producer.sequence, since: producer.since };
+  return { ...producer, id: idIn(log, producer.id) };
 }
 
 /** The body without the records of some appends. */

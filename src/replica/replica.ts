@@ -9,7 +9,7 @@ import { ProglogError } from "../common/errors.js";
 import { encodeCommand } from "../machine/command.js";
 import type { Append } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
-import type { ProducerSequence, Settlement } from "../machine/producers.js";
+import type { ProducerSequence, Settlement, Standing } from "../machine/producers.js";
 import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
 import { tableEntries } from "../machine/table.js";
 import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
@@ -199,6 +199,16 @@ export class Replica {
    */
   settlementOf(producer: ProducerSequence, log: number): Settlement {
     return this.#loop.applier.machine.settlementOf(producer, log);
+  }
+
+  /** What the entries applied here say about one of Kafka's producers. */
+  standingOf(producer: ProducerSequence, log: number): Standing {
+    return this.#loop.applier.machine.standingOf(producer, log);
+  }
+
+  /** Kafka's leader epoch. Unlike the term, it also rises over a restore. */
+  get leaderEpoch(): number {
+    return (this.#loop.applier.machine.restored?.leaderEpoch ?? 0) + this.term;
   }
 
   /** Why an append isn't new, judged by the entries applied here; undefined if it's new. */

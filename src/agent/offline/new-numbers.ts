@@ -50,6 +50,7 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
       nextLog: skipped(named.nextLog),
       nextCursor: skipped(named.nextCursor),
     },
+    restored: { position: named.position, leaderEpoch: nextLeaderEpoch(checkpoint, wallMs) },
     cursors: checkpoint.cursors.map(released),
     workers: [],
     groups: [],
@@ -63,6 +64,13 @@ export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: n
       queue: skipped(checkpoint.floors?.queue ?? 0),
     },
   };
+}
+
+/** Kafka's clients ignore a leader whose epoch is below one that they have seen. */
+function nextLeaderEpoch({ restored }: Checkpoint, wallMs: number): number {
+  const seconds = Math.floor((wallMs - epochZeroMs) / 1000);
+  // The epoch has 31 bits, which a wrong clock mustn't use up.
+  return Math.max((restored?.leaderEpoch ?? 0) + epochSkip, Math.min(seconds, 2 ** 31 - 2 ** 28));
 }
 
 function released(row: CursorRow): CursorRow {

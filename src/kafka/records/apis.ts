@@ -3,13 +3,17 @@
  * which any node answers.
  */
 import type { Api, ApiParts } from "../api.js";
+import { epochEndApi } from "./epoch-end.js";
 import { fetchApi } from "./fetch.js";
 import { listOffsetsApi } from "./list-offsets.js";
 import type { RecordServices } from "./partitions.js";
-import { initProducerIdApi, produceApi } from "./produce.js";
+import { produceApi } from "./produce.js";
+import { initProducerIdApi } from "./producer-id.js";
 
 export type { RecordServices } from "./partitions.js";
 
 export function recordApis(parts: ApiParts<RecordServices>): readonly Api[] {
-  return [produceApi(parts), initProducerIdApi(parts), fetchApi(parts), listOffsetsApi(parts)];
+  return [produceApi, initProducerIdApi, fetchApi, listOffsetsApi, epochEndApi].map((make) =>
+    make(parts),
+  );
 }

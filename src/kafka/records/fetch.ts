@@ -3,6 +3,11 @@
  *
  * There are no sessions, so each request names all its partitions. Invariants: a waiting request
  * holds no records. An offset counts as out of range only after the leader has confirmed its lead.
+ *
+ * Versions 0 to 3 expect old formats of records, and get `UNSUPPORTED_VERSION`. Version 4 adds the
+ * isolation level, 5 the start of the log, 7 sessions, 9 the leader epoch, 10 zstd and 11 the rack.
+ * Version 12 is flexible, and 13 names topics by their ids. Versions 6 and 8 only change how
+ * clients handle errors and throttling.
  */
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { randomInteger } from "../../common/random.js";
@@ -25,12 +30,16 @@ import {
   since,
   string,
   struct,
+  until,
+  uuid,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
 import { BatchEncoder } from "./batch-encoder.js";
 import { convertWork, sliceCount } from "./batch-layout.js";
 import { batchesFrom, logOf, onLeader, traced } from "./partitions.js";
-import type { Partition, RecordParts } from "./partitions.js";
+import type { RecordParts } from "./partitions.js";
+
+const topic = { name: until(12, string), id: since(13, uuid) };
 
 const wanted = struct({
   index: int32,
@@ -45,13 +54,13 @@ const request = struct({
   replicaId: fixed(int32),
   waitMs: int32,
   bytesMin: int32,
-  bytesMax: int32,
+  bytesMax: since(3, int32),
   // Nothing is ever aborted, so both levels read the same.
-  isolation: fixed(int8),
+  isolation: fixed(since(4, int8)),
   sessionId: since(7, int32),
   sessionEpoch: fixed(since(7, int32)),
-  topics: list(struct({ name: string, partitions: list(wanted) })),
-  forgotten: fixed(since(7, list(struct({ name: string, partitions: list(int32) })))),
+  topics: list(struct({ ...topic, partitions: list(wanted) })),
+  forgotten: fixed(since(7, list(struct({ ...topic, partitions: list(int32) })))),
   rack: fixed(since(11, string)),
 });
 
@@ -59,23 +68,24 @@ const result = struct({
   index: int32,
   errorCode: int16,
   endOffset: int64,
-  stableOffset: int64,
+  stableOffset: since(4, int64),
   startOffset: since(5, int64),
-  aborted: fixed(list(struct({ producerId: int64, offset: int64 }))),
+  aborted: fixed(since(4, list(struct({ producerId: int64, offset: int64 })))),
   preferredReplica: fixed(since(11, int32), -1),
   records: bytes,
 });
 
 const response = struct({
-  throttleTimeMs: fixed(int32),
+  throttleTimeMs: fixed(since(1, int32)),
   errorCode: since(7, int16),
   sessionId: fixed(since(7, int32)),
-  topics: list(struct({ name: string, partitions: list(result) })),
+  topics: list(struct({ ...topic, partitions: list(result) })),
 });
 
 type Request = ValueOf<typeof request>;
 type Result = ValueOf<typeof result>;
 
+const [versionMin, versionWithIds] = [4, 13];
 /** The limit of an answer's records, whatever the request allows. A single record may exceed it. */
 const answerBytesMax = 8 * 1024 * 1024;
 const smallBatchBytes = 64 * 1024;
@@ -99,7 +109,7 @@ export function fetchApi(parts: RecordParts): Api {
   return api({
     key: 1,
     name: "Fetch",
-    versions: [4, 12],
+    versions: [0, 13],
     flexibleFrom: 12,
     request,
     response,
@@ -112,7 +122,9 @@ export function fetchApi(parts: RecordParts): Api {
 }
 
 /** A partition of a request. */
-interface Place extends Partition {
+interface Place {
+  readonly topic: Pick<Request["topics"][number], "name" | "id">;
+  readonly index: number;
   readonly offset: number;
   readonly bytesMax: number;
   /** Undefined if the partition has an error. */
@@ -129,7 +141,7 @@ class FetchCall {
   readonly #reads: ConcurrencyLimit;
   readonly #request: Request;
   readonly #call: KafkaCall;
-  readonly #topics: readonly { readonly name: string; readonly places: readonly Place[] }[];
+  readonly #topics: readonly (Place["topic"] & { readonly places: readonly Place[] })[];
   readonly #places: readonly Place[];
   #countedBytes = 0;
 
@@ -139,11 +151,11 @@ class FetchCall {
     this.#reads = reads;
     this.#request = asked;
     this.#call = call;
-    this.#topics = asked.topics.map(({ name, partitions }) => ({
-      name,
+    this.#topics = asked.topics.map(({ partitions, ...named }) => ({
+      ...named,
       places: partitions.map(({ index, offset, bytesMax }): Place => {
         const state = { found: undefined, errorCode: 0, countedTo: offset, records: nothing };
-        return { topic: name, index, offset, bytesMax: Math.max(0, bytesMax), ...state };
+        return { topic: named, index, offset, bytesMax: Math.max(0, bytesMax), ...state };
       }),
     }));
     this.#places = this.#topics.flatMap(({ places }) => places);
@@ -156,7 +168,10 @@ class FetchCall {
     if (isSound) await this.#wait();
     else await this.#look(async () => logs.confirmLead());
     await this.#fill();
-    return this.#topics.map(({ name, places }) => ({ name, partitions: places.map(resultOf) }));
+    return this.#topics.map(({ places, ...named }) => ({
+      ...named,
+      partitions: places.map(resultOf),
+    }));
   }
 
   /** Finds the logs and checks the offsets, after a step. @returns True if nothing is wrong. */
@@ -166,8 +181,12 @@ class FetchCall {
       const turn = this.#turns.take(lookWork);
       if (turn !== undefined) await turn;
       try {
+        if (this.#call.version < versionMin) throw new KafkaError("unsupportedVersion");
         checkLeader();
-        const log = logOf(this.#parts, this.#call, "read", place);
+        const log = logOf(this.#parts, this.#call, "read", {
+          topic: this.#nameOf(place),
+          index: place.index,
+        });
         const service = this.#parts.services.logs.records(log);
         const { startOffset, endOffset } = service.bounds();
         const isInside = place.offset >= startOffset && place.offset <= endOffset;
@@ -180,6 +199,13 @@ class FetchCall {
       }
     }
     return this.#places.every(({ found }) => found !== undefined);
+  }
+
+  #nameOf({ topic: { name, id } }: Place): string {
+    if (this.#call.version < versionWithIds) return name;
+    const found = this.#parts.services.topics.nameOf(id);
+    if (found === undefined) throw new KafkaError("unknownTopicId");
+    return found;
   }
 
   /** Waits until there are enough bytes, the time is up, or a partition has an error. */

@@ -1,21 +1,42 @@
 /**
- * ListOffsets: the start of a partition, its end, or its first record from a time on.
+ * ListOffsets: the start of a partition, its end, its first record from a time on, or the record
+ * with the highest time.
  *
  * The leader confirms its lead first. With an outdated end, clients would skip or repeat records.
+ *
+ * Version 0 answers with a list of offsets, and version 1 with one offset and its time. Version 2
+ * adds the isolation level, 4 the leader epoch, and 7 the highest time. Version 6 is flexible.
+ * Versions 3 and 5 only change how clients handle throttling and errors.
  */
 import { ProglogError } from "../../common/errors.js";
 import { Turns } from "../../common/read-budget.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf, KafkaError } from "../wire/codes.js";
-import { fixed, int8, int16, int32, int64, list, since, string, struct } from "../wire/types.js";
+import {
+  fixed,
+  int8,
+  int16,
+  int32,
+  int64,
+  list,
+  since,
+  string,
+  struct,
+  until,
+} from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
 import { logOf, onLeader } from "./partitions.js";
 import type { RecordParts } from "./partitions.js";
 import { TimeIndex } from "./time-index.js";
 import type { TimedOffset } from "./time-index.js";
 
-const wanted = struct({ index: int32, leaderEpoch: fixed(since(4, int32)), timeMs: int64 });
+const wanted = struct({
+  index: int32,
+  leaderEpoch: fixed(since(4, int32)),
+  timeMs: int64,
+  countMax: fixed(until(0, int32), 1),
+});
 
 const request = struct({
   replicaId: fixed(int32),
@@ -26,8 +47,9 @@ const request = struct({
 const result = struct({
   index: int32,
   errorCode: int16,
-  timeMs: int64,
-  offset: int64,
+  offsets: until(0, list(int64)),
+  timeMs: since(1, int64),
+  offset: since(1, int64),
   leaderEpoch: fixed(since(4, int32), -1),
 });
 
@@ -36,8 +58,8 @@ const response = struct({
   topics: list(struct({ name: string, partitions: list(result) })),
 });
 
-/** The times that stand for the two ends. */
-const [latest, earliest] = [-1, -2];
+/** The times that stand for the two ends, and for the highest time. */
+const [latest, earliest, highest] = [-1, -2, -3];
 const none: TimedOffset = { offset: -1, timeMs: -1 };
 /** How long a request may search. Most clients wait 30 seconds for an answer. */
 const searchMs = 20_000;
@@ -47,11 +69,16 @@ export function listOffsetsApi(parts: RecordParts): Api {
   return api({
     key: 2,
     name: "ListOffsets",
-    versions: [1, 5],
+    versions: [0, 7],
+    flexibleFrom: 6,
     request,
     response,
     handle: async (asked, call) => offsets.list(asked, call),
   });
+}
+
+function resultOf(index: number, errorCode: number, found: TimedOffset): ValueOf<typeof result> {
+  return { index, errorCode, offsets: found.offset < 0 ? [] : [found.offset], ...found };
 }
 
 class Offsets {
@@ -79,13 +106,9 @@ class Offsets {
         try {
           checkLeader();
           const log = logOf(this.#parts, call, "read", { topic: name, index });
-          results.push({
-            index,
-            errorCode: codes.none,
-            ...(await this.#find(log, timeMs, mayGoOn)),
-          });
+          results.push(resultOf(index, codes.none, await this.#find(log, timeMs, mayGoOn)));
         } catch (error) {
-          results.push({ index, errorCode: failureOf(error, "partition").errorCode, ...none });
+          results.push(resultOf(index, failureOf(error, "partition").errorCode, none));
         }
       }
     }
@@ -96,11 +119,13 @@ class Offsets {
     const { startOffset, endOffset } = this.#parts.services.logs.records(log).bounds();
     if (timeMs === latest) return { ...none, offset: endOffset };
     if (timeMs === earliest) return { ...none, offset: startOffset };
-    if (timeMs < 0) throw new KafkaError("unsupportedVersion");
+    if (timeMs < highest) throw new KafkaError("unsupportedVersion");
     const index = this.#indexOf(log);
     for (;;) {
       try {
-        const found = await index.find(timeMs, mayGoOn);
+        const found = await (timeMs === highest
+          ? index.findHighest(mayGoOn)
+          : index.find(timeMs, mayGoOn));
         if (found !== "unfinished") return found ?? none;
         index.complete(this.#parts.stopping);
         // Every client asks again after this error.

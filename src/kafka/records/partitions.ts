@@ -1,5 +1,5 @@
 /**
- * What Produce, Fetch and ListOffsets share: finding a partition's log for a caller, and tracing
+ * What the APIs for records share: finding a partition's log for a caller, and tracing
  * what is done with it.
  */
 import { ProglogError } from "../../common/errors.js";
@@ -8,6 +8,7 @@ import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../../service/api.js";
 import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
 import type { Topics } from "../../service/logs/topics.js";
+import type { GaplessAppends } from "../../service/records/gapless-appends.js";
 import type { LogWaits } from "../../service/records/log-waits.js";
 import type { ApiParts, KafkaCall } from "../api.js";
 import { KafkaError } from "../wire/codes.js";
@@ -15,8 +16,9 @@ import { KafkaError } from "../wire/codes.js";
 /** What these APIs need of a node. */
 export interface RecordServices {
   readonly logs: Pick<ReplicatedLogs, "records" | "confirmLead" | "catchUp">;
-  readonly topics: Pick<Topics, "get" | "logOf" | "partitionOf" | "isReady" | "ready">;
+  readonly topics: Pick<Topics, "get" | "logOf" | "nameOf" | "partitionOf" | "isReady" | "ready">;
   readonly waits: LogWaits;
+  readonly gapless: GaplessAppends;
 }
 
 export type RecordParts = ApiParts<RecordServices>;

@@ -1,19 +1,24 @@
 /**
- * Produce and InitProducerId.
+ * Produce: appends one batch to each of some partitions.
  *
  * Invariants: the batches of a connection are proposed in the order in which they arrived, and the
  * next request starts before they are committed. Every append waits for its commit, whatever `acks`
- * says. While the leader has no room, the connection's next request waits.
+ * says. While the leader has no room, the connection's next request waits. A batch is only
+ * acknowledged if its producer's previous batch is in the log.
+ *
+ * Versions 0 to 2 carry old formats of records, and get `UNSUPPORTED_VERSION`. Version 3 adds
+ * idempotent producers, 4 the code for a failed disk, 5 the start of the log, 7 zstd, and 8 an
+ * error's message. Version 9 is flexible. Version 6 only changes throttling.
  */
-import { ProglogError } from "../../common/errors.js";
 import { Turns } from "../../common/read-budget.js";
+import type { Span } from "../../observability/tracing.js";
 import type { AppendReceipt } from "../../service/api.js";
 import type { Topic } from "../../service/logs/topics.js";
-import { gaplessFault, gaplessProducer } from "../../service/records/producer.js";
+import { gaplessProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import { api } from "../api.js";
 import type { Answer, Api, KafkaCall } from "../api.js";
-import { codes, failureOf, KafkaError } from "../wire/codes.js";
+import { codes, failureOf, KafkaError, noFailure } from "../wire/codes.js";
 import {
   bytes,
   fixed,
@@ -27,11 +32,14 @@ import {
   struct,
 } from "../wire/types.js";
 import type { ValueOf } from "../wire/types.js";
+import { BatchChains } from "./batch-chains.js";
+import type { Fate, Link } from "./batch-chains.js";
 import { decodeRecords, readBatchHeader, refusedTransaction } from "./batch-decoder.js";
 import { tooLarge } from "./bytes.js";
 import { codecs } from "./codecs/decompress.js";
 import { logOf, onLeader, traced } from "./partitions.js";
 import type { Partition, RecordParts } from "./partitions.js";
+import { batchFailure, notNow } from "./produce-codes.js";
 
 const request = struct({
   transactionalId: since(3, nullableString),
@@ -46,6 +54,8 @@ const result = struct({
   offset: int64,
   appendTimeMs: since(2, int64),
   startOffset: since(5, int64),
+  recordErrors: fixed(since(8, list(struct({ index: int32, message: nullableString })))),
+  errorMessage: since(8, nullableString),
 });
 
 const response = struct({
@@ -55,57 +65,33 @@ const response = struct({
 
 type Request = ValueOf<typeof request>;
 type Result = ValueOf<typeof result>;
+type Outcome = Omit<Result, "index">;
+
+const nowhere = { offset: -1, appendTimeMs: -1, startOffset: -1 };
 
 /** Earlier versions carry old formats. They are offered because kcat otherwise won't compress. */
 const versionMin = 3;
 const reservedBytesMax = 16 * 1024 * 1024;
 /** The timeout of a request that doesn't set one. */
 const defaultTimeoutMs = 30_000;
-const faultCodes = {
-  gap: "outOfOrderSequenceNumber",
-  "old-epoch": "invalidProducerEpoch",
-  wrapped: "unknownProducerId",
-} as const;
+
+/** What all requests share. */
+interface Shared {
+  readonly turns: Turns;
+  readonly chains: BatchChains;
+}
 
 export function produceApi(parts: RecordParts): Api {
-  const turns = new Turns(parts.clock);
+  const shared = { turns: new Turns(parts.clock), chains: new BatchChains() };
   return api({
     key: 0,
     name: "Produce",
-    versions: [0, 7],
+    versions: [0, 9],
+    flexibleFrom: 9,
     request,
     response,
-    handle: async (asked, call) => new ProduceCall(parts, turns, asked, call).answer(),
+    handle: async (asked, call) => new ProduceCall(parts, shared, asked, call).answer(),
   });
-}
-
-export function initProducerIdApi({ random }: RecordParts): Api {
-  return api({
-    key: 22,
-    name: "InitProducerId",
-    versions: [0, 3],
-    flexibleFrom: 2,
-    request: struct({
-      transactionalId: nullableString,
-      timeoutMs: fixed(int32),
-      producerId: fixed(since(3, int64)),
-      epoch: fixed(since(3, int16)),
-    }),
-    response: struct({ throttleMs: fixed(int32), errorCode: int16, id: int64, epoch: int16 }),
-    handle({ transactionalId }) {
-      if (transactionalId !== null)
-        return { errorCode: refusedTransaction().code, id: -1, epoch: -1 };
-      // 52 random bits. Nothing is stored until the producer appends.
-      const uuid = random.uuid();
-      const id = Number.parseInt(uuid.slice(0, 1) + uuid.slice(-12), 16);
-      return { errorCode: codes.none, id, epoch: 0 };
-    },
-  });
-}
-
-function failed(index: number, error: unknown): Result {
-  const { errorCode } = failureOf(error, "partition");
-  return { index, errorCode, offset: -1, appendTimeMs: -1, startOffset: -1 };
 }
 
 /** A batch that is ready to be proposed. */
@@ -117,9 +103,15 @@ interface Prepared {
   readonly keepsTime: boolean;
 }
 
+/** The outcome is wrapped, so that the next batch doesn't wait for it. */
+interface Proposed {
+  readonly proposed: Promise<Outcome>;
+}
+
 class ProduceCall {
   readonly #parts: RecordParts;
   readonly #turns: Turns;
+  readonly #chains: BatchChains;
   readonly #request: Request;
   readonly #call: KafkaCall;
   readonly #timeoutMs: number;
@@ -127,9 +119,10 @@ class ProduceCall {
   readonly #configs = new Map<string, Topic["config"]>();
   #checkLeader: () => void = () => undefined;
 
-  constructor(parts: RecordParts, turns: Turns, asked: Request, call: KafkaCall) {
+  constructor(parts: RecordParts, { turns, chains }: Shared, asked: Request, call: KafkaCall) {
     this.#parts = parts;
     this.#turns = turns;
+    this.#chains = chains;
     this.#request = asked;
     this.#call = call;
     this.#timeoutMs = asked.timeoutMs > 0 ? asked.timeoutMs : defaultTimeoutMs;
@@ -146,16 +139,20 @@ class ProduceCall {
       const results: Result[] = [];
       topics.push({ name, partitions: results });
       for (const [at, { index, batch }] of partitions.entries()) {
+        const partition = { topic: name, index };
+        const link = this.#chains.add(this.#call.signal, partition, batch);
+        const finish = (outcome: Outcome): void => {
+          results[at] = { index, ...outcome };
+          link.settle(outcome.errorCode === codes.none);
+        };
         try {
-          const prepared = await this.#prepare({ topic: name, index }, batch);
-          const { length } = prepared.records;
-          while (this.#lacksRoom(length)) await this.#waitForRoom(length);
-          const append = this.#append(index, prepared).then((done) => void (results[at] = done));
+          const { proposed } = await this.#propose(partition, batch, link);
+          const append = proposed.then(finish);
           // A bug's error is thrown below.
-          append.catch(() => undefined);
+          append.catch(() => link.settle(false));
           appends.push(append);
         } catch (error) {
-          results[at] = failed(index, error);
+          finish({ ...nowhere, ...batchFailure(error, this.#call.version) });
         }
       }
     }
@@ -184,7 +181,7 @@ class ProduceCall {
     this.#checkRequest();
     this.#checkLeader();
     // A small request can hold thousands of batches that each decompress to the limit.
-    if (this.#isOver) throw new KafkaError("requestTimedOut");
+    if (this.#isOver) throw notNow("The request's time is up.");
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");
@@ -215,39 +212,69 @@ class ProduceCall {
     return this.#parts.clock.now() >= this.#deadlineMs || this.#call.signal.aborted;
   }
 
-  #lacksRoom(length: number): boolean {
-    return !this.#isOver && !this.#parts.services.waits.hasRoom(length);
-  }
-
-  async #waitForRoom(length: number): Promise<void> {
+  /** Calls `propose` as soon as the leader has room, before another request can take it. */
+  async #withRoom(length: number, propose: () => Promise<Outcome>): Promise<Proposed> {
     const { services, clock } = this.#parts;
-    const timeoutMs = this.#deadlineMs - clock.now();
-    await services.waits.forRoom(length, { timeoutMs, signal: this.#call.signal });
+    while (!this.#isOver && !services.waits.hasRoom(length)) {
+      const timeoutMs = this.#deadlineMs - clock.now();
+      await services.waits.forRoom(length, { timeoutMs, signal: this.#call.signal });
+    }
+    return { proposed: propose() };
   }
 
-  /** Proposes the batch before it returns. */
-  async #append(index: number, prepared: Prepared): Promise<Result> {
-    const { log, records, count, producer, keepsTime } = prepared;
-    const service = this.#parts.services.logs.records(log);
-    const append = {
-      records,
-      hasDetails: true,
-      timeoutMs: this.#timeoutMs,
-      ...(producer && { producer }),
-    };
-    let receipt: AppendReceipt;
-    try {
-      receipt = await traced(this.#parts, "Produce", async (span) =>
-        service.produce({ ...append, span }),
+  async #propose(partition: Partition, batch: Buffer, link: Link): Promise<Proposed> {
+    const { gapless, logs } = this.#parts.services;
+    const prepared = await this.#prepare(partition, batch);
+    const { log, records, count, producer } = prepared;
+    const timeoutMs = this.#timeoutMs;
+    if (producer === undefined) {
+      const append = { records, hasDetails: true, timeoutMs };
+      return this.#withRoom(records.length, async () =>
+        this.#append(prepared, async (span) => logs.records(log).produce({ ...append, span })),
       );
-    } catch (error) {
-      const fault = producer && error instanceof ProglogError && gaplessFault(error, producer);
-      return failed(index, typeof fault === "string" ? new KafkaError(faultCodes[fault]) : error);
     }
-    // A retry may have new times, so only its count can show that it's another batch.
-    if (receipt.count !== count) return failed(index, new KafkaError(faultCodes.gap));
-    const appendTimeMs = keepsTime ? -1 : receipt.timestampMs;
-    const { startOffset } = service.bounds();
-    return { index, errorCode: codes.none, offset: receipt.offset, appendTimeMs, startOffset };
+    const sequenced = { log, records, count, producer, timeoutMs };
+    const order = gapless.orderOf(sequenced);
+    const before = order === "due" ? undefined : link.before;
+    if (order === "unchecked") await before?.isWritten;
+    if (before?.hasFailed === true) throw earlierFailed();
+    const compared = await gapless.compare(sequenced);
+    const { rest } = compared;
+    const append = async (span?: Span): Promise<AppendReceipt> => gapless.append(compared, span);
+    return this.#withRoom(rest?.records.length ?? 0, async () =>
+      following(before, await this.#append({ ...prepared, producer: rest?.producer }, append)),
+    );
   }
+
+  async #append(
+    { log, producer, keepsTime }: Prepared,
+    append: (span: Span | undefined) => Promise<AppendReceipt>,
+  ): Promise<Outcome> {
+    const service = this.#parts.services.logs.records(log);
+    let outcome: Outcome;
+    try {
+      const { offset, timestampMs } = await traced(this.#parts, "Produce", append);
+      outcome = { ...nowhere, ...noFailure, offset, appendTimeMs: keepsTime ? -1 : timestampMs };
+    } catch (error) {
+      outcome = { ...nowhere, ...batchFailure(error, this.#call.version, producer) };
+    }
+    // Java's client repeats some failed batches unchanged until it learns the start of the log.
+    return { ...outcome, startOffset: service.bounds().startOffset };
+  }
+}
+
+function earlierFailed(): KafkaError {
+  return notNow("The producer's previous batch has failed.");
+}
+
+/** Corrects the outcome of a batch if the one before it has failed (batch-chains.ts). */
+async function following(before: Fate | undefined, outcome: Outcome): Promise<Outcome> {
+  if (before === undefined || (await before.isWritten)) return outcome;
+  const instead = (error: KafkaError): Outcome => ({
+    ...nowhere,
+    ...failureOf(error, "partition"),
+  });
+  if (outcome.errorCode === codes.outOfOrderSequenceNumber) return instead(earlierFailed());
+  if (outcome.errorCode !== codes.none) return outcome;
+  return instead(new KafkaError("requestTimedOut", "The previous batch must be sent again first."));
 }

@@ -73,6 +73,23 @@ export class TimeIndex {
     return "unfinished";
   }
 
+  /** Finds the first record with the highest time. Otherwise like `find`. */
+  async findHighest(mayGoOn: () => boolean): Promise<TimedOffset | undefined | "unfinished"> {
+    if ((await this.find(Infinity, mayGoOn)) === "unfinished") return "unfinished";
+    const { startOffset } = this.#records.bounds();
+    const [first, ...others] = this.#stretches.filter(({ to }) => to > startOffset);
+    if (first === undefined) return undefined;
+    let highestMs = others.reduce((ms, one) => Math.max(ms, one.highestMs), -Infinity);
+    // The first stretch may have its time from a record that is trimmed.
+    for await (const slice of this.#slices(startOffset)) {
+      highestMs = Math.max(highestMs, highestIn(slice));
+      if (slice.offset + slice.count >= first.to) break;
+    }
+    const found = await this.find(highestMs, mayGoOn);
+    // Only a trim in the meantime can have removed the record.
+    return found ?? this.findHighest(mayGoOn);
+  }
+
   /** Indexes the rest of the log in the background, so that the next search is quick. */
   complete(signal: AbortSignal): void {
     if (this.#isCompleting) return;
@@ -112,9 +129,7 @@ export class TimeIndex {
       }
       last.to = slice.offset + slice.count;
       last.bytes += slice.records.length;
-      for (let at = 0; at < slice.records.length; at = nextRecordPosition(slice.records, at)) {
-        last.highestMs = Math.max(last.highestMs, recordTime(slice, at));
-      }
+      last.highestMs = Math.max(last.highestMs, highestIn(slice));
       if (last.bytes >= stretchBytes) return;
     }
   }
@@ -129,4 +144,12 @@ export class TimeIndex {
       }
     }
   }
+}
+
+function highestIn(slice: RecordBatch): number {
+  let highestMs = -Infinity;
+  for (let at = 0; at < slice.records.length; at = nextRecordPosition(slice.records, at)) {
+    highestMs = Math.max(highestMs, recordTime(slice, at));
+  }
+  return highestMs;
 }

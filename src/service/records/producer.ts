@@ -5,7 +5,8 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import { producerIdBytesMax } from "../../machine/command.js";
-import { epochSequences, gaplessPrefix, keyPrefix } from "../../machine/producers.js";
+import { epochOf, epochSequences, wrapSequence } from "../../machine/kafka-sequences.js";
+import { gaplessPrefix, keyPrefix } from "../../machine/producers.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 
 export type { ProducerSequence } from "../../machine/producers.js";
@@ -57,17 +58,18 @@ export function gaplessProducer(
 
 /**
  * Why an append of a gapless producer was refused; undefined if it failed for another reason.
- * Kafka's sequences start again at 2^31. Ours must rise, so the producer then needs a new epoch.
+ * Before format 4, sequences can't wrap, so the producer then needs a new epoch.
  */
 export function gaplessFault(
   error: ProglogError,
-  { sequence }: ProducerSequence,
+  { sequence, digest }: ProducerSequence,
 ): "gap" | "old-epoch" | "wrapped" | undefined {
   const next = error.fields["nextSequence"];
   if (error.code !== "sequence-too-old" || typeof next !== "number") return undefined;
-  const epochsBehind = Math.floor(next / epochSequences) - Math.floor(sequence / epochSequences);
+  const epochsBehind = epochOf(next) - epochOf(sequence);
   if (epochsBehind > 0) return "old-epoch";
-  return epochsBehind === 0 && next % epochSequences >= 2 ** 31 ? "wrapped" : "gap";
+  const hasWrapped = epochsBehind === 0 && next % epochSequences >= wrapSequence;
+  return hasWrapped && digest === undefined ? "wrapped" : "gap";
 }
 
 /**

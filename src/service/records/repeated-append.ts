@@ -20,7 +20,7 @@ export async function checkRepeated(
   { records, producer }: Append,
   { offset, count, isDuplicate }: Appended,
 ): Promise<void> {
-  // Kafka's clients may give a retry new timestamps.
+  // gapless-appends.ts compares the batches of Kafka's producers.
   if (isDuplicate !== true || producer === undefined || isGapless(producer.id)) return;
   const known = await recordsAt(commitLog, offset, count).catch(() => undefined);
   if (known === undefined || known.equals(records)) return;

@@ -165,6 +165,7 @@ function isHead(head: Head): boolean {
     format >= formatWithGroups &&
     format <= formatVersionMax &&
     head.segments.every(isRef) &&
+    (!head.restored || [head.restored.position, head.restored.leaderEpoch].every(isCount)) &&
     (floors === undefined ? Array.isArray(head.producers) : areFloors(floors)) &&
     (named === undefined || (areNamedLogs(named) && Array.isArray(named.cursors) === !floors))
   );

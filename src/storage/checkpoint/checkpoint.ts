@@ -92,6 +92,11 @@ export interface Checkpoint extends Rows {
   /** Id of the cluster that this state belongs to, or empty before the settings entry. */
   readonly clusterId: string;
   /**
+   * Only if a restore or a recovery has founded the cluster: the position of its first new record,
+   * and the number that it adds to a term to get Kafka's leader epoch.
+   */
+  readonly restored?: { readonly position: number; readonly leaderEpoch: number } | undefined;
+  /**
    * The cluster that this state belonged to before a recovery. The recovery takes effect with this
    * checkpoint. If the node's identity still names the former cluster, the node updates its
    * identity at the next start.

@@ -45,6 +45,8 @@ export interface ProducerRow {
     readonly offset: number;
     readonly count: number;
     readonly timestampMs: number;
+    /** Of its records, if the producer is one of Kafka's (format 4). */
+    readonly digest?: number;
   }[];
 }
 
@@ -186,7 +188,9 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       typeof id === "string" &&
       isCount(position) &&
       appends.length > 0 &&
-      appends.every((one) => [one.sequence, one.offset, one.count, one.timestampMs].every(isCount)),
+      appends.every((one) =>
+        [one.sequence, one.offset, one.count, one.timestampMs, one.digest ?? 0].every(isCount),
+      ),
   },
   cursors: {
     prefix: "cursor/",

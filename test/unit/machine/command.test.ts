@@ -91,7 +91,7 @@ test("a truncated preamble, or one of an unknown kind, is refused", () => {
   longer.writeUInt16BE(29, 0);
   expect(() => decodeConditions(longer)).toThrow("known length");
   const stranger = Buffer.from(preamble);
-  stranger.writeUInt16BE(32, 2);
+  stranger.writeUInt16BE(0x8000, 2);
   expect(() => decodeConditions(stranger)).toThrow("known kind");
 });
 

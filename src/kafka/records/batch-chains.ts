@@ -1,0 +1,75 @@
+/**
+ * Links each batch of an idempotent producer to the batch that came directly before it on the same
+ * connection.
+ *
+ * librdkafka takes the success of a batch as that of all earlier ones, and it may end or send
+ * records twice if it's told of a gap. So the answer to a batch depends on its predecessor's fate.
+ *
+ * Invariant: only batches that are under way or have failed are kept, and only the newest of those.
+ */
+import { wrapSequence } from "../../machine/kafka-sequences.js";
+import { batchAt } from "./batch-layout.js";
+import type { Partition } from "./partitions.js";
+
+/** What has become of a batch. */
+export interface Fate {
+  /** The sequence that follows the batch. */
+  readonly end: number;
+  readonly isWritten: Promise<boolean>;
+  /** True once `isWritten` is known to be false. */
+  hasFailed: boolean;
+}
+
+export interface Link {
+  /** Undefined if no batch that ends at this one's sequence is under way or has just failed. */
+  readonly before: Fate | undefined;
+  /** Must be called once. */
+  readonly settle: (isWritten: boolean) => void;
+}
+
+const unlinked: Link = { before: undefined, settle: () => undefined };
+const generationMax = 16_384;
+/** No topic has a longer name. */
+const nameLengthMax = 249;
+
+export class BatchChains {
+  /** Each connection has one signal. */
+  readonly #connections = new WeakMap<AbortSignal, number>();
+  #connectionCount = 0;
+  #newer = new Map<string, Fate>();
+  #older = new Map<string, Fate>();
+
+  /** Notes a batch, which hasn't been checked yet. */
+  add(connection: AbortSignal, { topic, index }: Partition, batch: Buffer): Link {
+    if (batch.length < batchAt.records || topic.length > nameLengthMax) return unlinked;
+    if (batch.readInt8(batchAt.producerId) < 0) return unlinked;
+    const idAndEpoch = batch.toString("hex", batchAt.producerId, batchAt.sequence);
+    const key = `${this.#numberOf(connection)}/${idAndEpoch}/${index}/${topic}`;
+    const sequence = batch.readInt32BE(batchAt.sequence);
+    const last = this.#newer.get(key) ?? this.#older.get(key);
+    let resolve: (isWritten: boolean) => void;
+    const fate: Fate = {
+      end: (sequence + batch.readInt32BE(batchAt.count)) % wrapSequence,
+      isWritten: new Promise((done) => (resolve = done)),
+      hasFailed: false,
+    };
+    this.#older.delete(key);
+    if (this.#newer.size >= generationMax) {
+      this.#older = this.#newer;
+      this.#newer = new Map();
+    }
+    this.#newer.set(key, fate);
+    const settle = (isWritten: boolean): void => {
+      fate.hasFailed = !isWritten;
+      resolve(isWritten);
+      if (isWritten && this.#newer.get(key) === fate) this.#newer.delete(key);
+    };
+    return { before: last?.end === sequence ? last : undefined, settle };
+  }
+
+  #numberOf(connection: AbortSignal): number {
+    const number = this.#connections.get(connection) ?? ++this.#connectionCount;
+    this.#connections.set(connection, number);
+    return number;
+  }
+}

@@ -1,0 +1,201 @@
+/**
+ * Appends the batches of Kafka's idempotent producers, on the leader (ADR-0042).
+ *
+ * A used sequence doesn't prove that a batch is a retry. kafkajs gives the sequence of a failed
+ * batch to other records, and sarama cuts its retries into new batches. So a batch is compared with
+ * what the log has under its sequences. Equal records aren't appended again. Other records are
+ * appended aside: under a producer of their own, whose id names their sequence and their digest.
+ *
+ * Invariant: a receipt means that every record of the batch has been in the log. Records that can't
+ * be compared count as other records, so they may be stored twice, but are never lost.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { Turns } from "../../common/read-budget.js";
+import { cutOut } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import { distance, sequenceAfter } from "../../machine/kafka-sequences.js";
+import { appendCountMax } from "../../machine/producers.js";
+import type { ProducerSequence, Remembered } from "../../machine/producers.js";
+import type { Span } from "../../observability/tracing.js";
+import type { Appended } from "../../replica/proposals.js";
+import type { Replica } from "../../replica/replica.js";
+import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import type { LogService } from "../api.js";
+import { digestOf } from "./records-digest.js";
+
+export interface GaplessBatch {
+  readonly log: number;
+  /** From `gaplessProducer`. */
+  readonly producer: ProducerSequence;
+  readonly records: Buffer;
+  readonly count: number;
+  readonly timeoutMs?: number | undefined;
+}
+
+/** A batch that has been compared with the log. */
+export interface Compared {
+  /** Where its first records already are. */
+  readonly held: readonly Appended[];
+  /** Its other records; undefined if there are none. */
+  readonly rest: GaplessBatch | undefined;
+}
+
+/**
+ * What keeps a batch from overtaking a lost one:
+ *
+ * - `due`: the log already has all earlier sequences
+ * - `checked`: the state machine refuses the batch if it leaves a gap
+ * - `unchecked`: nothing, because the producer may have been forgotten or lost in a restore
+ */
+export type Order = "due" | "checked" | "unchecked";
+
+interface Logs {
+  records(log: number): LogService;
+}
+
+export class GaplessAppends {
+  readonly #replica: Replica;
+  readonly #logs: Logs;
+  readonly #turns: Turns;
+
+  constructor(replica: Replica, logs: Logs, clock: Clock) {
+    this.#replica = replica;
+    this.#logs = logs;
+    this.#turns = new Turns(clock);
+  }
+
+  orderOf({ log, producer }: GaplessBatch): Order {
+    const { appends, mayBeForgotten, mayBeLost } = this.#replica.standingOf(producer, log);
+    const last = appends.at(-1);
+    const ahead = last && distance({ from: last.sequence, to: producer.sequence }) - last.count;
+    if (ahead !== undefined && ahead <= 0) return "due";
+    return mayBeForgotten || mayBeLost ? "unchecked" : "checked";
+  }
+
+  /**
+   * Deals with those records of a batch whose sequences are used. Only this step may read the log.
+   *
+   * @throws ProglogError
+   */
+  async compare(batch: GaplessBatch): Promise<Compared> {
+    const { formats } = this.#replica;
+    if (this.#replica.standingOf(batch.producer, batch.log).mayBeLost) await formats.raise();
+    const held: Appended[] = [];
+    let rest: GaplessBatch | undefined = batch;
+    while (rest !== undefined) {
+      const first = await this.#settleStart(rest);
+      if (first === undefined) break;
+      held.push(first);
+      rest = first.count < rest.count ? partOf(rest, first.count, rest.count) : undefined;
+    }
+    if (rest === undefined || formats.applied < formatWithGroups) return { held, rest };
+    const producer = { ...rest.producer, digest: await this.#digestOf(rest) };
+    return { held, rest: { ...rest, producer } };
+  }
+
+  /**
+   * Appends the rest of a batch, and proposes it before it returns.
+   *
+   * @returns The batch's place. Its offset is -1 if other records lie between its own.
+   * @throws ProglogError, which `gaplessFault` may explain.
+   */
+  async append({ held, rest }: Compared, span?: Span): Promise<Appended> {
+    if (rest === undefined) return joined(held);
+    const { mayBeLost } = this.#replica.standingOf(rest.producer, rest.log);
+    const maySkip = mayBeLost && rest.producer.digest !== undefined;
+    let refusal: ProglogError | undefined;
+    try {
+      const receipt = await this.#produce(rest, { ...rest.producer, maySkip }, span);
+      if (receipt.isDuplicate !== true) return joined([...held, receipt]);
+    } catch (error) {
+      if (!(error instanceof ProglogError) || error.code !== "sequence-too-old") throw error;
+      refusal = error;
+    }
+    // An append with these sequences may have been under way during the comparison.
+    const again = await this.compare(rest);
+    if (again.held.length === 0) throw refusal ?? notCompared();
+    return this.append({ held: [...held, ...again.held], rest: again.rest }, span);
+  }
+
+  /** Finds or appends the first records of a batch. Undefined if their sequence is free. */
+  async #settleStart(batch: GaplessBatch): Promise<Appended | undefined> {
+    const { appends } = this.#replica.standingOf(batch.producer, batch.log);
+    const into = ({ sequence }: Remembered): number =>
+      distance({ from: sequence, to: batch.producer.sequence });
+    const original = appends.find((one) => into(one) >= 0 && into(one) < one.count);
+    if (original !== undefined) {
+      const count = Math.min(batch.count, original.count - into(original));
+      const { timestampMs } = original;
+      const place = { offset: original.offset + into(original), count, timestampMs };
+      const start = partOf(batch, 0, count);
+      const digest = await this.#digestOf(start);
+      const known = count === original.count ? original.digest : undefined;
+      const isEqual = digest === (known ?? (await this.#digestAt(batch.log, place)));
+      return isEqual ? place : this.#appendAside(start, digest);
+    }
+    // A later batch may have overtaken this one. Before a full list, it may be a late retry.
+    const laterAt = appends.findIndex((one) => into(one) < 0);
+    const later = appends[laterAt];
+    if (later === undefined || into(later) === -Infinity) return undefined;
+    if (laterAt === 0 && appends.length === appendCountMax) return undefined;
+    const start = partOf(batch, 0, Math.min(batch.count, -into(later)));
+    return this.#appendAside(start, await this.#digestOf(start));
+  }
+
+  async #appendAside(batch: GaplessBatch, digest: number): Promise<Appended> {
+    const { id, sequence } = batch.producer;
+    return this.#produce(batch, { id: `${id}-${sequence}-${digest}`, sequence: 0 });
+  }
+
+  async #produce(
+    { log, records, timeoutMs }: GaplessBatch,
+    producer: ProducerSequence,
+    span?: Span,
+  ): Promise<Appended> {
+    const request = { records, producer, span, hasDetails: true };
+    return this.#logs.records(log).produce({ ...request, ...(timeoutMs && { timeoutMs }) });
+  }
+
+  async #digestOf({ records, count }: GaplessBatch): Promise<number> {
+    return this.#turns.run(digestOf([{ records, count, offset: 0, timestampMs: 0 }]));
+  }
+
+  /** @returns Undefined if the records are trimmed. */
+  async #digestAt(log: number, { offset, count }: Appended): Promise<number | undefined> {
+    const from = { kind: "offset", offset } as const;
+    const found: RecordBatch[] = [];
+    const stream = this.#logs.records(log).stream({ from, follow: false, consistency: "local" });
+    try {
+      for await (const batch of stream) {
+        found.push(cutOut(batch, batch.offset, offset + count) ?? batch);
+        if (batch.offset + batch.count >= offset + count) break;
+      }
+    } catch (error) {
+      if (isTrimmedError(error)) return undefined;
+      throw error;
+    }
+    return this.#turns.run(digestOf(found));
+  }
+}
+
+/** The records of a batch from one ordinal to just before another. */
+function partOf(batch: GaplessBatch, from: number, to: number): GaplessBatch {
+  const { id, sequence } = batch.producer;
+  const { records, count } = cutOut({ ...batch, offset: 0, timestampMs: 0 }, from, to) ?? batch;
+  return { ...batch, records, count, producer: { id, sequence: sequenceAfter(sequence, from) } };
+}
+
+function joined(parts: readonly Appended[]): Appended {
+  return parts.reduce((all, { offset, count }) => ({
+    offset: all.offset >= 0 && all.offset + all.count === offset ? all.offset : -1,
+    count: all.count + count,
+    timestampMs: all.timestampMs,
+  }));
+}
+
+function notCompared(): ProglogError {
+  const detail = "The sequence is used, and its append is no longer remembered.";
+  return new ProglogError("outcome-unknown", detail);
+}
