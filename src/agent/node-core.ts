@@ -49,6 +49,7 @@ import { Queues } from "../service/queues/queues.js";
 import { GaplessAppends } from "../service/records/gapless-appends.js";
 import { LogWaits } from "../service/records/log-waits.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
+import { Tickets } from "../service/tickets.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
@@ -166,6 +167,7 @@ export class NodeCore {
   readonly gapless: GaplessAppends;
   readonly cursors: Cursors;
   readonly queues: Queues;
+  readonly tickets: Tickets;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -227,6 +229,7 @@ export class NodeCore {
       claimMs: parts.limits?.claimMs,
       cursorsMax: parts.limits?.cursorsMax,
     });
+    this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>

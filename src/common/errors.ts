@@ -94,6 +94,7 @@ export const errorTable = {
   "lease-lost": row(409, 9, false, "not_applied", "The job's lease has ended"),
   "keys-not-kept": row(409, 9, false, "not_applied", "The log keeps no index by key"),
   "key-changed": row(412, 10, false, "not_applied", "The log has newer records with this key"),
+  "ticket-outdated": row(412, 10, false, "not_applied", "The change comes too late"),
   "invalid-value": row(422, 3, false, "not_applied", "The value doesn't fit the log's type"),
   "too-many-logs": row(409, 9, false, "not_applied", "The cluster has as many logs as it may have"),
   "unsafe-change": row(409, 9, true, "not_applied", "The cluster can't make this change now"),

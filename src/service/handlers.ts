@@ -28,6 +28,7 @@ import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
+import type { Tickets } from "./tickets.js";
 
 /** What a server knows about a call besides its request. The caller has the necessary right. */
 export interface Context {
@@ -51,6 +52,7 @@ export interface NodeServices extends LogSources {
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf">;
   readonly cursors: CursorsService;
   readonly queues: Queues;
+  readonly tickets: Tickets;
   readonly cluster: ClusterService & ClusterChanges;
 }
 
@@ -84,6 +86,7 @@ const nothing = (): undefined => undefined;
 
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
+  takeTicket: async ({ tickets }) => Promise.resolve({ ticket: tickets.take() }),
   putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
@@ -165,7 +168,10 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
     const { scope, signal, isForwarded } = context;
     checkScope(request, scope);
     const leader = operations[name].at === "leader" ? otherLeader() : undefined;
-    if (leader === undefined) return handlers[name](services, request, context);
+    if (leader === undefined) {
+      const handle = async () => handlers[name](services, request, context);
+      return services.tickets.inOrder({ name, request, signal }, handle);
+    }
     if (isForwarded === true) throw notLeaderError(leader);
     const passed = passedOn(name, request, scope);
     return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });

@@ -43,8 +43,10 @@ export function noLeaderError(replica: Replica): ProglogError {
  * @throws ProglogError `unavailable`, `no-leader`. The requested change wasn't made.
  */
 export async function confirmLead(replica: Replica, confirming: Promise<void>): Promise<void> {
+  const { term } = replica;
   await confirming.catch(notApplied);
-  if (!replica.isLeader) throw refusalError("not-leader");
+  // If this node was elected again meanwhile, another leader may have made later changes.
+  if (!replica.isLeader || replica.term !== term) throw refusalError("not-leader");
 }
 
 /** Turns a read that couldn't be confirmed into the error of a change that wasn't made. */

@@ -7,6 +7,7 @@
  */
 import { requireAdded } from "../common/api/cluster-change.js";
 import { parseExplanation, parseStatus } from "../common/api/cluster-status.js";
+import { ticketOf } from "../common/api/operations.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import { ClusterServiceService as cluster } from "../gen/cluster/v1/cluster.js";
@@ -63,11 +64,20 @@ function bind<Request, Answer, WireRequest, WireAnswer>(
 ): Binding<Request, Answer> {
   return {
     path: method.path,
-    encodeRequest: (request) => method.requestSerialize(requestTo(request)),
-    decodeRequest: (wire) => requestFrom.bind(undefined, method.requestDeserialize(wire)),
+    encodeRequest: (request) => method.requestSerialize(withTicket(requestTo(request), request)),
+    decodeRequest(wire) {
+      const message = method.requestDeserialize(wire);
+      return (isLocal) => withTicket(requestFrom(message, isLocal), message);
+    },
     encodeAnswer: (answer) => method.responseSerialize(answerTo(answer)),
     decodeAnswer: (wire) => answerFrom.bind(undefined, method.responseDeserialize(wire)),
   };
+}
+
+/** A ticket is the same in every request and message, so the rows needn't convert it. */
+function withTicket<Converted>(converted: Converted, original: unknown): Converted {
+  const ticket = ticketOf(original);
+  return ticket === undefined ? converted : { ...converted, ticket };
 }
 
 const same = <Value>(value: Value): Value => value;
@@ -111,6 +121,7 @@ const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(an
 
 /** The binding of each operation. */
 export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
+  takeTicket: bind(log.takeTicket, [same, same], [same, same]),
   findLog: bind(
     log.getLog,
     [(asked) => ({ name: asked.log }), ({ name }) => ({ log: name })],

@@ -7,7 +7,7 @@
  * Invariant: every call ends, at the latest when its deadline passes, its signal aborts, or the
  * client closes.
  */
-import { operations, waitMsOf } from "../../common/api/operations.js";
+import { operations, subjectOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
@@ -20,6 +20,7 @@ import { checkTimeout } from "./options/read-options.js";
 import type { Consistency } from "./options/read-options.js";
 import { withRetries } from "./retries.js";
 import type { Deadline, Route, Rules, Try } from "./retries.js";
+import { withTicket } from "./tickets.js";
 
 /** Options of a call that appends no records. */
 export interface CallOptions {
@@ -62,6 +63,8 @@ export interface CallsParts {
   readonly hold?: Hold | undefined;
   readonly attend?: Attend | undefined;
 }
+
+type OwnRules = Pick<Partial<Rules>, "repeat" | "tryMsMax">;
 
 /** A call that is under way. */
 export interface OpenCall {
@@ -151,7 +154,7 @@ export class Calls {
   }
 
   /**
-   * Runs an operation, with retries.
+   * Runs an operation, with retries. A change that has a subject is sent with a ticket.
    *
    * @param own Rules that differ from the table's, because the caller knows more about the request.
    * @throws ProglogError; the signal's reason.
@@ -160,7 +163,21 @@ export class Calls {
     name: N,
     request: In<N>,
     limits: Deadline,
-    own: Pick<Partial<Rules>, "repeat" | "tryMsMax"> = {},
+    own: OwnRules = {},
+  ): Promise<Out<N>> {
+    if (subjectOf(name, request) === undefined) return this.#ask(name, request, limits, own);
+    return withTicket({
+      take: async () => (await this.#ask("takeTicket", {}, limits, {})).ticket,
+      send: async (ticket) => this.#ask(name, { ...request, ticket }, limits, own),
+      hasTime: () => this.parts.clock.now() < limits.deadlineMs,
+    });
+  }
+
+  async #ask<N extends ClientName>(
+    name: N,
+    request: In<N>,
+    limits: Deadline,
+    own: OwnRules,
   ): Promise<Out<N>> {
     const { transport, clock } = this.parts;
     const waitMs = waitMsOf(name, request);

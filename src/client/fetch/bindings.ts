@@ -55,6 +55,13 @@ function jobsIn(json: object): never[] {
 
 /** The binding of each operation. */
 export const bindings: { readonly [N in ClientName]: Binding<N> } = {
+  takeTicket: {
+    send: () => ["GET", "/ticket"],
+    take: (json) => {
+      if ("ticket" in json && typeof json.ticket === "string") return { ticket: json.ticket };
+      throw notOfNode();
+    },
+  },
   findLog: { send: ({ log }) => ["GET", logPath(log)] },
   listLogs: {
     send: (page) => ["GET", "/logs", page],
@@ -123,19 +130,29 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   transferLeader: { send: (to) => ["POST", "/cluster/leader", to], take: nothing },
 };
 
-/** @param isOld True for a server that refuses the newer names. */
-export function requestOf(sent: Sent, isOld: boolean): Pick<Asked, "path" | "init"> {
+/**
+ * @param isOld True for a server that refuses the newer names.
+ * @param ticket Goes into the query, whatever the method.
+ */
+export function requestOf(
+  sent: Sent,
+  isOld: boolean,
+  ticket?: string,
+): Pick<Asked, "path" | "init"> {
   const [method, path, fields = {}] = sent;
   const refused = isOld ? newerNamesOf(sent) : [];
   const given = Object.entries(fields).filter(
-    ([name, value]) => value !== undefined && !refused.includes(name),
+    ([name, value]) => value !== undefined && name !== "ticket" && !refused.includes(name),
   );
-  if (method !== "GET" && method !== "DELETE") {
-    const headers = { "content-type": "application/json" };
-    return { path, init: { method, headers, body: JSON.stringify(Object.fromEntries(given)) } };
-  }
-  const query = new URLSearchParams(given as [string, string][]).toString();
-  return { path: query === "" ? path : `${path}?${query}`, init: { method } };
+  const hasBody = method !== "GET" && method !== "DELETE";
+  const parameters = new URLSearchParams(hasBody ? [] : (given as [string, string][]));
+  if (ticket !== undefined) parameters.set("ticket", ticket);
+  const query = parameters.toString();
+  const target = query === "" ? path : `${path}?${query}`;
+  if (!hasBody) return { path: target, init: { method } };
+  const headers = { "content-type": "application/json" };
+  const body = JSON.stringify(Object.fromEntries(given));
+  return { path: target, init: { method, headers, body } };
 }
 
 /** @throws ProglogError `invalid-request` */

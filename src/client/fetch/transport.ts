@@ -3,7 +3,7 @@
  * server, and moves on after a failure that another server may not have.
  */
 import type { In, Out } from "../../common/api/operations.js";
-import { operations, waitMsOf } from "../../common/api/operations.js";
+import { operations, ticketOf, waitMsOf } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
@@ -60,7 +60,7 @@ export class FetchTransport implements Transport {
     const patienceMs = isWatched ? Math.min(waitMs, this.idleMs) + overdueMs : undefined;
     try {
       return await servers.withNewer(to, newerNamesOf(sent), async (isOld) =>
-        servers.ask(to, { ...requestOf(sent, isOld), ...one, patienceMs }, read),
+        servers.ask(to, { ...requestOf(sent, isOld, ticketOf(asked)), ...one, patienceMs }, read),
       );
     } catch (thrown) {
       const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");

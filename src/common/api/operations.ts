@@ -26,6 +26,12 @@ interface InLog {
   readonly logId?: number | undefined;
 }
 
+/** A change that must not undo a later one, even if it arrives late (service/tickets.ts). */
+interface Ticketed {
+  /** From `takeTicket`. */
+  readonly ticket?: string | undefined;
+}
+
 /** Asks for a page of the queues or cursors of several logs. */
 export interface Listing {
   readonly after?: string | undefined;
@@ -59,10 +65,11 @@ interface View {
  * caller must be allowed to use that log.
  */
 interface Shapes {
+  takeTicket: [object, { readonly ticket: string }];
   findLog: [{ readonly log: string }, LogDescription];
   listLogs: [Partial<LogsRequest>, LogsPage];
-  putLog: [{ readonly log: string; readonly settings: LogSettings }, PutLog];
-  deleteLog: [InLog, undefined];
+  putLog: [{ readonly log: string; readonly settings: LogSettings } & Ticketed, PutLog];
+  deleteLog: [InLog & Ticketed, undefined];
   /** Replaces a topic's settings, if they are still those that `before` stands for. */
   changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];
   createTopic: [
@@ -75,25 +82,25 @@ interface Shapes {
   findCursor: [InLog & { readonly name: string }, CursorDescription];
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
-  changeCursor: [CursorRequest, CursorDescription];
+  changeCursor: [CursorRequest & Ticketed, CursorDescription];
   listAllCursors: [Listing, CursorsPage];
-  putQueue: [queue.PutQueueRequest, queue.PutQueue];
+  putQueue: [queue.PutQueueRequest & Ticketed, queue.PutQueue];
   findQueue: [queue.InQueue, queue.QueueStatus];
   listQueues: [queue.QueuesRequest & Listing, queue.QueuesPage];
-  deleteQueue: [queue.InQueue, undefined];
+  deleteQueue: [queue.InQueue & Ticketed, undefined];
   takeJobs: [queue.TakeRequest, queue.Taken];
   settleJobs: [queue.SettleRequest, queue.Settled];
   listJobs: [queue.ListJobsRequest, queue.JobsPage];
-  changeJobs: [queue.ChangeJobsRequest, { readonly count: number }];
+  changeJobs: [queue.ChangeJobsRequest & Ticketed, { readonly count: number }];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
-  addMember: [{ readonly rpcAddr: string }, AddedMember];
-  removeMember: [{ readonly id: string }, undefined];
-  promoteMember: [{ readonly id: string }, undefined];
-  demoteMember: [{ readonly id: string }, undefined];
+  addMember: [{ readonly rpcAddr: string } & Ticketed, AddedMember];
+  removeMember: [{ readonly id: string } & Ticketed, undefined];
+  promoteMember: [{ readonly id: string } & Ticketed, undefined];
+  demoteMember: [{ readonly id: string } & Ticketed, undefined];
   leave: [{ readonly id: string }, undefined];
-  transferLeader: [{ readonly id?: string | undefined }, undefined];
+  transferLeader: [{ readonly id?: string | undefined } & Ticketed, undefined];
 }
 
 /** The name of an operation. */
@@ -125,6 +132,11 @@ export interface Operation<N extends Name = Name> {
   readonly movesLeader?: true;
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;
+  /**
+   * Names what the call changes, if a late request could undo a later one. Clients send such a call
+   * with a ticket, and the leader makes the changes of one subject in the order of their tickets.
+   */
+  readonly subject?: (request: In<N>) => string | undefined;
 }
 
 const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
@@ -137,37 +149,61 @@ const forKafka = { ...write, right: "node", isSlow: true } as const;
 
 /** The rules of each operation. */
 export const operations: { readonly [N in Name]: Operation<N> } = {
+  takeTicket: { ...read, at: "leader" },
   findLog: read,
   listLogs: read,
-  putLog: { ...admin, repeat: "safe", isSlow: true },
-  deleteLog: admin,
+  putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog },
+  deleteLog: { ...admin, subject: theLog },
   changeTopic: forKafka,
   createTopic: forKafka,
   growTopic: forKafka,
   trimPartition: forKafka,
   findCursor: read,
   listCursors: read,
-  changeCursor: { ...write, waitMs: claimWaitMs },
+  changeCursor: { ...write, waitMs: claimWaitMs, subject: theCursor },
   listAllCursors: { ...read, isListing: true },
-  putQueue: { ...write, repeat: "safe", isSlow: true },
+  putQueue: { ...write, repeat: "safe", isSlow: true, subject: theQueue },
   findQueue: leaderRead,
   listQueues: { ...leaderRead, isListing: true },
-  deleteQueue: write,
+  deleteQueue: { ...write, subject: theQueue },
   takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
   settleJobs: ofWorker,
   listJobs: leaderRead,
-  changeJobs: { ...write, isSlow: true, isBulk: true },
+  changeJobs: { ...write, isSlow: true, isBulk: true, subject: theJobs },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,
   explain: { ...read, isSlow: true },
-  addMember: admin,
-  removeMember: admin,
-  promoteMember: admin,
-  demoteMember: admin,
+  addMember: { ...admin, subject: ({ rpcAddr }) => `address ${rpcAddr}` },
+  removeMember: { ...admin, subject: theMember },
+  promoteMember: { ...admin, subject: theMember },
+  demoteMember: { ...admin, subject: theMember },
   leave: { ...write, right: "node" },
-  transferLeader: { ...admin, movesLeader: true },
+  transferLeader: { ...admin, movesLeader: true, subject: () => "leader" },
 };
+
+function theLog({ log }: InLog): string {
+  return `log ${log}`;
+}
+
+function theQueue({ log, name }: queue.InQueue): string {
+  return `queue ${log}/${name}`;
+}
+
+/** Each selection is a subject, so that a program's calls about many keys don't hold each other up. */
+function theJobs({ log, name, key, offsets }: queue.JobSelection): string {
+  return `jobs ${JSON.stringify([log, name, key, offsets])}`;
+}
+
+/** A reader's claims and commits have no subject. Their `id`, `epoch` and `from` order them. */
+function theCursor(request: CursorRequest): string | undefined {
+  const isSet = request.type === "put" && (request.id === undefined || request.reset === true);
+  return isSet || request.type === "delete" ? `cursor ${request.log}/${request.name}` : undefined;
+}
+
+function theMember({ id }: { readonly id: string }): string {
+  return `member ${id}`;
+}
 
 /** A renewal, which has an epoch, never waits. */
 function claimWaitMs(request: CursorRequest): number {
@@ -180,6 +216,16 @@ export const operationNames = Object.keys(operations) as readonly Name[];
 /** How long the node may hold this call on purpose; 0 for most calls. */
 export function waitMsOf<N extends Name>(name: N, request: In<N>): number {
   return operations[name].waitMs?.(request) ?? 0;
+}
+
+/** What this call changes, if it takes a ticket. */
+export function subjectOf<N extends Name>(name: N, request: In<N>): string | undefined {
+  return operations[name].subject?.(request);
+}
+
+/** The ticket of a request or of its message, if it has one. */
+export function ticketOf(request: unknown): string | undefined {
+  return (request as Ticketed).ticket;
 }
 
 /** True if the request asks for the node's own view. */

@@ -11,6 +11,7 @@ import { invalid } from "../request/json-body.js";
 import { Query } from "../request/query.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
+import { ticketParameter } from "./ticket-routes.js";
 
 const eventsLimit = { type: "integer", minimum: 1, maximum: 1000, default: 100 } as const;
 /** Matches `host:port`. The host is a name, an IPv4 address, or an IPv6 address in brackets. */
@@ -82,18 +83,19 @@ const addMember = jsonRoute({
   operation: "addMember",
   operationId: "addMember",
   summary: "Add the node that answers at an address",
+  parameters: [ticketParameter],
   body: {
     required: ["rpcAddr"],
     properties: { rpcAddr: { type: "string", examples: ["10.0.0.4:8400"] } },
   },
   responses: { 201: { description: "Added", content: json(schema("Member")) } },
   problems: changeProblems,
-  async answer(exchange, { rpcAddr }) {
+  async answer(exchange, { rpcAddr, ticket }) {
     const port = Number(addressPattern.exec(rpcAddr)?.[1]);
     if (!(port >= 1 && port <= 65_535)) {
       throw invalid("The field rpcAddr must be an address such as 10.0.0.4:8400.", "rpcAddr");
     }
-    const added = await exchange.call("addMember", { rpcAddr });
+    const added = await exchange.call("addMember", { rpcAddr, ticket });
     return [201, await statusOf(exchange.host.cluster, added)];
   },
 });
@@ -107,16 +109,17 @@ const changeMember = jsonRoute({
   description:
     "A learner can become a voter once it has caught up. A member that becomes a learner stays " +
     "one until you change it back. A request that changes nothing succeeds.",
+  parameters: [ticketParameter],
   body: { required: ["voter"], properties: { voter: { type: "boolean" } } },
   responses: { 200: { description: "The member as it is now", content: json(schema("Member")) } },
   problems: changeProblems,
-  async answer(exchange, { voter }, id = "") {
+  async answer(exchange, { voter, ticket }, id = "") {
     const refusal = await exchange
-      .call(voter ? "promoteMember" : "demoteMember", { id })
+      .call(voter ? "promoteMember" : "demoteMember", { id, ticket })
       .catch((error: unknown) => ProglogError.from(error));
     // The leader may have refused because the member already has the requested role.
     const isFinal = refusal?.code === "unsafe-change" && !refusal.retryable;
-    if (refusal !== undefined && !isFinal) throw refusal;
+    if (refusal !== undefined && (!isFinal || refusal.fields["field"] === "ticket")) throw refusal;
     const { members } = await exchange.host.cluster.status();
     const member = members.find((known) => known.id === id);
     if (member?.voter !== voter) throw refusal ?? unseen();
@@ -130,10 +133,11 @@ const removeMember = jsonRoute({
   operation: "removeMember",
   operationId: "removeMember",
   summary: "Remove a member",
+  parameters: [ticketParameter],
   responses: { 204: { description: "Removed" } },
   problems: changeProblems,
-  async answer(exchange, _, id = "") {
-    await exchange.call("removeMember", { id });
+  async answer(exchange, { ticket }, id = "") {
+    await exchange.call("removeMember", { id, ticket });
     return [204];
   },
 });
@@ -144,6 +148,7 @@ const transferLeader = jsonRoute({
   operation: "transferLeader",
   operationId: "transferLeader",
   summary: "Transfer leadership to a member, or to the most suitable one",
+  parameters: [ticketParameter],
   body: { properties: { id: { type: "string", description: "The member's id" } } },
   responses: {
     202: {
@@ -156,11 +161,11 @@ const transferLeader = jsonRoute({
     },
   },
   problems: changeProblems,
-  async answer(exchange, { id }) {
+  async answer(exchange, { id, ticket }) {
     if (id !== undefined && (id === "" || id.length > 100)) {
       throw invalid("The field id must be a member's id.", "id");
     }
-    await exchange.call("transferLeader", { id });
+    await exchange.call("transferLeader", { id, ticket });
     const { term, leader } = exchange.host.cluster.localStatus();
     return [202, { term, leader }];
   },

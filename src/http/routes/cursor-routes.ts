@@ -17,6 +17,7 @@ import {
 } from "../openapi/description.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
+import { ticketParameter } from "./ticket-routes.js";
 
 const epochSchema = { type: "integer", minimum: 1, maximum: 2 ** 32 - 1 } as const;
 const idParameter = query("id", cursorId.description, cursorId);
@@ -92,6 +93,7 @@ const put = jsonRoute({
   description:
     "An offset lower than the current one changes nothing, unless reset is true. While somebody " +
     "holds the cursor, only a request with the epoch of the claim can move it.",
+  parameters: [ticketParameter],
   body: {
     required: ["offset"],
     properties: {
@@ -116,7 +118,7 @@ const remove = jsonRoute({
   operation: "changeCursor",
   operationId: "deleteCursor",
   summary: "Delete a cursor",
-  parameters: [idParameter, logIdParameter],
+  parameters: [idParameter, logIdParameter, ticketParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
   async answer(exchange, given, log = "", name = "") {

@@ -80,6 +80,8 @@ interface JsonRoute<Fields extends Schemas, Required, P extends Parameter> exten
   ) => Promise<readonly [status: number, body?: unknown]>;
 }
 
+const ticketProblems = ["ticket-outdated", "unsafe-change"] as const;
+
 /** Returns a route that checks the origin, the query and the body before it calls `answer`. */
 export function jsonRoute<
   // eslint-disable-next-line @typescript-eslint/no-generated-empty-object-type -- no fields
@@ -101,8 +103,11 @@ export function jsonRoute<
     ...parameters.flatMap((one) => (one.required ? [one.name] : [])),
   ];
   const schema = { type: "object", required: body?.required, additionalProperties: false, ...body };
+  const hasTicket = parameters.some(({ name }) => name === "ticket");
+  const problems = new Set([...(described.problems ?? []), ...(hasTicket ? ticketProblems : [])]);
   return {
     ...described,
+    problems: [...problems],
     needs: right,
     ...(path.startsWith("/logs/{name}") && { log: "named" }),
     // Few tools accept a document that describes the body of a GET.

@@ -10,6 +10,7 @@ import { jsonRoute } from "./json-route.js";
 import { outcomeRoutes } from "./outcome-routes.js";
 import { readRoutes } from "./read-routes.js";
 import type { Route } from "./route-table.js";
+import { ticketParameter } from "./ticket-routes.js";
 
 const pageLimit = { type: "integer", minimum: 1, maximum: 1000, default: 1000 } as const;
 const idParameter = query("id", logId.description, logId);
@@ -58,6 +59,7 @@ const put = jsonRoute({
   description:
     "A new log gets its retention from the leader's options, unless the request sets it. An " +
     "existing log keeps the settings that the request doesn't name.",
+  parameters: [ticketParameter],
   body: {
     properties: {
       retentionBytes: integer,
@@ -70,8 +72,8 @@ const put = jsonRoute({
     201: { description: "Created", content: json(schema("Log")) },
   },
   problems: [...changeProblems, "record-too-large", "unsupported-media-type"],
-  async answer(exchange, settings, name = "") {
-    const { log, isNew } = await exchange.call("putLog", { log: name, settings });
+  async answer(exchange, { ticket, ...settings }, name = "") {
+    const { log, isNew } = await exchange.call("putLog", { log: name, settings, ticket });
     return [isNew ? 201 : 200, log];
   },
 });
@@ -82,11 +84,11 @@ const remove = jsonRoute({
   operation: "deleteLog",
   operationId: "deleteLog",
   summary: "Delete a log with all its records",
-  parameters: [idParameter],
+  parameters: [idParameter, ticketParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,
-  async answer(exchange, { id }, log = "") {
-    await exchange.call("deleteLog", { log, logId: id });
+  async answer(exchange, { id, ticket }, log = "") {
+    await exchange.call("deleteLog", { log, logId: id, ticket });
     return [204];
   },
 });

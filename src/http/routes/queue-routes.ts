@@ -29,6 +29,7 @@ import {
 } from "../response/representation.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
+import { ticketParameter } from "./ticket-routes.js";
 
 const path = "/logs/{name}/queues/{queue}";
 const flag = { type: "boolean" } as const;
@@ -86,6 +87,7 @@ const put = jsonRoute({
   operation: "putQueue",
   operationId: "putQueue",
   summary: "Create a queue, or change the settings that are given",
+  parameters: [ticketParameter],
   body: {
     properties: {
       ...ids,
@@ -95,9 +97,10 @@ const put = jsonRoute({
     },
   },
   responses: { 200: queueAnswer, 201: { ...queueAnswer, description: "The new queue" } },
-  problems: [...problems, "unsafe-change"],
-  async answer(exchange, { id, logId: ofLog, from, ifNew, ...settings }, log = "", name = "") {
-    const request = { log, name, id, logId: ofLog, from, ifNew, settings };
+  problems,
+  async answer(exchange, given, log = "", name = "") {
+    const { id, logId: ofLog, from, ifNew, ticket, ...settings } = given;
+    const request = { log, name, id, logId: ofLog, from, ifNew, ticket, settings };
     const { queue, isNew } = await exchange.call("putQueue", request);
     return [isNew ? 201 : 200, queue];
   },
@@ -123,7 +126,7 @@ const remove = jsonRoute({
   operation: "deleteQueue",
   operationId: "deleteQueue",
   summary: "Delete a queue, but not its log",
-  parameters: idParameters,
+  parameters: [...idParameters, ticketParameter],
   responses: { 204: { description: "Deleted" } },
   problems,
   async answer(exchange, given, log = "", name = "") {
@@ -228,7 +231,7 @@ function routesOf(state: keyof typeof states): Route[] {
       operation: "changeJobs",
       operationId: `${verb}${title}Jobs`,
       summary: `${action === "run" ? "Run" : "Drop"} all ${state} jobs, or the selected ones`,
-      parameters: selectionParameters,
+      parameters: [...selectionParameters, ticketParameter],
       body: { properties: selection },
       responses: { 200: answerOf("The number of changed jobs", objectOf({ count: integer })) },
       ...withLists,

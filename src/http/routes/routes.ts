@@ -15,6 +15,7 @@ import { outcomeRoutes } from "./outcome-routes.js";
 import { queueRoutes } from "./queue-routes.js";
 import { readRoutes } from "./read-routes.js";
 import type { Route } from "./route-table.js";
+import { ticketRoute } from "./ticket-routes.js";
 
 const self: Route = {
   method: "GET",
@@ -36,6 +37,7 @@ export const routes: readonly Route[] = [
   ...logRoutes,
   ...cursorRoutes,
   ...queueRoutes,
+  ticketRoute,
   ...clusterRoutes,
   ...healthRoutes,
   self,

@@ -11,7 +11,7 @@
 import type { ChannelCredentials } from "@grpc/grpc-js";
 
 import { openProduceBatch } from "../../client/grpc/channel.js";
-import { operations, waitMsOf } from "../../common/api/operations.js";
+import { operations, subjectOf, ticketOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -174,12 +174,13 @@ export class GrpcPeerCalls implements PeerCalls {
     terms: PeerTerms = {},
   ): Promise<Out<N>> {
     const { callMsMax, changeMsMax } = this.#options;
-    const { kind, at } = operations[name];
+    const { kind, at, isBulk = false } = operations[name];
     const mayCommit = kind === "write" || terms.isForwarded === true;
     // A change of a million jobs takes a thousand entries. Its caller decides how long it waits.
-    const entriesMs = (name === "changeJobs" ? 60 : 1) * changeMsMax;
+    const entriesMs = (isBulk ? 60 : 1) * changeMsMax;
     const timeoutMs = (mayCommit ? entriesMs : callMsMax) + waitMsOf(name, request);
-    if (name === "putLog") await this.#requireCaller(rpcAddr, terms);
+    if (ticketOf(request) !== undefined) await this.#requireTickets(rpcAddr, terms);
+    else if (subjectOf(name, request) !== undefined) await this.#requireCaller(rpcAddr, terms);
     try {
       return await this.#use(rpcAddr, async (node) =>
         node.call(name, request, { ...terms, timeoutMs }),
@@ -193,9 +194,27 @@ export class GrpcPeerCalls implements PeerCalls {
   }
 
   /**
-   * A request may have waited here while this process stood still. Its client has then repeated it
-   * elsewhere, and the old request would undo later changes. The end of the caller's connection is
-   * read only after its request, so wait for one round trip. @throws the signal's reason.
+   * A leader of release 0.3.0 or earlier would ignore the ticket, and make the change in any case.
+   *
+   * @throws ProglogError `unsafe-change` for such a leader; the signal's reason.
+   */
+  async #requireTickets(rpcAddr: string, terms: PeerTerms): Promise<void> {
+    try {
+      await this.call(rpcAddr, "takeTicket", {}, terms);
+    } catch (cause) {
+      if (!(cause instanceof ProglogError)) throw cause;
+      const { code, message, retryable } = cause;
+      const fields = code === "unsafe-change" ? { field: "ticket" } : cause.fields;
+      throw new ProglogError(code, message, { outcome: "not_applied", retryable, fields, cause });
+    }
+  }
+
+  /**
+   * Protects a change without a ticket as far as a relay can. The request may have waited here
+   * while this process stood still, and would now undo later changes. The end of the caller's
+   * connection is read only after its request, so wait for one round trip.
+   *
+   * @throws the signal's reason.
    */
   async #requireCaller(rpcAddr: string, { signal }: PeerTerms): Promise<void> {
     if (signal === undefined) return;

@@ -11,7 +11,8 @@ export type Answers = { readonly [N in Name]?: (request: In<N>, one: Limits) => 
 /** What a node answers: to operations, and to the calls about records. */
 export type NodeAnswers = Answers & Partial<RecordCalls>;
 
-function callOf(answers: Answers): Call {
+function callOf(given: Answers): Call {
+  const answers: Answers = { takeTicket: async () => Promise.resolve({ ticket: "1" }), ...given };
   return async (name, request, limits) => {
     const answer: Answers[typeof name] = answers[name];
     return answer?.(request, limits) ?? Promise.reject(new Error(`${name} has no answer`));

@@ -7,6 +7,7 @@ import { nodeCall } from "../../../src/service/handlers.js";
 import type { NodeServices } from "../../../src/service/handlers.js";
 import { leaderHint } from "../../../src/service/leader.js";
 import type { PeerCalls, PeerTerms } from "../../../src/service/peer-calls.js";
+import { Tickets } from "../../../src/service/tickets.js";
 
 /** The context of a caller who may use all logs. */
 export const anybody = { scope: everyLog };
@@ -38,7 +39,8 @@ export function servicesOf(
   some: SomeServices,
 ) {
   const { replica, peers, cluster } = node;
-  const services = { logNameOf: () => undefined, cluster, ...some } as NodeServices;
+  const tickets = new Tickets(replica);
+  const services = { logNameOf: () => undefined, cluster, tickets, ...some } as NodeServices;
   const otherLeader = () => (replica.isLeader ? undefined : leaderHint(replica));
   return { ...services, call: nodeCall(services, { otherLeader, peers }) };
 }

@@ -114,6 +114,8 @@ export interface JoinResponse {
 
 export interface AddMemberRequest {
   rpcAddr: string;
+  /** From log.v1.Log/TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface AddMemberResponse {
@@ -122,6 +124,8 @@ export interface AddMemberResponse {
 
 export interface RemoveMemberRequest {
   id: string;
+  /** From log.v1.Log/TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface RemoveMemberResponse {
@@ -129,6 +133,8 @@ export interface RemoveMemberResponse {
 
 export interface PromoteMemberRequest {
   id: string;
+  /** From log.v1.Log/TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface PromoteMemberResponse {
@@ -136,6 +142,8 @@ export interface PromoteMemberResponse {
 
 export interface DemoteMemberRequest {
   id: string;
+  /** From log.v1.Log/TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface DemoteMemberResponse {
@@ -151,6 +159,8 @@ export interface LeaveResponse {
 export interface TransferLeaderRequest {
   /** The id of the new leader. If it's empty, the voter that is furthest ahead becomes leader. */
   id: string;
+  /** From log.v1.Log/TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface TransferLeaderResponse {
@@ -860,13 +870,16 @@ export const JoinResponse: MessageFns<JoinResponse> = {
 };
 
 function createBaseAddMemberRequest(): AddMemberRequest {
-  return { rpcAddr: "" };
+  return { rpcAddr: "", ticket: undefined };
 }
 
 export const AddMemberRequest: MessageFns<AddMemberRequest> = {
   encode(message: AddMemberRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.rpcAddr !== "") {
       writer.uint32(10).string(message.rpcAddr);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -890,6 +903,14 @@ export const AddMemberRequest: MessageFns<AddMemberRequest> = {
             }
 
             message.rpcAddr = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -952,13 +973,16 @@ export const AddMemberResponse: MessageFns<AddMemberResponse> = {
 };
 
 function createBaseRemoveMemberRequest(): RemoveMemberRequest {
-  return { id: "" };
+  return { id: "", ticket: undefined };
 }
 
 export const RemoveMemberRequest: MessageFns<RemoveMemberRequest> = {
   encode(message: RemoveMemberRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.id !== "") {
       writer.uint32(10).string(message.id);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -982,6 +1006,14 @@ export const RemoveMemberRequest: MessageFns<RemoveMemberRequest> = {
             }
 
             message.id = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -1033,13 +1065,16 @@ export const RemoveMemberResponse: MessageFns<RemoveMemberResponse> = {
 };
 
 function createBasePromoteMemberRequest(): PromoteMemberRequest {
-  return { id: "" };
+  return { id: "", ticket: undefined };
 }
 
 export const PromoteMemberRequest: MessageFns<PromoteMemberRequest> = {
   encode(message: PromoteMemberRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.id !== "") {
       writer.uint32(10).string(message.id);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -1063,6 +1098,14 @@ export const PromoteMemberRequest: MessageFns<PromoteMemberRequest> = {
             }
 
             message.id = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -1114,13 +1157,16 @@ export const PromoteMemberResponse: MessageFns<PromoteMemberResponse> = {
 };
 
 function createBaseDemoteMemberRequest(): DemoteMemberRequest {
-  return { id: "" };
+  return { id: "", ticket: undefined };
 }
 
 export const DemoteMemberRequest: MessageFns<DemoteMemberRequest> = {
   encode(message: DemoteMemberRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.id !== "") {
       writer.uint32(10).string(message.id);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -1144,6 +1190,14 @@ export const DemoteMemberRequest: MessageFns<DemoteMemberRequest> = {
             }
 
             message.id = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -1276,13 +1330,16 @@ export const LeaveResponse: MessageFns<LeaveResponse> = {
 };
 
 function createBaseTransferLeaderRequest(): TransferLeaderRequest {
-  return { id: "" };
+  return { id: "", ticket: undefined };
 }
 
 export const TransferLeaderRequest: MessageFns<TransferLeaderRequest> = {
   encode(message: TransferLeaderRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.id !== "") {
       writer.uint32(10).string(message.id);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -1306,6 +1363,14 @@ export const TransferLeaderRequest: MessageFns<TransferLeaderRequest> = {
             }
 
             message.id = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }

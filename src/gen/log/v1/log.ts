@@ -71,6 +71,13 @@ export namespace Outcome {
   export type NEVER = typeof Outcome.NEVER;
 }
 
+export interface TakeTicketRequest {
+}
+
+export interface TakeTicketResponse {
+  ticket: string;
+}
+
 export interface Cursor {
   log: string;
   name: string;
@@ -124,7 +131,11 @@ export interface ChangeCursorRequest {
    */
   cursorId: number;
   /** The log's id. If another log has the name now, the call is refused. */
-  logId?: number | undefined;
+  logId?:
+    | number
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface ChangeCursorResponse {
@@ -217,7 +228,11 @@ export interface PutLogRequest {
     | bigint
     | undefined;
   /** Keep an index by key, so that records can be read by key. */
-  keys?: boolean | undefined;
+  keys?:
+    | boolean
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface PutLogResponse {
@@ -231,7 +246,11 @@ export interface PutLogResponse {
 export interface DeleteLogRequest {
   name: string;
   /** The log's id. If another log has the name now, the call is refused. */
-  id?: number | undefined;
+  id?:
+    | number
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface DeleteLogResponse {
@@ -761,7 +780,11 @@ export interface PutQueueRequest {
     { $case: "edge"; value: string }
     | undefined;
   /** Leave the settings of an existing queue as they are. */
-  ifNew?: boolean | undefined;
+  ifNew?:
+    | boolean
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface PutQueueResponse {
@@ -797,7 +820,11 @@ export interface ListQueuesResponse {
 }
 
 export interface DeleteQueueRequest {
-  queue: QueueName | undefined;
+  queue:
+    | QueueName
+    | undefined;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface DeleteQueueResponse {
@@ -925,12 +952,95 @@ export interface ChangeJobsRequest {
     | undefined;
   /** "run" makes the jobs due now, and gives dead ones all attempts again. "drop" finishes them. */
   action: string;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
 }
 
 export interface ChangeJobsResponse {
   /** Number of jobs that were changed. */
   count: number;
 }
+
+function createBaseTakeTicketRequest(): TakeTicketRequest {
+  return {};
+}
+
+export const TakeTicketRequest: MessageFns<TakeTicketRequest> = {
+  encode(_: TakeTicketRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TakeTicketRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTakeTicketRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseTakeTicketResponse(): TakeTicketResponse {
+  return { ticket: "" };
+}
+
+export const TakeTicketResponse: MessageFns<TakeTicketResponse> = {
+  encode(message: TakeTicketResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.ticket !== "") {
+      writer.uint32(10).string(message.ticket);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): TakeTicketResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseTakeTicketResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.ticket = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
 
 function createBaseCursor(): Cursor {
   return { log: "", name: "", offset: 0n, lag: 0n, holder: "", epoch: 0, movedAt: "", id: 0 };
@@ -1279,7 +1389,7 @@ export const ListCursorsResponse: MessageFns<ListCursorsResponse> = {
 };
 
 function createBaseChangeCursorRequest(): ChangeCursorRequest {
-  return { log: "", name: "", change: undefined, cursorId: 0, logId: undefined };
+  return { log: "", name: "", change: undefined, cursorId: 0, logId: undefined, ticket: undefined };
 }
 
 export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
@@ -1309,6 +1419,9 @@ export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
     }
     if (message.logId !== undefined) {
       writer.uint32(64).uint32(message.logId);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -1388,6 +1501,14 @@ export const ChangeCursorRequest: MessageFns<ChangeCursorRequest> = {
             }
 
             message.logId = reader.uint32();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -2041,7 +2162,7 @@ export const GetLogResponse: MessageFns<GetLogResponse> = {
 };
 
 function createBasePutLogRequest(): PutLogRequest {
-  return { name: "", retentionBytes: undefined, retentionMs: undefined, keys: undefined };
+  return { name: "", retentionBytes: undefined, retentionMs: undefined, keys: undefined, ticket: undefined };
 }
 
 export const PutLogRequest: MessageFns<PutLogRequest> = {
@@ -2063,6 +2184,9 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
     }
     if (message.keys !== undefined) {
       writer.uint32(32).bool(message.keys);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -2110,6 +2234,14 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
             }
 
             message.keys = reader.bool();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -2183,7 +2315,7 @@ export const PutLogResponse: MessageFns<PutLogResponse> = {
 };
 
 function createBaseDeleteLogRequest(): DeleteLogRequest {
-  return { name: "", id: undefined };
+  return { name: "", id: undefined, ticket: undefined };
 }
 
 export const DeleteLogRequest: MessageFns<DeleteLogRequest> = {
@@ -2193,6 +2325,9 @@ export const DeleteLogRequest: MessageFns<DeleteLogRequest> = {
     }
     if (message.id !== undefined) {
       writer.uint32(16).uint32(message.id);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -2224,6 +2359,14 @@ export const DeleteLogRequest: MessageFns<DeleteLogRequest> = {
             }
 
             message.id = reader.uint32();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -5327,7 +5470,7 @@ export const QueueWorker: MessageFns<QueueWorker> = {
 };
 
 function createBasePutQueueRequest(): PutQueueRequest {
-  return { queue: undefined, settings: undefined, from: undefined, ifNew: undefined };
+  return { queue: undefined, settings: undefined, from: undefined, ifNew: undefined, ticket: undefined };
 }
 
 export const PutQueueRequest: MessageFns<PutQueueRequest> = {
@@ -5351,6 +5494,9 @@ export const PutQueueRequest: MessageFns<PutQueueRequest> = {
     }
     if (message.ifNew !== undefined) {
       writer.uint32(40).bool(message.ifNew);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -5406,6 +5552,14 @@ export const PutQueueRequest: MessageFns<PutQueueRequest> = {
             }
 
             message.ifNew = reader.bool();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -5718,13 +5872,16 @@ export const ListQueuesResponse: MessageFns<ListQueuesResponse> = {
 };
 
 function createBaseDeleteQueueRequest(): DeleteQueueRequest {
-  return { queue: undefined };
+  return { queue: undefined, ticket: undefined };
 }
 
 export const DeleteQueueRequest: MessageFns<DeleteQueueRequest> = {
   encode(message: DeleteQueueRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
     if (message.queue !== undefined) {
       QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -5748,6 +5905,14 @@ export const DeleteQueueRequest: MessageFns<DeleteQueueRequest> = {
             }
 
             message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -6609,7 +6774,7 @@ export const ListedJob: MessageFns<ListedJob> = {
 };
 
 function createBaseChangeJobsRequest(): ChangeJobsRequest {
-  return { queue: undefined, selection: undefined, action: "" };
+  return { queue: undefined, selection: undefined, action: "", ticket: undefined };
 }
 
 export const ChangeJobsRequest: MessageFns<ChangeJobsRequest> = {
@@ -6622,6 +6787,9 @@ export const ChangeJobsRequest: MessageFns<ChangeJobsRequest> = {
     }
     if (message.action !== "") {
       writer.uint32(26).string(message.action);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
     }
     return writer;
   },
@@ -6661,6 +6829,14 @@ export const ChangeJobsRequest: MessageFns<ChangeJobsRequest> = {
             }
 
             message.action = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
             continue;
           }
         }
@@ -6980,6 +7156,19 @@ export const LogService = {
     responseSerialize: (value: ChangeJobsResponse): Buffer => Buffer.from(ChangeJobsResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ChangeJobsResponse => ChangeJobsResponse.decode(value),
   },
+  /**
+   * Returns a ticket. A change that has it is refused once a later change of the same thing has been
+   * made. Releases before 0.4.0 don't have this method, and ignore tickets.
+   */
+  takeTicket: {
+    path: "/log.v1.Log/TakeTicket" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: TakeTicketRequest): Buffer => Buffer.from(TakeTicketRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): TakeTicketRequest => TakeTicketRequest.decode(value),
+    responseSerialize: (value: TakeTicketResponse): Buffer => Buffer.from(TakeTicketResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): TakeTicketResponse => TakeTicketResponse.decode(value),
+  },
 } as const;
 
 export interface LogServer extends UntypedServiceImplementation {
@@ -7037,6 +7226,11 @@ export interface LogServer extends UntypedServiceImplementation {
   listJobs: handleUnaryCall<ListJobsRequest, ListJobsResponse>;
   /** Runs or drops dead or delayed jobs. */
   changeJobs: handleUnaryCall<ChangeJobsRequest, ChangeJobsResponse>;
+  /**
+   * Returns a ticket. A change that has it is refused once a later change of the same thing has been
+   * made. Releases before 0.4.0 don't have this method, and ignore tickets.
+   */
+  takeTicket: handleUnaryCall<TakeTicketRequest, TakeTicketResponse>;
 }
 
 export interface LogClient extends Client {
@@ -7396,6 +7590,25 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ChangeJobsResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Returns a ticket. A change that has it is refused once a later change of the same thing has been
+   * made. Releases before 0.4.0 don't have this method, and ignore tickets.
+   */
+  takeTicket(
+    request: TakeTicketRequest,
+    callback: (error: ServiceError | null, response: TakeTicketResponse) => void,
+  ): ClientUnaryCall;
+  takeTicket(
+    request: TakeTicketRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: TakeTicketResponse) => void,
+  ): ClientUnaryCall;
+  takeTicket(
+    request: TakeTicketRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: TakeTicketResponse) => void,
   ): ClientUnaryCall;
 }
 

@@ -102,6 +102,23 @@ export async function request(path: string, sending: Sending = {}): Promise<Blob
   }
 }
 
+/** Sends a change with a ticket, so that it can't undo a later one if it's held up on its way. */
+export async function requestChange(path: string, sending: Sending): Promise<Blob> {
+  return request(await withTicket(path), sending);
+}
+
+async function withTicket(path: string): Promise<string> {
+  try {
+    const { ticket } = JSON.parse(await (await request("ticket")).text()) as { ticket: string };
+    return `${path}${path.includes("?") ? "&" : "?"}ticket=${encodeURIComponent(ticket)}`;
+  } catch (error) {
+    const { code, message } = problemOf(error);
+    // The leader runs an older release, or so does the node behind a load balancer.
+    if (code === "unsafe-change" || code === "not-found") return path;
+    throw new Problem({ code, detail: message, outcome: "not_applied" });
+  }
+}
+
 function note({ status, ok, headers }: Response, token: string): void {
   const name = headers.get("X-Proglog-Node");
   if (name !== null && name !== serverName.value) serverName.set(name);

@@ -12,7 +12,7 @@ import type { RatedLog } from "../data/attention.js";
 import { count } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
-import { request } from "../data/requests.js";
+import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
 import { Concerns, fieldOf, Time, Trouble } from "../parts/basics.js";
 import { List } from "../parts/table.js";
@@ -66,7 +66,10 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
   const change = async (form: HTMLFormElement | undefined): Promise<string> => {
     const offset = Number(form && fieldOf(form, "offset"));
     const body = JSON.stringify({ offset, reset: true, id: cursor.id, logId: log.id });
-    await request(pathOf(["logs", log.name, "cursors", cursor.name]), { method: "PUT", body });
+    await requestChange(pathOf(["logs", log.name, "cursors", cursor.name]), {
+      method: "PUT",
+      body,
+    });
     return `The cursor ${name} is at offset ${count(offset)} now.`;
   };
   const held = cursor.holder === null ? undefined : "A reader holds this cursor. Stop it first.";

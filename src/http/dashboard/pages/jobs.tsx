@@ -10,7 +10,7 @@ import { count, counted } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { pageOf, visible } from "../data/record-text.js";
 import type { ShownRecord } from "../data/record-text.js";
-import { request } from "../data/requests.js";
+import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
 import { Card, Step, Time, Trouble } from "../parts/basics.js";
 import { Key, Preview } from "../parts/record.js";
@@ -99,7 +99,9 @@ function Buttons({
   const which = isAll ? `all ${state} jobs` : `job ${offset}`;
   const path = ["logs", queue.log, "queues", queue.name, state];
   const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
-    const answer = await request(pathOf(segments, { id: queue.id, offsets: offset }), { method });
+    const answer = await requestChange(pathOf(segments, { id: queue.id, offsets: offset }), {
+      method,
+    });
     return counted((JSON.parse(await answer.text()) as { count: number }).count, "job");
   };
   const there = isAll ? `The queue has ${counted(queue[state], `${state} job`)}. ` : "";

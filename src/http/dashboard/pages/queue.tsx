@@ -11,7 +11,7 @@ import { queueConcerns } from "../data/attention.js";
 import { count, duration, short } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
-import { request } from "../data/requests.js";
+import { requestChange } from "../data/requests.js";
 import { rateOf, withPoint } from "../data/samples.js";
 import type { Point } from "../data/samples.js";
 import { Action, Refusal, useRefusal } from "../parts/actions.js";
@@ -61,7 +61,7 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
   const queue = history?.queue;
   const toggle = async (): Promise<string> => {
     const body = JSON.stringify({ id: queue?.id, paused: !queue?.paused });
-    await request(path, { method: "PUT", body });
+    await requestChange(path, { method: "PUT", body });
     return queue?.paused ? "The queue runs again." : "The queue is paused. Active jobs finish.";
   };
   const above = [

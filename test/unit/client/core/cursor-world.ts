@@ -346,6 +346,7 @@ export class CursorWorld {
       random,
       fetch: async (input, init) => {
         const { pathname, searchParams } = new URL(input instanceof Request ? input.url : input);
+        if (pathname === "/ticket") return Response.json({ ticket: "1" });
         const isTrimmed = Number(searchParams.get("from") ?? NaN) < this.startOffset;
         if (!pathname.startsWith("/logs/") && !isTrimmed) return this.#web.fetch(input, init);
         const signal = init?.signal ?? new AbortController().signal;

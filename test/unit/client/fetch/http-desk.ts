@@ -137,8 +137,11 @@ export class Asked {
   }
 }
 
-/** Makes a client of the servers `a` and `b`. */
-export function openDesk(options: Partial<HttpClientOptions> = {}) {
+/**
+ * Makes a client of the servers `a` and `b`. It gets each ticket at once, unless the test wants to
+ * answer these requests too.
+ */
+export function openDesk(options: Partial<HttpClientOptions> = {}, { givesTickets = true } = {}) {
   const clock = new HandClock();
   /** All requests so far, in order. */
   const requests: Asked[] = [];
@@ -151,8 +154,10 @@ export function openDesk(options: Partial<HttpClientOptions> = {}) {
     random: { next: () => 1, uuid: () => String((ids += 1)) },
     fetch: async (input, init = {}) => {
       init.signal?.throwIfAborted();
-      const asked = new Asked(new URL(input instanceof Request ? input.url : input), init);
-      (asked.url.pathname === "/livez" ? probes : requests).push(asked);
+      const url = new URL(input instanceof Request ? input.url : input);
+      if (givesTickets && url.pathname === "/ticket") return Response.json({ ticket: "1" });
+      const asked = new Asked(url, init);
+      (url.pathname === "/livez" ? probes : requests).push(asked);
       return asked.response;
     },
     ...options,

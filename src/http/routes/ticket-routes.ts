@@ -1,0 +1,25 @@
+/**
+ * /ticket, and the parameter with which a change says that it must not undo a later one
+ * (service/tickets.ts).
+ */
+import { json, query, text } from "../openapi/description.js";
+import { objectOf } from "../openapi/schemas.js";
+import { jsonRoute } from "./json-route.js";
+import type { Route } from "./route-table.js";
+
+export const ticketParameter = query(
+  "ticket",
+  "From GET /ticket. Only if no later change of the same thing has been made",
+  text,
+);
+
+export const ticketRoute: Route = jsonRoute({
+  method: "GET",
+  path: "/ticket",
+  operation: "takeTicket",
+  operationId: "takeTicket",
+  summary: "Take a ticket, which keeps a change that arrives late from undoing a later one",
+  responses: { 200: { description: "A new ticket", content: json(objectOf({ ticket: text })) } },
+  problems: ["not-leader", "no-leader", "no-quorum", "unavailable", "unsafe-change"],
+  answer: async (exchange) => [200, await exchange.call("takeTicket", {})],
+});

@@ -1,0 +1,212 @@
+/**
+ * Keeps a late request from undoing a later one (ADR-0038).
+ *
+ * A caller takes a ticket from the leader, and sends it with its change. Tickets are numbered, so a
+ * call that begins after another has ended has the higher number, wherever the other's request is
+ * held up. All of this is in the leader's memory, and ends with its term.
+ *
+ * Invariants:
+ * - The changes of one subject are made in the order of their tickets. A change that arrives out
+ *   of order is refused. A change without a ticket gets one when it arrives.
+ * - A change starts when the different changes before it have ended, so it sees what they did.
+ * - A change starts only in the term of its ticket. If it then waits for anything before it
+ *   proposes its entry, that wait must fail when the term ends, as `confirmLead` does.
+ */
+import { hash } from "node:crypto";
+
+import { subjectOf, ticketOf } from "../common/api/operations.js";
+import type { In, Name, Out } from "../common/api/operations.js";
+import { ProglogError } from "../common/errors.js";
+import { refusalError } from "../replica/refusals.js";
+import type { Replica } from "../replica/replica.js";
+import { bindings } from "../wire/bindings.js";
+import { noLeaderError } from "./leader.js";
+
+/** Beyond this, the subjects that were changed longest ago are forgotten. */
+const linesMax = 10_000;
+/** Beyond this, the oldest answers are forgotten, and their repeats count as first tries. */
+const answersMax = 1000;
+
+/** The changes of one subject. */
+interface Line {
+  /** The highest ticket that was accepted. */
+  newest: number;
+  /** Stands for the change that had this ticket. */
+  change: string;
+  /** Resolves when that change may start. */
+  start: Promise<unknown>;
+  /** Resolves when all accepted changes have ended. */
+  end: Promise<unknown>;
+  /** How many of them haven't ended. */
+  openCount: number;
+  /** A change whose outcome is unknown may still be in the Raft log, up to this index. */
+  unsureIndex: number;
+}
+
+/** What a leader knows about the tickets of one term. */
+interface Book {
+  /** The start of each ticket. A restored cluster has another id, so its tickets differ too. */
+  readonly prefix: string;
+  /** The number of the last ticket. */
+  issued: number;
+  /** The highest ticket that a forgotten subject had. */
+  floor: number;
+  /** By the hash of the subject, least recently changed first. */
+  readonly lines: Map<string, Line>;
+  /** The changes that were made or are under way, by ticket and change, oldest first. */
+  readonly answers: Map<string, Promise<unknown>>;
+}
+
+/** A call that has reached the leader. */
+interface Asked<N extends Name> {
+  readonly name: N;
+  readonly request: In<N>;
+  /** Aborts when the caller has gone. */
+  readonly signal: AbortSignal | undefined;
+}
+
+export class Tickets {
+  readonly #replica: Replica;
+  #book: Book | undefined;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  /**
+   * Returns a new ticket. A leader that was replaced needn't notice, because its tickets are good
+   * for nothing.
+   *
+   * @throws ProglogError `no-leader`, `no-quorum`
+   */
+  take(): string {
+    const book = this.#currentBook();
+    book.issued += 1;
+    return `${book.prefix}${book.issued}`;
+  }
+
+  /**
+   * Runs an operation, in the order of the tickets if it has a subject.
+   *
+   * @throws ProglogError `ticket-outdated`; what `run` throws.
+   */
+  async inOrder<N extends Name>(asked: Asked<N>, run: () => Promise<Out<N>>): Promise<Out<N>> {
+    const { name, request, signal } = asked;
+    const subject = subjectOf(name, request);
+    const given = ticketOf(request);
+    // Without a leader, the service checks the request, and then says why there is no leader.
+    if (subject === undefined || (given === undefined && !this.#replica.isLeader)) return run();
+    const book = this.#currentBook();
+    const ticket = given ?? this.take();
+    const change = changeOf(name, request);
+    const key = `${ticket} ${change}`;
+    // The key includes the operation, so the answer has its type.
+    const first = book.answers.get(key) as Promise<Out<N>> | undefined;
+    if (first !== undefined) return first;
+    const line = accept(book, { subject, change }, numberOf(book, ticket));
+    const answer = inLine(line, change, async () => this.#make({ book, line, signal }, run));
+    if (given !== undefined) remember(book, key, answer);
+    return answer;
+  }
+
+  /** Makes a change whose turn has come. */
+  async #make<T>(
+    { book, line, signal }: { book: Book; line: Line; signal: AbortSignal | undefined },
+    run: () => Promise<T>,
+  ): Promise<T> {
+    const replica = this.#replica;
+    if (this.#currentBook() !== book) throw refusalError("leadership-lost");
+    if (signal?.aborted === true) throw new ProglogError("unavailable", "The caller has gone.");
+    if (replica.appliedIndex < line.unsureIndex) {
+      throw new ProglogError("unavailable", "An earlier change isn't committed yet. Retry.");
+    }
+    try {
+      return await run();
+    } catch (error) {
+      const isUnsure = ProglogError.from(error).outcome === "unknown";
+      if (isUnsure) line.unsureIndex = replica.status().lastIndex;
+      throw error;
+    }
+  }
+
+  /** @throws ProglogError unless this node leads. */
+  #currentBook(): Book {
+    const { isLeader, clusterId, term } = this.#replica;
+    if (!isLeader) throw noLeaderError(this.#replica);
+    const prefix = `${clusterId}.${term}.`;
+    if (this.#book?.prefix !== prefix) {
+      this.#book = { prefix, issued: 0, floor: 0, lines: new Map(), answers: new Map() };
+    }
+    return this.#book;
+  }
+}
+
+/** Is the same for all tries of a change, even if they come over different protocols. */
+function changeOf<N extends Name>(name: N, request: In<N>): string {
+  const message = bindings[name].encodeRequest({ ...request, ticket: undefined });
+  return `${name} ${hash("sha256", message, "base64")}`;
+}
+
+/** @throws ProglogError `ticket-outdated` if the ticket isn't one of this book. */
+function numberOf({ prefix, issued }: Book, ticket: string): number {
+  const number = ticket.startsWith(prefix) ? Number(ticket.slice(prefix.length)) : NaN;
+  if (Number.isInteger(number) && number <= issued) return number;
+  throw new ProglogError("ticket-outdated", "The ticket isn't from the current leader.");
+}
+
+/** Notes the newest ticket of a subject. @throws ProglogError `ticket-outdated` */
+function accept(
+  book: Book,
+  { subject, change }: { subject: string; change: string },
+  number: number,
+): Line {
+  const key = hash("sha256", subject, "base64");
+  const line = book.lines.get(key) ?? newLine(book.floor);
+  // A change that has failed may be tried again with its ticket.
+  const isInOrder = number > line.newest || (number === line.newest && change === line.change);
+  if (!isInOrder) throw outdated();
+  line.newest = number;
+  book.lines.delete(key);
+  if (book.lines.size >= linesMax) forgetOldest(book);
+  book.lines.set(key, line);
+  return line;
+}
+
+function newLine(newest: number): Line {
+  const now = Promise.resolve();
+  return { newest, change: "", start: now, end: now, openCount: 0, unsureIndex: 0 };
+}
+
+function forgetOldest(book: Book): void {
+  for (const [key, line] of book.lines) {
+    if (line.openCount > 0) continue;
+    book.floor = Math.max(book.floor, line.newest);
+    book.lines.delete(key);
+    return;
+  }
+}
+
+/**
+ * Runs a change after the earlier ones. Equal changes in a row can't undo each other, so they run
+ * together. Otherwise, workers that all create the same queue would wait for each other.
+ */
+async function inLine<T>(line: Line, change: string, make: () => Promise<T>): Promise<T> {
+  if (change !== line.change) [line.change, line.start] = [change, line.end];
+  const made = line.start.then(make);
+  line.openCount += 1;
+  line.end = Promise.allSettled([line.end, made]).then(() => (line.openCount -= 1));
+  return made;
+}
+
+/** Keeps the answer for a repeat, unless the change fails. */
+function remember({ answers }: Book, key: string, answer: Promise<unknown>): void {
+  answers.set(key, answer);
+  answer.catch(() => answers.delete(key));
+  const [oldest] = answers.keys();
+  if (answers.size > answersMax && oldest !== undefined) answers.delete(oldest);
+}
+
+function outdated(): ProglogError {
+  const detail = "The ticket is used up, or a later change has overtaken this one.";
+  return new ProglogError("ticket-outdated", detail);
+}
