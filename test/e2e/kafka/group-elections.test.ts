@@ -1,0 +1,197 @@
+/** Groups of librdkafka's consumers through changes of the leader, and its static members. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+
+import type { Admin } from "kafkajs";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+
+import { partitionName } from "../../../src/common/api/log-description.js";
+import { Client } from "../../../src/index.js";
+import type { TestCluster } from "../../support/cluster/harness.js";
+import { briefly, until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { brokersOf, kafkaJs, needKafkaTools, startKafkaCluster } from "./kafka-cluster.js";
+
+const partitions = [0, 1, 2];
+
+let cluster: TestCluster;
+let client: Client;
+showLogsOnFailure(() => cluster);
+
+beforeAll(async () => {
+  cluster = await startKafkaCluster();
+  client = new Client({ servers: cluster.nodes.map(({ rpcAddr }) => rpcAddr) });
+});
+
+afterAll(async () => {
+  await client.close();
+  await cluster.close();
+});
+
+interface Report {
+  readonly member: number;
+  readonly event: "assigned" | "revoked" | "lost" | "read" | "error";
+  readonly value: string | readonly number[];
+}
+
+/** One process with a consumer for each of the settings. */
+class Members {
+  readonly reports: Report[] = [];
+  readonly #child;
+  readonly #closed;
+
+  constructor(topic: string, settings: readonly object[]) {
+    const program = join(import.meta.dirname, "clients/members.py");
+    const words = [brokersOf(cluster).join(), topic, ...settings.map((one) => JSON.stringify(one))];
+    this.#child = spawn("/usr/bin/python3", [program, ...words], {
+      stdio: ["pipe", "pipe", "inherit"],
+    });
+    this.#closed = once(this.#child, "close");
+    createInterface(this.#child.stdout).on("line", (line) => {
+      this.reports.push(JSON.parse(line) as Report);
+    });
+    onTestFinished(async () => this.kill());
+  }
+
+  valuesOf(event: Report["event"]): Report["value"][] {
+    return this.reports.filter((one) => one.event === event).map(({ value }) => value);
+  }
+
+  /** Everything but the records. */
+  get changes(): Report[] {
+    return this.reports.filter(({ event }) => event !== "read");
+  }
+
+  /** The partitions of each consumer that has some now. */
+  get shares(): Report["value"][] {
+    const newest = new Map(this.changes.map((report) => [report.member, report]));
+    return [...newest.values()].flatMap(({ event, value }) =>
+      event === "assigned" ? [value] : [],
+    );
+  }
+
+  async close(): Promise<void> {
+    this.#child.stdin.end();
+    await this.#closed;
+  }
+
+  async kill(): Promise<void> {
+    this.#child.kill("SIGKILL");
+    await this.#closed;
+  }
+}
+
+async function withAdmin<Result>(work: (admin: Admin) => Promise<Result>): Promise<Result> {
+  const admin = kafkaJs(brokersOf(cluster)).admin();
+  return work(admin).finally(async () => admin.disconnect());
+}
+
+async function create(topic: string): Promise<void> {
+  const topics = [{ topic, numPartitions: partitions.length }];
+  await withAdmin(async (admin) => admin.createTopics({ topics }));
+}
+
+async function memberIdsOf(groupId: string): Promise<string[]> {
+  const { groups } = await withAdmin(async (admin) => admin.describeGroups([groupId]));
+  expect(groups).toMatchObject([{ state: "Stable" }]);
+  return groups.flatMap(({ members }) => members.map(({ memberId }) => memberId));
+}
+
+/** Appends to every partition until the result is called, which returns the values. */
+function load(topic: string): () => Promise<string[]> {
+  const done = new AbortController();
+  const sent: string[] = [];
+  const sending = Promise.all(
+    partitions.map(async (partition) => {
+      for (let round = 0; !done.signal.aborted; round += 1) {
+        await client.log(partitionName(topic, partition)).produce(`${partition}-${round}`);
+        sent.push(`${partition}-${round}`);
+        await briefly();
+      }
+    }),
+  );
+  const stop = async (): Promise<string[]> => {
+    done.abort();
+    await sending;
+    return sent;
+  };
+  onTestFinished(async () => void (await stop()));
+  return stop;
+}
+
+async function untilShared(count: number, ...processes: readonly Members[]): Promise<void> {
+  await until("each partition to have one reader", async () => {
+    const shares = processes.flatMap((one) => one.shares);
+    return (shares.length === count && shares.flat().length === partitions.length) || undefined;
+  });
+}
+
+/** Waits until the leader has taken commits of new records in every partition. */
+async function untilProgress(topic: string): Promise<void> {
+  await Promise.all(
+    partitions.map(async (partition) => {
+      const log = client.log(partitionName(topic, partition));
+      const [{ offset = 0, lag = 0 } = {}] = await log.cursors();
+      await until(`a commit in partition ${partition}`, async () => {
+        const [cursor] = await log.cursors();
+        return (cursor?.offset ?? 0) > offset + lag || undefined;
+      });
+    }),
+  );
+}
+
+test("three consumers have no rebalance in ten handovers and a stop, and read nothing twice", async (context) => {
+  needKafkaTools(context);
+  const topic = "handovers";
+  await create(topic);
+  const members = new Members(topic, [{}, {}, {}]);
+  await untilShared(3, members);
+  const [changes, ids] = [members.changes, await memberIdsOf(topic)];
+  const stop = load(topic);
+  for (let count = 0; count < 10; count += 1) {
+    await untilProgress(topic);
+    await client.cluster.transferLeader(undefined);
+  }
+  await untilProgress(topic);
+  const leader = await cluster.leader();
+  await leader.terminate();
+  await untilProgress(topic);
+  leader.restart();
+  await cluster.untilVoters(3);
+  const sent = await stop();
+  await until("all records to be read", async () => {
+    return new Set(members.valuesOf("read")).size === sent.length || undefined;
+  });
+  expect(members.changes).toEqual(changes);
+  expect(await memberIdsOf(topic)).toEqual(ids);
+  await members.close();
+  expect(members.valuesOf("read").sort()).toEqual(sent.sort());
+});
+
+test("a static member gets its partitions back without a rebalance, and fences its twin", async (context) => {
+  needKafkaTools(context);
+  const topic = "static";
+  await create(topic);
+  // No session ends during this test.
+  const named = (id: string): object[] => [
+    { "group.instance.id": id, "session.timeout.ms": 300_000 },
+  ];
+  const [other, killed] = [new Members(topic, named("a")), new Members(topic, named("b"))];
+  await untilShared(2, other, killed);
+  const [{ changes }, { shares }] = [other, killed];
+  load(topic);
+  await killed.kill();
+  await client.cluster.transferLeader(undefined);
+  const restarted = new Members(topic, named("b"));
+  await untilProgress(topic);
+  expect(restarted.shares).toEqual(shares);
+  const twin = new Members(topic, named("b"));
+  await until("the earlier program to be fenced", async () =>
+    restarted.valuesOf("error").find((text) => String(text).includes("fenced")),
+  );
+  await untilProgress(topic);
+  expect(twin.shares).toEqual(shares);
+  expect(other.changes).toEqual(changes);
+});
