@@ -11,7 +11,7 @@ import { HandClock } from "../client/hand-clock.js";
 /** Stands for the services of a node. No handler runs, so nothing depends on what they answer. */
 const anything: never = new Proxy(() => undefined, {
   get: () => anything,
-  apply: () => undefined,
+  apply: () => anything,
 }) as never;
 
 /** The tables of all APIs, by their keys. */

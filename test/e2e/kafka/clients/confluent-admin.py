@@ -65,7 +65,8 @@ if confluent.libversion()[1] >= 0x020E0000:
 
     anything = admin.ResourceType.ANY, None, admin.ResourcePatternType.ANY, None, None
     acls = admin.AclBindingFilter(*anything, admin.AclOperation.ANY, admin.AclPermissionType.ANY)
-    assert refusal(lambda: client.describe_acls(acls).result(60)) == "SECURITY_DISABLED"
+    # librdkafka drops the error of this answer.
+    assert client.describe_acls(acls).result(60) == []
     assert refusal(lambda: one(client.delete_acls([acls]))) == "SECURITY_DISABLED"
     assert client.describe_user_scram_credentials().result(60) == {}
 
