@@ -31,33 +31,33 @@ export class ConcurrencyLimit {
    * @param signal Aborts when nobody needs the work any more. Its reason is thrown.
    * @throws ProglogError `overloaded` if the queue is full.
    */
-  async run(signal: AbortSignal, work: () => Promise<void>): Promise<void> {
-    signal.throwIfAborted();
+  async run(signal: AbortSignal | undefined, work: () => Promise<void>): Promise<void> {
+    signal?.throwIfAborted();
     if (this.hasPlace) this.#taken += 1;
     else await this.#wait(signal);
     try {
-      signal.throwIfAborted();
+      signal?.throwIfAborted();
       await work();
     } finally {
       this.#release();
     }
   }
 
-  async #wait(signal: AbortSignal): Promise<void> {
+  async #wait(signal: AbortSignal | undefined): Promise<void> {
     if (this.#waiting.size >= this.#waitingMax) {
       throw new ProglogError("overloaded", "Too many requests wait for large answers; try again.");
     }
     await new Promise<void>((resolve, reject) => {
       const start = (): void => {
-        signal.removeEventListener("abort", leave);
+        signal?.removeEventListener("abort", leave);
         resolve();
       };
       const leave = (): void => {
         this.#waiting.delete(start);
-        reject(signal.reason as Error);
+        reject(signal?.reason as Error);
       };
       this.#waiting.add(start);
-      signal.addEventListener("abort", leave, { once: true });
+      signal?.addEventListener("abort", leave, { once: true });
     });
   }
 

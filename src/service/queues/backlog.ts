@@ -19,7 +19,6 @@ import type { Block } from "./job-index.js";
 import { endOf } from "./job-index.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdOf, noKey } from "./job-keys.js";
-import { recordsAt } from "./job-records.js";
 import type { Gap, KeyedJob, LinesParts } from "./lines.js";
 import { Lines } from "./lines.js";
 import type { ParkingParts } from "./parking.js";
@@ -387,8 +386,8 @@ export class Backlog {
   }
 
   async #readKeys(offsets: readonly number[], use: (job: KeyedJob) => void): Promise<void> {
-    const { replica, queue } = this.#parts;
-    for await (const records of recordsAt(replica, queue.log, offsets)) {
+    const { reader, queue } = this.#parts;
+    for await (const records of reader.records(queue.log, offsets)) {
       if (this.#tasks.isClosed) return;
       for (const record of records) use({ offset: record.offset, key: keyIdOf(record) });
     }

@@ -1,23 +1,26 @@
 /** Counts the jobs of a queue in each state, from its table and the leases in force. */
 import type { QueueCounts } from "../../common/api/queues.js";
 import type { Queue } from "../../machine/queues/queue-table.js";
-import type { Replica } from "../../replica/replica.js";
-import { jobOf, recordsAt } from "./job-records.js";
+import { jobOf } from "./job-records.js";
+import type { ParkingParts } from "./parking.js";
+
+type Sources = Pick<ParkingParts, "replica" | "reader">;
 
 /** The offsets of the jobs that workers hold. */
 type Held = ReadonlyMap<number, unknown>;
 
 /** Delayed jobs that aren't parked yet count as waiting. */
 export async function countJobs(
-  replica: Replica,
+  sources: Sources,
   queue: Queue,
   held: Held,
 ): Promise<QueueCounts & { readonly oldestMs: number }> {
+  const { replica } = sources;
   const { jobs, log } = queue;
   await replica.keys.readTurns.take(
     2 + (jobs.parkedCount - jobs.deadCount) / 2000 + held.size / 100,
   );
-  let oldestAtMs = await firstOpenAtMs(replica, queue, held).catch(() => Infinity);
+  let oldestAtMs = await firstOpenAtMs(sources, queue, held).catch(() => Infinity);
   const nowMs = replica.nowMs();
   let dueCount = 0;
   jobs.eachDue(nowMs, (offset, atMs) => {
@@ -44,10 +47,14 @@ export async function countJobs(
 }
 
 /** When the first open job that isn't held became due; Infinity if there is none. */
-async function firstOpenAtMs(replica: Replica, { jobs, log }: Queue, held: Held): Promise<number> {
+async function firstOpenAtMs(
+  { replica, reader }: Sources,
+  { jobs, log }: Queue,
+  held: Held,
+): Promise<number> {
   let offset = jobs.floor;
   while (held.has(offset)) offset = jobs.nextOpen(offset + 1);
-  for await (const [record] of recordsAt(replica, log, [offset])) {
+  for await (const [record] of reader.records(log, [offset])) {
     if (record !== undefined) return jobOf(record, replica.nowMs()).atMs;
   }
   return Infinity;

@@ -26,11 +26,15 @@ import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
 import { Holders, idleMsMax } from "./holders.js";
 import { noKey } from "./job-keys.js";
-import { answerBytesMax, recordsAt } from "./job-records.js";
+import type { JobReader } from "./job-reader.js";
+import { answerBytesMax } from "./job-records.js";
 import type { Lease, Worker } from "./leases.js";
 import { changeJobsMax } from "./parking.js";
 
-export interface DispatcherParts extends Pick<BacklogParts, "index" | "room" | "limits"> {
+export interface DispatcherParts extends Pick<
+  BacklogParts,
+  "reader" | "index" | "room" | "limits"
+> {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly random: Random;
@@ -71,6 +75,7 @@ export class Dispatcher {
   readonly queue: Queue;
   readonly backlog: Backlog;
   readonly holders: Holders;
+  readonly reader: JobReader;
   readonly #parts: DispatcherParts;
   /** In the order of their calls. */
   readonly #waiting = new Map<Worker, Waiting>();
@@ -88,6 +93,7 @@ export class Dispatcher {
   constructor(parts: DispatcherParts, queue: Queue, onClose: () => void) {
     this.#onClose = onClose;
     this.#parts = parts;
+    this.reader = parts.reader;
     this.queue = queue;
     this.#seen = { settings: queue.settings, skipped: queue.skipped };
     const shared = { ...parts, queue, change: this.#change.bind(this) };
@@ -336,7 +342,7 @@ export class Dispatcher {
     const offsets = [...byOffset.keys()].sort((one, other) => one - other);
     const jobs: api.LeasedJob[] = [];
     let bytes = 0;
-    for await (const records of recordsAt(this.#parts.replica, this.queue.log, offsets)) {
+    for await (const records of this.reader.records(this.queue.log, offsets)) {
       for (const record of records) {
         const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
         jobs.push({ record, attempt, lease: text });

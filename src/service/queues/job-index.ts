@@ -12,7 +12,8 @@ import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdAt, noKey } from "./job-keys.js";
-import { jobOf, readBatches } from "./job-records.js";
+import type { JobReader } from "./job-reader.js";
+import { jobOf } from "./job-records.js";
 
 /** A block ends at the next multiple of this many offsets, at the latest. */
 const blockJobs = 1024;
@@ -47,6 +48,7 @@ export function endOf({ from, keys }: Block): number {
 
 export class JobIndex {
   readonly #replica: Replica;
+  readonly #reader: JobReader;
   /** By log, then by the offset divided by `blockJobs`. */
   readonly #logs = new Map<number, Map<number, CachedBlock>>();
   /** The log of each block, oldest block first. */
@@ -55,7 +57,8 @@ export class JobIndex {
   readonly #loading = new Map<string, Promise<void>>();
   #size = 0;
 
-  constructor(replica: Replica) {
+  constructor(replica: Replica, reader: JobReader) {
+    this.#reader = reader;
     this.#replica = replica;
   }
 
@@ -85,7 +88,7 @@ export class JobIndex {
   async #load(log: number, offset: number): Promise<void> {
     const near = this.#near(log, offset);
     const from = near !== undefined && near.from <= offset ? endOf(near) : offset;
-    for (const batch of await readBatches(this.#replica, log, from, loadBytes)) {
+    for (const batch of await this.#reader.batches(log, from, loadBytes)) {
       const end = batch.offset + batch.count;
       for (let next = batch.offset; next < end;) {
         const to = Math.min(end, (Math.floor(next / blockJobs) + 1) * blockJobs);

@@ -9,7 +9,8 @@ import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Block, JobIndex } from "./job-index.js";
 import { endOf } from "./job-index.js";
-import { jobOf, recordsAt } from "./job-records.js";
+import type { JobReader } from "./job-reader.js";
+import { jobOf } from "./job-records.js";
 
 /** Limits for all queues together. */
 export interface QueueLimits {
@@ -23,6 +24,7 @@ export interface QueueLimits {
 
 export interface ParkingParts {
   readonly replica: Replica;
+  readonly reader: JobReader;
   readonly index: JobIndex;
   readonly limits: QueueLimits;
   readonly queue: Queue;
@@ -148,7 +150,7 @@ export class Parking {
     )
       offsets.push(next);
     const found: ParkedJob[] = [];
-    for await (const records of recordsAt(replica, queue.log, offsets)) {
+    for await (const records of this.#parts.reader.records(queue.log, offsets)) {
       const nowMs = replica.nowMs();
       found.push(
         ...records.map((record) => ({ ...jobOf(record, nowMs), state: "waiting" as const })),

@@ -24,7 +24,8 @@ import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
 import { JobIndex } from "./job-index.js";
 import { hashOf, keyIdOf } from "./job-keys.js";
-import { answerBytesMax, recordsAt } from "./job-records.js";
+import { JobReader } from "./job-reader.js";
+import { answerBytesMax } from "./job-records.js";
 import { parseLease } from "./leases.js";
 import type { QueueLimits } from "./parking.js";
 import { changeJobsMax } from "./parking.js";
@@ -69,8 +70,9 @@ export class Queues {
     const confirmLead = async (): Promise<void> => logs.confirmLead();
     this.#parts = parts;
     this.#unsubscribe = replica.whileLeading((term, signal) => {
-      const [index, room] = [new JobIndex(replica), { jobs: limits.aheadMax }];
-      this.#shared = { ...parts, limits, confirmLead, index, room };
+      const reader = new JobReader(replica);
+      const [index, room] = [new JobIndex(replica, reader), { jobs: limits.aheadMax }];
+      this.#shared = { ...parts, limits, confirmLead, reader, index, room };
       this.#term = term;
       signal.addEventListener("abort", () => this.#end());
       this.#start(replica.queues.all(), term);
@@ -256,8 +258,8 @@ export class Queues {
     await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
   }
 
-  async #status({ queue, holders }: Dispatcher, log: string): Promise<api.QueueStatus> {
-    const counts = await countJobs(this.#parts.replica, queue, holders.leases);
+  async #status({ queue, holders, reader }: Dispatcher, log: string): Promise<api.QueueStatus> {
+    const counts = await countJobs({ replica: this.#parts.replica, reader }, queue, holders.leases);
     const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
       name,
       active: holders.countOf(worker),
@@ -302,7 +304,7 @@ export class Queues {
     for await (const some of this.#select(dispatcher, request, from)) {
       const byOffset = new Map(some.map((job) => [job.offset, job]));
       const offsets = [...byOffset.keys()];
-      for await (const records of recordsAt(this.#parts.replica, dispatcher.queue.log, offsets)) {
+      for await (const records of dispatcher.reader.records(dispatcher.queue.log, offsets)) {
         for (const record of records) {
           if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
           const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
@@ -361,7 +363,7 @@ export class Queues {
       if (key === undefined) return jobs;
       const found = new Set<number>();
       const wanted = jobs.map(({ offset }) => offset);
-      for await (const records of recordsAt(this.#parts.replica, dispatcher.queue.log, wanted)) {
+      for await (const records of dispatcher.reader.records(dispatcher.queue.log, wanted)) {
         for (const record of records) if (record.key === key) found.add(record.offset);
       }
       return jobs.filter(({ offset }) => found.has(offset));

@@ -1,0 +1,112 @@
+/**
+ * Reads the records of jobs, for all queues of the node. Long reads share the turns of the event
+ * loop with all other readers.
+ *
+ * To get one record, the log reads the whole batch that it was appended in. So only a few reads run
+ * at once, and their batches are kept for a moment: the next job is often in the same one.
+ */
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { ProglogError } from "../../common/errors.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
+import { cutOut, decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import { DamageError } from "../../storage/damage.js";
+
+const readBytes = 256 * 1024;
+/** Limits for the batches that are kept. */
+const kept = { countMax: 16, bytesMax: 8 * 1024 * 1024 };
+
+export class JobReader {
+  readonly #replica: Replica;
+  /** Each call and each task of a queue waits at most once, and those have their own limits. */
+  readonly #limit = new ConcurrencyLimit({ placesMax: 4, waitingMax: Infinity });
+  /** Oldest first. */
+  readonly #kept: { readonly log: number; readonly batch: RecordBatch }[] = [];
+  #keptBytes = 0;
+
+  constructor(replica: Replica) {
+    this.#replica = replica;
+  }
+
+  /**
+   * Reads batches from an offset on, or from the start of the log if that is later. A trim during
+   * the read leaves none.
+   *
+   * @throws ProglogError `data-damaged`, `unknown-log`
+   */
+  async batches(log: number, offset: number, bytesMax: number): Promise<RecordBatch[]> {
+    const { logs } = this.#replica;
+    let batches: RecordBatch[] = [];
+    await this.#limit.run(undefined, async () => {
+      if (!logs.has(log)) throw unknownLog("The log was deleted.");
+      const commitLog = logs.at(log);
+      const from = Math.max(offset, commitLog.startOffset);
+      const known = bytesMax === 1 ? this.#find(log, from) : undefined;
+      batches =
+        known ??
+        (await commitLog.read(from, bytesMax).catch((cause: unknown) => {
+          if (isTrimmedError(cause) || !logs.has(log)) return [];
+          if (!(cause instanceof DamageError)) throw cause;
+          const detail = "A job's record is damaged on the leader. Retry.";
+          throw new ProglogError("data-damaged", detail, { cause });
+        }));
+      if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(log, batches[0]);
+    });
+    return batches;
+  }
+
+  #find(log: number, offset: number): RecordBatch[] | undefined {
+    for (const one of this.#kept) {
+      const found = one.log === log ? cutOut(one.batch, offset, offset + 1) : undefined;
+      if (found !== undefined) return [found];
+    }
+    return undefined;
+  }
+
+  #keep(log: number, batch: RecordBatch): void {
+    this.#kept.push({ log, batch });
+    this.#keptBytes += batch.records.buffer.byteLength;
+    while (this.#kept.length > kept.countMax || this.#keptBytes > kept.bytesMax)
+      this.#keptBytes -= this.#kept.shift()?.batch.records.buffer.byteLength ?? 0;
+  }
+
+  /**
+   * Reads the records at these offsets, which rise, a few at a time. Trimmed records are left out.
+   *
+   * @throws ProglogError `data-damaged`, `unknown-log`
+   */
+  async *records(log: number, offsets: readonly number[]): AsyncGenerator<LogRecord[], void> {
+    const { logs, keys } = this.#replica;
+    let at = 0;
+    const next = (): number => offsets[at] ?? Infinity;
+    while (at < offsets.length) {
+      if (!logs.has(log)) throw unknownLog("The log was deleted.");
+      const { startOffset, endOffset } = logs.at(log);
+      while (next() < startOffset) at += 1;
+      if (next() >= endOffset) return;
+      const isAlone = (offsets[at + 1] ?? Infinity) > next() + 64;
+      let records: LogRecord[] = [];
+      for (const batch of await this.batches(log, next(), isAlone ? 1 : readBytes)) {
+        for (const slice of slicesOf(batch, 1000)) {
+          while (next() < slice.offset) at += 1;
+          if (next() >= batch.offset + batch.count) break;
+          if (next() >= slice.offset + slice.count) continue;
+          const turn = keys.readTurns.take(1 + slice.count / 8 + slice.records.length / 1024);
+          if (turn !== undefined || records.length >= 500) {
+            yield records;
+            records = [];
+            await turn;
+          }
+          for (let nth = 0, position = 0; nth < slice.count && at < offsets.length; nth += 1) {
+            if (slice.offset + nth === next()) records.push(decodeFrom(slice, nth, position));
+            while (next() <= slice.offset + nth) at += 1;
+            position = nextRecordPosition(slice.records, position);
+          }
+        }
+      }
+      yield records;
+    }
+  }
+}
