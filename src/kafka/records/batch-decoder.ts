@@ -37,12 +37,25 @@ export interface BatchHeader {
     { readonly id: bigint; readonly epoch: number; readonly sequence: number } | undefined;
 }
 
+/** Milliseconds since 1970. Both ends are included. */
+export interface TimeRange {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
 export interface Conversion {
   /** False: the records get no time of their own. */
   readonly keepsTime: boolean;
+  /** The times that records may have. By default, any. */
+  readonly times?: TimeRange | undefined;
   /** The limit of the decompressed records, and of the converted ones. */
   readonly bytesMax: number;
   readonly turns: Turns;
+}
+
+/** The time of a batch's first record, and the range for the times of all. */
+interface Times extends TimeRange {
+  readonly firstMs: number;
 }
 
 export function refusedTransaction(): KafkaError {
@@ -72,7 +85,12 @@ export function readBatchHeader(batch: Buffer): BatchHeader {
 export async function decodeRecords(
   batch: Buffer,
   { codec, count }: BatchHeader,
-  { keepsTime, bytesMax, turns }: Conversion,
+  {
+    keepsTime,
+    times: { fromMs, toMs } = { fromMs: 0, toMs: Infinity },
+    bytesMax,
+    turns,
+  }: Conversion,
 ): Promise<Buffer> {
   await turns.run(checkCrc(batch));
   const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, turns });
@@ -80,7 +98,7 @@ export async function decodeRecords(
     throw malformed("its count is wrong");
   const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
   const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
-  await turns.run(convertAll(new Source(plain), sink, { count, firstMs }));
+  await turns.run(convertAll(new Source(plain), sink, { count, times: { firstMs, fromMs, toMs } }));
   return sink.written;
 }
 
@@ -98,12 +116,12 @@ function* checkCrc(batch: Buffer): Steps<void> {
 function* convertAll(
   source: Source,
   sink: Sink,
-  { count, firstMs }: { readonly count: number; readonly firstMs: number },
+  { count, times }: { readonly count: number; readonly times: Times },
 ): Steps<void> {
   let left = count;
   while (source.left > 0) {
     const start = source.at;
-    const converted = convertSome(source, sink, firstMs);
+    const converted = convertSome(source, sink, times);
     left -= converted;
     yield convertWork(converted, source.at - start);
   }
@@ -111,7 +129,7 @@ function* convertAll(
 }
 
 /** Converts the records of one step. @returns Their count. */
-function convertSome(source: Source, sink: Sink, firstMs: number): number {
+function convertSome(source: Source, sink: Sink, times: Times): number {
   const { end } = source;
   const until = Math.min(end, source.at + stepBytes);
   let count = 0;
@@ -120,15 +138,15 @@ function convertSome(source: Source, sink: Sink, firstMs: number): number {
     const start = source.skip(source.signed());
     source.end = source.at;
     source.at = start;
-    convert(source, sink, firstMs);
+    convert(source, sink, times);
     source.end = end;
   }
   return count;
 }
 
-function convert(source: Source, sink: Sink, firstMs: number): void {
+function convert(source: Source, sink: Sink, times: Times): void {
   source.skip(1);
-  const timeMs = firstMs + source.signed();
+  const timeMs = times.firstMs + source.signed();
   // Records get their offsets in the order of the batch.
   source.signed();
   const start = sink.length;
@@ -145,7 +163,7 @@ function convert(source: Source, sink: Sink, firstMs: number): void {
   if (headerCount !== 0) attributes |= moveHeaders(source, sink, headerCount);
   if (source.left > 0) throw malformed("a record has bytes after its end");
   // A negative time means that the producer gave none.
-  if (timeMs >= 0) attributes |= writeTime(sink, timeMs);
+  if (timeMs >= 0) attributes |= writeTime(sink, timeMs, times);
   if (valueBytes === -1) attributes |= isNull;
   else {
     source.at = valueAt;
@@ -156,7 +174,13 @@ function convert(source: Source, sink: Sink, firstMs: number): void {
   sink.bytes[start + 4] = attributes;
 }
 
-function writeTime(sink: Sink, timeMs: number): number {
+function writeTime(sink: Sink, timeMs: number, { fromMs, toMs }: TimeRange): number {
+  if (timeMs < fromMs || timeMs > toMs) {
+    throw new KafkaError(
+      "invalidTimestamp",
+      "A record's time is further from now than the topic allows.",
+    );
+  }
   if (timeMs > Number.MAX_SAFE_INTEGER) {
     throw new KafkaError("invalidTimestamp", "A record's time must be in milliseconds since 1970.");
   }

@@ -5,23 +5,28 @@
 import { ProglogError } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
+import type { Replica } from "../../replica/replica.js";
 import type { LogService } from "../../service/api.js";
 import type { ReplicatedLogs } from "../../service/logs/replicated-logs.js";
 import type { Topics } from "../../service/logs/topics.js";
 import type { GaplessAppends } from "../../service/records/gapless-appends.js";
 import type { LogWaits } from "../../service/records/log-waits.js";
 import type { ApiParts, KafkaCall } from "../api.js";
+import type { Brokers } from "../brokers.js";
 import { KafkaError } from "../wire/codes.js";
 
 /** What these APIs need of a node. */
 export interface RecordServices {
   readonly logs: Pick<ReplicatedLogs, "records" | "confirmLead" | "catchUp">;
   readonly topics: Pick<Topics, "get" | "logOf" | "nameOf" | "partitionOf" | "isReady" | "ready">;
+  readonly replica: Replica;
   readonly waits: LogWaits;
   readonly gapless: GaplessAppends;
 }
 
-export type RecordParts = ApiParts<RecordServices>;
+export interface RecordParts extends ApiParts<RecordServices> {
+  readonly brokers: Brokers;
+}
 
 export interface Partition {
   readonly topic: string;

@@ -13,7 +13,6 @@
 import { Turns } from "../../common/read-budget.js";
 import type { Span } from "../../observability/tracing.js";
 import type { AppendReceipt } from "../../service/api.js";
-import type { Topic } from "../../service/logs/topics.js";
 import { gaplessProducer } from "../../service/records/producer.js";
 import type { ProducerSequence } from "../../service/records/producer.js";
 import { api } from "../api.js";
@@ -35,11 +34,11 @@ import type { ValueOf } from "../wire/types.js";
 import { BatchChains } from "./batch-chains.js";
 import type { Fate, Link } from "./batch-chains.js";
 import { decodeRecords, readBatchHeader, refusedTransaction } from "./batch-decoder.js";
-import { tooLarge } from "./bytes.js";
 import { codecs } from "./codecs/decompress.js";
 import { logOf, onLeader, traced } from "./partitions.js";
 import type { Partition, RecordParts } from "./partitions.js";
 import { batchFailure, notNow } from "./produce-codes.js";
+import { TopicRules } from "./topic-rules.js";
 
 const request = struct({
   transactionalId: since(3, nullableString),
@@ -100,7 +99,7 @@ interface Prepared {
   readonly records: Buffer;
   readonly count: number;
   readonly producer: ProducerSequence | undefined;
-  readonly keepsTime: boolean;
+  readonly rules: TopicRules;
 }
 
 /** The outcome is wrapped, so that the next batch doesn't wait for it. */
@@ -116,7 +115,7 @@ class ProduceCall {
   readonly #call: KafkaCall;
   readonly #timeoutMs: number;
   readonly #deadlineMs: number;
-  readonly #configs = new Map<string, Topic["config"]>();
+  readonly #rules = new Map<string, TopicRules>();
   #checkLeader: () => void = () => undefined;
 
   constructor(parts: RecordParts, { turns, chains }: Shared, asked: Request, call: KafkaCall) {
@@ -185,9 +184,8 @@ class ProduceCall {
     const log = logOf(this.#parts, this.#call, "write", partition);
     // Clients of release 0.1.0 read the default log, and would misread these records.
     if (log === 0) throw new KafkaError("invalidTopic");
-    const config = this.#configOf(partition.topic);
-    const batchBytesMax = Number(config["max.message.bytes"] ?? Infinity);
-    if (batch.length > batchBytesMax) throw tooLarge(batchBytesMax);
+    const rules = this.#rulesOf(partition.topic);
+    rules.admit(batch);
     const header = readBatchHeader(batch);
     const named = header.producer;
     const producer = named && gaplessProducer(named.id, named.epoch, named.sequence);
@@ -195,16 +193,21 @@ class ProduceCall {
     const bytesMax = limits.appendBytesMax;
     if (header.codec !== codecs.none)
       await this.#call.reserve(Math.min(bytesMax, reservedBytesMax));
-    const keepsTime = config["message.timestamp.type"] !== "LogAppendTime";
-    const records = await decodeRecords(batch, header, { keepsTime, bytesMax, turns: this.#turns });
-    return { log, records, count: header.count, producer, keepsTime };
+    const { keepsTime, times } = rules;
+    const records = await decodeRecords(batch, header, {
+      keepsTime,
+      times,
+      bytesMax,
+      turns: this.#turns,
+    });
+    return { log, records, count: header.count, producer, rules };
   }
 
   /** Looks a topic up only once, because a lookup goes through all its partitions. */
-  #configOf(topic: string): Topic["config"] {
-    const config = this.#configs.get(topic) ?? this.#parts.services.topics.get(topic)?.config ?? {};
-    this.#configs.set(topic, config);
-    return config;
+  #rulesOf(topic: string): TopicRules {
+    const rules = this.#rules.get(topic) ?? new TopicRules(this.#parts, topic, this.#request.acks);
+    this.#rules.set(topic, rules);
+    return rules;
   }
 
   /** True if the client doesn't wait for the answer any more. */
@@ -247,14 +250,21 @@ class ProduceCall {
   }
 
   async #append(
-    { log, producer, keepsTime }: Prepared,
+    { log, producer, rules }: Prepared,
     append: (span: Span | undefined) => Promise<AppendReceipt>,
   ): Promise<Outcome> {
     const service = this.#parts.services.logs.records(log);
     let outcome: Outcome;
     try {
-      const { offset, timestampMs } = await traced(this.#parts, "Produce", append);
-      outcome = { ...nowhere, ...noFailure, offset, appendTimeMs: keepsTime ? -1 : timestampMs };
+      const receipt = await traced(this.#parts, "Produce", append);
+      await rules.whenCopied(receipt, { deadline: this.#deadlineMs, signal: this.#call.signal });
+      const { offset, timestampMs } = receipt;
+      outcome = {
+        ...nowhere,
+        ...noFailure,
+        offset,
+        appendTimeMs: rules.keepsTime ? -1 : timestampMs,
+      };
     } catch (error) {
       outcome = { ...nowhere, ...batchFailure(error, this.#call.version, producer) };
     }

@@ -1,0 +1,66 @@
+/**
+ * Keeps a Produce request to the settings of its topic.
+ *
+ * Release 0.3.0 ignored the limits on times and replicas. They start with format 4, so that they
+ * don't stop writes while the nodes restart for the upgrade.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { quorumCount } from "../../raft/index.js";
+import type { Appended } from "../../replica/proposals.js";
+import { whenCopied } from "../../service/records/write-concern.js";
+import { writeRulesOf } from "../admin/settings.js";
+import { KafkaError } from "../wire/codes.js";
+import type { TimeRange } from "./batch-decoder.js";
+import { tooLarge } from "./bytes.js";
+import type { RecordParts } from "./partitions.js";
+import { notNow } from "./produce-codes.js";
+
+export class TopicRules {
+  /** False if records get the time of their append. */
+  readonly keepsTime: boolean;
+  /** The times that records may have; undefined for any. */
+  readonly times: TimeRange | undefined;
+  readonly #parts: RecordParts;
+  readonly #batchBytesMax: number;
+  /** Undefined if the commit makes enough copies. */
+  readonly #copies: number | undefined;
+
+  /** @param acks Kafka asks for `min.insync.replicas` only with -1, which stands for `all`. */
+  constructor(parts: RecordParts, topic: string, acks: number) {
+    const { replica, topics } = parts.services;
+    const rules = writeRulesOf(topics.get(topic)?.config ?? {});
+    this.#parts = parts;
+    this.#batchBytesMax = rules.batchBytesMax;
+    this.keepsTime = rules.keepsTime;
+    if (!parts.brokers.isUpgraded) return;
+    const nowMs = replica.nowMs();
+    this.times = { fromMs: nowMs - rules.beforeMsMax, toMs: nowMs + rules.afterMsMax };
+    if (acks !== -1 || rules.replicasMin === 1) return;
+    // A topic that was made for a larger cluster still works on a smaller one.
+    const voterCount = replica.status().configuration.voters.length;
+    const copies = Math.min(rules.replicasMin, voterCount);
+    if (copies > quorumCount(voterCount)) this.#copies = copies;
+  }
+
+  /** @throws KafkaError if the topic doesn't take this batch now. */
+  admit(batch: Buffer): void {
+    if (batch.length > this.#batchBytesMax) throw tooLarge(this.#batchBytesMax);
+    if (this.#copies === undefined) return;
+    const { brokers, services } = this.#parts;
+    if (brokers.view().inSync.length < this.#copies) {
+      throw notNow("Fewer nodes work than the topic's min.insync.replicas asks for.");
+    }
+    if (services.replica.copies.isFull) throw notNow("Too many appends wait for their copies.");
+  }
+
+  /** Waits until enough members have a committed batch. @throws KafkaError */
+  async whenCopied(receipt: Appended, limits: Parameters<typeof whenCopied>[2]): Promise<void> {
+    if (this.#copies === undefined) return;
+    try {
+      await whenCopied(this.#parts.services.replica, this.#copies, limits, receipt);
+    } catch (error) {
+      if (!(error instanceof ProglogError)) throw error;
+      throw new KafkaError("notEnoughReplicasAfterAppend", error.message);
+    }
+  }
+}
