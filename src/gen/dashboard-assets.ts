@@ -418,7 +418,6 @@ Date(e);return Number.isNaN(t.getTime())?\`\${e} ms since 1970\`:\`\${[t.get\
 FullYear(),t.getMonth()+1,t.getDate()].map(Ti).join("-")} \${wn(e)}.\${Strin\
 g(t.getMilliseconds()).padStart(3,"0")}\`}function Bo(e){let t=e.replace(/\\\
 s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Number(t))?Number(t):vo\
-<<<<<<< Updated upstream
 id 0}var Ze={now:()=>performance.now(),wallNow:()=>Date.now(),setTimer(e,t){\
 let n=setTimeout(t,e);return{cancel:()=>{clearTimeout(n)}}},defer(e){setTime\
 out(e,0)}},Mi={next:()=>Math.random(),uuid(){let e=crypto.getRandomValues(ne\
@@ -438,27 +437,6 @@ tion Ni(e,t){let n=[],[o,r,s]=[0,-1,""];for(let{0:l,index:a}of e.matchAll(Ri\
 catch{return}let n=[];for(let{0:r,index:s}of e.matchAll(Ri)){if(s>=t)break;n\
 .push(r.slice(0,t-s))}let o=0;return n.map((r,s)=>{let l=Vl(r);o+=l;let a=Vl\
 (n[s+l]??"")===-l,f=l!==0&&a?"":\`
-=======
-id 0}var Ze={now:()=>typeof performance>"u"?Date.now():performance.now(),wal\
-lNow:()=>Date.now(),setTimer(e,t){let n=setTimeout(t,e);return{cancel:()=>{c\
-learTimeout(n)}}},defer(e){setTimeout(e,0)}},Ti={next:()=>Math.random(),uuid\
-(){let e=crypto.getRandomValues(new Uint8Array(16)),t=[...e].map(a=>a.toStri\
-ng(16).padStart(2,"0")).join(""),n=(e[8]??0)&63|128,[o,r,s]=[t.slice(0,8),t.\
-slice(8,12),t.slice(13,16)],l=n.toString(16)+t.slice(18,20);return\`\${o}-\$\
-{r}-4\${s}-\${l}-\${t.slice(20)}\`}};var Mi=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|\
-[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Ri(e){return Li(JSON.parse(e),Ai(e,1)\
-[0])}function Cr(e){let{messages:t,jobs:n,...o}=JSON.parse(e),r=Ai(e,3);retu\
-rn{...o,records:(t??n??[]).map((s,l)=>Li(s,r[l]))}}function Li(e,t=""){let{m\
-essage:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form:"null"}:\
-typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,message:n,form\
-:r==="base64"?"bytes":"text"}}function Ai(e,t){let n=[],[o,r,s]=[0,-1,""];fo\
-r(let{0:l,index:a}of e.matchAll(Mi))o===t&&l===":"&&s==='"message"'&&(r=a+1)\
-,o===t&&r>=0&&(l===","||l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=El(l),s=l;r\
-eturn n}function El(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}funct\
-ion Ni(e,t=1/0){try{JSON.parse(e)}catch{return}let n=[];for(let{0:r,index:s}\
-of e.matchAll(Mi)){if(s>=t)break;n.push(r.slice(0,t-s))}let o=0;return n.map\
-((r,s)=>{let l=El(r);o+=l;let a=El(n[s+l]??"")===-l,f=l!==0&&a?"":\`
->>>>>>> Stashed changes
 \${"  ".repeat(Math.min(o,16))}\`;return l<0?{kind:"plain",text:f+r}:l>0||r=\
 ==","?{kind:"plain",text:r+f}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[s+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\
