@@ -21,8 +21,6 @@ const lookMs = 500;
 
 export interface ClockWatchParts extends ClusterTimeParts {
   readonly logger: Logger;
-  /** Timestamp of the newest record. */
-  readonly timestampMs: () => number;
 }
 
 export class ClockWatch {

@@ -5,7 +5,8 @@
  * 1. A node ignores a jump of its wall clock, in either direction, until the jump has lasted more
  *    than a minute. Meanwhile it counts on with its monotonic clock.
  * 2. The leader takes the median of the voters' times, so a minority of wrong clocks changes
- *    nothing. If there is no single median, it stays as close as it can to the time so far.
+ *    nothing. If there is no single median, it stays as close as it can to the time so far, unless
+ *    that is before the newest record.
  * 3. Other nodes take the leader's time.
  *
  * Times are kept as offsets: the wall time minus this node's monotonic time.
@@ -21,6 +22,8 @@ const delayMsMax = 5000;
 export interface ClusterTimeParts {
   readonly clock: Clock;
   readonly isLeader: () => boolean;
+  /** Timestamp of the newest record. */
+  readonly timestampMs: () => number;
   /** How long a jump of the wall clock must last before the node believes it. */
   readonly patienceMs: number;
 }
@@ -43,7 +46,8 @@ export class ClusterTime {
   nowMs(): number {
     const now = this.#parts.clock.now();
     const own = this.#ownOffset(now);
-    const common = (this.#parts.isLeader() ? this.#median(own) : this.#agreed?.offsetMs) ?? own;
+    const common =
+      (this.#parts.isLeader() ? this.#median(own, now) : this.#agreed?.offsetMs) ?? own;
     // The node's own clock is more exact than what it hears.
     return Math.round(now + (isNear(own, common) ? own : common));
   }
@@ -89,7 +93,7 @@ export class ClusterTime {
   }
 
   /** undefined if no other voter tells its time. Releases before 0.4.0 don't. */
-  #median(own: number): number | undefined {
+  #median(own: number, now: number): number | undefined {
     if (this.#voters.size === 0) return undefined;
     const offsets = [own];
     for (const { offsetMs } of this.#voters.values()) offsets.push(offsetMs);
@@ -98,8 +102,10 @@ export class ClusterTime {
     const high = offsets[offsets.length >> 1] ?? own;
     // Without a time so far, the earlier one is safer: it fires and deletes nothing too soon.
     const median = Math.min(Math.max(this.#agreed?.offsetMs ?? low, low), high);
-    this.#agreed = new SteadyOffset(median);
-    return median;
+    // But a time before the newest record is wrong, or else the record's time was.
+    const least = this.#parts.timestampMs() - now - toleranceMs;
+    this.#agreed = new SteadyOffset(median < least && least <= high ? high : median);
+    return this.#agreed.offsetMs;
   }
 }
 

@@ -9,9 +9,14 @@ const hourMs = 3_600_000;
 /** A node with the voters b and c. `offMs` says how wrong its result is. */
 function node(startsAheadMs = 0) {
   const real = manualClock();
-  const state = { aheadMs: startsAheadMs, isLeader: true };
+  const state = { aheadMs: startsAheadMs, isLeader: true, timestampMs: 0 };
   const clock = { ...real, now: () => real.now(), wallNow: () => real.wallNow() + state.aheadMs };
-  const time = new ClusterTime({ clock, isLeader: () => state.isLeader, patienceMs: 65_000 });
+  const time = new ClusterTime({
+    clock,
+    isLeader: () => state.isLeader,
+    timestampMs: () => state.timestampMs,
+    patienceMs: 65_000,
+  });
   time.setOtherVoters(["b", "c"]);
   const offMs = (afterMs = 0): number => {
     real.advance(afterMs);
@@ -71,6 +76,22 @@ test("of two voters that disagree, the one counts that agrees with the former le
 test("without a former leader, the earlier of two voters counts", () => {
   const { offMs, hear } = node(hourMs);
   hear("b", 0);
+  expect(offMs()).toBe(0);
+});
+
+test("the earlier of two voters doesn't count if its time is before the newest record", () => {
+  const { real, state, offMs, hear } = node();
+  hear("b", -hourMs);
+  // After a restart, the node learns of the record only when it applies its log.
+  expect(offMs()).toBe(-hourMs);
+  state.timestampMs = real.wallNow() - 5000;
+  expect([offMs(), offMs(hourMs)]).toEqual([0, 0]);
+});
+
+test("a record from the future decides nothing between two voters", () => {
+  const { real, state, offMs, hear } = node();
+  state.timestampMs = real.wallNow() + 2 * hourMs;
+  hear("b", hourMs);
   expect(offMs()).toBe(0);
 });
 
