@@ -49,6 +49,7 @@ export async function* eventBatches(
   for (;;) {
     try {
       start ??= await found(find(), clock, signal);
+      if (request.isResumed) await checkReached(start, request);
       const offset = await emptyStart(start.log, { ...request, from: start.from });
       if (offset !== undefined) {
         start = { ...start, from: { kind: "offset", offset } };
@@ -76,6 +77,27 @@ async function found(
   await waitFor(clock, finding, { signal });
   signal.throwIfAborted();
   return finding;
+}
+
+/**
+ * Checks that the log has the record whose id an event source has sent. After a restore it may not,
+ * and the event source would silently miss the new records up to that offset.
+ *
+ * @throws ProglogError `offset-out-of-range`; `cannot-confirm` if that is unknown.
+ */
+async function checkReached(
+  { log, from }: StreamStart,
+  { consistency, signal }: EventSourceRequest,
+): Promise<void> {
+  if (from.kind !== "offset" || consistency === "local") return;
+  if (from.offset <= log.bounds().endOffset) return;
+  const end = { from: { kind: "latest" }, limit: 1, bytesMax: 1, signal } as const;
+  const { endOffset } = await log.list(end);
+  if (from.offset <= endOffset) return;
+  const detail =
+    `The last event was ${from.offset - 1}, but the log ends before offset ${endOffset}: ` +
+    "it is another log, probably restored from a backup. Open a new stream.";
+  throw new ProglogError("offset-out-of-range", detail, { fields: { endOffset } });
 }
 
 /** True if the error is temporary, so that reading the log again may succeed. */

@@ -348,6 +348,13 @@ describe("an event source", () => {
     await reader.cancel();
   });
 
+  test("gets an error status if its last record is no longer in the log", async () => {
+    const gateway = await startGateway();
+    add(gateway, 2);
+    const lost = await call(gateway, "/Data", resumed("id: 2"));
+    await expectProblem(lost, 404, "offset-out-of-range");
+  });
+
   test("is told to come back, not to give up, if too many streams are open", async () => {
     const gateway = await startGateway({ streamsMax: 1 });
     const first = await call(gateway, "/Data", events);
