@@ -65,7 +65,12 @@ export async function startGateway(
   const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
   const { nodeName, requestTimeoutMs, join } = options;
   const ports = { channels, clock, random: systemRandom };
-  const members: GatewayMembers = new GatewayMembers({ ...ports, join, logger });
+  const members: GatewayMembers = new GatewayMembers({
+    ...ports,
+    join,
+    logger,
+    onLeaderLost: (former) => void peers.leaveIfSilent(former.rpcAddr),
+  });
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = members;
     const certificateExpiresMs = tls?.validity.toMs;

@@ -24,6 +24,7 @@ import { segmentHandler, segmentSource } from "../rpc/peer/segment-wire.js";
 import { snapshotHandler, snapshotSource } from "../rpc/peer/snapshot-wire.js";
 import { RpcServer } from "../rpc/server/server.js";
 import type { ClusterStatus, MembershipEvent } from "../service/api.js";
+import { onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
@@ -382,6 +383,7 @@ class Node implements RunningNode {
     });
     this.#undo.push(async () => core.replica.close());
     this.#undo.push(async () => peers.close());
+    onLeaderLost(core.replica, (former) => void peers.leaveIfSilent(former.rpcAddr));
     transport.onPeerAddress((member) => {
       core.replica.hearAddress(member);
     });

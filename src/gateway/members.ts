@@ -43,6 +43,8 @@ export interface GatewayMembersParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Pick<Logger, "info" | "warn">;
+  /** Hears of each leader that another one has replaced. */
+  readonly onLeaderLost?: (former: LeaderHint) => void;
   readonly options?: Partial<GatewayMembersOptions>;
 }
 
@@ -79,6 +81,8 @@ export class GatewayMembers {
   #members: readonly ServerInfo[] = [];
   #newest: ClusterStatus | undefined;
   #term = 0;
+  /** The leader of the highest term in which one is known, whether it answers or not. */
+  #lastLeader: LeaderHint | undefined;
   #joinedMs = -Infinity;
   #roundMs = -Infinity;
   #timer: Timer | undefined;
@@ -314,11 +318,18 @@ export class GatewayMembers {
       logger.info({ id: node.id, name: node.name, rpcAddr: address }, "member-answers");
     }
     this.#term = Math.max(this.#term, term);
+    if (term === this.#term && leader !== null) this.#noteLeader(leader);
     this.bounds.noteStart(status.startOffset);
     this.bounds.noteEnd(status.endOffset);
     const isFit = leader !== null && commitIndex - appliedIndex < behindCountMax;
     if (isFit || leader?.id === node.id) this.servers.succeeded(address);
     else this.servers.passOver(address, 2 * this.#options.askMs);
+  }
+
+  #noteLeader(leader: LeaderHint): void {
+    const former = this.#lastLeader;
+    this.#lastLeader = leader;
+    if (former !== undefined && former.id !== leader.id) this.#parts.onLeaderLost?.(former);
   }
 
   /** Notes that a node didn't answer. It counts as silent until it answers again. */

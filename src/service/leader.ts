@@ -18,6 +18,16 @@ export function leaderHint(replica: Replica): LeaderHint | undefined {
   return { id, name, rpcAddr, httpAddr };
 }
 
+/** Calls back with each leader that this node stops following, for as long as the replica runs. */
+export function onLeaderLost(replica: Replica, listener: (former: LeaderHint) => void): void {
+  let known = leaderHint(replica);
+  replica.onChange(() => {
+    const former = known;
+    known = leaderHint(replica);
+    if (former !== undefined && former.id !== known?.id) listener(former);
+  });
+}
+
 /**
  * The error if there is no leader to ask, because of an election or because there is no quorum. A
  * node without a cluster also counts as having no quorum.

@@ -30,7 +30,7 @@ import type {
   NodeIdentity,
 } from "../../service/api.js";
 import type { PeerCalls, PeerTerms } from "../../service/peer-calls.js";
-import { formatAddress, requireAddress } from "../../wire/addresses.js";
+import { formatAddress, parseAddress, requireAddress } from "../../wire/addresses.js";
 import { credentialsWith } from "../../wire/credentials.js";
 import { messageBytesMaxDefault } from "../../wire/held-channel.js";
 import { NodeConnection } from "../../wire/node-connection.js";
@@ -64,6 +64,9 @@ export interface PeerCallOptions extends RelayLimits {
   /** How long an unused connection stays open. */
   readonly idleMsMax: number;
 }
+
+/** How long a former leader may take to show that it is alive. */
+const silenceMs = 1000;
 
 const peerCallDefaults: PeerCallOptions = Object.freeze({
   callMsMax: 2000,
@@ -258,6 +261,25 @@ export class GrpcPeerCalls implements PeerCalls {
     }
   }
 
+  /**
+   * Ends the appends and calls that wait for a former leader, if it hangs. Their callers can then
+   * turn to the new leader, long before their time is up. A node that still answers is left alone,
+   * because it knows what became of its requests. Never rejects.
+   */
+  async leaveIfSilent(rpcAddr: string): Promise<void> {
+    const parsed = parseAddress(rpcAddr);
+    const address = parsed === undefined ? rpcAddr : formatAddress(parsed);
+    const peer = this.#peers.get(address);
+    if (peer === undefined || isIdle(peer)) return;
+    const terms = { timeoutMs: silenceMs };
+    await this.#use(address, async (node) => node.call("status", { isLocal: true }, terms)).catch(
+      () => {
+        if (this.#peers.get(address) === peer)
+          this.#drop(address, "The old leader doesn't answer.");
+      },
+    );
+  }
+
   /** Closes all connections. Calls under way fail. It's safe to call this method again. */
   async close(): Promise<void> {
     this.#isClosed = true;
@@ -367,12 +389,14 @@ export class GrpcPeerCalls implements PeerCalls {
     });
   }
 
-  #drop(address: string): void {
+  #drop(address: string, why?: string): void {
     const peer = this.#peers.get(address);
     if (peer === undefined) return;
     this.#peers.delete(address);
     const { connection, relay, patientRelay } = peer;
-    this.#awaitClosed(Promise.all([connection?.drop(), relay?.close(), patientRelay?.close()]));
+    this.#awaitClosed(
+      Promise.all([connection?.drop(), relay?.close(why), patientRelay?.close(why)]),
+    );
   }
 
   /** Closes a connection that serves only one call, unless it's already closed. */

@@ -166,10 +166,10 @@ export class RelayStream {
   }
 
   /** Closes the stream. Waiting appends fail as if it had broken. */
-  async close(): Promise<void> {
+  async close(why = "The node is stopping."): Promise<void> {
     this.#isClosed = true;
-    for (const append of this.#turn.splice(0)) append.reject(unavailable("The node is stopping."));
-    this.#drop(unavailable("The node is stopping."));
+    for (const append of this.#turn.splice(0)) append.reject(unavailable(why));
+    this.#drop(unavailable(why));
     await Promise.all(this.#dropped);
   }
 
