@@ -19,6 +19,11 @@ interface Binding<N extends ClientName> {
   readonly send: (request: In<N>) => Sent;
   /** Converts the JSON of the answer. By default, the JSON is the answer. */
   readonly take?: (json: object, response: Response) => Out<N>;
+  /**
+   * True if the client can do without the call. A proxy that was set up for the paths of an earlier
+   * release then counts as a server of that release.
+   */
+  readonly isOptional?: true;
 }
 
 /** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
@@ -57,6 +62,7 @@ function jobsIn(json: object): never[] {
 export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   takeTicket: {
     send: () => ["GET", "/ticket"],
+    isOptional: true,
     take: (json) => {
       if ("ticket" in json && typeof json.ticket === "string") return { ticket: json.ticket };
       throw notOfNode();

@@ -5,9 +5,12 @@
 import { isErrorCode, ProglogError } from "../../common/errors.js";
 import type { ErrorFields, Outcome } from "../../common/errors.js";
 import { withoutUrlSecrets } from "../../common/secret-text.js";
+import { hasCode } from "../core/errors.js";
 
 /** The statuses with which a proxy refuses a request for its size, without passing it on. */
 const tooLarge = [413, 414, 431];
+/** The statuses with which a proxy refuses a path that it doesn't pass on. */
+const notPassedOn = [400, 401, 403, 404, 405];
 
 /** Reads the error from a response that isn't a success. Never rejects. */
 export async function problemFrom(response: Response): Promise<ProglogError> {
@@ -25,7 +28,8 @@ export async function problemFrom(response: Response): Promise<ProglogError> {
     // The answer isn't from a node, but perhaps from a proxy. So it isn't known whether the request
     // was applied.
     const sentence = `The server answered ${String(response.status)}.`;
-    return new ProglogError("unavailable", sentence, { outcome: "unknown" });
+    const fields = { status: response.status };
+    return new ProglogError("unavailable", sentence, { outcome: "unknown", fields });
   }
   return new ProglogError(code, String(detail), {
     outcome: (outcome ?? null) as Outcome | null,
@@ -65,6 +69,12 @@ export function silent(server: string): ProglogError {
 export function notOfNode(): ProglogError {
   const detail = "The answer isn't from a proglog node.";
   return new ProglogError("unavailable", detail, { outcome: null });
+}
+
+/** True if a proxy has refused the path, or has answered it with a page of its own. */
+export function isKeptOut(thrown: unknown): boolean {
+  if (!hasCode(thrown, "unavailable")) return thrown instanceof SyntaxError;
+  return notPassedOn.includes(Number(thrown.fields["status"]));
 }
 
 export function unknownOutcome(cause: ProglogError): ProglogError {

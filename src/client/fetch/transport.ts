@@ -14,7 +14,7 @@ import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
 import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
-import { asError, notOfNode } from "./errors.js";
+import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpServers } from "./servers.js";
 
@@ -50,7 +50,7 @@ export class FetchTransport implements Transport {
 
   async call<N extends ClientName>(to: string, name: N, asked: In<N>, one: Try): Promise<Out<N>> {
     const { servers } = this.#parts;
-    const { send, take = (json) => json as Out<N> } = bindings[name];
+    const { send, take = (json) => json as Out<N>, isOptional } = bindings[name];
     const sent = send(asked);
     const read = async (response: Response): Promise<Out<N>> =>
       take(response.status === 204 ? {} : (Object(await response.json()) as object), response);
@@ -63,6 +63,11 @@ export class FetchTransport implements Transport {
         servers.ask(to, { ...requestOf(sent, isOld, ticketOf(asked)), ...one, patienceMs }, read),
       );
     } catch (thrown) {
+      if (isOptional === true && isKeptOut(thrown)) {
+        throw new ProglogError("not-found", "A proxy doesn't pass this path on.", {
+          cause: thrown,
+        });
+      }
       const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");
       if (operations[name].kind === "read" || error.outcome !== "unknown") throw error;
       const detail = `The change may or may not have been made: ${error.message}`;

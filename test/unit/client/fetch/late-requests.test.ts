@@ -202,6 +202,16 @@ test.each(["invalid-request", "unsafe-change"] as const)(
   },
 );
 
+test.each([200, 403, 404])(
+  "a change goes without a ticket if a proxy answers that path with a page and %d",
+  async (status) => {
+    const { client, next } = openDesk({}, { givesTickets: false });
+    watch(client.createLog("orders"));
+    await (await next()).respond(new Response("<html>", { status }));
+    expect(await next()).toMatchObject({ line: "a PUT /logs/orders", query: {} });
+  },
+);
+
 test("a change that got no ticket wasn't applied", async () => {
   const { client, clock } = openDesk({}, { givesTickets: false });
   const call = watch(client.createLog("orders", { timeoutMs: 500 }));
