@@ -92,6 +92,7 @@ async function decide(
   );
   for (const command of proglogCommands) {
     addCommand(parser, isCompleting ? withActions(command) : command, (split) => {
+      refuseIgnoredWords(args, split);
       chosen = { run: command.plan(split), connection: connectionOf(split, env) };
     });
   }
@@ -142,6 +143,24 @@ function refuseStrayToken(args: readonly string[]): void {
     return /^--token=(?:bearer|=)?$/i.test(flag) && at + 1 < words.length;
   });
   if (isStray) throw new UsageError("Put the token right after --token, without Bearer.");
+}
+
+/**
+ * Refuses what yargs would drop without a word, so that the command would act on something else. It
+ * takes `--delayed=yes` and `--keys=` for false, and only `produce` reads the words after `--`.
+ *
+ * @throws UsageError
+ */
+function refuseIgnoredWords(args: readonly string[], split: SplitArguments): void {
+  for (const word of args.includes("--") ? args.slice(0, args.indexOf("--")) : args) {
+    const [, flag = "", value] = /^--([^=]+)=(.*)$/s.exec(word) ?? [];
+    if (typeof split[flag] !== "boolean" || value === "true" || value === "false") continue;
+    throw new UsageError(`--${flag} takes no value, or true or false.`);
+  }
+  const [command, ...ignored] = split["_"] as readonly string[];
+  if (command !== "produce" && ignored.length > 0) {
+    throw new UsageError(`${command} takes nothing after --.`);
+  }
 }
 
 /** Says what is wrong with the arguments. For an unknown command, lists the commands. */

@@ -91,13 +91,16 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       for (const line of lines) await output.line(harmless(line));
     } else if (action.type === "set") {
       const { name, offset, reset } = action;
-      const before = reset ? [] : await log.cursors(limits).catch(noneIfForbidden);
+      const all = await log.cursors(limits).catch(noneIfForbidden);
+      const before = all?.find((known) => known.name === name);
       const cursor = await log.setCursor(name, offset, { ...limits, reset });
-      const text = `${name} is at offset ${String(cursor.offset)}`;
-      await output.line(isJsonPrinted ? JSON.stringify(cursor) : text);
+      const isNew = all !== undefined && before === undefined;
+      const text = `${isNew ? `created ${name}, which` : name} is at offset ${cursor.offset}`;
+      const json = JSON.stringify(isNew ? { ...cursor, created: true } : cursor);
+      await output.line(isJsonPrinted ? json : text);
       if (cursor.offset > offset) {
         surroundings.complain(`Nothing changed: add --reset to move ${name} backwards.`);
-      } else if (before.some((known) => known.name === name && known.offset === offset)) {
+      } else if (!reset && before?.offset === offset) {
         surroundings.complain(`Nothing changed: ${name} was already there.`);
       }
     } else {
@@ -109,8 +112,8 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
 }
 
 /** A token may have the right to move a cursor, but not the right to list cursors. */
-function noneIfForbidden(error: unknown): readonly CursorDescription[] {
-  if (error instanceof ProglogError && error.code === "permission-denied") return [];
+function noneIfForbidden(error: unknown): undefined {
+  if (error instanceof ProglogError && error.code === "permission-denied") return undefined;
   throw error;
 }
 

@@ -97,11 +97,12 @@ function planOf(split: SplitArguments) {
     throw new UsageError(`queues ${action} takes ${action === "list" ? "no" : "a queue's"} name.`);
   }
   const offsets = textsOf(split, "offset").flatMap((list) => list.split(","));
+  const key = textOf(split, "key");
   const selection = {
-    offsets: offsets.length > 0 ? offsets.map((one) => offsetOf("offset", one.trim())) : undefined,
-    key: textOf(split, "key"),
+    ...(offsets.length > 0 && { offsets: offsets.map((one) => offsetOf("offset", one.trim())) }),
+    ...(key !== undefined && { key }),
   };
-  const isSelected = selection.offsets !== undefined || selection.key !== undefined;
+  const isSelected = Object.keys(selection).length > 0;
   if (action === "list" && isOn(split, "all") && "log" in split) {
     throw new UsageError("Use either --all or --log.");
   }
@@ -175,8 +176,11 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
+  if (before === undefined) {
+    const json = JSON.stringify({ ...after, created: true });
+    return print(json, [`created ${name}`, ...statusLines(after)]);
+  }
   await print(JSON.stringify(after), statusLines(after));
-  if (before === undefined) return;
   if (from !== undefined) surroundings.complain(`--from is ignored, because ${name} exists.`);
   if (Object.entries(wanted).every(([setting, value]) => Reflect.get(before, setting) === value)) {
     surroundings.complain(`Nothing changed: ${name} was already so.`);

@@ -156,9 +156,10 @@ async function consume(plan: ConsumePlan, session: Session): Promise<number> {
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
     if (!follow && !exclusive) patience.start();
-    if (cursor !== undefined && exclusive) await tellHolder(cursor, session, signal);
+    const tellIfNew = await lookAtCursor(plan, session, signal);
     for await (const record of log.consume({ ...place, follow, consistency, signal })) {
       patience.pause();
+      tellIfNew();
       await output.put(bytesOf(record, form));
       if (record instanceof CursorRecord) {
         await output.flush();
@@ -171,6 +172,7 @@ async function consume(plan: ConsumePlan, session: Session): Promise<number> {
       if (count >= plan.limit) break;
       patience.resume();
     }
+    tellIfNew();
   } catch (error) {
     if (stopping.aborted) return follow ? exitCodes.done : exitCodes.interrupted;
     if (output.gone.aborted) return exitCodes.done;
@@ -199,13 +201,30 @@ async function begin(plan: ConsumePlan, session: Session, signal: AbortSignal): 
   }
 }
 
-/** If another reader has the cursor, prints the name of that reader. */
-async function tellHolder(cursor: string, session: Session, signal: AbortSignal): Promise<void> {
-  const { client, logName, timeoutMs, surroundings } = session;
-  const cursors = await client.log(logName).cursors({ timeoutMs, signal });
-  const holder = cursors.find(({ name }) => name === cursor)?.holder ?? null;
-  if (holder === null) return;
-  surroundings.complain(`Waiting until ${holder} releases the cursor ${cursor}.`);
+/**
+ * If the command has to wait for another reader of the cursor, prints the name of that reader.
+ *
+ * @returns A function to call when the cursor exists. If it's new, the function says so once,
+ *   because a mistyped name would otherwise read the log from its start without a word.
+ */
+async function lookAtCursor(
+  { cursor, exclusive }: ConsumePlan,
+  { client, logName, timeoutMs, surroundings }: Session,
+  signal: AbortSignal,
+): Promise<() => void> {
+  if (cursor === undefined) return () => undefined;
+  const listing = client.log(logName).cursors({ timeoutMs, signal });
+  // The loop has its own patience, and reports the error if it lasts.
+  const cursors = await (exclusive ? listing : listing.catch(() => undefined));
+  const known = cursors?.find(({ name }) => name === cursor);
+  if (exclusive && typeof known?.holder === "string") {
+    surroundings.complain(`Waiting until ${known.holder} releases the cursor ${cursor}.`);
+  }
+  let isNew = cursors !== undefined && known === undefined;
+  return () => {
+    if (isNew) surroundings.complain(`The cursor ${cursor} was created at the start of the log.`);
+    isNew = false;
+  };
 }
 
 /**

@@ -33,7 +33,7 @@ function clientNoting(calls: Call[]): object {
       id: 9,
       ...settings,
     })),
-    cursors: async () => Promise.resolve([]),
+    cursors: async () => Promise.resolve([{ name: "x", offset: 1 }]),
     deleteLog: note("deleteLog"),
     setCursor: note("setCursor", (name: string, offset: number) => ({ name, offset })),
     deleteCursor: note("deleteCursor"),

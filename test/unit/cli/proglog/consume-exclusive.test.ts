@@ -74,6 +74,7 @@ test("a command fails if another reader has taken over its cursor", async () => 
   expect(await cutOff.ended).toBe(exitCodes.couldNot);
   expect(cutOff.printed()).toBe("a\nb\n");
   expect(cutOff.complaints).toEqual([
+    "The cursor mails was created at the start of the log.",
     expect.stringMatching(/^This reader has lost the cursor "mails"\. \S+ holds it now \(cursor-/),
   ]);
   successor.stop();

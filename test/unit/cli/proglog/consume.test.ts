@@ -100,7 +100,7 @@ async function readingWith(
   args: readonly string[],
   parts: Partial<ProglogSurroundings> = {},
 ): Promise<Ended> {
-  const client = { endOffset: async () => 3, cursors: async () => [], consume };
+  const client = { endOffset: async () => 3, consume };
   return runWith(client, ["consume", ...args], parts);
 }
 

@@ -24,6 +24,7 @@ export async function runWith(
   const complaints: string[] = [];
   const whole = {
     status: async () => ({}),
+    cursors: async () => [{ name: "x", holder: null }],
     close: async () => undefined,
     log: (): object => whole,
     ...client,
