@@ -113,6 +113,10 @@ export class ClusterAdmin {
    * @throws ProglogError `unknown-member`, `unsafe-change` and others, as for `addMember`.
    */
   async transferLeader(id: string | undefined, options: CallOptions = {}): Promise<void> {
+    // Over gRPC, an empty id would stand for any voter.
+    if (id !== undefined && (typeof id !== "string" || id === "")) {
+      throw new ProglogError("invalid-request", `${shownValue(id)} isn't the id of a member.`);
+    }
     await this.#change("transferLeader", { id }, options);
   }
 

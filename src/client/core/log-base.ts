@@ -14,7 +14,7 @@ import type { CallOptions, Calls } from "./calls.js";
 import { cancellableLoop } from "./cancellable-loop.js";
 import type { Ready } from "./cancellable-loop.js";
 import { CursorLoop } from "./cursors/cursor-loop.js";
-import { beforeChange } from "./errors.js";
+import { beforeChange, invalid } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
@@ -356,11 +356,14 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
     checkCursorName(name);
     checkOffset(offset);
     const set = async (limits: Deadline): Promise<CursorDescription> => {
+      const reset: unknown = options.reset ?? false;
+      // Over gRPC, the text "false" would count as true.
+      if (typeof reset !== "boolean") throw invalid("Option reset must be true or false.");
       const place = await beforeChange(this.#log.place(limits));
       // This finds a node that answers, because a change without an answer can't be repeated. It
       // also checks the id for nodes of release 0.2.0, which don't.
       await beforeChange(this.#log.startOffset(limits));
-      const put = { type: "put", ...place, name, offset, reset: options.reset ?? false } as const;
+      const put = { type: "put", ...place, name, offset, reset } as const;
       return this.#calls.ask("changeCursor", put, limits);
     };
     return this.#log.watch(this.#calls.change(options, ["reset"], set));

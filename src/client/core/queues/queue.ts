@@ -8,10 +8,13 @@ import type {
   InQueue,
   JobSelection,
   PutQueueRequest,
+  QueueSettings,
   QueuesPage,
   QueueStatus,
 } from "../../../common/api/queues.js";
 import { checkRange, queueDefaults } from "../../../common/api/queues.js";
+import { callSafely, printError } from "../../../common/callbacks.js";
+import { ProglogError } from "../../../common/errors.js";
 import { checkInteger } from "../options/append-options.js";
 import type { CallOptions, Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
@@ -31,7 +34,10 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
   readonly create?: boolean | undefined;
 }
 
-/** Selects the jobs with these offsets and this key. By default, all jobs are selected. */
+/**
+ * Selects the jobs with these offsets and this key. By default, all jobs are selected. A call that
+ * changes jobs refuses `undefined` for either of them, and for the filter itself.
+ */
 export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
 
 /** A dead or delayed job. In a typed log, it has no `data` if its value doesn't fit. */
@@ -47,7 +53,7 @@ export type ParkedJob<Item> = Omit<Item, "data"> &
 
 type State = JobSelection["state"];
 
-const settingNames = Object.keys(queueDefaults);
+const settingNames = Object.keys(queueDefaults) as (keyof QueueSettings)[];
 
 /**
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
@@ -60,6 +66,8 @@ export class Queue<Item> {
   readonly #records: JobRecords;
   readonly #options: QueueOptions;
   #id: number | undefined;
+  /** The settings in the last answer about the queue. */
+  #stored: QueueSettings | undefined;
 
   /** @throws ProglogError `invalid-request` */
   constructor(name: string, options: QueueOptions, log: LogLookup, records: JobRecords) {
@@ -79,25 +87,45 @@ export class Queue<Item> {
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
    */
   work(handler: (job: Job<Item>) => unknown, options: WorkOptions<Job<Item>> = {}): QueueWorker {
-    const place = async (limits: Deadline): Promise<InQueue> => this.#place(limits);
+    const place = async (limits: Deadline): Promise<InQueue> => {
+      const found = await this.#place(limits);
+      this.#tellUnusedOptions(options.onError);
+      return found;
+    };
     const onFailure = (error: unknown): void => this.#log.note(error);
     const parts = { calls: this.#log.calls, records: this.#records, place, onFailure };
     return new Worker(parts, handler, options);
   }
 
+  /** A program that changes its options would otherwise run with the old ones and never know. */
+  #tellUnusedOptions(onError: WorkOptions<never>["onError"] = printWorkerError): void {
+    // A queue is meant to be paused and resumed while its programs stay the same.
+    const differences = settingNames.flatMap((name) => {
+      const [given, stored] = [this.#options[name], this.#stored?.[name]];
+      const isUsed = name === "paused" || given === undefined || given === stored;
+      return isUsed ? [] : `${name} is ${stored}, not ${given}`;
+    });
+    if (differences.length === 0) return;
+    const what = `The queue ${JSON.stringify(this.name)} keeps settings that differ from the options`;
+    const detail = `${what}: ${differences.join("; ")}. The worker goes on. To change them, call set().`;
+    const error = new ProglogError("invalid-request", detail, { outcome: null });
+    callSafely(() => onError(error), printWorkerError);
+  }
+
   /** Returns the settings, the number of jobs in each state, and the workers. */
   async status(options: CallOptions = {}): Promise<QueueStatus> {
     const { calls } = this.#log;
-    return this.#log.watch(
-      calls.run(options, [], async (one) => calls.ask("findQueue", await this.#place(one), one)),
-    );
+    const find = async (limits: Deadline): Promise<QueueStatus> =>
+      this.#noted(await calls.ask("findQueue", await this.#place(limits), limits));
+    return this.#log.watch(calls.run(options, [], find));
   }
 
   /** Changes the settings that are given. */
   async set(settings: Settings, options: CallOptions = {}): Promise<QueueStatus> {
     checkSettings(settings, []);
     return this.#change(options, [], async (place, limits) => {
-      return (await this.#log.calls.ask("putQueue", { ...place, settings }, limits)).queue;
+      const { queue } = await this.#log.calls.ask("putQueue", { ...place, settings }, limits);
+      return this.#noted(queue);
     });
   }
 
@@ -129,12 +157,12 @@ export class Queue<Item> {
 
   /** Gives dead jobs all their attempts again. @returns How many. */
   async retryDead(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("dead", "run", filter);
+    return this.#changeJobs("dead", "run", filter, arguments);
   }
 
   /** Forgets dead jobs. @returns How many. */
   async dropDead(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("dead", "drop", filter);
+    return this.#changeJobs("dead", "drop", filter, arguments);
   }
 
   /** Lists the jobs that are delayed or wait for a retry, by offset. */
@@ -144,12 +172,12 @@ export class Queue<Item> {
 
   /** Makes delayed jobs due now. @returns How many. */
   async runNow(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("delayed", "run", filter);
+    return this.#changeJobs("delayed", "run", filter, arguments);
   }
 
   /** Finishes delayed jobs without running them. @returns How many. */
   async cancel(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("delayed", "drop", filter);
+    return this.#changeJobs("delayed", "drop", filter, arguments);
   }
 
   async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
@@ -175,7 +203,14 @@ export class Queue<Item> {
     }
   }
 
-  async #changeJobs(state: State, action: "run" | "drop", filter: JobFilter): Promise<number> {
+  /** @param given The program's arguments. Only they tell `cancel(undefined)` from `cancel()`. */
+  async #changeJobs(
+    state: State,
+    action: "run" | "drop",
+    filter: JobFilter,
+    given: ArrayLike<unknown>,
+  ): Promise<number> {
+    if (given.length > 0) refuseMissingSelection(given[0]);
     const selection = { state, action, ...selectionOf(filter) };
     return this.#change(filter, ["offsets", "key"], async (place, limits) => {
       if (selection.offsets?.length === 0) return 0;
@@ -193,11 +228,18 @@ export class Queue<Item> {
     return this.#log.watch(this.#log.calls.change(options, names, steps));
   }
 
+  /** Remembers the settings in an answer, and returns it. */
+  #noted(queue: QueueStatus): QueueStatus {
+    this.#stored = queue;
+    return queue;
+  }
+
   /** Asks the leader for the queue, and returns the fields that name it in a request. */
   async #find(limits: Deadline): Promise<InQueue> {
     const named = { ...(await this.#log.place(limits)), name: this.name };
-    const { id } = await this.#log.calls.ask("findQueue", { ...named, id: this.#id }, limits);
-    return { ...named, id: (this.#id ??= id) };
+    const queue = await this.#log.calls.ask("findQueue", { ...named, id: this.#id }, limits);
+    this.#noted(queue);
+    return { ...named, id: (this.#id ??= queue.id) };
   }
 
   /** Like `#find`, but it asks only once, and creates the queue if it doesn't exist. */
@@ -211,6 +253,7 @@ export class Queue<Item> {
       if (!create || !hasCode(error, "unknown-queue")) throw error;
       const put = { ...named, settings, from, ifNew: true };
       const { queue } = await this.#log.calls.ask("putQueue", put, limits);
+      this.#noted(queue);
       return { ...named, id: (this.#id ??= queue.id) };
     });
   }
@@ -230,6 +273,25 @@ export async function queuesOf(
     after = page.next;
   }
   return queues;
+}
+
+function printWorkerError(error: unknown): void {
+  printError("a worker", error);
+}
+
+/**
+ * Refuses what would select more jobs than it seems to, such as `{ key: user.id }` without an id.
+ * An empty list, a set or a promise has no options either, and so would select all jobs.
+ */
+function refuseMissingSelection(filter: unknown): void {
+  if (Object.prototype.toString.call(filter) !== "[object Object]") {
+    throw invalid("Select jobs with an object such as { key }. For all jobs, pass no argument.");
+  }
+  for (const name of ["key", "offsets"]) {
+    if (!(name in (filter as object)) || Reflect.get(filter as object, name) !== undefined)
+      continue;
+    throw invalid(`Option ${name} is undefined. To select jobs without it, leave it out.`);
+  }
 }
 
 function selectionOf(filter: JobFilter): Pick<JobSelection, "offsets" | "key"> {
