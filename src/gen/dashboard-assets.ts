@@ -418,25 +418,25 @@ Date(e);return Number.isNaN(t.getTime())?\`\${e} ms since 1970\`:\`\${[t.get\
 FullYear(),t.getMonth()+1,t.getDate()].map(Ti).join("-")} \${wn(e)}.\${Strin\
 g(t.getMilliseconds()).padStart(3,"0")}\`}function Bo(e){let t=e.replace(/\\\
 s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Number(t))?Number(t):vo\
-id 0}var Ze={now:()=>performance.now(),wallNow:()=>Date.now(),setTimer(e,t){\
-let n=setTimeout(t,e);return{cancel:()=>{clearTimeout(n)}}},defer(e){setTime\
-out(e,0)}},Mi={next:()=>Math.random(),uuid(){let e=crypto.getRandomValues(ne\
-w Uint8Array(16)),t=[...e].map(a=>a.toString(16).padStart(2,"0")).join(""),n\
-=(e[8]??0)&63|128,[o,r,s]=[t.slice(0,8),t.slice(8,12),t.slice(13,16)],l=n.to\
-String(16)+t.slice(18,20);return\`\${o}-\${r}-4\${s}-\${l}-\${t.slice(20)}\`\
-}};var Ri=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;func\
-tion Li(e){return Ai(JSON.parse(e),Ni(e,1)[0])}function Tr(e){let{messages:t\
-,jobs:n,...o}=JSON.parse(e),r=Ni(e,3);return{...o,records:(t??n??[]).map((s,\
-l)=>Ai(s,r[l]))}}function Ai(e,t=""){let{message:n,isNull:o,encoding:r}=e;re\
-turn o===!0?{...e,message:"",form:"null"}:typeof n!="string"||e.json?{...e,m\
-essage:t,form:"JSON"}:{...e,message:n,form:r==="base64"?"bytes":"text"}}func\
-tion Ni(e,t){let n=[],[o,r,s]=[0,-1,""];for(let{0:l,index:a}of e.matchAll(Ri\
-))o===t&&l===":"&&s==='"message"'&&(r=a+1),o===t&&r>=0&&(l===","||l==="}")&&\
-(n.push(e.slice(r,a)),r=-1),o+=Vl(l),s=l;return n}function Vl(e){return e===\
-"{"||e==="["?1:e==="}"||e==="]"?-1:0}function Oi(e,t=1/0){try{JSON.parse(e)}\
-catch{return}let n=[];for(let{0:r,index:s}of e.matchAll(Ri)){if(s>=t)break;n\
-.push(r.slice(0,t-s))}let o=0;return n.map((r,s)=>{let l=Vl(r);o+=l;let a=Vl\
-(n[s+l]??"")===-l,f=l!==0&&a?"":\`
+id 0}var Ze={now:()=>typeof performance>"u"?Date.now():performance.now(),wal\
+lNow:()=>Date.now(),setTimer(e,t){let n=setTimeout(t,e);return{cancel:()=>{c\
+learTimeout(n)}}},defer(e){setTimeout(e,0)}},Mi={next:()=>Math.random(),uuid\
+(){let e=crypto.getRandomValues(new Uint8Array(16)),t=[...e].map(a=>a.toStri\
+ng(16).padStart(2,"0")).join(""),n=(e[8]??0)&63|128,[o,r,s]=[t.slice(0,8),t.\
+slice(8,12),t.slice(13,16)],l=n.toString(16)+t.slice(18,20);return\`\${o}-\$\
+{r}-4\${s}-\${l}-\${t.slice(20)}\`}};var Ri=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|\
+[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Li(e){return Ai(JSON.parse(e),Ni(e,1)\
+[0])}function Tr(e){let{messages:t,jobs:n,...o}=JSON.parse(e),r=Ni(e,3);retu\
+rn{...o,records:(t??n??[]).map((s,l)=>Ai(s,r[l]))}}function Ai(e,t=""){let{m\
+essage:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form:"null"}:\
+typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,message:n,form\
+:r==="base64"?"bytes":"text"}}function Ni(e,t){let n=[],[o,r,s]=[0,-1,""];fo\
+r(let{0:l,index:a}of e.matchAll(Ri))o===t&&l===":"&&s==='"message"'&&(r=a+1)\
+,o===t&&r>=0&&(l===","||l==="}")&&(n.push(e.slice(r,a)),r=-1),o+=Vl(l),s=l;r\
+eturn n}function Vl(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}funct\
+ion Oi(e,t=1/0){try{JSON.parse(e)}catch{return}let n=[];for(let{0:r,index:s}\
+of e.matchAll(Ri)){if(s>=t)break;n.push(r.slice(0,t-s))}let o=0;return n.map\
+((r,s)=>{let l=Vl(r);o+=l;let a=Vl(n[s+l]??"")===-l,f=l!==0&&a?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return l<0?{kind:"plain",text:f+r}:l>0||r=\
 ==","?{kind:"plain",text:r+f}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[s+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\

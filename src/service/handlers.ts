@@ -86,7 +86,7 @@ const nothing = (): undefined => undefined;
 
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
-  takeTicket: async ({ tickets }) => Promise.resolve({ ticket: tickets.take() }),
+  takeTicket: async ({ tickets }, { log }) => Promise.resolve({ ticket: tickets.take(log) }),
   putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
@@ -116,7 +116,8 @@ const handlers: Handlers<NodeServices> = {
   takeJobs: async ({ queues }, request, { signal }) => queues.take(request, signal),
   settleJobs: async ({ queues }, request) => queues.settle(request),
   listJobs: async ({ queues }, request) => queues.listJobs(request),
-  changeJobs: async ({ queues }, request) => queues.changeJobs(request),
+  changeJobs: async ({ queues, tickets }, request) =>
+    queues.changeJobs(request, tickets.endOffsetOf(request)),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;

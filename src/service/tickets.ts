@@ -3,7 +3,8 @@
  *
  * A caller takes a ticket from the leader, and sends it with its change. Tickets are numbered, so a
  * call that begins after another has ended has the higher number, wherever the other's request is
- * held up. All of this is in the leader's memory, and ends with its term.
+ * held up. All of this is in the leader's memory, and ends with its term. A ticket is
+ * `cluster.term.number`, which `_log_endOffset` may follow.
  *
  * Invariants:
  * - The changes of one subject are made in the order of their tickets. A change that arrives out
@@ -77,12 +78,26 @@ export class Tickets {
    * Returns a new ticket. A leader that was replaced needn't notice, because its tickets are good
    * for nothing.
    *
+   * @param log The ticket also notes where this log ends, if it exists.
    * @throws ProglogError `no-leader`, `no-quorum`
    */
-  take(): string {
+  take(log?: string): string {
     const book = this.#currentBook();
     book.issued += 1;
-    return `${book.prefix}${book.issued}`;
+    const ticket = `${book.prefix}${book.issued}`;
+    if (log === undefined) return ticket;
+    const { logTable, logs, hasAppliedInTerm } = this.#replica;
+    if (!hasAppliedInTerm) {
+      throw new ProglogError("no-leader", "The new leader hasn't caught up yet. Retry.");
+    }
+    const id = logTable.find(log);
+    return id === undefined ? ticket : `${ticket}_${id}_${logs.stateOf(id).endOffset}`;
+  }
+
+  /** Where the request's log ended when its ticket was taken; Infinity if that isn't noted. */
+  endOffsetOf({ log, ticket = "" }: In<"changeJobs">): number {
+    const [, id, endOffset] = /_(\d+)_(\d+)$/.exec(ticket) ?? [];
+    return Number(id) === this.#replica.logTable.find(log) ? Number(endOffset) : Infinity;
   }
 
   /**
@@ -149,8 +164,8 @@ function changeOf<N extends Name>(name: N, request: In<N>): string {
 
 /** @throws ProglogError `ticket-outdated` if the ticket isn't one of this book. */
 function numberOf({ prefix, issued }: Book, ticket: string): number {
-  const number = ticket.startsWith(prefix) ? Number(ticket.slice(prefix.length)) : NaN;
-  if (Number.isInteger(number) && number <= issued) return number;
+  const number = ticket.startsWith(prefix) ? Number.parseInt(ticket.slice(prefix.length), 10) : NaN;
+  if (number <= issued) return number;
   throw new ProglogError("ticket-outdated", "The ticket isn't from the current leader.");
 }
 

@@ -166,8 +166,9 @@ export class Calls {
     own: OwnRules = {},
   ): Promise<Out<N>> {
     if (subjectOf(name, request) === undefined) return this.#ask(name, request, limits, own);
+    const log = operations[name].ticketLog?.(request);
     return withTicket({
-      take: async () => (await this.#ask("takeTicket", {}, limits, {})).ticket,
+      take: async () => (await this.#ask("takeTicket", { log }, limits, {})).ticket,
       send: async (ticket) => this.#ask(name, { ...request, ticket }, limits, own),
       hasTime: () => this.parts.clock.now() < limits.deadlineMs,
     });

@@ -61,7 +61,7 @@ function jobsIn(json: object): never[] {
 /** The binding of each operation. */
 export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   takeTicket: {
-    send: () => ["GET", "/ticket"],
+    send: (asked) => ["GET", "/ticket", asked],
     isOptional: true,
     take: (json) => {
       if ("ticket" in json && typeof json.ticket === "string") return { ticket: json.ticket };

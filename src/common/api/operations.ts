@@ -65,7 +65,8 @@ interface View {
  * caller must be allowed to use that log.
  */
 interface Shapes {
-  takeTicket: [object, { readonly ticket: string }];
+  /** With `log`, the ticket also notes where that log ends. */
+  takeTicket: [{ readonly log?: string | undefined }, { readonly ticket: string }];
   findLog: [{ readonly log: string }, LogDescription];
   listLogs: [Partial<LogsRequest>, LogsPage];
   putLog: [{ readonly log: string; readonly settings: LogSettings } & Ticketed, PutLog];
@@ -137,6 +138,8 @@ export interface Operation<N extends Name = Name> {
    * with a ticket, and the leader makes the changes of one subject in the order of their tickets.
    */
   readonly subject?: (request: In<N>) => string | undefined;
+  /** Names the log whose end the ticket notes, if the call must leave later records alone. */
+  readonly ticketLog?: (request: In<N>) => string;
 }
 
 const read = { right: "read", at: "any", kind: "read", repeat: "safe" } as const;
@@ -169,7 +172,13 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
   settleJobs: ofWorker,
   listJobs: leaderRead,
-  changeJobs: { ...write, isSlow: true, isBulk: true, subject: theJobs },
+  changeJobs: {
+    ...write,
+    isSlow: true,
+    isBulk: true,
+    subject: theJobs,
+    ticketLog: ({ log }) => log,
+  },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,

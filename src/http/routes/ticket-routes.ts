@@ -19,7 +19,8 @@ export const ticketRoute: Route = jsonRoute({
   operation: "takeTicket",
   operationId: "takeTicket",
   summary: "Take a ticket, which keeps a change that arrives late from undoing a later one",
+  parameters: [query("log", "For a change of jobs: leave the later jobs of this log alone", text)],
   responses: { 200: { description: "A new ticket", content: json(objectOf({ ticket: text })) } },
   problems: ["not-leader", "no-leader", "no-quorum", "unavailable", "unsafe-change"],
-  answer: async (exchange) => [200, await exchange.call("takeTicket", {})],
+  answer: async (exchange, { log }) => [200, await exchange.call("takeTicket", { log })],
 });

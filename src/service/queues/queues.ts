@@ -316,8 +316,14 @@ export class Queues {
     return { jobs, next: null };
   }
 
-  /** @returns The number of jobs that were changed. */
-  async changeJobs(request: api.ChangeJobsRequest): Promise<{ readonly count: number }> {
+  /**
+   * @param endOffset Jobs from here on came after the call was made, and stay as they are.
+   * @returns The number of jobs that were changed.
+   */
+  async changeJobs(
+    request: api.ChangeJobsRequest,
+    endOffset = Infinity,
+  ): Promise<{ readonly count: number }> {
     const dispatcher = await this.#selecting(request);
     const isDead = request.state === "dead";
     let count = 0;
@@ -326,7 +332,7 @@ export class Queues {
         // A job may have changed while its key was read.
         const nowMs = this.#parts.replica.nowMs();
         const jobs = some.filter((job) => isIn(dispatcher, request, job, nowMs));
-        const offsets = jobs.map(({ offset }) => offset);
+        const offsets = jobs.map(({ offset }) => offset).filter((offset) => offset < endOffset);
         count += await dispatcher.backlog.changeParked(request.action, isDead, offsets);
       }
     } catch (error) {

@@ -72,6 +72,8 @@ export namespace Outcome {
 }
 
 export interface TakeTicketRequest {
+  /** For ChangeJobs: leave the jobs alone that are appended to this log from now on. */
+  log?: string | undefined;
 }
 
 export interface TakeTicketResponse {
@@ -962,11 +964,14 @@ export interface ChangeJobsResponse {
 }
 
 function createBaseTakeTicketRequest(): TakeTicketRequest {
-  return {};
+  return { log: undefined };
 }
 
 export const TakeTicketRequest: MessageFns<TakeTicketRequest> = {
-  encode(_: TakeTicketRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+  encode(message: TakeTicketRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== undefined) {
+      writer.uint32(10).string(message.log);
+    }
     return writer;
   },
 
@@ -983,6 +988,14 @@ export const TakeTicketRequest: MessageFns<TakeTicketRequest> = {
       while (reader.pos < end) {
         const tag = reader.uint32();
         switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;

@@ -414,11 +414,14 @@ test("a deletion names the log or the cursor that it has found", async () => {
   watch(client.deleteLog("orders"));
   await (await next()).findLog(4);
   const log = await next();
-  expect([log.line, log.query]).toEqual(["a DELETE /logs/orders", { id: "4" }]);
+  expect([log.line, log.query]).toEqual(["a DELETE /logs/orders", { id: "4", ticket: "1" }]);
   watch(client.deleteCursor("till"));
   await (await next()).answer({ id: 3 });
   const cursor = await next();
-  expect([cursor.line, cursor.query]).toEqual(["a DELETE /logs/default/cursors/till", { id: "3" }]);
+  expect([cursor.line, cursor.query]).toEqual([
+    "a DELETE /logs/default/cursors/till",
+    { id: "3", ticket: "1" },
+  ]);
 });
 
 test("a change that is under way when the client closes has an unknown outcome", async () => {

@@ -145,6 +145,16 @@ test("a late cancellation doesn't hit the job that follows its repeat", async ()
   expect(await queue.status()).toMatchObject({ delayed: 1 });
 });
 
+test("a late cancellation leaves the jobs alone that were appended after its call", async () => {
+  const { name, log, queue } = await start();
+  const remind = async () => log.produce("remind", { key: "ann", delayMs: 3_600_000 });
+  await remind();
+  const arrive = await heldUp(async (late) => late.log(name).queue("q").cancel({ key: "ann" }));
+  const { offset } = await remind();
+  expect(await arrive()).toBe("made");
+  expect((await queue.delayed().next()).value).toMatchObject({ offset });
+});
+
 test("a repeat after a lost answer doesn't undo what somebody else did in between", async () => {
   const { name, queue } = await start();
   let putCount = 0;
