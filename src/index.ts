@@ -167,6 +167,7 @@ class NodeWithClient implements EmbeddedNode {
 
 /**
  * Starts a node. Resolves when the node answers requests, which may be before it has a leader.
+ * The only voter of a cluster first applies its log, so it knows all that it has acknowledged.
  *
  * @param given The options to set; docs/reference/options.md lists them with their defaults.
  * @param logger Receives the node's log events. By default, nothing is logged.

@@ -31,6 +31,7 @@ import { SnapshotSending } from "../replica/snapshot/snapshot-sending.js";
 import type { Introduction, Transport } from "../replica/transport.js";
 import type { ReplicaObserver } from "../replica/watch/observer.js";
 import type { MembershipEventType } from "../service/api.js";
+import { CatchUp } from "../service/cluster/catch-up.js";
 import { Cluster } from "../service/cluster/cluster.js";
 import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.js";
@@ -40,6 +41,7 @@ import { Cursors } from "../service/cursors/cursors.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { nodeCall } from "../service/handlers.js";
 import type { Context } from "../service/handlers.js";
+import { readerFacts } from "../service/explain/reader-facts.js";
 import { leaderHint } from "../service/leader.js";
 import { ReplicatedLogs } from "../service/logs/replicated-logs.js";
 import { Topics } from "../service/logs/topics.js";
@@ -168,6 +170,7 @@ export class NodeCore {
   readonly cursors: Cursors;
   readonly queues: Queues;
   readonly tickets: Tickets;
+  readonly catchUp: CatchUp;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -182,6 +185,7 @@ export class NodeCore {
   readonly #autopilot: Autopilot;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
+  #trims: LogTrims | undefined;
   readonly #stopping = new AbortController();
   readonly #membership: OwnMembership;
   #reportFailure: (error: Error) => void = () => undefined;
@@ -231,6 +235,8 @@ export class NodeCore {
     });
     this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
+    const confirm = async (): Promise<void> => this.logs.confirm();
+    this.catchUp = new CatchUp({ ...parts.options, replica, clock: parts.clock, confirm });
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
       replica.isLeader ? undefined : leaderHint(replica);
@@ -325,6 +331,7 @@ export class NodeCore {
   #openCluster(votes: VoteNotes): Cluster {
     const { peers, transport, clock, self, options, resolve } = this.#parts;
     const { replica } = this;
+    const expiredBelow = (log: number): number | undefined => this.#trims?.heldBack.get(log);
     return new Cluster({
       replica,
       peers,
@@ -335,13 +342,14 @@ export class NodeCore {
       clusterId: () => this.clusterId,
       hearForming: (request) => this.#membership.hearForming(request),
       electionTimeoutMs: options.electionTimeoutMs,
+      catchUp: this.catchUp,
       explaining: {
         votes,
         resolve,
         votersMax: options.voters,
         certificate: this.#parts.certificate,
         damagedCount: () => this.damagedCount,
-        queues: () => this.queues.troubles(),
+        readers: async () => readerFacts({ replica, clock, queues: this.queues, expiredBelow }),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });
@@ -451,13 +459,14 @@ export class NodeCore {
   #startRetention(): void {
     const { clock, logger, options } = this.#parts;
     const { replica } = this;
+    this.#trims = new LogTrims(
+      replica.logs,
+      { now: () => clock.now(), wallNow: () => replica.nowMs() },
+      (log) => replica.queues.firstKept(log),
+    );
     const retention = new Retention({
       replica,
-      trims: new LogTrims(
-        replica.logs,
-        { now: () => clock.now(), wallNow: () => replica.nowMs() },
-        (log) => replica.queues.firstKept(log),
-      ),
+      trims: this.#trims,
       clock,
       logger,
       signal: this.#stopping.signal,

@@ -9,6 +9,7 @@ import type { Steps } from "../common/read-budget.js";
 import { boundedText, emptyReading, seriesPerQueue } from "../observability/bounded-gauges.js";
 import type { CursorReading, LogReading } from "../observability/bounded-gauges.js";
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
+import { unreadAt } from "../service/cursors/unread.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls-files.js";
 import type { NodeCore } from "./node-core.js";
@@ -46,7 +47,7 @@ export function readingOf(
     hasQuorum: replica.contact().hasQuorum,
     memberCount: history.count,
     aliveMemberCount: history.aliveCount,
-    lagMs: replica.lag.ms,
+    lagMs: core.catchUp.lagMs,
     followers: followersOf(core),
     httpStreamCount: servers?.http.streams ?? 0,
     grpcStreamCount: servers?.grpc.streams ?? 0,
@@ -66,7 +67,8 @@ export async function boundedReadingOf(
 ): Promise<string> {
   const { replica } = core;
   const turns = replica.keys.readTurns;
-  if (!replica.isLeader) return turns.run(boundedText(emptyReading));
+  // A new leader that still applies earlier entries would show logs that are too short.
+  if (!replica.isLeader || !replica.hasAppliedInTerm) return turns.run(boundedText(emptyReading));
   let queues: readonly QueueStatus[] = [];
   const reading = core.queues.readings(Math.floor(seriesMax / seriesPerQueue)).then((readings) => {
     queues = readings;
@@ -83,18 +85,21 @@ export async function boundedReadingOf(
 function* readLogs(
   replica: NodeCore["replica"],
 ): Steps<{ readonly logs: LogReading[]; readonly cursors: CursorReading[] }> {
-  const logs = new Map<number, LogReading>();
+  const logs = new Map<number, LogReading & { readonly startOffset: number }>();
   for (const id of replica.logs.all()) {
     yield 0.2;
     const log = replica.logTable.nameOf(id);
     if (log === undefined || !replica.logs.has(id)) continue;
-    const { segments, endOffset } = replica.logs.stateOf(id);
-    logs.set(id, { log, endOffset, bytes: segments.reduce((sum, { bytes }) => sum + bytes, 0) });
+    const { segments, startOffset, endOffset } = replica.logs.stateOf(id);
+    const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
+    logs.set(id, { log, startOffset, endOffset, bytes });
   }
   yield replica.cursors.size / 20;
   const cursors = replica.cursors.rows().flatMap(({ log: id, name, offset }) => {
-    const { log, endOffset = 0 } = logs.get(id) ?? {};
-    return log === undefined ? [] : [{ log, cursor: name, lag: Math.max(0, endOffset - offset) }];
+    const found = logs.get(id);
+    return found === undefined
+      ? []
+      : [{ log: found.log, cursor: name, ...unreadAt(offset, found) }];
   });
   return { logs: [...logs.values()], cursors };
 }

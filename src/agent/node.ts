@@ -64,9 +64,9 @@ interface Addresses {
 }
 
 /**
- * Starts a node. Resolves when it answers requests, which may be before it has a leader. If the
- * node's data is damaged, the other members first remove the node, which needs a quorum. Then the
- * node starts as a new member (replacement.ts).
+ * Starts a node. Resolves when it answers requests, which may be before it has a leader. The only
+ * voter of a cluster first applies its log. If the node's data is damaged, the other members first
+ * remove the node, which needs a quorum. Then the node starts as a new member (replacement.ts).
  *
  * @param signal Ends the wait for the other members.
  * @throws StartError with the cause and the remedy in one line.
@@ -211,6 +211,8 @@ class Node implements RunningNode {
     await refuseLostIdentity(this.#disk).catch(ignoreDiskError);
     this.#tracer = await openTracer(this.#options, this.#ports.clock, this.#logger);
     await this.#openWhole();
+    if (this.#core === undefined) return;
+    await Promise.race([this.#core.catchUp.ifAlone(this.#stopping.signal), this.#core.failed]);
   }
 
   /**

@@ -211,10 +211,10 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ue,ri,kc,_n,Cl,wr,li,gr,si,Ml,Tl,Sc,zo=Symbol.for("pv"),vr={},kr=[],xc=/\
+var ue,ri,xc,_n,Cl,wr,li,gr,si,Ml,Tl,Pc,Wo=Symbol.for("pv"),vr={},kr=[],Cc=/\
 ^m(i|n|o|s|text|space)$/,ii=Array.isArray,ai=kr.slice,$n=Object.assign;funct\
 ion Vn(e){e&&e.parentNode&&e.remove()}function _r(e,t,n,o,r){var s={type:e,p\
-rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:zo,_\
+rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Wo,_\
 _v:r||++ri,__i:-1,__u:0};return!r&&ue.vnode&&ue.vnode(s),s}function X(e){ret\
 urn e.children}function yr(e,t){this.props=e,this.context=t,this.__g=0}funct\
 ion jn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
@@ -223,23 +223,23 @@ __&&jn(e.__,e.__i+1)}function ni(e){(8&e.__g||(e.__g|=8,_n.push(e),wr++))&&C\
 l==ue.debounceRendering||((Cl=ue.debounceRendering)||queueMicrotask)(ui)}fun\
 ction ui(){try{for(var e,t,n,o,r,s,l,a=1;_n.length;)if(ue.__k&&ue.__k(),_n.l\
 ength>a&&_n.sort(li),e=_n.shift(),a=_n.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
-.__v).__e,s=[],l=[],(n=$n({constructor:zo},t)).__v=t.__v+1,ue.vnode&&ue.vnod\
+.__v).__e,s=[],l=[],(n=$n({constructor:Wo},t)).__v=t.__v+1,ue.vnode&&ue.vnod\
 e(n),Rl(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,s,o||jn(t),32&t.__u,l),\
 n.__v=t.__v,n.__.__k[n.__i]=n,pi(s,n,l),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(f){return f&&(n.__e\
 =f.__e)})}finally{(wr=_n.length)&&(Cl||queueMicrotask)(ui)}}function ci(e,t,\
-n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||kr;for(ii(t)||(t=[t]),f=Pc(n,t\
+n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||kr;for(ii(t)||(t=[t]),f=Tc(n,t\
 ,v,f,M=t.length),g=0;g<M;g++)(y=n.__k[g])!=null&&(b=~y.__i&&v[y.__i]||vr,y._\
 _i=g,A=Rl(e,y,b,r,s,l,a,f,p,h),S=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Ll(b\
 .ref,null,y,b),y.ref&&h.push(y.ref,y.__c||S,y)),T=T||S,!(4&y.__u)||y.__v&&f&\
 &f==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&A!==void 0?f\
 =A:S&&(f=S.nextSibling):f=fi(y,f,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
-1);return n.__e=T,f}function Pc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,S=n.length,\
+1);return n.__e=T,f}function Tc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,S=n.length,\
 T=S,M=0,A=0,v=e.__k=Array(r);for(s=0;s<r;s++)(l=t[s])!=null&&typeof l!="bool\
 ean"&&typeof l!="function"?(typeof l!="object"||l.constructor===String?l=v[s\
-]=_r(null,l):ii(l)?l=v[s]=_r(X,{children:l}):l.constructor===zo&&l.__b?l=v[s\
+]=_r(null,l):ii(l)?l=v[s]=_r(X,{children:l}):l.constructor===Wo&&l.__b?l=v[s\
 ]=_r(l.type,l.props,l.key,l.ref,l.__v):v[s]=l,f=s+M,l.__=e,l.__b=e.__b+1,a=n\
-ull,~(p=l.__i=Cc(l,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,p\
+ull,~(p=l.__i=Mc(l,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,p\
 ==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,A=1)):(~p||(r>S?M--:r<S&&M++),typeof\
  l.type!="function"&&(l.__u|=4))):v[s]=null;if(A){for(h=[],g=[],s=0;s<r;s++)\
 if((l=v[s])&&16&l.__u){for(M=0,b=h.length;M<b;)h[y=M+b>>1]<l.__i?M=y+1:b=y;h\
@@ -250,7 +250,7 @@ _P)return t;if(r=e.__k)for(s=0;s<r.length;s++)(l=r[s])&&(l.__=e,t=fi(l,t,n,!\
 1));return t}for(t&&!t.parentNode&&(t=jn(e))&&!t.parentNode&&(t=null),a=e.__\
 e,f=t;f&&f.nodeType==8;)f=f.nextSibling;for(a!=f&&(!o&&n.moveBefore&&a.paren\
 tNode?n.moveBefore(a,t):n.insertBefore(a,t||null)),t=a;(t=t&&t.nextSibling)&\
-&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Cc(e,t,n,o){var\
+&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Mc(e,t,n,o){var\
  r,s=e.key,l=e.type,a=t[n],f=a&&!(2&a.__u);if(a===null&&s==null||f&&s==a.key\
 &&l==a.type)return n;if(o>(f?1:0)){for(r=n-1;r>=0;r--)if((a=t[r])&&!(2&a.__u\
 )&&s==a.key&&l==a.type)return r;for(r=n+1;r<t.length;r++)if((a=t[r])&&!(2&a.\
@@ -260,23 +260,23 @@ __u)&&s==a.key&&l==a.type)return r}return-1}function oi(e,t,n){n==null&&(n="\
 (e.style.cssText=o=""),o)for(t in o)n&&t in n||oi(e.style,t);if(n)for(t in n\
 )o&&n[t]===o[t]||oi(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
 function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(l=Tl[\
-t]||(Tl[t]=Tc(t)),(e.__a||(e.__a={}))[t]=Ml,s=t!=(t=t.replace(si,"$1")),(t=t\
+t]||(Tl[t]=Rc(t)),(e.__a||(e.__a={}))[t]=Ml,s=t!=(t=t.replace(si,"$1")),(t=t\
 .slice(2))[0]<"a"&&(t=t.toLowerCase()),n?e.addEventListener(t,l,s):e.removeE\
 ventListener(t,l,s));else{if(r=="http://www.w3.org/2000/svg")t=t.replace(/xl\
 ink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="h\
 ref"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="\
 colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 }if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute\
-(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Tc(e){return functio\
+(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Rc(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[gr]==null)t[gr]=Ml++;else if(t[gr]<thi\
 s.__a[e])return;return n(ue.event?ue.event(t):t)}}}function Rl(e,t,n,o,r,s,l\
-,a,f,p){var h,g,b,y,S,T,M,A,v,L,x,K,V,Y,q,ee,z,R,B=t.type;if(t.constructor!=\
-=zo)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,g=s=[],h.node\
+,a,f,p){var h,g,b,y,S,T,M,A,v,L,x,Q,V,Y,q,ee,z,R,B=t.type;if(t.constructor!=\
+=Wo)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,g=s=[],h.node\
 Type==8?a=br(h,s):s.push(h),a=s[0]||a),(h=ue.__b)&&h(t);e:if(typeof B=="func\
 tion"){b=l.length;try{if(A=t.props,v=(h=B.prototype)&&h.render,L=(h=B.contex\
 tType)&&o[h.__c],x=h?L?L.props.value:h.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y._\
 _g|=1)):(v?t.__c=y=new B(A,x):(t.__c=y=new yr(A,x),y.constructor=B,y.render=\
-Rc),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
+Ac),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
 &(y.__s||(y.__s=y.state),B.getDerivedStateFromProps&&(y.__s==y.state&&(y.__s\
 =$n({},y.__s)),$n(y.__s,B.getDerivedStateFromProps(A,y.__s)))),S=y.props,T=y\
 .state,y.__v=t,n.__c){if(A!==S&&v&&!B.getDerivedStateFromProps&&y.componentW\
@@ -288,8 +288,8 @@ _h.length&&l.push(y),a=jn(n);break e}y.componentWillUpdate&&y.componentWillU\
 pdate(A,y.__s,x),v&&y.componentDidUpdate&&y.__h.push(function(){y.componentD\
 idUpdate(S,T,M)})}else v&&!B.getDerivedStateFromProps&&y.componentWillMount&\
 &y.componentWillMount(),v&&y.componentDidMount&&y.__h.push(y.componentDidMou\
-nt);y.context=x,y.props=A,y.__P=e,y.__g&=-5,K=ue.__r,V=v?1:25;do y.__g&=-9,K\
-&&K(t),h=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--V);v&&(k\
+nt);y.context=x,y.props=A,y.__P=e,y.__g&=-5,Q=ue.__r,V=v?1:25;do y.__g&=-9,Q\
+&&Q(t),h=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--V);v&&(k\
 r.push.apply(y.__h,y.__k),y.__k=[]),y.state=y.__s,y.getChildContext&&(o=$n({\
 },o,y.getChildContext())),v&&n.__c&&y.getSnapshotBeforeUpdate&&(M=y.getSnaps\
 hotBeforeUpdate(S,T)),Y=h&&h.type===X&&h.key==null?h.props.children:h,A.__P&\
@@ -304,14 +304,14 @@ en){if(t.__u|=128|f,s){for(~(z=s.indexOf(a||void 0))||(z=s.length);(R=s[z-1]\
 .__z||(t.__c.__z=q)))?(t.__e=q,a=h):t.__e=a,a=a&&a.nextSibling}else s&&s.som\
 e(Vn);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(G){G&&(G\
 .__=t)}),O&&O.then||di(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),ue.__e(O,t,\
-n)}}else a=t.__e=Mc(n.__e,t,n,o,r,s,l,f,p,e);return(h=ue.diffed)&&h(t),a}fun\
+n)}}else a=t.__e=Lc(n.__e,t,n,o,r,s,l,f,p,e);return(h=ue.diffed)&&h(t),a}fun\
 ction br(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.n\
 extSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.data\
 .startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function di(e){e&&(e.__c&&(e\
 .__c.__g|=4),e.__k&&e.__k.some(di))}function pi(e,t,n){for(var o=0;o<n.lengt\
 h;)Ll(n[o++],n[o++],n[o++]);ue.__c&&ue.__c(t,e),e.some(function(r){try{e=r._\
 _h,r.__h=[],e.some(function(s){s.call(r)})}catch(s){ue.__e(s,r.__v)}})}funct\
-ion Mc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||vr,L=t.props,x=t.\
+ion Lc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||vr,L=t.props,x=t.\
 type;if(x=="svg"?r="http://www.w3.org/2000/svg":x=="math"?r="http://www.w3.o\
 rg/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),s){for(h=0;h<s.le\
 ngth;h++)if((S=s[h])&&(x?S.localName==x:S.nodeType==3)){e=S,s[h]=null;break}\
@@ -325,7 +325,7 @@ Checked"in L||hr(e,h,null,S,r);for(h in L)S=L[h],h=="children"?y=S:h=="dange\
 rouslySetInnerHTML"?g=S:h=="value"?T=S:h=="checked"?M=S:a&&typeof S!="functi\
 on"||v[h]===S||hr(e,h,S,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
 nerHTML)||(e.innerHTML=g.__html),t.__k=[]):(b&&(e.textContent=""),(x=="forei\
-gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&xc.test(x))&&(r="http://\
+gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Cc.test(x))&&(r="http://\
 www.w3.org/1999/xhtml"),ci(p,y,t,n,o,r,s,l,s?s[0]:n.__k&&jn(n,0),a,f),s&&s.s\
 ome(Vn)),a&&x!="textarea"||(h="value",x=="progress"&&T==null?e.removeAttribu\
 te(h):T==null||T===e[h]&&(x!="progress"||T)||hr(e,h,T,v[h],r),h="checked",M!\
@@ -338,7 +338,7 @@ f(o.componentWillUnmount)try{o.componentWillUnmount()}catch(a){ue.__e(a,t)}o\
 .__P=o.__n=null}if(o=e.__k)for(l=0;l<o.length;l++)o[l]&&Al(o[l],t,typeof e.t\
 ype!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=br(o,s=[]))&&\
 (o==e.__e&&s.some(Vn),Vn(r),Vn(o)),Vn(e.__e)),e.__e=e.__c=e.__=null}function\
- Rc(e,t,n){return this.constructor(e,n)}function mi(e,t){var n,o,r,s;ue.__&&\
+ Ac(e,t,n){return this.constructor(e,n)}function mi(e,t){var n,o,r,s;ue.__&&\
 ue.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k\
 ,t.__k=_r(X,{children:[e]}),r=[],s=[],Rl(t,t.__k,o||vr,vr,t.namespaceURI,o?n\
 ull:t.firstChild?ai.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,s),pi(r\
@@ -346,47 +346,47 @@ ull:t.firstChild?ai.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,s),pi(r\
 t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((l=(s=r.constru\
 ctor)&&s.getDerivedStateFromError)&&r.setState(s.getDerivedStateFromError(e)\
 ),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),l=1),l&&8&r.__g)return \
-void(r.__g|=2)}catch(a){e=a}}throw wr=0,e}},ri=0,kc=function(e){return e!=nu\
-ll&&e.constructor===zo},yr.prototype.setState=function(e,t){var n=this.__s;n\
+void(r.__g|=2)}catch(a){e=a}}throw wr=0,e}},ri=0,xc=function(e){return e!=nu\
+ll&&e.constructor===Wo},yr.prototype.setState=function(e,t){var n=this.__s;n\
 &&n!=this.state||(n=this.__s=$n({},this.state)),typeof e=="function"&&(e=e($\
 n({},n),this.props)),e&&($n(n,e),this.__v&&(t&&this.__k.push(t),ni(this)))},\
 yr.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
 (e),ni(this))},yr.prototype.render=X,_n=[],wr=0,li=function(e,t){return e.__\
-v.__b-t.__v.__b},gr=Symbol(),si=/(PointerCapture)$|Capture$/i,Ml=0,Tl={},Sc=\
-0;var ki,ht,hi,Nl=Object.is,Sr=0,Si=[],xr=[],Qe=ue,gi=Qe.__r,_i=Qe.diffed,yi\
-=Qe.__c,bi=Qe.unmount;function qo(e){var t=ki++;Qe.__h&&Qe.__h(ht,t,Sr||e),S\
+v.__b-t.__v.__b},gr=Symbol(),si=/(PointerCapture)$|Capture$/i,Ml=0,Tl={},Pc=\
+0;var ki,ht,hi,Nl=Object.is,Sr=0,Si=[],xr=[],Je=ue,gi=Je.__r,_i=Je.diffed,yi\
+=Je.__c,bi=Je.unmount;function qo(e){var t=ki++;Je.__h&&Je.__h(ht,t,Sr||e),S\
 r=0;var n=ht.__H||(ht.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}funct\
-ion Ne(e){return Sr=1,Lc(Ci,e)}function Lc(e,t,n){var o,r=qo(2);return r.t=e\
+ion Ne(e){return Sr=1,Nc(Ci,e)}function Nc(e,t,n){var o,r=qo(2);return r.t=e\
 ,r.__c||(r.__=[n?n(t):Ci(void 0,t),function(s){var l=(r.__N||r.__)[0],a=r.t(\
 l,s);Nl(l,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=ht,ht.__f||(ht.\
 __f=!0,ht.shouldComponentUpdate=(o=ht.shouldComponentUpdate,function(s,l,a){\
 var f=this.__H;if(!f)return!0;var p=!1,h=this.props!=s;if(f.__.some(function\
 (b){b.__N&&(p=!0,Nl(b.__[0],b.__N[0])||(h=!0))}),o){var g=o.call(this,s,l,a)\
-;return p?g||h:g}return!p||h}))),r.__}function Nt(e,t){var n=qo(3);!Qe.__s&&\
+;return p?g||h:g}return!p||h}))),r.__}function Nt(e,t){var n=qo(3);!Je.__s&&\
 Dl(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,ht.__H.__h.push(n))}function en(e,t){var\
- n=qo(4);!Qe.__s&&Dl(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ht.__h.push(n))}functi\
+ n=qo(4);!Je.__s&&Dl(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ht.__h.push(n))}functi\
 on $e(e){return Sr=5,Hn(function(){return{current:e}},[])}function Hn(e,t){v\
 ar n=qo(7);return Dl(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function xi(){for(var\
  e=qo(11),t=ht.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o\
 &&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Pi(e){for(var t,n=[],o=\
-function(){try{Wo(t)}catch(r){e?Qe.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
-ion(){throw r},n.push(t))}};t=xr.shift();)o();xr=n}function Ac(){var e;do fo\
-r(Pi(1);e=Si.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Wo),t.__h.some\
-(Ol),t.__h=[]}catch(n){t.__h=[],Qe.__e(n,e.__v)}}while(xr.length)}Qe.__k=Pi,\
-Qe.__r=function(e){gi&&gi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
-ome(Wo),n.__h.some(Ol)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o\
-.u=o.__N=void 0})),ht=t,ki=0},Qe.diffed=function(e){_i&&_i(e);var t=e.__c;t&\
+function(){try{zo(t)}catch(r){e?Je.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
+ion(){throw r},n.push(t))}};t=xr.shift();)o();xr=n}function Oc(){var e;do fo\
+r(Pi(1);e=Si.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
+(Ol),t.__h=[]}catch(n){t.__h=[],Je.__e(n,e.__v)}}while(xr.length)}Je.__k=Pi,\
+Je.__r=function(e){gi&&gi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
+ome(zo),n.__h.some(Ol)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o\
+.u=o.__N=void 0})),ht=t,ki=0},Je.diffed=function(e){_i&&_i(e);var t=e.__c;t&\
 &t.__H&&(t.__H.__h.length&&vi(Si.push(t)),t.__H.__.some(function(n){n.u&&(n.\
-__H=n.u)})),ht=null},Qe.__c=function(e,t){t.some(function(n){try{n.__h.some(\
-Wo),n.__h=n.__h.filter(function(o){return!o.__||Ol(o)})}catch(o){n.__h=[func\
-tion(){throw o}]}}),yi&&yi(e,t)},Qe.unmount=function(e){bi&&bi(e);var t,n,o=\
+__H=n.u)})),ht=null},Je.__c=function(e,t){t.some(function(n){try{n.__h.some(\
+zo),n.__h=n.__h.filter(function(o){return!o.__||Ol(o)})}catch(o){n.__h=[func\
+tion(){throw o}]}}),yi&&yi(e,t)},Je.unmount=function(e){bi&&bi(e);var t,n,o=\
 e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void \
 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,vi(xr.push(\
-r))}else Wo(r)}catch(s){t=s}}),o.__H=void 0,t&&Qe.__e(t,o.__v))};var wi=type\
-of requestAnimationFrame=="function";function Nc(e){var t=function(){clearTi\
+r))}else zo(r)}catch(s){t=s}}),o.__H=void 0,t&&Je.__e(t,o.__v))};var wi=type\
+of requestAnimationFrame=="function";function Dc(e){var t=function(){clearTi\
 meout(n),wi&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=wi&\
-&requestAnimationFrame(t)}function vi(e){e!=1&&hi==Qe.requestAnimationFrame|\
-|((hi=Qe.requestAnimationFrame)||Nc)(Ac)}function Wo(e){var t=e.__c;typeof t\
+&requestAnimationFrame(t)}function vi(e){e!=1&&hi==Je.requestAnimationFrame|\
+|((hi=Je.requestAnimationFrame)||Dc)(Oc)}function zo(e){var t=e.__c;typeof t\
 =="function"&&(e.__c=void 0,t())}function Ol(e){e.__c=e.__()}function Dl(e,t\
 ){return!e||e.length!=t.length||t.some(function(n,o){return!Nl(n,e[o])})}fun\
 ction Ci(e,t){return typeof t=="function"?t(e):t}var Ot=class{#e;#t=new Set;\
@@ -395,15 +395,15 @@ constructor(t){this.#e=t}get value(){return this.#e}set(t){this.#e=t;for(let\
 nction Fn(e){let[,t]=Ne({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
 ar Ce=new Ot(El());addEventListener("hashchange",()=>Ce.set(El()));function \
 El(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s.exec(location.hash)??[];return{p\
-ath:e.split("/").filter(o=>o!=="").map(Oc),query:Object.fromEntries(new URLS\
-earchParams(t))}}function Oc(e){try{return decodeURIComponent(e)}catch{retur\
+ath:e.split("/").filter(o=>o!=="").map(Ec),query:Object.fromEntries(new URLS\
+earchParams(t))}}function Ec(e){try{return decodeURIComponent(e)}catch{retur\
 n e}}function Ye(e,t={}){let n=Object.entries(t).filter(([,o])=>o!==void 0&&\
 o!=="").map(([o,r])=>\`\${o}=\${encodeURIComponent(r??"")}\`);return e.map(e\
 ncodeURIComponent).join("/")+(n.length?\`?\${n.join("&")}\`:"")}function je(\
 e,t={}){return\`#/\${Ye(e,t)}\`}function ce(e){let{path:t,query:n}=Ce.value;\
 return je(t,{...n,...e})}function Pr(e,t="push"){history[\`\${t}State\`](nul\
-l,"",e),Ce.set(El())}var Dc=new Intl.NumberFormat("en",{maximumFractionDigit\
-s:0});function W(e){return Dc.format(e).replaceAll(",","\\u202F")}function t\
+l,"",e),Ce.set(El())}var Vc=new Intl.NumberFormat("en",{maximumFractionDigit\
+s:0});function W(e){return Vc.format(e).replaceAll(",","\\u202F")}function t\
 n(e,t){return\`\${W(e)} \${t}\${e===1?"":"s"}\`}function yn(e){return e>=1e6\
 ?\`\${sn(e/1e6)}M\`:e>=1e4?\`\${sn(e/1e3)}k\`:sn(e)}function sn(e){return e>\
 =100?W(e):String(Number(e.toFixed(1)))}function bn(e){let t=["B","KiB","MiB"\
@@ -445,9 +445,9 @@ nction Di(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 .padStart(4,"0")}  \${Ei(o).padEnd(23)}  \${r}\`)}return t.join(\`
 \`)}function Ei(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
 in(" ")}function Vi(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Ei(o)+(n.length>t?" \\u2026":"")}var Ec=/(?![\\t\\n])[\\\
-p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function Q(e,t=1/0){return e.slice(0,t\
-).replace(Ec,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
+harCodeAt(0));return Ei(o)+(n.length>t?" \\u2026":"")}var $c=/(?![\\t\\n])[\\\
+p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function J(e,t=1/0){return e.slice(0,t\
+).replace($c,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
 UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Mr="prog\
 log-token",an=new Ot({token:Rr(e=>e.getItem(Mr))??"",state:"open"}),wo=new O\
 t(""),It=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
@@ -462,20 +462,20 @@ r(e=>e.removeItem(Mr)),location.reload()}async function In(e,t={}){let{token\
 /json"),n!==""&&l.set("Authorization",\`Bearer \${encodeURI(n)}\`);let a=new\
  AbortController,f=()=>a.abort(),p=Ze.setTimer(r,f);s.signal?.addEventListen\
 er("abort",f);try{let h={cache:"no-store",redirect:"error",signal:a.signal},\
-g=await fetch(e,{...s,...h,headers:l});if(n===an.value.token&&$c(g,n),g.ok)r\
+g=await fetch(e,{...s,...h,headers:l});if(n===an.value.token&&Hc(g,n),g.ok)r\
 eturn await g.blob();throw new It(await g.json())}catch(h){throw h instanceo\
 f It?h:new It}finally{p.cancel(),s.signal?.removeEventListener("abort",f)}}a\
-sync function vo(e,t){return In(await Vc(e),t)}async function Vc(e){try{let{\
+sync function vo(e,t){return In(await jc(e),t)}async function jc(e){try{let{\
 ticket:t}=JSON.parse(await(await In("ticket")).text());return\`\${e}\${e.inc\
 ludes("?")?"&":"?"}ticket=\${encodeURIComponent(t)}\`}catch(t){let{code:n,me\
 ssage:o}=vn(t);if(n==="unsafe-change"||n==="not-found")return e;throw new It\
-({code:n,detail:o,outcome:"not_applied"})}}function $c({status:e,ok:t,header\
+({code:n,detail:o,outcome:"not_applied"})}}function Hc({status:e,ok:t,header\
 s:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==wo.value&&wo.set(r),t&&o\
 !==""&&Rr(s=>s.setItem(Mr,o)),!(e!==401||an.value.state!=="open")&&(Rr(s=>s.\
 removeItem(Mr)),an.set({token:"",state:o===""?"asking":"refused"}))}function\
  Lr(e){an.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefa\
 ult(),In(e.currentTarget.href).catch(t=>new Blob([vn(t).message],{type:"text\
-/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}function zn(e=[\
+/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}function Wn(e=[\
 ],t){let{atMs:n,values:o}=t,s=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o\
 .map(()=>null)}]:[];return[...e.filter(l=>l.atMs>=n-3e5),...s,t]}function Uo\
 (e,t){return e>=0&&t>0&&t<=45e3?1e3*e/t:null}function Hi(e){let t=[],n=[];fo\
@@ -488,44 +488,44 @@ p((h,g)=>h-(e.counts[g]??0)),r=o.at(-1)??0;if(r<=0||o.some(h=>h<0))return nu\
 ll;let s=r*n,l=o.findIndex(h=>h>=s),a=t.bounds[l-1]??0,f=t.bounds[l]??1/0;if\
 (f===1/0)return a;let p=o[l-1]??0;return a+(f-a)*(s-p)/((o[l]??0)-p)}functio\
 n Ii(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
-,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function zi(e,t){let n=new Map;for(let \
+,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Wi(e,t){let n=new Map;for(let \
 r of e){let s=Math.floor(r.atMs/t)*t;n.set(s,[...n.get(s)??[],r])}let o=(r,s\
 )=>{let l=r.flatMap(({values:a})=>a[s]??[]);return l.length===0?null:vt(l,a=\
 >a)/l.length};return Array.from(n,([r,s])=>({atMs:r,values:(s[0]?.values??[]\
 ).map((l,a)=>o(s,a))})).reverse()}function vt(e,t){return e.reduce((n,o)=>n+\
-t(o),0)}var Wi=50,Go=100;function Nr(e,t){let n=Ze.wallNow(),o=n-(t?.points.\
+t(o),0)}var zi=50,Go=100;function Nr(e,t){let n=Ze.wallNow(),o=n-(t?.points.\
 at(-1)?.atMs??n),r=new Map(t?.logs.map(({id:a,endOffset:f})=>[a,f])),s=e.map\
 (a=>{let f=Uo(a.endOffset-(r.get(a.id)??0),o);return{...a,rate:f}}),l=Uo(0,o\
-)===null?null:vt(s,({rate:a})=>a??0);return{logs:s,points:zn(t?.points,{atMs\
+)===null?null:vt(s,({rate:a})=>a??0);return{logs:s,points:Wn(t?.points,{atMs\
 :n,values:[l]})}}function $l({name:e,id:t},n){return Ye(["logs",e,"data"],{i\
 d:t,...n,consistency:"local"})}async function Ar(e,t,n){return Tr(await e.te\
-xt($l(t,n)))}async function Ko(e,t,n){let o=await e(t),{length:r}=o.records;\
-return r>0&&r<t&&(o.next??0)<qi(o,n)?Ko(e,Math.min(r,Math.floor(t/2)),n):o}v\
+xt($l(t,n)))}async function Qo(e,t,n){let o=await e(t),{length:r}=o.records;\
+return r>0&&r<t&&(o.next??0)<qi(o,n)?Qo(e,Math.min(r,Math.floor(t/2)),n):o}v\
 ar qi=({endOffset:e=0},t=1/0)=>Math.min(t,e);function Bi(e,t,n){let o=Number\
 (/^before:(\\d+)$/.exec(t)?.[1]);return async r=>Number.isNaN(o)?Ar(r,e,{fro\
-m:t,key:n,limit:Wi}):Ko(async l=>Ar(r,e,{from:Math.max(0,o-l),key:n,limit:l}\
-),Math.max(1,Math.min(Wi,o-e.startOffset)),o)}function Ui(e,t){return async(\
+m:t,key:n,limit:zi}):Qo(async l=>Ar(r,e,{from:Math.max(0,o-l),key:n,limit:l}\
+),Math.max(1,Math.min(zi,o-e.startOffset)),o)}function Ui(e,t){return async(\
 n,o)=>{let r=async a=>Ar(n,e,t===""?{from:-a}:{key:t,last:a});if(o?.next==nu\
-ll)return Ko(r,Go);let s={from:o.next,key:t,limit:Go},l=await Ar(n,e,s).catc\
+ll)return Qo(r,Go);let s={from:o.next,key:t,limit:Go},l=await Ar(n,e,s).catc\
 h(a=>{if(!(a instanceof It&&a.code==="offset-trimmed"))throw a});return l===\
-void 0?Ko(r,Go):(l.next??0)<qi(l)?Ko(r,l.records.length||Go):{...l,records:[\
-...o.records,...l.records].slice(-Go)}}}var jc=60,Hc=1e4,Fc=2e4,Gi=new Ot(vo\
-id 0);document.addEventListener("visibilitychange",()=>{document.hidden||Wn(\
-)});function Wn(){Gi.set(void 0)}var jl=class{bytes=0;#e;constructor(t){this\
+void 0?Qo(r,Go):(l.next??0)<qi(l)?Qo(r,l.records.length||Go):{...l,records:[\
+...o.records,...l.records].slice(-Go)}}}var Fc=60,Ic=1e4,Wc=2e4,Gi=new Ot(vo\
+id 0);document.addEventListener("visibilitychange",()=>{document.hidden||zn(\
+)});function zn(){Gi.set(void 0)}var jl=class{bytes=0;#e;constructor(t){this\
 .#e=t}async blob(t,n={}){let o=await In(t,{...n,signal:this.#e});return this\
 .bytes+=o.size,o}async text(t,n){return(await this.blob(t,n)).text()}async j\
 son(t,n){return JSON.parse(await this.text(t,n))}async list(...t){let n=[],o\
 ;do{let r=await this.json(Ye(t,{after:o}));n.push(...r[t.at(-1)??""]??[]),o=\
 r.next??void 0}while(o!==void 0);return n}};function Te(e,t,n={}){let[,o]=Ne\
 ({}),r=$e({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}}\
-);let s=r.current;return Nt(()=>{if(n.isPaused!==!0)return Ic(t,n,s.polled,l\
-=>{s.polled=l,o({})})},[s,n.isPaused]),s.polled}function Ic(e,{everyMs:t=2e3\
+);let s=r.current;return Nt(()=>{if(n.isPaused!==!0)return zc(t,n,s.polled,l\
+=>{s.polled=l,o({})})},[s,n.isPaused]),s.polled}function zc(e,{everyMs:t=2e3\
 ,everyMsMax:n=3e4,weight:o=1,hasRates:r=!1},s,l){let a,f,[p,h]=[0,0],g=()=>{\
 a?.cancel(),f?.abort()},b=async()=>{g();let{signal:S}=f=new AbortController,\
-T=new jl(S),M=await e(T,s.value).then(K=>({value:K,atMs:Ze.wallNow()}),K=>({\
-...s,problem:vn(K)}));if(S.aborted)return;l(s=M),p=M.problem===void 0?0:p+1,\
-h+=1;let A=Math.min(n,o*T.bytes/jc),v=r&&h===1?0:A,L=p>0?Math.min(Hc,500*2**\
-p):t,x=Math.max(L,v,document.hidden?Fc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
+T=new jl(S),M=await e(T,s.value).then(Q=>({value:Q,atMs:Ze.wallNow()}),Q=>({\
+...s,problem:vn(Q)}));if(S.aborted)return;l(s=M),p=M.problem===void 0?0:p+1,\
+h+=1;let A=Math.min(n,o*T.bytes/Fc),v=r&&h===1?0:A,L=p>0?Math.min(Ic,500*2**\
+p):t,x=Math.max(L,v,document.hidden?Wc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
 )};b();let y=Gi.listen(()=>{b()});return()=>{y(),g()}}function Or(e){let{lea\
 der:t,members:n,node:o,quorum:r,readOnly:s}=e,l=n.filter(({alive:h})=>!h);if\
 (t===null)return{tone:"bad",title:r?"No leader":"No leader, no quorum",text:\
@@ -540,16 +540,16 @@ th>0){let h=l.map(({name:b})=>b).join(", "),g=\`\${a}. The others form a quo\
 rum, but these can't be reached: \${h}.\`;return{tone:"warn",title:\`\${l.le\
 ngth} of \${n.length} unreachable\`,text:g}}let f=\`, and all \${n.length} m\
 embers are reachable\`;return{tone:"good",title:"Healthy",text:\`\${a}\${n.l\
-ength===1?" and is the only member":f}.\`}}function Ki(e,t){return/^(?:[A-Za\
+ength===1?" and is the only member":f}.\`}}function Qi(e,t){return/^(?:[A-Za\
 -z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protoc\
-ol}//\${e}/#/cluster\`:void 0}var zc=Symbol.for("pv"),Wc=0;function u(e,t,n,\
+ol}//\${e}/#/cluster\`:void 0}var qc=Symbol.for("pv"),Bc=0;function u(e,t,n,\
 o,r,s){t||(t={});var l,a,f=t;if("ref"in f&&typeof e!="function")for(a in f={\
 },t)a=="ref"?l=t[a]:f[a]=t[a];var p={type:e,props:f,key:n,ref:l,__k:null,__:\
-null,__b:0,__e:null,__c:null,constructor:zc,__v:--Wc,__i:-1,__u:0};return(r|\
+null,__b:0,__e:null,__c:null,constructor:qc,__v:--Bc,__i:-1,__u:0};return(r|\
 |s)&&(p.__source=r,p.__self=s),ue.vnode&&ue.vnode(p),p}function kt(e){return\
  u("div",{class:"heading",children:[u("div",{children:[e.above&&u("nav",{cla\
 ss:"crumbs","aria-label":"Breadcrumb",children:e.above.map(([t,n])=>u("a",{h\
-ref:n,children:Q(t)}))}),u("div",{class:"row",children:[u("h1",{children:Q(e\
+ref:n,children:J(t)}))}),u("div",{class:"row",children:[u("h1",{children:J(e\
 .title)}),e.beside]})]}),u("div",{class:"row",children:e.children})]})}funct\
 ion Oe(e){let t=xi();return u("section",{class:"card",id:e.id,"aria-labelled\
 by":t,children:[u("div",{class:"card-head",children:[u("h2",{id:t,children:e\
@@ -568,167 +568,167 @@ oid 0&&u("span",{class:"count",children:r})]}))})}function Fe({to:e,children\
 ed":"true",children:t}):u("a",{class:"button",href:e,children:t})}function I\
 e(e){let{problem:t,value:n}=e.of;return t===void 0||t.code==="no-answer"&&n!\
 ==void 0?null:u("p",{class:"notice warn",role:"status",children:[u("strong",\
-{children:["Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",Q(t.mes\
+{children:["Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",J(t.mes\
 sage,500)]})}function Sn({at:e}){return u("time",{dateTime:e,title:e,childre\
 n:Cr(Date.parse(e))})}function Er(e){let[t,n]=Ne(""),o=$e(-1/0);return Nt(()\
 =>{let r=Math.max(0,o.current+e.everyMs-Ze.now()),s=Ze.setTimer(r,()=>{e.tex\
 t!==""&&(o.current=Ze.now()),n(e.text)});return()=>s.cancel()},[e.text]),u("\
-p",{class:"hidden","aria-live":"polite",children:t})}function zt(e,t){let n=\
-new FormData(e).get(t);return typeof n=="string"?n:""}var qc="uplot",Bc="u-h\
-z",Uc="u-vt",Gc="u-title",Kc="u-wrap",Jc="u-under",Qc="u-over",Yc="u-axis",U\
-n="u-off",Zc="u-select",Xc="u-cursor-x",ef="u-cursor-y",tf="u-cursor-pt",nf=\
-"u-legend",of="u-live",rf="u-inline",lf="u-series",sf="u-marker",Ji="u-label\
-",af="u-value",Qo="width",Yo="height";var Qi="bottom",ko="left",Hl="right",n\
+p",{class:"hidden","aria-live":"polite",children:t})}function Wt(e,t){let n=\
+new FormData(e).get(t);return typeof n=="string"?n:""}var Uc="uplot",Gc="u-h\
+z",Qc="u-vt",Kc="u-title",Jc="u-wrap",Yc="u-under",Zc="u-over",Xc="u-axis",U\
+n="u-off",ef="u-select",tf="u-cursor-x",nf="u-cursor-y",of="u-cursor-pt",rf=\
+"u-legend",lf="u-live",sf="u-inline",af="u-series",uf="u-marker",Ki="u-label\
+",cf="u-value",Jo="width",Yo="height";var Ji="bottom",ko="left",Hl="right",n\
 s="#000",Yi=ns+"0",Fl="mousemove",Zi="mousedown",Il="mouseup",Xi="mouseenter\
-",ea="mouseleave",ta="dblclick",uf="resize",cf="scroll",na="change",Fr="dppx\
-change",os="--",Ro=typeof window<"u",Ul=Ro?document:null,xo=Ro?window:null,f\
+",ea="mouseleave",ta="dblclick",ff="resize",df="scroll",na="change",Fr="dppx\
+change",os="--",Ro=typeof window<"u",Ul=Ro?document:null,xo=Ro?window:null,p\
 f=Ro?navigator:null,fe,Vr;function Gl(){let e=devicePixelRatio;fe!=e&&(fe=e,\
-Vr&&Jl(na,Vr,Gl),Vr=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
+Vr&&Kl(na,Vr,Gl),Vr=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
 resolution: \${fe+.001}dppx)\`),Gn(na,Vr,Gl),xo.dispatchEvent(new CustomEven\
 t(Fr)))}function St(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add\
-(t)}}function Kl(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function \
-ke(e,t,n){e.style[t]=n+"px"}function Wt(e,t,n,o){let r=Ul.createElement(e);r\
-eturn t!=null&&St(r,t),n?.insertBefore(r,o),r}function Dt(e,t){return Wt("di\
+(t)}}function Ql(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function \
+ke(e,t,n){e.style[t]=n+"px"}function zt(e,t,n,o){let r=Ul.createElement(e);r\
+eturn t!=null&&St(r,t),n?.insertBefore(r,o),r}function Dt(e,t){return zt("di\
 v",e,t)}var oa=new WeakMap;function nn(e,t,n,o,r){let s="translate("+t+"px,"\
 +n+"px)",l=oa.get(e);s!=l&&(e.style.transform=s,oa.set(e,s),t<0||n<0||t>o||n\
->r?St(e,Un):Kl(e,Un))}var ra=new WeakMap;function la(e,t,n){let o=t+n,r=ra.g\
+>r?St(e,Un):Ql(e,Un))}var ra=new WeakMap;function la(e,t,n){let o=t+n,r=ra.g\
 et(e);o!=r&&(ra.set(e,o),e.style.background=t,e.style.borderColor=n)}var sa=\
 new WeakMap;function ia(e,t,n,o){let r=t+""+n,s=sa.get(e);r!=s&&(sa.set(e,r)\
 ,e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0\
-,e.style.marginTop=o?-n/2+"px":0)}var rs={passive:!0},df={...rs,capture:!0};\
-function Gn(e,t,n,o){t.addEventListener(e,n,o?df:rs)}function Jl(e,t,n,o){t.\
+,e.style.marginTop=o?-n/2+"px":0)}var rs={passive:!0},mf={...rs,capture:!0};\
+function Gn(e,t,n,o){t.addEventListener(e,n,o?mf:rs)}function Kl(e,t,n,o){t.\
 removeEventListener(e,n,rs)}Ro&&Gl();function qt(e,t,n,o){let r;n=n||0,o=o||\
 t.length-1;let s=o<=2147483647;for(;o-n>1;)r=s?n+o>>1:xt((n+o)/2),t[r]<e?n=r\
 :o=r;return e-t[n]<=t[o]-e?n:o}function Ea(e){return(n,o,r)=>{let s=-1,l=-1;\
 for(let a=o;a<=r;a++)if(e(n[a])){s=a;break}for(let a=r;a>=o;a--)if(e(n[a])){\
-l=a;break}return[s,l]}}var Va=e=>e!=null,$a=e=>e!=null&&e>0,Wr=Ea(Va),pf=Ea(\
-$a);function mf(e,t,n,o=0,r=!1){let s=r?pf:Wr,l=r?$a:Va;[t,n]=s(e,t,n);let a\
+l=a;break}return[s,l]}}var Va=e=>e!=null,$a=e=>e!=null&&e>0,zr=Ea(Va),hf=Ea(\
+$a);function gf(e,t,n,o=0,r=!1){let s=r?hf:zr,l=r?$a:Va;[t,n]=s(e,t,n);let a\
 =e[t],f=e[t];if(t>-1)if(o==1)a=e[t],f=e[n];else if(o==-1)a=e[n],f=e[t];else \
 for(let p=t;p<=n;p++){let h=e[p];l(h)&&(h<a?a=h:h>f&&(f=h))}return[a??ge,f??\
 -ge]}function qr(e,t,n,o){let r=ca(e),s=ca(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n\
-,t*=n));let l=n==10?un:ja,a=r==1?xt:Et,f=s==1?Et:xt,p=a(l(We(e))),h=f(l(We(t\
+,t*=n));let l=n==10?un:ja,a=r==1?xt:Et,f=s==1?Et:xt,p=a(l(ze(e))),h=f(l(ze(t\
 ))),g=Po(n,p),b=Po(n,h);return n==10&&(p<0&&(g=_e(g,-p)),h<0&&(b=_e(b,-h))),\
-o||n==2?(e=g*r,t=b*s):(e=za(e,g),t=Br(t,b)),[e,t]}function ls(e,t,n,o){let r\
+o||n==2?(e=g*r,t=b*s):(e=Wa(e,g),t=Br(t,b)),[e,t]}function ls(e,t,n,o){let r\
 =qr(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var ss=.1,aa={mode:3,pad\
-:ss},Xo={pad:0,soft:null,mode:0},hf={min:Xo,max:Xo};function Ir(e,t,n,o){ret\
-urn Ur(n)?ua(e,t,n):(Xo.pad=n,Xo.soft=o?0:null,Xo.mode=o?3:0,ua(e,t,hf))}fun\
-ction ie(e,t){return e??t}function gf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
+:ss},Xo={pad:0,soft:null,mode:0},_f={min:Xo,max:Xo};function Ir(e,t,n,o){ret\
+urn Ur(n)?ua(e,t,n):(Xo.pad=n,Xo.soft=o?0:null,Xo.mode=o?3:0,ua(e,t,_f))}fun\
+ction ie(e,t){return e??t}function yf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
 );t<=n;){if(e[t]!=null)return!0;t++}return!1}function ua(e,t,n){let o=n.min,\
 r=n.max,s=ie(o.pad,0),l=ie(r.pad,0),a=ie(o.hard,-ge),f=ie(r.hard,ge),p=ie(o.\
-soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(W\
-e(e),We(t)),M=un(T),A=We(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
+soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(z\
+e(e),ze(t)),M=un(T),A=ze(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
 ==2&&p!=ge&&(s=0),b==2&&h!=-ge&&(l=0)));let v=y||T||1e3,L=un(v),x=Po(10,xt(L\
-)),K=v*(y==0?e==0?.1:1:s),V=_e(za(e-K,x/10),24),Y=e>=p&&(g==1||g==3&&V<=p||g\
+)),Q=v*(y==0?e==0?.1:1:s),V=_e(Wa(e-Q,x/10),24),Y=e>=p&&(g==1||g==3&&V<=p||g\
 ==2&&V>=p)?p:ge,q=ft(a,V<Y&&e>=Y?Y:Bt(Y,V)),ee=v*(y==0?t==0?.1:1:l),z=_e(Br(\
 t+ee,x/10),24),R=t<=h&&(b==1||b==3&&z>=h||b==2&&z<=h)?h:-ge,B=Bt(f,z>R&&t<=R\
-?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var _f=new Intl.NumberFormat(Ro\
-?ff.language:"en-US"),is=e=>_f.format(e),Pt=Math,Hr=Pt.PI,We=Pt.abs,xt=Pt.fl\
-oor,ze=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,Po=Pt.pow,ca=Pt.sign,un=Pt.lo\
-g10,ja=Pt.log2,yf=(e,t=1)=>Pt.sinh(e)*t,zl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
-ction fa(e){return(un((e^e>>31)-(e>>31))|0)+1}function Ql(e,t,n){return Bt(f\
+?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var bf=new Intl.NumberFormat(Ro\
+?pf.language:"en-US"),is=e=>bf.format(e),Pt=Math,Hr=Pt.PI,ze=Pt.abs,xt=Pt.fl\
+oor,We=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,Po=Pt.pow,ca=Pt.sign,un=Pt.lo\
+g10,ja=Pt.log2,wf=(e,t=1)=>Pt.sinh(e)*t,Wl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
+ction fa(e){return(un((e^e>>31)-(e>>31))|0)+1}function Jl(e,t,n){return Bt(f\
 t(e,t),n)}function Ha(e){return typeof e=="function"}function oe(e){return H\
-a(e)?e:()=>e}var bf=()=>{},Fa=e=>e,Ia=(e,t)=>t,wf=e=>null,da=e=>!0,pa=(e,t)=\
->e==t,vf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Kn=e=>{if(qa(e)||Pn.has(e))return e;let\
- t=\`\${e}\`,n=t.match(vf);if(n==null)return e;let o=n[0].length-1;if(t.inde\
-xOf("e-")!=-1){let[r,s]=t.split("e");return+\`\${Kn(r)}e\${s}\`}return _e(e,\
-o)};function qn(e,t){return Kn(_e(Kn(e/t))*t)}function Br(e,t){return Kn(Et(\
-Kn(e/t))*t)}function za(e,t){return Kn(xt(Kn(e/t))*t)}function _e(e,t=0){if(\
-qa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ze(o)/n}var Pn=ne\
-w Map;function Wa(e){return((""+e).split(".")[1]||"").length}function tr(e,t\
-,n,o){let r=[],s=o.map(Wa);for(let l=t;l<n;l++){let a=We(l),f=_e(Po(e,l),a);\
+a(e)?e:()=>e}var vf=()=>{},Fa=e=>e,Ia=(e,t)=>t,kf=e=>null,da=e=>!0,pa=(e,t)=\
+>e==t,Sf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Qn=e=>{if(qa(e)||Pn.has(e))return e;let\
+ t=\`\${e}\`,n=t.match(Sf);if(n==null)return e;let o=n[0].length-1;if(t.inde\
+xOf("e-")!=-1){let[r,s]=t.split("e");return+\`\${Qn(r)}e\${s}\`}return _e(e,\
+o)};function qn(e,t){return Qn(_e(Qn(e/t))*t)}function Br(e,t){return Qn(Et(\
+Qn(e/t))*t)}function Wa(e,t){return Qn(xt(Qn(e/t))*t)}function _e(e,t=0){if(\
+qa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return We(o)/n}var Pn=ne\
+w Map;function za(e){return((""+e).split(".")[1]||"").length}function tr(e,t\
+,n,o){let r=[],s=o.map(za);for(let l=t;l<n;l++){let a=ze(l),f=_e(Po(e,l),a);\
 for(let p=0;p<o.length;p++){let h=e==10?+\`\${o[p]}e\${l}\`:o[p]*f,g=(l>=0?0\
 :a)+(l>=s[p]?0:s[p]),b=e==10?h:_e(h,g);r.push(b),Pn.set(b,g)}}return r}var e\
-r={},as=[],Co=[null,null],xn=Array.isArray,qa=Number.isInteger,kf=e=>e===voi\
+r={},as=[],Co=[null,null],xn=Array.isArray,qa=Number.isInteger,xf=e=>e===voi\
 d 0;function ma(e){return typeof e=="string"}function Ur(e){let t=!1;if(e!=n\
-ull){let n=e.constructor;t=n==null||n==Object}return t}function Sf(e){return\
- e!=null&&typeof e=="object"}var xf=Object.getPrototypeOf(Uint8Array),Ba="__\
+ull){let n=e.constructor;t=n==null||n==Object}return t}function Pf(e){return\
+ e!=null&&typeof e=="object"}var Cf=Object.getPrototypeOf(Uint8Array),Ba="__\
 proto__";function To(e,t=Ur){let n;if(xn(e)){let o=e.find(r=>r!=null);if(xn(\
 o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=To(e[r],t)}else \
-n=e.slice()}else if(e instanceof xf)n=e.slice();else if(t(e)){n={};for(let o\
+n=e.slice()}else if(e instanceof Cf)n=e.slice();else if(t(e)){n={};for(let o\
  in e)o!=Ba&&(n[o]=To(e[o],t))}else n=e;return n}function De(e){let t=argume\
 nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Ba&&(Ur(e[r])?D\
-e(e[r],To(o[r])):e[r]=To(o[r]))}return e}var Pf=0,Cf=1,Tf=2;function Mf(e,t,\
+e(e[r],To(o[r])):e[r]=To(o[r]))}return e}var Tf=0,Mf=1,Rf=2;function Lf(e,t,\
 n){for(let o=0,r,s=-1;o<t.length;o++){let l=t[o];if(l>s){for(r=l-1;r>=0&&e[r\
-]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[s=r++]=null}}}function Rf(\
-e,t){if(Nf(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].\
-slice(1));return Of(l[0])||(l=Af(l)),l}let n=new Set;for(let l=0;l<e.length;\
+]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[s=r++]=null}}}function Af(\
+e,t){if(Df(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].\
+slice(1));return Ef(l[0])||(l=Of(l)),l}let n=new Set;for(let l=0;l<e.length;\
 l++){let f=e[l][0],p=f.length;for(let h=0;h<p;h++)n.add(f[h])}let o=[Array.f\
 rom(n).sort((l,a)=>l-a)],r=o[0].length,s=new Map;for(let l=0;l<r;l++)s.set(o\
 [0][l],l);for(let l=0;l<e.length;l++){let a=e[l],f=a[0];for(let p=1;p<a.leng\
-th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:Cf,y=[];for(let S=0;S\
-<h.length;S++){let T=h[S],M=s.get(f[S]);T===null?b!=Pf&&(g[M]=T,b==Tf&&y.pus\
-h(M)):g[M]=T}Mf(g,y,r),o.push(g)}}return o}var Lf=typeof queueMicrotask>"u"?\
-e=>Promise.resolve().then(e):queueMicrotask;function Af(e){let t=e[0],n=t.le\
+th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:Mf,y=[];for(let S=0;S\
+<h.length;S++){let T=h[S],M=s.get(f[S]);T===null?b!=Tf&&(g[M]=T,b==Rf&&y.pus\
+h(M)):g[M]=T}Lf(g,y,r),o.push(g)}}return o}var Nf=typeof queueMicrotask>"u"?\
+e=>Promise.resolve().then(e):queueMicrotask;function Of(e){let t=e[0],n=t.le\
 ngth,o=Array(n);for(let s=0;s<o.length;s++)o[s]=s;o.sort((s,l)=>t[s]-t[l]);l\
 et r=[];for(let s=0;s<e.length;s++){let l=e[s],a=Array(n);for(let f=0;f<n;f+\
-+)a[f]=l[o[f]];r.push(a)}return r}function Nf(e){let t=e[0][0],n=t.length;fo\
++)a[f]=l[o[f]];r.push(a)}return r}function Df(e){let t=e[0][0],n=t.length;fo\
 r(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for\
-(let s=0;s<n;s++)if(r[s]!=t[s])return!1}}return!0}function Of(e,t=100){let n\
+(let s=0;s<n;s++)if(r[s]!=t[s])return!1}}return!0}function Ef(e,t=100){let n\
 =e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=\
 o&&e[r]==null;)r--;if(r<=o)return!0;let s=ft(1,xt((r-o+1)/t));for(let l=e[o]\
 ,a=o+s;a<=r;a+=s){let f=e[a];if(f!=null){if(f<=l)return!1;l=f}}return!0}var \
 Ua=["January","February","March","April","May","June","July","August","Septe\
 mber","October","November","December"],Ga=["Sunday","Monday","Tuesday","Wedn\
-esday","Thursday","Friday","Saturday"];function Ka(e){return e.slice(0,3)}va\
-r Df=Ga.map(Ka),Ef=Ua.map(Ka),Vf={MMMM:Ua,MMM:Ef,WWWW:Ga,WWW:Df};function Jo\
-(e){return(e<10?"0":"")+e}function $f(e){return(e<10?"00":e<100?"0":"")+e}va\
-r jf={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
-=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Jo(e.getMonth()+\
-1),M:e=>e.getMonth()+1,DD:e=>Jo(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.\
-WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Jo(e.getHours()),H:e=>e.\
+esday","Thursday","Friday","Saturday"];function Qa(e){return e.slice(0,3)}va\
+r Vf=Ga.map(Qa),$f=Ua.map(Qa),jf={MMMM:Ua,MMM:$f,WWWW:Ga,WWW:Vf};function Ko\
+(e){return(e<10?"0":"")+e}function Hf(e){return(e<10?"00":e<100?"0":"")+e}va\
+r Ff={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
+=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Ko(e.getMonth()+\
+1),M:e=>e.getMonth()+1,DD:e=>Ko(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.\
+WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Ko(e.getHours()),H:e=>e.\
 getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getH\
 ours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?\
-"p":"a",mm:e=>Jo(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>Jo(e.getSeconds()\
-),s:e=>e.getSeconds(),fff:e=>$f(e.getMilliseconds())};function us(e,t){t=t||\
-Vf;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
-{"?jf[r[1]]:r[0]);return s=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n\
-[a]=="string"?n[a]:n[a](s,t);return l}}var Hf=new Intl.DateTimeFormat().reso\
-lvedOptions().timeZone;function Ff(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
-n=new Date(+e+e.getTimezoneOffset()*6e4):t==Hf?n=e:(n=new Date(e.toLocaleStr\
-ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ja=\
-e=>e%1==0,zr=[1,2,2.5,5],If=tr(10,-32,0,zr),Qa=tr(10,0,32,zr),zf=Qa.filter(J\
-a),Bn=If.concat(Qa),cs=\`
-\`,Ya="{YYYY}",ha=cs+Ya,Za="{M}/{D}",Zo=cs+Za,$r=Zo+"/{YY}",Xa="{aa}",Wf="{h\
-}:{mm}",So=Wf+Xa,ga=cs+So,_a=":{ss}",pe=null;function eu(e){let t=e*1e3,n=t*\
-60,o=n*60,r=o*24,s=r*30,l=r*365,f=(e==1?tr(10,0,3,zr).filter(Ja):tr(10,-3,0,\
-zr)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
+"p":"a",mm:e=>Ko(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>Ko(e.getSeconds()\
+),s:e=>e.getSeconds(),fff:e=>Hf(e.getMilliseconds())};function us(e,t){t=t||\
+jf;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
+{"?Ff[r[1]]:r[0]);return s=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n\
+[a]=="string"?n[a]:n[a](s,t);return l}}var If=new Intl.DateTimeFormat().reso\
+lvedOptions().timeZone;function Wf(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
+n=new Date(+e+e.getTimezoneOffset()*6e4):t==If?n=e:(n=new Date(e.toLocaleStr\
+ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ka=\
+e=>e%1==0,Wr=[1,2,2.5,5],zf=tr(10,-32,0,Wr),Ja=tr(10,0,32,Wr),qf=Ja.filter(K\
+a),Bn=zf.concat(Ja),cs=\`
+\`,Ya="{YYYY}",ha=cs+Ya,Za="{M}/{D}",Zo=cs+Za,$r=Zo+"/{YY}",Xa="{aa}",Bf="{h\
+}:{mm}",So=Bf+Xa,ga=cs+So,_a=":{ss}",pe=null;function eu(e){let t=e*1e3,n=t*\
+60,o=n*60,r=o*24,s=r*30,l=r*365,f=(e==1?tr(10,0,3,Wr).filter(Ka):tr(10,-3,0,\
+Wr)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,s,s*2,s*3,s*4,s*6,l,l*2,l*\
 5,l*10,l*25,l*50,l*100]),p=[[l,Ya,pe,pe,pe,pe,pe,pe,1],[r*28,"{MMM}",ha,pe,p\
 e,pe,pe,pe,1],[r,Za,ha,pe,pe,pe,pe,pe,1],[o,"{h}"+Xa,$r,pe,Zo,pe,pe,pe,1],[n\
 ,So,$r,pe,Zo,pe,pe,pe,1],[t,_a,$r+" "+So,pe,Zo+" "+So,pe,ga,pe,1],[e,_a+".{f\
 ff}",$r+" "+So,pe,Zo+" "+So,pe,ga,pe,1]];function h(g){return(b,y,S,T,M,A)=>\
-{let v=[],L=M>=l,x=M>=s&&M<l,K=g(S),V=_e(K*e,3),Y=Wl(K.getFullYear(),L?0:K.g\
-etMonth(),x||L?1:K.getDate()),q=_e(Y*e,3);if(x||L){let ee=x?M/s:0,z=L?M/l:0,\
-R=V==q?V:_e(Wl(Y.getFullYear()+z,Y.getMonth()+ee,1)*e,3),B=new Date(ze(R/e))\
-,O=B.getFullYear(),G=B.getMonth();for(let I=0;R<=T;I++){let re=Wl(O+z*I,G+ee\
+{let v=[],L=M>=l,x=M>=s&&M<l,Q=g(S),V=_e(Q*e,3),Y=zl(Q.getFullYear(),L?0:Q.g\
+etMonth(),x||L?1:Q.getDate()),q=_e(Y*e,3);if(x||L){let ee=x?M/s:0,z=L?M/l:0,\
+R=V==q?V:_e(zl(Y.getFullYear()+z,Y.getMonth()+ee,1)*e,3),B=new Date(We(R/e))\
+,O=B.getFullYear(),G=B.getMonth();for(let I=0;R<=T;I++){let re=zl(O+z*I,G+ee\
 *I,1),F=re-g(_e(re*e,3));R=_e((+re+F)*e,3),R<=T&&v.push(R)}}else{let ee=M>=r\
 ?r:M,z=xt(S)-xt(V),R=q+z+Br(V-q,ee);v.push(R);let B=g(R),O=B.getHours()+B.ge\
 tMinutes()/n+B.getSeconds()/o,G=M/o,I=b.axes[y]._space,re=A/I;for(;R=_e(R+M,\
 e==1?0:3),!(R>T);)if(G>1){let F=xt(_e(O+G,6))%24,le=g(R).getHours()-F;le>1&&\
 (le=-1),R-=le*o,O=(O+G)%24;let me=v[v.length-1];_e((R-me)/M,3)*re>=.7&&v.pus\
-h(R)}else v.push(R)}return v}}return[f,p,h]}var[qf,Bf,Uf]=eu(1),[Gf,Kf,Jf]=e\
+h(R)}else v.push(R)}return v}}return[f,p,h]}var[Uf,Gf,Qf]=eu(1),[Kf,Jf,Yf]=e\
 u(.001);tr(2,-53,53,[1]);function ya(e,t){return e.map(n=>n.map((o,r)=>r==0|\
 |r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function ba(e,t){return(n,o,r,s\
 ,l)=>{let a=t.find(S=>l>=S[0])||t[t.length-1],f,p,h,g,b,y;return o.map(S=>{l\
 et T=e(S),M=T.getFullYear(),A=T.getMonth(),v=T.getDate(),L=T.getHours(),x=T.\
-getMinutes(),K=T.getSeconds(),V=M!=f&&a[2]||A!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
-5]||x!=b&&a[6]||K!=y&&a[7]||a[1];return f=M,p=A,h=v,g=L,b=x,y=K,V(T)})}}func\
-tion Qf(e,t){let n=us(t);return(o,r,s,l,a)=>r.map(f=>n(e(f)))}function Wl(e,\
-t,n){return new Date(e,t,n)}function wa(e,t){return t(e)}var Yf="{YYYY}-{MM}\
+getMinutes(),Q=T.getSeconds(),V=M!=f&&a[2]||A!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
+5]||x!=b&&a[6]||Q!=y&&a[7]||a[1];return f=M,p=A,h=v,g=L,b=x,y=Q,V(T)})}}func\
+tion Zf(e,t){let n=us(t);return(o,r,s,l,a)=>r.map(f=>n(e(f)))}function zl(e,\
+t,n){return new Date(e,t,n)}function wa(e,t){return t(e)}var Xf="{YYYY}-{MM}\
 -{DD} {h}:{mm}{aa}";function va(e,t){return(n,o,r,s)=>s==null?os:t(e(o))}fun\
-ction Zf(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
-n.points.stroke(e,t):null}function Xf(e,t){return e.series[t].fill(e,t)}var \
-ed={show:!0,live:!0,isolate:!1,mount:bf,markers:{show:!0,width:2,stroke:Zf,f\
-ill:Xf,dash:"solid"},idx:null,idxs:null,values:[]};function td(e,t){let n=e.\
-cursor.points,o=Dt(),r=n.size(e,t);ke(o,Qo,r),ke(o,Yo,r);let s=r/-2;ke(o,"ma\
+ction ed(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
+n.points.stroke(e,t):null}function td(e,t){return e.series[t].fill(e,t)}var \
+nd={show:!0,live:!0,isolate:!1,mount:vf,markers:{show:!0,width:2,stroke:ed,f\
+ill:td,dash:"solid"},idx:null,idxs:null,values:[]};function od(e,t){let n=e.\
+cursor.points,o=Dt(),r=n.size(e,t);ke(o,Jo,r),ke(o,Yo,r);let s=r/-2;ke(o,"ma\
 rginLeft",s),ke(o,"marginTop",s);let l=n.width(e,t,r);return l&&ke(o,"border\
-Width",l),o}function nd(e,t){let n=e.series[t].points;return n._fill||n._str\
-oke}function od(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
-tion rd(e,t){return e.series[t].points.size}var ql=[0,0];function ld(e,t,n){\
+Width",l),o}function rd(e,t){let n=e.series[t].points;return n._fill||n._str\
+oke}function ld(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
+tion sd(e,t){return e.series[t].points.size}var ql=[0,0];function id(e,t,n){\
 return ql[0]=t,ql[1]=n,ql}function jr(e,t,n,o=!0){return r=>{r.button==0&&(!\
 o||r.target==t)&&n(r)}}function Bl(e,t,n,o=!0){return r=>{(!o||r.target==t)&\
-&n(r)}}var sd={show:!0,x:!0,y:!0,lock:!1,move:ld,points:{one:!1,show:td,size\
-:rd,width:0,stroke:od,fill:nd},bind:{mousedown:jr,mouseup:jr,click:jr,dblcli\
+&n(r)}}var ad={show:!0,x:!0,y:!0,lock:!1,move:id,points:{one:!1,show:od,size\
+:sd,width:0,stroke:ld,fill:rd},bind:{mousedown:jr,mouseup:jr,click:jr,dblcli\
 ck:jr,mousemove:Bl,mouseleave:Bl,mouseenter:Bl},drag:{setScale:!0,x:!0,y:!1,\
 dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation\
 ()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias:0},hover:{skip:[v\
@@ -739,103 +739,103 @@ le-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-se\
 rif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color E\
 moji"',ru="bold "+ds,lu=1.5,ka={show:!0,scale:"x",stroke:ns,space:50,gap:5,a\
 lignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:2,grid:fs,ticks:n\
-u,border:ou,font:ds,lineGap:lu,rotate:0},id="Value",ad="Time",Sa={show:!0,sc\
-ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function ud(e,t,n,o,r){retu\
-rn t.map(s=>s==null?"":is(s))}function cd(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
+u,border:ou,font:ds,lineGap:lu,rotate:0},ud="Value",cd="Time",Sa={show:!0,sc\
+ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function fd(e,t,n,o,r){retu\
+rn t.map(s=>s==null?"":is(s))}function dd(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
 )||0;n=l?n:_e(Br(n,r),f);for(let p=n;p<=o;p=_e(p+r,f))a.push(Object.is(p,-0)\
 ?0:p);return a}function Yl(e,t,n,o,r,s,l){let a=[],f=e.scales[e.axes[t].scal\
 e].log,p=f==10?un:ja,h=xt(p(n));r=Po(f,h),f==10&&(r=Bn[qt(r,Bn)]);let g=n,b=\
 r*f;f==10&&(b=Bn[qt(b,Bn)]);do a.push(g),g=g+r,f==10&&!Pn.has(g)&&(g=_e(g,Pn\
 .get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Bn[qt(b,Bn)]));while(g<=o);return a}fun\
-ction fd(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Yl(e,t,f\
+ction pd(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Yl(e,t,f\
 t(f,n),o,r):[f],h=o>=0&&n<=0?[0]:[];return(n<-f?Yl(e,t,ft(f,-o),-n,r):[f]).r\
-everse().map(b=>-b).concat(h,p)}var su=/./,dd=/[12357]/,pd=/[125]/,xa=/1/,Zl\
+everse().map(b=>-b).concat(h,p)}var su=/./,md=/[12357]/,hd=/[125]/,xa=/1/,Zl\
 =(e,t,n,o)=>e.map((r,s)=>t==4&&r==0||s%o==0&&n.test(r.toExponential()[r<0?1:\
-0])?r:null);function md(e,t,n,o,r){let s=e.axes[n],l=s.scale,a=e.scales[l],f\
-=e.valToPos,p=s._space,h=f(10,l),g=f(9,l)-h>=p?su:f(7,l)-h>=p?dd:f(5,l)-h>=p\
-?pd:xa;if(g==xa){let b=We(f(1,l)-h);if(b<p)return Zl(t.slice().reverse(),a.d\
-istr,g,Et(p/b)).reverse()}return Zl(t,a.distr,g,1)}function hd(e,t,n,o,r){le\
-t s=e.axes[n],l=s.scale,a=s._space,f=e.valToPos,p=We(f(1,l)-f(2,l));return p\
-<a?Zl(t.slice().reverse(),3,su,Et(a/p)).reverse():t}function gd(e,t,n,o){ret\
+0])?r:null);function gd(e,t,n,o,r){let s=e.axes[n],l=s.scale,a=e.scales[l],f\
+=e.valToPos,p=s._space,h=f(10,l),g=f(9,l)-h>=p?su:f(7,l)-h>=p?md:f(5,l)-h>=p\
+?hd:xa;if(g==xa){let b=ze(f(1,l)-h);if(b<p)return Zl(t.slice().reverse(),a.d\
+istr,g,Et(p/b)).reverse()}return Zl(t,a.distr,g,1)}function _d(e,t,n,o,r){le\
+t s=e.axes[n],l=s.scale,a=s._space,f=e.valToPos,p=ze(f(1,l)-f(2,l));return p\
+<a?Zl(t.slice().reverse(),3,su,Et(a/p)).reverse():t}function yd(e,t,n,o){ret\
 urn o==null?os:t==null?"":is(t)}var Pa={show:!0,scale:"y",stroke:ns,space:30\
 ,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:3,grid:fs\
-,ticks:nu,border:ou,font:ds,lineGap:lu,rotate:0};function _d(e,t){let n=3+(e\
-||1)*2;return _e(n*t,3)}function yd(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
-._data[0],s=e.valToPos(r[o[0]],n,!0),l=e.valToPos(r[o[1]],n,!0),a=We(l-s),f=\
+,ticks:nu,border:ou,font:ds,lineGap:lu,rotate:0};function bd(e,t){let n=3+(e\
+||1)*2;return _e(n*t,3)}function wd(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
+._data[0],s=e.valToPos(r[o[0]],n,!0),l=e.valToPos(r[o[1]],n,!0),a=ze(l-s),f=\
 e.series[t],p=a/(f.points.space*fe);return o[1]-o[0]<=p}var Ca={scale:null,a\
 uto:!0,sorted:0,min:ge,max:-ge},iu=(e,t,n,o,r)=>r,Ta={show:!0,auto:!0,sorted\
 :0,gaps:iu,alpha:1,facets:[De({},Ca,{scale:"x"}),De({},Ca,{scale:"y"})]},Ma=\
 {scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:iu,alpha:1,points:{show\
-:yd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
-ction bd(e,t,n,o,r){return n/10}var au={time:!0,auto:!0,distr:1,log:10,asinh\
-:1,min:null,max:null,dir:1,ori:0},wd=De({},au,{time:!1,ori:1}),Ra={};functio\
+:wd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
+ction vd(e,t,n,o,r){return n/10}var au={time:!0,auto:!0,distr:1,log:10,asinh\
+:1,min:null,max:null,dir:1,ori:0},kd=De({},au,{time:!1,ori:1}),Ra={};functio\
 n uu(e,t){let n=Ra[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},u\
 nsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,s,l,a,f,p){for(let h=0;h<n.\
 plots.length;h++)n.plots[h]!=r&&n.plots[h].pub(o,r,s,l,a,f,p)}},e!=null&&(Ra\
-[e]=n)),n}var Mo=1,Xl=2;function Jn(e,t,n){let o=e.mode,r=e.series[t],s=o==2\
+[e]=n)),n}var Mo=1,Xl=2;function Kn(e,t,n){let o=e.mode,r=e.series[t],s=o==2\
 ?e._data[t]:e._data,l=e.scales,a=e.bbox,f=s[0],p=o==2?s[1]:s[t],h=o==2?l[r.f\
 acets[0].scale]:l[e.series[0].scale],g=o==2?l[r.facets[1].scale]:l[r.scale],\
 b=a.left,y=a.top,S=a.width,T=a.height,M=e.valToPosH,A=e.valToPosV;return h.o\
-ri==0?n(r,f,p,h,g,M,A,b,y,S,T,Kr,Lo,Qr,fu,pu):n(r,f,p,h,g,A,M,y,b,T,S,Jr,Ao,\
+ri==0?n(r,f,p,h,g,M,A,b,y,S,T,Qr,Lo,Jr,fu,pu):n(r,f,p,h,g,A,M,y,b,T,S,Kr,Ao,\
 hs,du,mu)}function ps(e,t){let n=0,o=0,r=ie(e.bands,as);for(let s=0;s<r.leng\
 th;s++){let l=r[s];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1:o|=\
-2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function vd(e,t,n,o,r){let s=e.mode,l=e\
+2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Sd(e,t,n,o,r){let s=e.mode,l=e\
 .series[t],a=s==2?l.facets[1].scale:l.scale,f=e.scales[a];return r==-1?f.min\
 :r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function cn(e,t,n,o,r,s){retur\
-n Jn(e,t,(l,a,f,p,h,g,b,y,S,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
-=p.ori==0?Lo:Ao,x,K;v==1?(x=n,K=o):(x=o,K=n);let V=A(g(a[x],p,T,y)),Y=A(b(f[\
-x],h,M,S)),q=A(g(a[K],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,S)),z=new Path2D(r\
+n Kn(e,t,(l,a,f,p,h,g,b,y,S,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
+=p.ori==0?Lo:Ao,x,Q;v==1?(x=n,Q=o):(x=o,Q=n);let V=A(g(a[x],p,T,y)),Y=A(b(f[\
+x],h,M,S)),q=A(g(a[Q],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,S)),z=new Path2D(r\
 );return L(z,q,ee),L(z,V,ee),L(z,V,Y),z})}function Gr(e,t,n,o,r,s){let l=nul\
-l;if(e.length>0){l=new Path2D;let a=t==0?Qr:hs,f=n;for(let g=0;g<e.length;g+\
+l;if(e.length>0){l=new Path2D;let a=t==0?Jr:hs,f=n;for(let g=0;g<e.length;g+\
 +){let b=e[g];if(b[1]>b[0]){let y=b[0]-f;y>0&&a(l,f,o,y,o+s),f=b[1]}}let p=n\
-+r-f,h=10;p>0&&a(l,f,o-h/2,p,o+s+h)}return l}function kd(e,t,n){let o=e[e.le\
++r-f,h=10;p>0&&a(l,f,o-h/2,p,o+s+h)}return l}function xd(e,t,n){let o=e[e.le\
 ngth-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function ms(e,t,n,o,r,s,l){let a=[],\
 f=e.length;for(let p=r==1?n:o;p>=n&&p<=o;p+=r)if(t[p]===null){let g=p,b=p;if\
 (r==1)for(;++p<=o&&t[p]===null;)b=p;else for(;--p>=n&&t[p]===null;)b=p;let y\
 =s(e[g]),S=b==g?y:s(e[b]),T=g-r;y=l<=0&&T>=0&&T<f?s(e[T]):y;let A=b+r;S=l>=0\
 &&A>=0&&A<f?s(e[A]):S,S>=y&&a.push([y,S])}return a}function La(e){return e==\
-0?Fa:e==1?ze:t=>qn(t,e)}function cu(e){let t=e==0?Kr:Jr,n=e==0?(r,s,l,a,f,p)\
+0?Fa:e==1?We:t=>qn(t,e)}function cu(e){let t=e==0?Qr:Kr,n=e==0?(r,s,l,a,f,p)\
 =>{r.arcTo(s,l,a,f,p)}:(r,s,l,a,f,p)=>{r.arcTo(l,s,f,a,p)},o=e==0?(r,s,l,a,f\
 )=>{r.rect(s,l,a,f)}:(r,s,l,a,f)=>{r.rect(l,s,f,a)};return(r,s,l,a,f,p=0,h=0\
 )=>{p==0&&h==0?o(r,s,l,a,f):(p=Bt(p,a/2,f/2),h=Bt(h,a/2,f/2),t(r,s+p,l),n(r,\
 s+a,l,s+a,l+f,p),n(r,s+a,l+f,s,l+f,h),n(r,s,l+f,s,l,h),n(r,s,l,s+a,l,p),r.cl\
-osePath())}}var Kr=(e,t,n)=>{e.moveTo(t,n)},Jr=(e,t,n)=>{e.moveTo(n,t)},Lo=(\
-e,t,n)=>{e.lineTo(t,n)},Ao=(e,t,n)=>{e.lineTo(n,t)},Qr=cu(0),hs=cu(1),fu=(e,\
+osePath())}}var Qr=(e,t,n)=>{e.moveTo(t,n)},Kr=(e,t,n)=>{e.moveTo(n,t)},Lo=(\
+e,t,n)=>{e.lineTo(t,n)},Ao=(e,t,n)=>{e.lineTo(n,t)},Jr=cu(0),hs=cu(1),fu=(e,\
 t,n,o,r,s)=>{e.arc(t,n,o,r,s)},du=(e,t,n,o,r,s)=>{e.arc(n,t,o,r,s)},pu=(e,t,\
 n,o,r,s,l)=>{e.bezierCurveTo(t,n,o,r,s,l)},mu=(e,t,n,o,r,s,l)=>{e.bezierCurv\
-eTo(n,t,r,o,l,s)};function hu(e){return(t,n,o,r,s)=>Jn(t,n,(l,a,f,p,h,g,b,y,\
-S,T,M)=>{let{pxRound:A,points:v}=l,L,x;p.ori==0?(L=Kr,x=fu):(L=Jr,x=du);let \
-K=_e(v.width*fe,3),V=(v.size-v.width)/2*fe,Y=_e(V*2,3),q=new Path2D,ee=new P\
-ath2D,{left:z,top:R,width:B,height:O}=t.bbox;Qr(ee,z-Y,R-Y,B+Y*2,O+Y*2);let \
+eTo(n,t,r,o,l,s)};function hu(e){return(t,n,o,r,s)=>Kn(t,n,(l,a,f,p,h,g,b,y,\
+S,T,M)=>{let{pxRound:A,points:v}=l,L,x;p.ori==0?(L=Qr,x=fu):(L=Kr,x=du);let \
+Q=_e(v.width*fe,3),V=(v.size-v.width)/2*fe,Y=_e(V*2,3),q=new Path2D,ee=new P\
+ath2D,{left:z,top:R,width:B,height:O}=t.bbox;Jr(ee,z-Y,R-Y,B+Y*2,O+Y*2);let \
 G=I=>{if(f[I]!=null){let re=A(g(a[I],p,T,y)),F=A(b(f[I],h,M,S));L(q,re+V,F),\
 x(q,re,F,V,0,Hr*2)}};if(s)s.forEach(G);else for(let I=o;I<=r;I++)G(I);return\
-{stroke:K>0?q:null,fill:q,clip:ee,flags:Mo|Xl}})}function gu(e){return(t,n,o\
-,r,s,l)=>{o!=r&&(s!=o&&l!=o&&e(t,n,o),s!=r&&l!=r&&e(t,n,r),e(t,n,l))}}var Sd\
-=gu(Lo),xd=gu(Ao);function _u(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>J\
-n(n,o,(l,a,f,p,h,g,b,y,S,T,M)=>{[r,s]=Wr(f,r,s);let A=l.pxRound,v=O=>A(g(O,p\
-,T,y)),L=O=>A(b(O,h,M,S)),x,K;p.ori==0?(x=Lo,K=Sd):(x=Ao,K=xd);let V=p.dir*(\
+{stroke:Q>0?q:null,fill:q,clip:ee,flags:Mo|Xl}})}function gu(e){return(t,n,o\
+,r,s,l)=>{o!=r&&(s!=o&&l!=o&&e(t,n,o),s!=r&&l!=r&&e(t,n,r),e(t,n,l))}}var Pd\
+=gu(Lo),Cd=gu(Ao);function _u(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>K\
+n(n,o,(l,a,f,p,h,g,b,y,S,T,M)=>{[r,s]=zr(f,r,s);let A=l.pxRound,v=O=>A(g(O,p\
+,T,y)),L=O=>A(b(O,h,M,S)),x,Q;p.ori==0?(x=Lo,Q=Pd):(x=Ao,Q=Cd);let V=p.dir*(\
 p.ori==0?1:-1),Y={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,\
 flags:Mo},q=Y.stroke,ee=!1;if(s-r>=T*4){let O=j=>n.posToVal(j,p.key,!0),G=nu\
 ll,I=null,re,F,dt,Se=v(a[V==1?r:s]),le=v(a[r]),me=v(a[s]),te=O(V==1?le+1:me-\
 1);for(let j=V==1?r:s;j>=r&&j<=s;j+=V){let Ee=a[j],xe=(V==1?Ee<te:Ee>te)?Se:\
 v(Ee),de=f[j];xe==Se?de!=null?(F=de,G==null?(x(q,xe,L(F)),re=G=I=F):F<G?G=F:\
-F>I&&(I=F)):de===null&&(ee=!0):(G!=null&&K(q,Se,L(G),L(I),L(re),L(F)),de!=nu\
+F>I&&(I=F)):de===null&&(ee=!0):(G!=null&&Q(q,Se,L(G),L(I),L(re),L(F)),de!=nu\
 ll?(F=de,x(q,xe,L(F)),G=I=re=F):(G=I=null,de===null&&(ee=!0)),Se=xe,te=O(Se+\
-V))}G!=null&&G!=I&&dt!=Se&&K(q,Se,L(G),L(I),L(re),L(F))}else for(let O=V==1?\
+V))}G!=null&&G!=I&&dt!=Se&&Q(q,Se,L(G),L(I),L(re),L(F))}else for(let O=V==1?\
 r:s;O>=r&&O<=s;O+=V){let G=f[O];G===null?ee=!0:G!=null&&x(q,v(a[O]),L(G))}le\
 t[R,B]=ps(n,o);if(l.fill!=null||R!=0){let O=Y.fill=new Path2D(q),G=l.fillTo(\
 n,o,l.min,l.max,R),I=L(G),re=v(a[r]),F=v(a[s]);V==-1&&([F,re]=[re,F]),x(O,F,\
 I),x(O,re,I)}if(!l.spanGaps){let O=[];ee&&O.push(...ms(a,f,r,s,V,v,t)),Y.gap\
 s=O=l.gaps(n,o,r,s,O),Y.clip=Gr(O,p.ori,y,S,T,M)}return B!=0&&(Y.band=B==2?[\
-cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Pd(e){let t=\
+cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Td(e){let t=\
 ie(e.align,1),n=ie(e.ascDesc,!1),o=ie(e.alignGaps,0),r=ie(e.extend,!1);retur\
-n(s,l,a,f)=>Jn(s,l,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=Wr(g,a,f);let x=p.pxRound\
-,{left:K,width:V}=s.bbox,Y=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
+n(s,l,a,f)=>Kn(s,l,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
+,{left:Q,width:V}=s.bbox,Y=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
 =0?Lo:Ao,z={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:\
 Mo},R=z.stroke,B=b.dir*(b.ori==0?1:-1),O=q(g[B==1?a:f]),G=Y(h[B==1?a:f]),I=G\
-,re=G;r&&t==-1&&(re=K,ee(R,re,O)),ee(R,G,O);for(let le=B==1?a:f;le>=a&&le<=f\
+,re=G;r&&t==-1&&(re=Q,ee(R,re,O)),ee(R,G,O);for(let le=B==1?a:f;le>=a&&le<=f\
 ;le+=B){let me=g[le];if(me==null)continue;let te=Y(h[le]),j=q(me);t==1?ee(R,\
-te,O):ee(R,I,j),ee(R,te,j),O=j,I=te}let F=I;r&&t==1&&(F=K+V,ee(R,F,O));let[d\
+te,O):ee(R,I,j),ee(R,te,j),O=j,I=te}let F=I;r&&t==1&&(F=Q+V,ee(R,F,O));let[d\
 t,Se]=ps(s,l);if(p.fill!=null||dt!=0){let le=z.fill=new Path2D(R),me=p.fillT\
 o(s,l,p.min,p.max,dt),te=q(me);ee(le,F,te),ee(le,re,te)}if(!p.spanGaps){let \
 le=[];le.push(...ms(h,g,a,f,B,Y,o));let me=p.width*fe/2,te=n||t==1?me:-me,j=\
@@ -843,15 +843,15 @@ n||t==-1?-me:me;le.forEach(Ee=>{Ee[0]+=te,Ee[1]+=j}),z.gaps=le=p.gaps(s,l,a,\
 f,le),z.clip=Gr(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[cn(s,l,a,f,R,\
 -1),cn(s,l,a,f,R,1)]:cn(s,l,a,f,R,Se)),z})}function Aa(e,t,n,o,r,s,l=ge){if(\
 e.length>1){let a=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if\
-(a!=null){let h=We(e[f]-e[a]);h<p&&(p=h,l=We(n(e[f],o,r,s)-n(e[a],o,r,s)))}a\
-=f}}return l}function Cd(e){e=e||er;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
+(a!=null){let h=ze(e[f]-e[a]);h<p&&(p=h,l=ze(n(e[f],o,r,s)-n(e[a],o,r,s)))}a\
+=f}}return l}function Md(e){e=e||er;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
 o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let s=oe(r)\
 ,l=1-t[0],a=ie(t[1],ge),f=ie(t[2],1),p=ie(e.disp,er),h=ie(e.each,y=>{}),{fil\
-l:g,stroke:b}=p;return(y,S,T,M)=>Jn(y,S,(A,v,L,x,K,V,Y,q,ee,z,R)=>{let B=A.p\
+l:g,stroke:b}=p;return(y,S,T,M)=>Kn(y,S,(A,v,L,x,Q,V,Y,q,ee,z,R)=>{let B=A.p\
 xRound,O=n,G=o*fe,I=a*fe,re=f*fe,F,dt;x.ori==0?[F,dt]=s(y,S):[dt,F]=s(y,S);l\
-et Se=x.dir*(x.ori==0?1:-1),le=x.ori==0?Qr:hs,me=x.ori==0?h:(E,ye,Ve,oo,Mn,K\
-t,Rn)=>{h(E,ye,Ve,Mn,oo,Rn,Kt)},te=ie(y.bands,as).find(E=>E.series[0]==S),j=\
-te!=null?te.dir:0,Ee=A.fillTo(y,S,A.min,A.max,j),ot=B(Y(Ee,K,R,ee)),xe,de,Vt\
+et Se=x.dir*(x.ori==0?1:-1),le=x.ori==0?Jr:hs,me=x.ori==0?h:(E,ye,Ve,oo,Mn,Q\
+t,Rn)=>{h(E,ye,Ve,Mn,oo,Rn,Qt)},te=ie(y.bands,as).find(E=>E.series[0]==S),j=\
+te!=null?te.dir:0,Ee=A.fillTo(y,S,A.min,A.max,j),ot=B(Y(Ee,Q,R,ee)),xe,de,Vt\
 ,gt=z,Me=B(A.width*fe),Gt=!1,on=null,Ct=null,fn=null,eo=null;g!=null&&(Me==0\
 ||b!=null)&&(Gt=!0,on=g.values(y,S,T,M),Ct=new Map,new Set(on).forEach(E=>{E\
 !=null&&Ct.set(E,new Path2D)}),Me>0&&(fn=b.values(y,S,T,M),eo=new Map,new Se\
@@ -860,30 +860,30 @@ to!=null&&Do!=null){O=1,v=to.values(y,S,T,M),to.unit==2&&(v=v.map(Ve=>y.posT\
 oVal(q+Ve*z,x.key,!0)));let E=Do.values(y,S,T,M);Do.unit==2?de=E[0]*z:de=V(E\
 [0],x,z,q)-V(0,x,z,q),gt=Aa(v,L,V,x,z,q,gt),Vt=gt-de+G}else gt=Aa(v,L,V,x,z,\
 q,gt),Vt=gt*l+G,de=gt-Vt;Vt<1&&(Vt=0),Me>=de/2&&(Me=0),Vt<5&&(B=Fa);let lr=V\
-t>0,Cn=gt-Vt-(lr?Me:0);de=B(Ql(Cn,re,I)),xe=(O==0?de/2:O==Se?0:de)-O*Se*((O=\
+t>0,Cn=gt-Vt-(lr?Me:0);de=B(Jl(Cn,re,I)),xe=(O==0?de/2:O==Se?0:de)-O*Se*((O=\
 =0?G/2:0)+(lr?Me/2:0));let rt={stroke:null,fill:null,clip:null,band:null,gap\
 s:null,flags:0},no=Gt?null:new Path2D,rn=null;if(te!=null)rn=y.data[te.serie\
 s[1]];else{let{y0:E,y1:ye}=p;E!=null&&ye!=null&&(L=ye.values(y,S,T,M),rn=E.v\
 alues(y,S,T,M))}let Tn=F*de,Z=dt*de;for(let E=Se==1?T:M;E>=T&&E<=M;E+=Se){le\
 t ye=L[E];if(ye==null)continue;if(rn!=null){let pt=rn[E]??0;if(ye-pt==0)cont\
-inue;ot=Y(pt,K,R,ee)}let Ve=x.distr!=2||p!=null?v[E]:E,oo=V(Ve,x,z,q),Mn=Y(i\
-e(ye,Ee),K,R,ee),Kt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
+inue;ot=Y(pt,Q,R,ee)}let Ve=x.distr!=2||p!=null?v[E]:E,oo=V(Ve,x,z,q),Mn=Y(i\
+e(ye,Ee),Q,R,ee),Qt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
 =null){let pt=ye<0?Z:Tn,$t=ye<0?Tn:Z;Gt?(Me>0&&fn[E]!=null&&le(eo.get(fn[E])\
-,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),on[E]!=null&&le(Ct.get(on[E]),Kt,_t+xt\
-(Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Kt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
-y,S,E,Kt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
+,Qt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),on[E]!=null&&le(Ct.get(on[E]),Qt,_t+xt\
+(Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Qt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
+y,S,E,Qt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
 idth==0?A._fill:A._stroke??A._fill,rt.width=0),rt.fill=Gt?Ct:no,rt})}functio\
-n Td(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Jn(o,r,(a,f,p,h,g,b,y,S,\
-T,M,A)=>{[s,l]=Wr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
-)),K,V,Y;h.ori==0?(K=Kr,Y=Lo,V=pu):(K=Jr,Y=Ao,V=mu);let q=h.dir*(h.ori==0?1:\
+n Rd(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Kn(o,r,(a,f,p,h,g,b,y,S,\
+T,M,A)=>{[s,l]=zr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
+)),Q,V,Y;h.ori==0?(Q=Qr,Y=Lo,V=pu):(Q=Kr,Y=Ao,V=mu);let q=h.dir*(h.ori==0?1:\
 -1),ee=L(f[q==1?s:l]),z=ee,R=[],B=[];for(let F=q==1?s:l;F>=s&&F<=l;F+=q)if(p\
 [F]!=null){let Se=f[F],le=L(Se);R.push(z=le),B.push(x(p[F]))}let O={stroke:e\
-(R,B,K,Y,V,v),fill:null,clip:null,band:null,gaps:null,flags:Mo},G=O.stroke,[\
+(R,B,Q,Y,V,v),fill:null,clip:null,band:null,gaps:null,flags:Mo},G=O.stroke,[\
 I,re]=ps(o,r);if(a.fill!=null||I!=0){let F=O.fill=new Path2D(G),dt=a.fillTo(\
 o,r,a.min,a.max,I),Se=x(dt);Y(F,z,Se),Y(F,ee,Se)}if(!a.spanGaps){let F=[];F.\
 push(...ms(f,p,s,l,q,L,n)),O.gaps=F=a.gaps(o,r,s,l,F),O.clip=Gr(F,h.ori,S,T,\
 M,A)}return re!=0&&(O.band=re==2?[cn(o,r,s,l,G,-1),cn(o,r,s,l,G,1)]:cn(o,r,s\
-,l,G,re)),O})}function Md(e){return Td(Rd,e)}function Rd(e,t,n,o,r,s){let l=\
+,l,G,re)),O})}function Ld(e){return Rd(Ad,e)}function Ad(e,t,n,o,r,s){let l=\
 e.length;if(l<2)return null;let a=new Path2D;if(n(a,e[0],t[0]),l==2)o(a,e[1]\
 ,t[1]);else{let f=Array(l),p=Array(l-1),h=Array(l-1),g=Array(l-1);for(let b=\
 0;b<l-1;b++)h[b]=t[b+1]-t[b],g[b]=e[b+1]-e[b],p[b]=h[b]/g[b];f[0]=p[0];for(l\
@@ -891,138 +891,138 @@ et b=1;b<l-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(g[b-\
 1]+g[b])/((2*g[b]+g[b-1])/p[b-1]+(g[b]+2*g[b-1])/p[b]),isFinite(f[b])||(f[b]\
 =0));f[l-1]=p[l-2];for(let b=0;b<l-1;b++)r(a,e[b]+g[b]/3,t[b]+f[b]*g[b]/3,e[\
 b+1]-g[b]/3,t[b+1]-f[b+1]*g[b]/3,e[b+1],t[b+1])}return a}var es=new Set;func\
-tion Na(){for(let e of es)e.syncRect(!0)}Ro&&(Gn(uf,xo,Na),Gn(cf,xo,Na,!0),G\
-n(Fr,xo,()=>{tt.pxRatio=fe}));var Ld=_u(),Ad=hu();function Oa(e,t,n,o){retur\
+tion Na(){for(let e of es)e.syncRect(!0)}Ro&&(Gn(ff,xo,Na),Gn(df,xo,Na,!0),G\
+n(Fr,xo,()=>{tt.pxRatio=fe}));var Nd=_u(),Od=hu();function Oa(e,t,n,o){retur\
 n(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((s,l)=>ts(\
-s,l,t,n))}function Nd(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
+s,l,t,n))}function Dd(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
 ts(e,t,n,o){return De({},t==0?n:o,e)}function yu(e,t,n){return t==null?Co:[t\
-,n]}var Od=yu;function Dd(e,t,n){return t==null?Co:Ir(t,n,ss,!0)}function bu\
-(e,t,n,o){return t==null?Co:qr(t,n,e.scales[o].log,!1)}var Ed=bu;function wu\
-(e,t,n,o){return t==null?Co:ls(t,n,e.scales[o].log,!1)}var Vd=wu;function $d\
+,n]}var Ed=yu;function Vd(e,t,n){return t==null?Co:Ir(t,n,ss,!0)}function bu\
+(e,t,n,o){return t==null?Co:qr(t,n,e.scales[o].log,!1)}var $d=bu;function wu\
+(e,t,n,o){return t==null?Co:ls(t,n,e.scales[o].log,!1)}var jd=wu;function Hd\
 (e,t,n,o,r){let s=ft(fa(e),fa(t)),l=t-e,a=qt(r/o*l,n);do{let f=n[a],p=o*f/l;\
 if(p>=r&&s+(f<5?Pn.get(f):0)<=17)return[f,p]}while(++a<n.length);return[0,0]\
-}function Da(e){let t,n;return e=e.replace(/(\\d+)px/,(o,r)=>(t=ze((n=+r)*fe\
-))+"px"),[e,t,n]}function jd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
+}function Da(e){let t,n;return e=e.replace(/(\\d+)px/,(o,r)=>(t=We((n=+r)*fe\
+))+"px"),[e,t,n]}function Fd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
  n=_e(t[2]*fe,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function tt(\
 e,t,n){let o={mode:ie(e.mode,1)},r=o.mode;function s(i,c,d,m){let _=c.valToP\
 ct(i);return m+d*(c.dir==-1?1-_:_)}function l(i,c,d,m){let _=c.valToPct(i);r\
 eturn m+d*(c.dir==-1?_:1-_)}function a(i,c,d,m){return c.ori==0?s(i,c,d,m):l\
-(i,c,d,m)}o.valToPosH=s,o.valToPosV=l;let f=!1;o.status=0;let p=o.root=Dt(qc\
-);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Gc,p);i.textCon\
-tent=e.title}let h=Wt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Kc,p);Gn("cl\
+(i,c,d,m)}o.valToPosH=s,o.valToPosV=l;let f=!1;o.status=0;let p=o.root=Dt(Uc\
+);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Kc,p);i.textCon\
+tent=e.title}let h=zt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Jc,p);Gn("cl\
 ick",b,i=>{i.target===S&&(be!=ho||Pe!=go)&&et.click(o,i)},!0);let y=o.under=\
-Dt(Jc,b);b.appendChild(h);let S=o.over=Dt(Qc,b);e=To(e);let T=+ie(e.pxAlign,\
+Dt(Yc,b);b.appendChild(h);let S=o.over=Dt(Zc,b);e=To(e);let T=+ie(e.pxAlign,\
 1),M=La(T);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let A=e.\
-ms||.001,v=o.series=r==1?Oa(e.series||[],Sa,Ma,!1):Nd(e.series||[null],Ta),L\
-=o.axes=Oa(e.axes||[],ka,Pa,!0),x=o.scales={},K=o.bands=e.bands||[];K.forEac\
+ms||.001,v=o.series=r==1?Oa(e.series||[],Sa,Ma,!1):Dd(e.series||[null],Ta),L\
+=o.axes=Oa(e.axes||[],ka,Pa,!0),x=o.scales={},Q=o.bands=e.bands||[];Q.forEac\
 h(i=>{i.fill=oe(i.fill||null),i.dir=ie(i.dir,-1)});let V=r==2?v[1].facets[0]\
-.scale:v[0].scale,Y={axes:ic,series:nc},q=(e.drawOrder||["axes","series"]).m\
+.scale:v[0].scale,Y={axes:uc,series:rc},q=(e.drawOrder||["axes","series"]).m\
 ap(i=>Y[i]);function ee(i){let c=i.distr==3?d=>un(d>0?d:i.clamp(o,d,i.min,i.\
-max,i.key)):i.distr==4?d=>zl(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
+max,i.key)):i.distr==4?d=>Wl(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
  d=>{let m=c(d),{_min:_,_max:w}=i,k=w-_;return(m-_)/k}}function z(i){let c=x\
 [i];if(c==null){let d=(e.scales||er)[i]||er;if(d.from!=null){z(d.from);let m\
 =De({},x[d.from],d,{key:i});m.valToPct=ee(m),x[i]=m}else{c=x[i]=De({},i==V?a\
-u:wd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
+u:kd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
 ]==null||_[1]==null)&&(_={min:_[0]==null?aa:{mode:1,hard:_[0],soft:_[0]},max\
 :_[1]==null?aa:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&Ur(_))){let k=_;_=(P,\
-C,N)=>C==null?Co:Ir(C,N,k)}c.range=oe(_||(m?Od:i==V?c.distr==3?Ed:c.distr==4\
-?Vd:yu:c.distr==3?bu:c.distr==4?wu:Dd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
-clamp||bd),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
+C,N)=>C==null?Co:Ir(C,N,k)}c.range=oe(_||(m?Ed:i==V?c.distr==3?$d:c.distr==4\
+?jd:yu:c.distr==3?bu:c.distr==4?wu:Vd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
+clamp||vd),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
 ch(i=>{z(i.scale)}),L.forEach(i=>{z(i.scale)});for(let i in e.scales)z(i);le\
-t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Bc),O=s,G=l):(St(p,Uc),O=l,G=s);let I=\
+t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Gc),O=s,G=l):(St(p,Qc),O=l,G=s);let I=\
 {};for(let i in x){let c=x[i];(c.min!=null||c.max!=null)&&(I[i]={min:c.min,m\
-ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(ze(i/A))),F=e.fmtD\
-ate||us,dt=A==1?Uf(re):Jf(re),Se=ba(re,ya(A==1?Bf:Kf,F)),le=va(re,wa(Yf,F)),\
-me=[],te=o.legend=De({},ed,e.legend),j=o.cursor=De({},sd,{drag:{y:r==2}},e.c\
+ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(We(i/A))),F=e.fmtD\
+ate||us,dt=A==1?Qf(re):Yf(re),Se=ba(re,ya(A==1?Gf:Jf,F)),le=va(re,wa(Xf,F)),\
+me=[],te=o.legend=De({},nd,e.legend),j=o.cursor=De({},ad,{drag:{y:r==2}},e.c\
 ursor),Ee=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
 e.dash=oe(xe.dash),xe.stroke=oe(xe.stroke),xe.fill=oe(xe.fill);let de,Vt,gt,\
 Me=[],Gt=[],on,Ct=!1,fn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
-l,on=Ct?i(o,1,0):{_:0};for(let c in on)fn[c]=os}if(Ee)if(de=Wt("table",nf,p)\
-,gt=Wt("tbody",null,de),te.mount(o,de),Ct){Vt=Wt("thead",null,de,gt);let i=W\
-t("tr",null,Vt);Wt("th",null,i);for(var eo in on)Wt("th",Ji,i).textContent=e\
-o}else St(de,rf),te.live&&St(de,of);let to={show:!0},Do={show:!1};function l\
-r(i,c){if(c==0&&(Ct||!te.live||r==2))return Co;let d=[],m=Wt("tr",lf,gt,gt.c\
-hildNodes[c]);St(m,i.class),i.show||St(m,Un);let _=Wt("th",null,m);if(xe.sho\
-w){let P=Dt(sf,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
-dash(o,c)+" "+xe.stroke(o,c)),P.style.background=xe.fill(o,c)}}let w=Dt(Ji,_\
+l,on=Ct?i(o,1,0):{_:0};for(let c in on)fn[c]=os}if(Ee)if(de=zt("table",rf,p)\
+,gt=zt("tbody",null,de),te.mount(o,de),Ct){Vt=zt("thead",null,de,gt);let i=z\
+t("tr",null,Vt);zt("th",null,i);for(var eo in on)zt("th",Ki,i).textContent=e\
+o}else St(de,sf),te.live&&St(de,lf);let to={show:!0},Do={show:!1};function l\
+r(i,c){if(c==0&&(Ct||!te.live||r==2))return Co;let d=[],m=zt("tr",af,gt,gt.c\
+hildNodes[c]);St(m,i.class),i.show||St(m,Un);let _=zt("th",null,m);if(xe.sho\
+w){let P=Dt(uf,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
+dash(o,c)+" "+xe.stroke(o,c)),P.style.background=xe.fill(o,c)}}let w=Dt(Ki,_\
 );i.label instanceof HTMLElement?w.appendChild(i.label):w.textContent=i.labe\
 l,c>0&&(xe.show||(w.style.color=i.width>0?xe.stroke(o,c):xe.fill(o,c)),rt("c\
 lick",_,P=>{if(j._lock)return;An(P);let C=v.indexOf(i);if((P.ctrlKey||P.meta\
 Key)!=te.isolate){let N=v.some((D,$)=>$>0&&$!=C&&D.show);v.forEach((D,$)=>{$\
->0&&Qt($,N?$==C?to:Do:to,!0,Ae.setSeries)})}else Qt(C,{show:!i.show},!0,Ae.s\
-etSeries)},!1),lo&&rt(Xi,_,P=>{j._lock||(An(P),Qt(v.indexOf(i),yo,!0,Ae.setS\
-eries))},!1));for(var k in on){let P=Wt("td",af,m);P.textContent="--",d.push\
+>0&&Jt($,N?$==C?to:Do:to,!0,Ae.setSeries)})}else Jt(C,{show:!i.show},!0,Ae.s\
+etSeries)},!1),lo&&rt(Xi,_,P=>{j._lock||(An(P),Jt(v.indexOf(i),yo,!0,Ae.setS\
+eries))},!1));for(var k in on){let P=zt("td",cf,m);P.textContent="--",d.push\
 (P)}return[m,d]}let Cn=new Map;function rt(i,c,d,m=!0){let _=Cn.get(c)||{},w\
 =j.bind[i](o,c,d,m);w&&(Gn(i,c,_[i]=w),Cn.set(c,_))}function no(i,c,d){let m\
-=Cn.get(c)||{};for(let _ in m)(i==null||_==i)&&(Jl(_,c,m[_]),delete m[_]);i=\
-=null&&Cn.delete(c)}let rn=0,Tn=0,Z=0,E=0,ye=0,Ve=0,oo=ye,Mn=Ve,Kt=Z,Rn=E,_t\
+=Cn.get(c)||{};for(let _ in m)(i==null||_==i)&&(Kl(_,c,m[_]),delete m[_]);i=\
+=null&&Cn.delete(c)}let rn=0,Tn=0,Z=0,E=0,ye=0,Ve=0,oo=ye,Mn=Ve,Qt=Z,Rn=E,_t\
 =0,Tt=0,pt=0,$t=0;o.bbox={};let ol=!1,sr=!1,ro=!1,Ln=!1,ir=!1,Mt=!1;function\
  rl(i,c,d){(d||i!=o.width||c!=o.height)&&Cs(i,c),co(!1),ro=!0,sr=!0,fo()}fun\
-ction Cs(i,c){o.width=rn=Z=i,o.height=Tn=E=c,ye=Ve=0,Ju(),Qu();let d=o.bbox;\
+ction Cs(i,c){o.width=rn=Z=i,o.height=Tn=E=c,ye=Ve=0,Yu(),Zu();let d=o.bbox;\
 _t=d.left=qn(ye*fe,.5),Tt=d.top=qn(Ve*fe,.5),pt=d.width=qn(Z*fe,.5),$t=d.hei\
-ght=qn(E*fe,.5)}let Uu=3;function Gu(){let i=!1,c=0;for(;!i;){c++;let d=lc(c\
-),m=sc(c);i=c==Uu||d&&m,i||(Cs(o.width,o.height),sr=!0)}}function Ku({width:\
-i,height:c}){rl(i,c)}o.setSize=Ku;function Ju(){let i=!1,c=!1,d=!1,m=!1;L.fo\
+ght=qn(E*fe,.5)}let Qu=3;function Ku(){let i=!1,c=0;for(;!i;){c++;let d=ic(c\
+),m=ac(c);i=c==Qu||d&&m,i||(Cs(o.width,o.height),sr=!0)}}function Ju({width:\
+i,height:c}){rl(i,c)}o.setSize=Ju;function Yu(){let i=!1,c=!1,d=!1,m=!1;L.fo\
 rEach((_,w)=>{if(_.show&&_._show){let{side:k,_size:P}=_,C=k%2,N=_.label!=nul\
 l?_.labelSize:0,D=P+N;D>0&&(C?(Z-=D,k==3?(ye+=D,m=!0):d=!0):(E-=D,k==0?(Ve+=\
 D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,Z-=dn[1]+dn[3],ye+=dn[3],E\
--=dn[2]+dn[0],Ve+=dn[0]}function Qu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
+-=dn[2]+dn[0],Ve+=dn[0]}function Zu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
 (w,k){switch(w){case 1:return i+=k,i-k;case 2:return c+=k,c-k;case 3:return \
 d-=k,d+k;case 0:return m-=k,m+k}}L.forEach((w,k)=>{if(w.show&&w._show){let P\
 =w.side;w._pos=_(P,w._size),w.label!=null&&(w._lpos=_(P,w.labelSize))}})}if(\
 j.dataIdx==null){let i=j.hover,c=i.skip=new Set(i.skip??[]);c.add(void 0);le\
 t d=i.prox=oe(i.prox),m=i.bias??=0;j.dataIdx=(_,w,k,P)=>{if(w==0)return k;le\
-t C=k,N=d(_,w,k,P)??ge,D=N>=0&&N<ge,$=R.ori==0?Z:E,J=j.left,ae=t[0],se=t[w];\
+t C=k,N=d(_,w,k,P)??ge,D=N>=0&&N<ge,$=R.ori==0?Z:E,K=j.left,ae=t[0],se=t[w];\
 if(c.has(se[k])){C=null;let ne=null,U=null,H;if(m==0||m==-1)for(H=k;ne==null\
 &&H-- >0;)c.has(se[H])||(ne=H);if(m==0||m==1)for(H=k;U==null&&H++<se.length;\
 )c.has(se[H])||(U=H);if(ne!=null||U!=null)if(D){let ve=ne==null?-1/0:O(ae[ne\
-],R,$,0),Re=U==null?1/0:O(ae[U],R,$,0),Je=J-ve,he=Re-J;Je<=he?Je<=N&&(C=ne):\
-he<=N&&(C=U)}else C=U==null?ne:ne==null?U:k-ne<=U-k?ne:U}else D&&We(J-O(ae[k\
+],R,$,0),Re=U==null?1/0:O(ae[U],R,$,0),Ke=K-ve,he=Re-K;Ke<=he?Ke<=N&&(C=ne):\
+he<=N&&(C=U)}else C=U==null?ne:ne==null?U:k-ne<=U-k?ne:U}else D&&ze(K-O(ae[k\
 ],R,$,0))>N&&(C=null);return C}}let An=i=>{j.event=i};j.idxs=me,j._lock=!1;l\
 et nt=j.points;nt.show=oe(nt.show),nt.size=oe(nt.size),nt.stroke=oe(nt.strok\
-e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Jt=o.focus=De({},e.focus||{\
-alpha:.3},j.focus),lo=Jt.prox>=0,so=lo&&nt.one,Rt=[],io=[],ao=[];function Ts\
-(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,tf),St(d,i.\
+e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Kt=o.focus=De({},e.focus||{\
+alpha:.3},j.focus),lo=Kt.prox>=0,so=lo&&nt.one,Rt=[],io=[],ao=[];function Ts\
+(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,of),St(d,i.\
 class),nn(d,-10,-10,Z,E),S.insertBefore(d,Rt[c]),d}function Ms(i,c){if(r==1|\
 |c>0){let d=r==1&&x[i.scale].time,m=i.value;i.value=d?ma(m)?va(re,wa(m,F)):m\
-||le:m||gd,i.label=i.label||(d?ad:id)}if(so||c>0){i.width=i.width==null?1:i.\
-width,i.paths=i.paths||Ld||wf,i.fillTo=oe(i.fillTo||vd),i.pxAlign=+ie(i.pxAl\
+||le:m||yd,i.label=i.label||(d?cd:ud)}if(so||c>0){i.width=i.width==null?1:i.\
+width,i.paths=i.paths||Nd||kf,i.fillTo=oe(i.fillTo||Sd),i.pxAlign=+ie(i.pxAl\
 ign,T),i.pxRound=La(i.pxAlign),i.stroke=oe(i.stroke||null),i.fill=oe(i.fill|\
-|null),i._stroke=i._fill=i._paths=i._focus=null;let d=_d(ft(1,i.width),1),m=\
-i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Ad,_\
+|null),i._stroke=i._fill=i._paths=i._focus=null;let d=bd(ft(1,i.width),1),m=\
+i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Od,_\
 stroke:null,_fill:null},i.points);m.show=oe(m.show),m.filter=oe(m.filter),m.\
 fill=oe(m.fill),m.stroke=oe(m.stroke),m.paths=oe(m.paths),m.pxAlign=i.pxAlig\
 n}if(Ee){let d=lr(i,c);Me.splice(c,0,d[0]),Gt.splice(c,0,d[1]),te.values.pus\
 h(null)}if(ot){me.splice(c,0,null);let d=null;so?c==0&&(d=Ts(i,c)):c>0&&(d=T\
-s(i,c)),Rt.splice(c,0,d),io.splice(c,0,0),ao.splice(c,0,0)}Ke("addSeries",c)\
-}function Yu(i,c){c=c??v.length,i=r==1?ts(i,c,Sa,Ma):ts(i,c,{},Ta),v.splice(\
-c,0,i),Ms(v[c],c)}o.addSeries=Yu;function Zu(i){if(v.splice(i,1),Ee){te.valu\
+s(i,c)),Rt.splice(c,0,d),io.splice(c,0,0),ao.splice(c,0,0)}Qe("addSeries",c)\
+}function Xu(i,c){c=c??v.length,i=r==1?ts(i,c,Sa,Ma):ts(i,c,{},Ta),v.splice(\
+c,0,i),Ms(v[c],c)}o.addSeries=Xu;function ec(i){if(v.splice(i,1),Ee){te.valu\
 es.splice(i,1),Gt.splice(i,1);let c=Me.splice(i,1)[0];no(null,c.firstChild),\
 c.remove()}ot&&(me.splice(i,1),Rt.splice(i,1)[0].remove(),io.splice(i,1),ao.\
-splice(i,1)),Ke("delSeries",i)}o.delSeries=Zu;let Nn=[!1,!1,!1,!1];function \
-Xu(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
+splice(i,1)),Qe("delSeries",i)}o.delSeries=ec;let Nn=[!1,!1,!1,!1];function \
+tc(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
 ale=d?v[1].scale:V,m=x[i.scale]);let _=m.time;i.size=oe(i.size),i.space=oe(i\
 .space),i.rotate=oe(i.rotate),xn(i.incrs)&&i.incrs.forEach(k=>{!Pn.has(k)&&P\
-n.set(k,Wa(k))}),i.incrs=oe(i.incrs||(m.distr==2?zf:_?A==1?qf:Gf:Bn)),i.spli\
-ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Yl:m.distr==4?fd:cd)),i.stroke=\
+n.set(k,za(k))}),i.incrs=oe(i.incrs||(m.distr==2?qf:_?A==1?Uf:Kf:Bn)),i.spli\
+ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Yl:m.distr==4?pd:dd)),i.stroke=\
 oe(i.stroke),i.grid.stroke=oe(i.grid.stroke),i.ticks.stroke=oe(i.ticks.strok\
 e),i.border.stroke=oe(i.border.stroke);let w=i.values;i.values=xn(w)&&!xn(w[\
-0])?oe(w):_?xn(w)?ba(re,ya(w,F)):ma(w)?Qf(re,w):w||Se:w||ud,i.filter=oe(i.fi\
-lter||(m.distr>=3&&m.log==10?md:m.distr==3&&m.log==2?hd:Ia)),i.font=Da(i.fon\
+0])?oe(w):_?xn(w)?ba(re,ya(w,F)):ma(w)?Zf(re,w):w||Se:w||fd,i.filter=oe(i.fi\
+lter||(m.distr>=3&&m.log==10?gd:m.distr==3&&m.log==2?_d:Ia)),i.font=Da(i.fon\
 t),i.labelFont=Da(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
-=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(Yc\
+=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(Xc\
 ,b))}}function Eo(i,c,d,m){let[_,w,k,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
-c==0&&!_||c==2&&!k?ze(ka.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?ze(P\
+c==0&&!_||c==2&&!k?We(ka.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?We(P\
 a.size/2):0),N}let Rs=o.padding=(e.padding||[Eo,Eo,Eo,Eo]).map(i=>oe(ie(i,Eo\
 ))),dn=o._padding=Rs.map((i,c)=>i(o,c,Nn,0)),Xe,qe=null,Be=null,ar=r==1?v[0]\
 .idxs:null,jt=null,Vo=!1;function Ls(i,c){if(t=i??[],o.data=o._data=t,r==2){\
 Xe=0;for(let d=1;d<v.length;d++)Xe+=t[d][0].length}else{t.length==0&&(o.data\
 =o._data=t=[[]]),jt=t[0],Xe=jt.length;let d=t;if(B==2){d=t.slice();let m=d[0\
-]=Array(Xe);for(let _=0;_<Xe;_++)m[_]=_}o._data=t=d}if(co(!0),Ke("setData"),\
+]=Array(Xe);for(let _=0;_<Xe;_++)m[_]=_}o._data=t=d}if(co(!0),Qe("setData"),\
 B==2&&(ro=!0),c!==!1){let d=R;d.auto(o,Vo)?ll():mn(V,d.min,d.max),Ln=Ln||j.l\
 eft>=0,Mt=!0,fo()}}o.setData=Ls;function ll(){Vo=!0;let i,c;r==1&&(Xe>0?(qe=\
 ar[0]=0,Be=ar[1]=Xe-1,i=t[0][qe],c=t[0][Be],B==2?(i=qe,c=Be):i==c&&(B==3?[i,\
-c]=qr(i,i,R.log,!1):B==4?[i,c]=ls(i,i,R.log,!1):R.time?c=i+ze(86400/A):[i,c]\
+c]=qr(i,i,R.log,!1):B==4?[i,c]=ls(i,i,R.log,!1):R.time?c=i+We(86400/A):[i,c]\
 =Ir(i,c,ss,!0))):(qe=ar[0]=i=null,Be=ar[1]=c=null)),mn(V,i,c)}let ur,uo,sl,i\
 l,al,ul,cl,fl,dl,mt;function As(i,c,d,m,_,w){i??=Yi,d??=as,m??="butt",_??=Yi\
 ,w??="round",i!=ur&&(g.strokeStyle=ur=i),_!=uo&&(g.fillStyle=uo=_),c!=sl&&(g\
@@ -1030,12 +1030,12 @@ l,al,ul,cl,fl,dl,mt;function As(i,c,d,m,_,w){i??=Yi,d??=as,m??="butt",_??=Yi\
 etLineDash(il=d)}function Ns(i,c,d,m){c!=uo&&(g.fillStyle=uo=c),i!=cl&&(g.fo\
 nt=cl=i),d!=fl&&(g.textAlign=fl=d),m!=dl&&(g.textBaseline=dl=m)}function pl(\
 i,c,d,m,_=0){if(m.length>0&&i.auto(o,Vo)&&(c==null||c.min==null)){let w=ie(q\
-e,0),k=ie(Be,m.length-1),P=d.min==null?mf(m,w,k,_,i.distr==3):[d.min,d.max];\
+e,0),k=ie(Be,m.length-1),P=d.min==null?gf(m,w,k,_,i.distr==3):[d.min,d.max];\
 i.min=Bt(i.min,d.min=P[0]),i.max=ft(i.max,d.max=P[1])}}let Os={min:null,max:\
-null};function ec(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
+null};function nc(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
 ]!=null&&_.auto(o,Vo))&&(I[m]=Os)}for(let m in x){let _=x[m];I[m]==null&&_.f\
 rom!=null&&I[_.from]!=null&&(I[m]=Os)}I[V]!=null&&co(!0);let i={};for(let m \
-in I){let _=I[m];if(_!=null){let w=i[m]=To(x[m],Sf);if(_.min!=null)De(w,_);e\
+in I){let _=I[m];if(_!=null){let w=i[m]=To(x[m],Pf);if(_.min!=null)De(w,_);e\
 lse if(m!=V||r==2)if(Xe==0&&w.from==null){let k=w.range(o,null,null,m);w.min\
 =k[0],w.max=k[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,_)=>{if(r==1\
 ){let w=m.scale,k=I[w];if(k==null)return;let P=i[w];if(_==0){let C=P.range(o\
@@ -1043,38 +1043,38 @@ lse if(m!=V||r==2)if(Xe==0&&w.from==null){let k=w.range(o,null,null,m);w.min\
 -qe>1&&(t[0][qe]<P.min&&qe++,t[0][Be]>P.max&&Be--),m.min=jt[qe],m.max=jt[Be]\
 }else m.show&&m.auto&&pl(P,k,m,t[_],m.sorted);m.idxs[0]=qe,m.idxs[1]=Be}else\
  if(_>0&&m.show&&m.auto){let[w,k]=m.facets,P=w.scale,C=k.scale,[N,D]=t[_],$=\
-i[P],J=i[C];$!=null&&pl($,I[P],w,N,w.sorted),J!=null&&pl(J,I[C],k,D,k.sorted\
+i[P],K=i[C];$!=null&&pl($,I[P],w,N,w.sorted),K!=null&&pl(K,I[C],k,D,k.sorted\
 ),m.min=k.min,m.max=k.max}});for(let m in i){let _=i[m],w=I[m];if(_.from==nu\
 ll&&(w==null||w.min==null)){let k=_.range(o,_.min==ge?null:_.min,_.max==-ge?\
 null:_.max,m);_.min=k[0],_.max=k[1]}}}for(let m in i){let _=i[m];if(_.from!=\
 null){let w=i[_.from];if(w.min==null)_.min=_.max=null;else{let k=_.range(o,w\
 .min,w.max,m);_.min=k[0],_.max=k[1]}}}let c={},d=!1;for(let m in i){let _=i[\
 m],w=x[m];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.dis\
-tr;w._min=k==3?un(w.min):k==4?zl(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
-_max=k==3?un(w.max):k==4?zl(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
+tr;w._min=k==3?un(w.min):k==4?Wl(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
+_max=k==3?un(w.max):k==4?Wl(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
 !0}}if(d){v.forEach((m,_)=>{r==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
-aths=null)});for(let m in c)ro=!0,Ke("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
-}for(let m in I)I[m]=null}function tc(i){let c=Ql(qe-1,0,Xe-1),d=Ql(Be+1,0,X\
+aths=null)});for(let m in c)ro=!0,Qe("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
+}for(let m in I)I[m]=null}function oc(i){let c=Jl(qe-1,0,Xe-1),d=Jl(Be+1,0,X\
 e-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==null&&d<Xe-1;)d++;return[c,d]}func\
-tion nc(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Jt.alpha;i&&(g.globalAlpha\
-=mt=Jt.alpha),v.forEach((c,d)=>{if(d>0&&c.show&&(Ds(d,!1),Ds(d,!0),c._paths=\
+tion rc(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Kt.alpha;i&&(g.globalAlpha\
+=mt=Kt.alpha),v.forEach((c,d)=>{if(d>0&&c.show&&(Ds(d,!1),Ds(d,!0),c._paths=\
 =null)){let m=mt;mt!=c.alpha&&(g.globalAlpha=mt=c.alpha);let _=r==2?[0,t[d][\
-0].length-1]:tc(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
+0].length-1]:oc(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
 mt=m)}}),v.forEach((c,d)=>{if(d>0&&c.show){let m=mt;mt!=c.alpha&&(g.globalAl\
 pha=mt=c.alpha),c._paths!=null&&Es(d,!1);{let _=c._paths!=null?c._paths.gaps\
 :null,w=c.points.show(o,d,qe,Be,_),k=c.points.filter(o,d,w,_);(w||k)&&(c.poi\
 nts._paths=c.points.paths(o,d,qe,Be,k),Es(d,!0))}mt!=m&&(g.globalAlpha=mt=m)\
-,Ke("drawSeries",d)}}),i&&(g.globalAlpha=mt=1)}}function Ds(i,c){let d=c?v[i\
+,Qe("drawSeries",d)}}),i&&(g.globalAlpha=mt=1)}}function Ds(i,c){let d=c?v[i\
 ].points:v[i];d._stroke=d.stroke(o,i),d._fill=d.fill(o,i)}function Es(i,c){l\
 et d=c?v[i].points:v[i],{stroke:m,fill:_,clip:w,flags:k,_stroke:P=d._stroke,\
 _fill:C=d._fill,_width:N=d.width}=d._paths;N=_e(N*fe,3);let D=null,$=N%2/2;c\
-&&C==null&&(C=N>0?"#fff":P);let J=d.pxAlign==1&&$>0;if(J&&g.translate($,$),!\
+&&C==null&&(C=N>0?"#fff":P);let K=d.pxAlign==1&&$>0;if(K&&g.translate($,$),!\
 c){let ae=_t-N/2,se=Tt-N/2,ne=pt+N,U=$t+N;D=new Path2D,D.rect(ae,se,ne,U)}c?\
-ml(P,N,d.dash,d.cap,C,m,_,k,w):oc(i,P,N,d.dash,d.cap,C,m,_,k,D,w),J&&g.trans\
-late(-$,-$)}function oc(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&K.forEach((J,a\
-e)=>{if(J.series[0]==i){let se=v[J.series[1]],ne=t[J.series[1]],U=(se._paths\
-||er).band;xn(U)&&(U=J.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&gf(ne,qe,\
-Be)?(ve=J.fill(o,ae)||w,H=se._paths.clip):U=null,ml(c,d,m,_,ve,k,P,C,N,D,H,U\
+ml(P,N,d.dash,d.cap,C,m,_,k,w):lc(i,P,N,d.dash,d.cap,C,m,_,k,D,w),K&&g.trans\
+late(-$,-$)}function lc(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&Q.forEach((K,a\
+e)=>{if(K.series[0]==i){let se=v[K.series[1]],ne=t[K.series[1]],U=(se._paths\
+||er).band;xn(U)&&(U=K.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&yf(ne,qe,\
+Be)?(ve=K.fill(o,ae)||w,H=se._paths.clip):U=null,ml(c,d,m,_,ve,k,P,C,N,D,H,U\
 ),$=!0}}),$||ml(c,d,m,_,w,k,P,C,N,D)}let Vs=Mo|Xl;function ml(i,c,d,m,_,w,k,\
 P,C,N,D,$){As(i,c,d,m,_),(C||N||$)&&(g.save(),C&&g.clip(C),N&&g.clip(N)),$?(\
 P&Vs)==Vs?(g.clip($),D&&g.clip(D),fr(_,k),cr(i,w,c)):P&Xl?(fr(_,k),g.clip($)\
@@ -1082,34 +1082,34 @@ P&Vs)==Vs?(g.clip($),D&&g.clip(D),fr(_,k),cr(i,w,c)):P&Xl?(fr(_,k),g.clip($)\
 w,c)):(fr(_,k),cr(i,w,c)),(C||N||$)&&g.restore()}function cr(i,c,d){d>0&&(c \
 instanceof Map?c.forEach((m,_)=>{g.strokeStyle=ur=_,g.stroke(m)}):c!=null&&i\
 &&g.stroke(c))}function fr(i,c){c instanceof Map?c.forEach((d,m)=>{g.fillSty\
-le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function rc(i,c,d,m){let _=L[i],w;\
+le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function sc(i,c,d,m){let _=L[i],w;\
 if(m<=0)w=[0,0];else{let k=_._space=_.space(o,i,c,d,m),P=_._incrs=_.incrs(o,\
-i,c,d,m,k);w=$d(c,d,P,m,k)}return _._found=w}function hl(i,c,d,m,_,w,k,P,C,N\
-){let D=k%2/2;T==1&&g.translate(D,D),As(P,k,C,N,P),g.beginPath();let $,J,ae,\
-se,ne=_+(m==0||m==3?-w:w);d==0?(J=_,se=ne):($=_,ae=ne);for(let U=0;U<i.lengt\
-h;U++)c[U]!=null&&(d==0?$=ae=i[U]:J=se=i[U],g.moveTo($,J),g.lineTo(ae,se));g\
-.stroke(),T==1&&g.translate(-D,-D)}function lc(i){let c=!0;return L.forEach(\
+i,c,d,m,k);w=Hd(c,d,P,m,k)}return _._found=w}function hl(i,c,d,m,_,w,k,P,C,N\
+){let D=k%2/2;T==1&&g.translate(D,D),As(P,k,C,N,P),g.beginPath();let $,K,ae,\
+se,ne=_+(m==0||m==3?-w:w);d==0?(K=_,se=ne):($=_,ae=ne);for(let U=0;U<i.lengt\
+h;U++)c[U]!=null&&(d==0?$=ae=i[U]:K=se=i[U],g.moveTo($,K),g.lineTo(ae,se));g\
+.stroke(),T==1&&g.translate(-D,-D)}function ic(i){let c=!0;return L.forEach(\
 (d,m)=>{if(!d.show)return;let _=x[d.scale];if(_.min==null){d._show&&(c=!1,d.\
 _show=!1,co(!1));return}else d._show||(c=!1,d._show=!0,co(!1));let w=d.side,\
-k=w%2,{min:P,max:C}=_,[N,D]=rc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
-=2,J=d._splits=d.splits(o,m,P,C,N,D,$),ae=_.distr==2?J.map(H=>jt[H]):J,se=_.\
-distr==2?jt[J[1]]-jt[J[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
+k=w%2,{min:P,max:C}=_,[N,D]=sc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
+=2,K=d._splits=d.splits(o,m,P,C,N,D,$),ae=_.distr==2?K.map(H=>jt[H]):K,se=_.\
+distr==2?jt[K[1]]-jt[K[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
 ,D,se);d._rotate=w==2?d.rotate(o,ne,m,D):0;let U=d._size;d._size=Et(d.size(o\
-,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function sc(i){let c=!0;return Rs.\
-forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function ic()\
+,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function ac(i){let c=!0;return Rs.\
+forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function uc()\
 {for(let i=0;i<L.length;i++){let c=L[i];if(!c.show||!c._show)continue;let d=\
 c.side,m=d%2,_,w,k=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
-!=null){let st=c.labelGap*P,wt=ze((c._lpos+st)*fe);Ns(c.labelFont[0],k,"cent\
-er",d==2?"top":Qi),g.save(),m==1?(_=w=0,g.translate(wt,ze(Tt+$t/2)),g.rotate\
-((d==3?-Hr:Hr)/2)):(_=ze(_t+pt/2),w=wt);let En=Ha(c.label)?c.label(o,i,C,N):\
+!=null){let st=c.labelGap*P,wt=We((c._lpos+st)*fe);Ns(c.labelFont[0],k,"cent\
+er",d==2?"top":Ji),g.save(),m==1?(_=w=0,g.translate(wt,We(Tt+$t/2)),g.rotate\
+((d==3?-Hr:Hr)/2)):(_=We(_t+pt/2),w=wt);let En=Ha(c.label)?c.label(o,i,C,N):\
 c.label;g.fillText(En,_,w),g.restore()}if(N==0)continue;let D=x[c.scale],$=m\
-==0?pt:$t,J=m==0?_t:Tt,ae=c._splits,se=D.distr==2?ae.map(st=>jt[st]):ae,ne=D\
-.distr==2?jt[ae[1]]-jt[ae[0]]:C,U=c.ticks,H=c.border,ve=U.show?U.size:0,Re=z\
-e(ve*fe),Je=ze((c.alignTo==2?c._size-ve-c.gap:c.gap)*fe),he=c._rotate*-Hr/18\
-0,Le=M(c._pos*fe),yt=(Re+Je)*P,lt=Le+yt;w=m==0?lt:0,_=m==1?lt:0;let Lt=c.fon\
+==0?pt:$t,K=m==0?_t:Tt,ae=c._splits,se=D.distr==2?ae.map(st=>jt[st]):ae,ne=D\
+.distr==2?jt[ae[1]]-jt[ae[0]]:C,U=c.ticks,H=c.border,ve=U.show?U.size:0,Re=W\
+e(ve*fe),Ke=We((c.alignTo==2?c._size-ve-c.gap:c.gap)*fe),he=c._rotate*-Hr/18\
+0,Le=M(c._pos*fe),yt=(Re+Ke)*P,lt=Le+yt;w=m==0?lt:0,_=m==1?lt:0;let Lt=c.fon\
 t[0],Ht=c.align==1?ko:c.align==2?Hl:he>0?ko:he<0?Hl:m==0?"center":d==3?Hl:ko\
-,Zt=he||m==1?"middle":d==2?"top":Qi;Ns(Lt,k,Ht,Zt);let bt=c.font[1]*c.lineGa\
-p,At=ae.map(st=>M(a(st,D,$,J))),Ft=c._values;for(let st=0;st<Ft.length;st++)\
+,Zt=he||m==1?"middle":d==2?"top":Ji;Ns(Lt,k,Ht,Zt);let bt=c.font[1]*c.lineGa\
+p,At=ae.map(st=>M(a(st,D,$,K))),Ft=c._values;for(let st=0;st<Ft.length;st++)\
 {let wt=Ft[st];if(wt!=null){m==0?_=At[st]:w=At[st],wt=""+wt;let En=wt.indexO\
 f(\`
 \`)==-1?[wt]:wt.split(/\\n/gm);for(let it=0;it<En.length;it++){let ti=En[it]\
@@ -1118,151 +1118,151 @@ re()):g.fillText(ti,_,w+it*bt)}}}U.show&&hl(At,U.filter(o,se,i,N,ne),m,d,Le,\
 Re,_e(U.width*fe,3),U.stroke(o,i),U.dash,U.cap);let Xt=c.grid;Xt.show&&hl(At\
 ,Xt.filter(o,se,i,N,ne),m,m==0?2:1,m==0?Tt:_t,m==0?$t:pt,_e(Xt.width*fe,3),X\
 t.stroke(o,i),Xt.dash,Xt.cap),H.show&&hl([Le],[1],m==0?1:0,m==0?1:2,m==1?Tt:\
-_t,m==1?$t:pt,_e(H.width*fe,3),H.stroke(o,i),H.dash,H.cap)}Ke("drawAxes")}fu\
+_t,m==1?$t:pt,_e(H.width*fe,3),H.stroke(o,i),H.dash,H.cap)}Qe("drawAxes")}fu\
 nction co(i){v.forEach((c,d)=>{d>0&&(c._paths=null,i&&(r==1?(c.min=null,c.ma\
 x=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}let dr=!1,gl=!1,$o=\
-[];function ac(){gl=!1;for(let i=0;i<$o.length;i++)Ke(...$o[i]);$o.length=0}\
-function fo(){dr||(Lf($s),dr=!0)}function uc(i,c=!1){dr=!0,gl=c,i(o),$s(),c&\
-&$o.length>0&&queueMicrotask(ac)}o.batch=uc;function $s(){if(ol&&(ec(),ol=!1\
-),ro&&(Gu(),ro=!1),sr){if(ke(y,ko,ye),ke(y,"top",Ve),ke(y,Qo,Z),ke(y,Yo,E),k\
-e(S,ko,ye),ke(S,"top",Ve),ke(S,Qo,Z),ke(S,Yo,E),ke(b,Qo,rn),ke(b,Yo,Tn),h.wi\
-dth=ze(rn*fe),h.height=ze(Tn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
+[];function cc(){gl=!1;for(let i=0;i<$o.length;i++)Qe(...$o[i]);$o.length=0}\
+function fo(){dr||(Nf($s),dr=!0)}function fc(i,c=!1){dr=!0,gl=c,i(o),$s(),c&\
+&$o.length>0&&queueMicrotask(cc)}o.batch=fc;function $s(){if(ol&&(nc(),ol=!1\
+),ro&&(Ku(),ro=!1),sr){if(ke(y,ko,ye),ke(y,"top",Ve),ke(y,Jo,Z),ke(y,Yo,E),k\
+e(S,ko,ye),ke(S,"top",Ve),ke(S,Jo,Z),ke(S,Yo,E),ke(b,Jo,rn),ke(b,Yo,Tn),h.wi\
+dth=We(rn*fe),h.height=We(Tn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
 de:_})=>{if(i!=null)if(c){let w=_===3||_===0?d:0,k=_%2==1;ke(i,k?"left":"top\
 ",m-w),ke(i,k?"width":"height",d),ke(i,k?"top":"left",k?Ve:ye),ke(i,k?"heigh\
-t":"width",k?E:Z),Kl(i,Un)}else St(i,Un)}),ur=uo=sl=al=ul=cl=fl=dl=il=null,m\
-t=1,Fo(!0),ye!=oo||Ve!=Mn||Z!=Kt||E!=Rn){co(!1);let i=Z/Kt,c=E/Rn;if(ot&&!Ln\
-&&j.left>=0){j.left*=i,j.top*=c,po&&nn(po,ze(j.left),0,Z,E),mo&&nn(mo,0,ze(j\
+t":"width",k?E:Z),Ql(i,Un)}else St(i,Un)}),ur=uo=sl=al=ul=cl=fl=dl=il=null,m\
+t=1,Fo(!0),ye!=oo||Ve!=Mn||Z!=Qt||E!=Rn){co(!1);let i=Z/Qt,c=E/Rn;if(ot&&!Ln\
+&&j.left>=0){j.left*=i,j.top*=c,po&&nn(po,We(j.left),0,Z,E),mo&&nn(mo,0,We(j\
 .top),Z,E);for(let d=0;d<Rt.length;d++){let m=Rt[d];m!=null&&(io[d]*=i,ao[d]\
 *=c,nn(m,Et(io[d]),Et(ao[d]),Z,E))}}if(we.show&&!ir&&we.left>=0&&we.width>0)\
 {we.left*=i,we.width*=i,we.top*=c,we.height*=c;for(let d in kl)ke(_o,d,we[d]\
-)}oo=ye,Mn=Ve,Kt=Z,Rn=E}Ke("setSize"),sr=!1}rn>0&&Tn>0&&(g.clearRect(0,0,h.w\
-idth,h.height),Ke("drawClear"),q.forEach(i=>i()),Ke("draw")),we.show&&ir&&(p\
+)}oo=ye,Mn=Ve,Qt=Z,Rn=E}Qe("setSize"),sr=!1}rn>0&&Tn>0&&(g.clearRect(0,0,h.w\
+idth,h.height),Qe("drawClear"),q.forEach(i=>i()),Qe("draw")),we.show&&ir&&(p\
 r(we),ir=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(wl(),Mt=!\
-1),f||(f=!0,o.status=1,Ke("ready")),Vo=!1,dr=!1}o.redraw=(i,c)=>{ro=c||!1,i!\
+1),f||(f=!0,o.status=1,Qe("ready")),Vo=!1,dr=!1}o.redraw=(i,c)=>{ro=c||!1,i!\
 ==!1?mn(V,R.min,R.max):fo()};function _l(i,c){let d=x[i];if(d.from==null){if\
 (Xe==0){let m=d.range(o,c.min,c.max,i);c.min=m[0],c.max=m[1]}if(c.min>c.max)\
 {let m=c.min;c.min=c.max,c.max=m}if(Xe>1&&c.min!=null&&c.max!=null&&c.max-c.\
 min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=qt(c.min,t[0]),c.max=qt(c.ma\
 x,t[0]),c.min==c.max&&c.max++),I[i]=c,ol=!0,fo()}}o.setScale=_l;let yl,bl,po\
 ,mo,js,Hs,ho,go,Fs,Is,be,Pe,pn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(yl=Dt\
-(Xc,S)),j.y&&(bl=Dt(ef,S)),R.ori==0?(po=yl,mo=bl):(po=bl,mo=yl),be=j.left,Pe\
+(tf,S)),j.y&&(bl=Dt(nf,S)),R.ori==0?(po=yl,mo=bl):(po=bl,mo=yl),be=j.left,Pe\
 =j.top);let we=o.select=De({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
-.select),_o=we.show?Dt(Zc,we.over?S:y):null;function pr(i,c){if(we.show){for\
-(let d in i)we[d]=i[d],d in kl&&ke(_o,d,i[d]);c!==!1&&Ke("setSelect")}}o.set\
-Select=pr;function cc(i){if(v[i].show)Ee&&Kl(Me[i],Un);else if(Ee&&St(Me[i],\
+.select),_o=we.show?Dt(ef,we.over?S:y):null;function pr(i,c){if(we.show){for\
+(let d in i)we[d]=i[d],d in kl&&ke(_o,d,i[d]);c!==!1&&Qe("setSelect")}}o.set\
+Select=pr;function dc(i){if(v[i].show)Ee&&Ql(Me[i],Un);else if(Ee&&St(Me[i],\
 Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&nn(d,-10,-10,Z,E)}}function mn(i,c,d){\
-_l(i,{min:c,max:d})}function Qt(i,c,d,m){c.focus!=null&&hc(i),c.show!=null&&\
-v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,cc(w),r==2?(mn(_.face\
+_l(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&_c(i),c.show!=null&&\
+v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,dc(w),r==2?(mn(_.face\
 ts[0].scale,null,null),mn(_.facets[1].scale,null,null)):mn(_.scale,null,null\
-),fo())}),d!==!1&&Ke("setSeries",i,c),m&&Io("setSeries",o,i,c)}o.setSeries=Q\
-t;function fc(i,c){De(K[i],c)}function dc(i,c){i.fill=oe(i.fill||null),i.dir\
-=ie(i.dir,-1),c=c??K.length,K.splice(c,0,i)}function pc(i){i==null?K.length=\
-0:K.splice(i,1)}o.addBand=dc,o.setBand=fc,o.delBand=pc;function mc(i,c){v[i]\
+),fo())}),d!==!1&&Qe("setSeries",i,c),m&&Io("setSeries",o,i,c)}o.setSeries=J\
+t;function pc(i,c){De(Q[i],c)}function mc(i,c){i.fill=oe(i.fill||null),i.dir\
+=ie(i.dir,-1),c=c??Q.length,Q.splice(c,0,i)}function hc(i){i==null?Q.length=\
+0:Q.splice(i,1)}o.addBand=mc,o.setBand=pc,o.delBand=hc;function gc(i,c){v[i]\
 .alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),Ee&&Me[i]&&(Me[i].style.op\
-acity=c)}let ln,hn,On,yo={focus:!0};function hc(i){if(i!=On){let c=i==null,d\
-=Jt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
-null:w,d&&mc(_,w?1:Jt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(ea,de,i=>{j._lock||\
-(An(i),On!=null&&Qt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
+acity=c)}let ln,hn,On,yo={focus:!0};function _c(i){if(i!=On){let c=i==null,d\
+=Kt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
+null:w,d&&gc(_,w?1:Kt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(ea,de,i=>{j._lock||\
+(An(i),On!=null&&Jt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
 ];d&&(i=i/fe-(m.ori==1?Ve:ye));let _=Z;m.ori==1&&(_=E,i=_-i),m.dir==-1&&(i=_\
 -i);let w=m._min,k=m._max,P=i/_,C=w+(k-w)*P,N=m.distr;return N==3?Po(10,C):N\
-==4?yf(C,m.asinh):N==100?m.bwd(C):C}function gc(i,c){let d=Yt(i,V,c);return \
-qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=gc,o.posToVal=Yt,o.valT\
+==4?wf(C,m.asinh):N==100?m.bwd(C):C}function yc(i,c){let d=Yt(i,V,c);return \
+qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=yc,o.posToVal=Yt,o.valT\
 oPos=(i,c,d)=>x[c].ori==0?s(i,x[c],d?pt:Z,d?_t:0):l(i,x[c],d?$t:E,d?Tt:0),o.\
-setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function zs(i,c){ke(_o,\
-ko,we.left=i),ke(_o,Qo,we.width=c)}function Ws(i,c){ke(_o,"top",we.top=i),ke\
-(_o,Yo,we.height=c)}let jo=R.ori==0?zs:Ws,Ho=R.ori==1?zs:Ws;function _c(){if\
+setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function Ws(i,c){ke(_o,\
+ko,we.left=i),ke(_o,Jo,we.width=c)}function zs(i,c){ke(_o,"top",we.top=i),ke\
+(_o,Yo,we.height=c)}let jo=R.ori==0?Ws:zs,Ho=R.ori==1?Ws:zs;function bc(){if\
 (Ee&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
 e.values[i],d=0;for(let m in c)Gt[i][d++].firstChild.nodeValue=c[m]}}functio\
-n wl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):kf(i.idx)||me\
+n wl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):xf(i.idx)||me\
 .fill(i.idx),te.idx=me[0]),Ee&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
-1&&!Ct)&&yc(d,me[d]);_c()}Mt=!1,c!==!1&&Ke("setLegend")}o.setLegend=wl;funct\
-ion yc(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
+1&&!Ct)&&wc(d,me[d]);bc()}Mt=!1,c!==!1&&Qe("setLegend")}o.setLegend=wl;funct\
+ion wc(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
 value(o,c==null?null:m[c],i,c),_=_==null?fn:{_}),te.values[i]=_}function Dn(\
 i,c,d){Fs=be,Is=Pe,[be,Pe]=j.move(o,be,Pe),j.left=be,j.top=Pe,ot&&(po&&nn(po\
-,ze(be),0,Z,E),mo&&nn(mo,0,ze(Pe),Z,E));let m,_=qe>Be;ln=ge,hn=null;let w=R.\
+,We(be),0,Z,E),mo&&nn(mo,0,We(Pe),Z,E));let m,_=qe>Be;ln=ge,hn=null;let w=R.\
 ori==0?Z:E,k=R.ori==1?Z:E;if(be<0||Xe==0||_){m=j.idx=null;for(let P=0;P<v.le\
-ngth;P++){let C=Rt[P];C!=null&&nn(C,-10,-10,Z,E)}lo&&Qt(null,yo,!0,i==null&&\
+ngth;P++){let C=Rt[P];C!=null&&nn(C,-10,-10,Z,E)}lo&&Jt(null,yo,!0,i==null&&\
 Ae.setSeries),te.live&&(me.fill(m),Mt=!0)}else{let P,C,N;r==1&&(P=R.ori==0?b\
 e:Pe,C=Yt(P,V),m=j.idx=qt(C,t[0],qe,Be),N=O(t[0][m],R,w,0));let D=-10,$=-10,\
-J=0,ae=0,se=!0,ne="",U="";for(let H=r==2?1:0;H<v.length;H++){let ve=v[H],Re=\
-me[H],Je=Re==null?null:r==1?t[H][Re]:t[H][1][Re],he=j.dataIdx(o,H,m,C),Le=he\
-==null?null:r==1?t[H][he]:t[H][1][he];if(Mt=Mt||Le!=Je||he!=Re,me[H]=he,H>0&\
+K=0,ae=0,se=!0,ne="",U="";for(let H=r==2?1:0;H<v.length;H++){let ve=v[H],Re=\
+me[H],Ke=Re==null?null:r==1?t[H][Re]:t[H][1][Re],he=j.dataIdx(o,H,m,C),Le=he\
+==null?null:r==1?t[H][he]:t[H][1][he];if(Mt=Mt||Le!=Ke||he!=Re,me[H]=he,H>0&\
 &ve.show){let yt=he==null?-10:he==m?N:O(r==1?t[0][he]:t[H][0][he],R,w,0),lt=\
 Le==null?-10:G(Le,r==1?x[ve.scale]:x[ve.facets[1].scale],k,0);if(lo&&Le!=nul\
-l){let Lt=R.ori==1?be:Pe,Ht=We(Jt.dist(o,H,he,lt,Lt));if(Ht<ln){let Zt=Jt.bi\
+l){let Lt=R.ori==1?be:Pe,Ht=ze(Kt.dist(o,H,he,lt,Lt));if(Ht<ln){let Zt=Kt.bi\
 as;if(Zt!=0){let bt=Yt(Lt,ve.scale),At=Le>=0?1:-1,Ft=bt>=0?1:-1;Ft==At&&(Ft=\
 =1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(ln=Ht,hn=H)}else ln=Ht,hn=H}}i\
 f(Mt||so){let Lt,Ht;R.ori==0?(Lt=yt,Ht=lt):(Lt=lt,Ht=yt);let Zt,bt,At,Ft,Xt,\
 st,wt=!0,En=nt.bbox;if(En!=null){wt=!1;let it=En(o,H);At=it.left,Ft=it.top,Z\
 t=it.width,bt=it.height}else At=Lt,Ft=Ht,Zt=bt=nt.size(o,H);if(st=nt.fill(o,\
-H),Xt=nt.stroke(o,H),so)H==hn&&ln<=Jt.prox&&(D=At,$=Ft,J=Zt,ae=bt,se=wt,ne=s\
+H),Xt=nt.stroke(o,H),so)H==hn&&ln<=Kt.prox&&(D=At,$=Ft,K=Zt,ae=bt,se=wt,ne=s\
 t,U=Xt);else{let it=Rt[H];it!=null&&(io[H]=At,ao[H]=Ft,ia(it,Zt,bt,wt),la(it\
-,st,Xt),nn(it,Et(At),Et(Ft),Z,E))}}}}if(so){let H=Jt.prox,ve=On==null?ln<=H:\
-ln>H||hn!=On;if(Mt||ve){let Re=Rt[0];Re!=null&&(io[0]=D,ao[0]=$,ia(Re,J,ae,s\
+,st,Xt),nn(it,Et(At),Et(Ft),Z,E))}}}}if(so){let H=Kt.prox,ve=On==null?ln<=H:\
+ln>H||hn!=On;if(Mt||ve){let Re=Rt[0];Re!=null&&(io[0]=D,ao[0]=$,ia(Re,K,ae,s\
 e),la(Re,ne,U),nn(Re,Et(D),Et($),Z,E))}}}if(we.show&&pn)if(i!=null){let[P,C]\
-=Ae.scales,[N,D]=Ae.match,[$,J]=i.cursor.sync.scales,ae=i.cursor.drag;if(Ue=\
+=Ae.scales,[N,D]=Ae.match,[$,K]=i.cursor.sync.scales,ae=i.cursor.drag;if(Ue=\
 ae._x,Ge=ae._y,Ue||Ge){let{left:se,top:ne,width:U,height:H}=i.select,ve=i.sc\
-ales[$].ori,Re=i.posToVal,Je,he,Le,yt,lt,Lt=P!=null&&N(P,$),Ht=C!=null&&D(C,\
-J);Lt&&Ue?(ve==0?(Je=se,he=U):(Je=ne,he=H),Le=x[P],yt=O(Re(Je,$),Le,w,0),lt=\
-O(Re(Je+he,$),Le,w,0),jo(Bt(yt,lt),We(lt-yt))):jo(0,w),Ht&&Ge?(ve==1?(Je=se,\
-he=U):(Je=ne,he=H),Le=x[C],yt=G(Re(Je,J),Le,k,0),lt=G(Re(Je+he,J),Le,k,0),Ho\
-(Bt(yt,lt),We(lt-yt))):Ho(0,k)}else Sl()}else{let P=We(Fs-js),C=We(Is-Hs);if\
-(R.ori==1){let J=P;P=C,C=J}Ue=et.x&&P>=et.dist,Ge=et.y&&C>=et.dist;let N=et.\
+ales[$].ori,Re=i.posToVal,Ke,he,Le,yt,lt,Lt=P!=null&&N(P,$),Ht=C!=null&&D(C,\
+K);Lt&&Ue?(ve==0?(Ke=se,he=U):(Ke=ne,he=H),Le=x[P],yt=O(Re(Ke,$),Le,w,0),lt=\
+O(Re(Ke+he,$),Le,w,0),jo(Bt(yt,lt),ze(lt-yt))):jo(0,w),Ht&&Ge?(ve==1?(Ke=se,\
+he=U):(Ke=ne,he=H),Le=x[C],yt=G(Re(Ke,K),Le,k,0),lt=G(Re(Ke+he,K),Le,k,0),Ho\
+(Bt(yt,lt),ze(lt-yt))):Ho(0,k)}else Sl()}else{let P=ze(Fs-js),C=ze(Is-Hs);if\
+(R.ori==1){let K=P;P=C,C=K}Ue=et.x&&P>=et.dist,Ge=et.y&&C>=et.dist;let N=et.\
 uni;N!=null?Ue&&Ge&&(Ue=P>=N,Ge=C>=N,!Ue&&!Ge&&(C>P?Ge=!0:Ue=!0)):et.x&&et.y\
 &&(Ue||Ge)&&(Ue=Ge=!0);let D,$;Ue&&(R.ori==0?(D=ho,$=be):(D=go,$=Pe),jo(Bt(D\
-,$),We($-D)),Ge||Ho(0,k)),Ge&&(R.ori==1?(D=ho,$=be):(D=go,$=Pe),Ho(Bt(D,$),W\
+,$),ze($-D)),Ge||Ho(0,k)),Ge&&(R.ori==1?(D=ho,$=be):(D=go,$=Pe),Ho(Bt(D,$),z\
 e($-D)),Ue||jo(0,w)),!Ue&&!Ge&&(jo(0,0),Ho(0,0))}if(et._x=Ue,et._y=Ge,i==nul\
 l){if(d){if(ei!=null){let[P,C]=Ae.scales;Ae.values[0]=P!=null?Yt(R.ori==0?be\
 :Pe,P):null,Ae.values[1]=C!=null?Yt(R.ori==1?be:Pe,C):null}Io(Fl,o,be,Pe,Z,E\
-,m)}if(lo){let P=d&&Ae.setSeries,C=Jt.prox;On==null?ln<=C&&Qt(hn,yo,!0,P):ln\
->C?Qt(null,yo,!0,P):hn!=On&&Qt(hn,yo,!0,P)}}Mt&&(te.idx=m,wl()),c!==!1&&Ke("\
+,m)}if(lo){let P=d&&Ae.setSeries,C=Kt.prox;On==null?ln<=C&&Jt(hn,yo,!0,P):ln\
+>C?Jt(null,yo,!0,P):hn!=On&&Jt(hn,yo,!0,P)}}Mt&&(te.idx=m,wl()),c!==!1&&Qe("\
 setCursor")}let gn=null;Object.defineProperty(o,"rect",{get(){return gn==nul\
-l&&Fo(!1),gn}});function Fo(i=!1){i?gn=null:(gn=S.getBoundingClientRect(),Ke\
+l&&Fo(!1),gn}});function Fo(i=!1){i?gn=null:(gn=S.getBoundingClientRect(),Qe\
 ("syncRect",gn))}function qs(i,c,d,m,_,w,k){j._lock||pn&&i!=null&&i.movement\
 X==0&&i.movementY==0||(vl(i,c,d,m,_,w,k,!1,i!=null),i!=null?Dn(null,!0,!0):D\
 n(c,!0,!1))}function vl(i,c,d,m,_,w,k,P,C){if(gn==null&&Fo(!1),An(i),i!=null\
 )d=i.clientX-gn.left,m=i.clientY-gn.top;else{if(d<0||m<0){be=-10,Pe=-10;retu\
-rn}let[N,D]=Ae.scales,$=c.cursor.sync,[J,ae]=$.values,[se,ne]=$.scales,[U,H]\
-=Ae.match,ve=c.axes[0].side%2==1,Re=R.ori==0?Z:E,Je=R.ori==1?Z:E,he=ve?w:_,L\
-e=ve?_:w,yt=ve?m:d,lt=ve?d:m;if(se!=null?d=U(N,se)?a(J,x[N],Re,0):-10:d=Re*(\
-yt/he),ne!=null?m=H(D,ne)?a(ae,x[D],Je,0):-10:m=Je*(lt/Le),R.ori==1){let Lt=\
+rn}let[N,D]=Ae.scales,$=c.cursor.sync,[K,ae]=$.values,[se,ne]=$.scales,[U,H]\
+=Ae.match,ve=c.axes[0].side%2==1,Re=R.ori==0?Z:E,Ke=R.ori==1?Z:E,he=ve?w:_,L\
+e=ve?_:w,yt=ve?m:d,lt=ve?d:m;if(se!=null?d=U(N,se)?a(K,x[N],Re,0):-10:d=Re*(\
+yt/he),ne!=null?m=H(D,ne)?a(ae,x[D],Ke,0):-10:m=Ke*(lt/Le),R.ori==1){let Lt=\
 d;d=m,m=Lt}}C&&(c==null||c.cursor.event.type==Fl)&&((d<=1||d>=Z-1)&&(d=qn(d,\
 Z)),(m<=1||m>=E-1)&&(m=qn(m,E))),P?(js=d,Hs=m,[ho,go]=j.move(o,d,m)):(be=d,P\
 e=m)}let kl={width:0,height:0,left:0,top:0};function Sl(){pr(kl,!1)}let Bs,U\
-s,Gs,Ks;function Js(i,c,d,m,_,w,k){pn=!0,Ue=Ge=et._x=et._y=!1,vl(i,c,d,m,_,w\
-,k,!0,!1),i!=null&&(rt(Il,Ul,Qs,!1),Io(Zi,o,ho,go,Z,E,null));let{left:P,top:\
-C,width:N,height:D}=we;Bs=P,Us=C,Gs=N,Ks=D}function Qs(i,c,d,m,_,w,k){pn=et.\
+s,Gs,Qs;function Ks(i,c,d,m,_,w,k){pn=!0,Ue=Ge=et._x=et._y=!1,vl(i,c,d,m,_,w\
+,k,!0,!1),i!=null&&(rt(Il,Ul,Js,!1),Io(Zi,o,ho,go,Z,E,null));let{left:P,top:\
+C,width:N,height:D}=we;Bs=P,Us=C,Gs=N,Qs=D}function Js(i,c,d,m,_,w,k){pn=et.\
 _x=et._y=!1,vl(i,c,d,m,_,w,k,!1,!0);let{left:P,top:C,width:N,height:D}=we,$=\
-N>0||D>0,J=Bs!=P||Us!=C||Gs!=N||Ks!=D;if($&&J&&pr(we),et.setScale&&$&&J){let\
+N>0||D>0,K=Bs!=P||Us!=C||Gs!=N||Qs!=D;if($&&K&&pr(we),et.setScale&&$&&K){let\
  ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&mn(V,Yt(ae,V),Yt(a\
 e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&mn(\
 H,Yt(ne+U,H),Yt(ne,H))}Sl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
-;i!=null&&(no(Il,Ul),Io(Il,o,be,Pe,Z,E,null))}function bc(i,c,d,m,_,w,k){if(\
-j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,J;R.ori==0?($=Ue,J\
-=Ge):($=Ge,J=Ue),$&&J&&(C=be<=D||be>=Z-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
-:Z),J&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
+;i!=null&&(no(Il,Ul),Io(Il,o,be,Pe,Z,E,null))}function vc(i,c,d,m,_,w,k){if(\
+j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,K;R.ori==0?($=Ue,K\
+=Ge):($=Ge,K=Ue),$&&K&&(C=be<=D||be>=Z-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
+:Z),K&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
 (null,!0,!0),P&&(pn=P)}function Ys(i,c,d,m,_,w,k){j._lock||(An(i),ll(),Sl(),\
-i!=null&&Io(ta,o,be,Pe,Z,E,null))}function Zs(){L.forEach(jd),rl(o.width,o.h\
-eight,!0)}Gn(Fr,xo,Zs);let bo={};bo.mousedown=Js,bo.mousemove=qs,bo.mouseup=\
-Qs,bo.dblclick=Ys,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
-1&&Qt(d,m,!0,!1)},ot&&(rt(Zi,S,Js),rt(Fl,S,qs),rt(Xi,S,i=>{An(i),Fo(!1)}),rt\
-(ea,S,bc),rt(ta,S,Ys),es.add(o),o.syncRect=Fo);let mr=o.hooks=e.hooks||{};fu\
-nction Ke(i,c,d){gl?$o.push([i,c,d]):i in mr&&mr[i].forEach(m=>{m.call(null,\
+i!=null&&Io(ta,o,be,Pe,Z,E,null))}function Zs(){L.forEach(Fd),rl(o.width,o.h\
+eight,!0)}Gn(Fr,xo,Zs);let bo={};bo.mousedown=Ks,bo.mousemove=qs,bo.mouseup=\
+Js,bo.dblclick=Ys,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
+1&&Jt(d,m,!0,!1)},ot&&(rt(Zi,S,Ks),rt(Fl,S,qs),rt(Xi,S,i=>{An(i),Fo(!1)}),rt\
+(ea,S,vc),rt(ta,S,Ys),es.add(o),o.syncRect=Fo);let mr=o.hooks=e.hooks||{};fu\
+nction Qe(i,c,d){gl?$o.push([i,c,d]):i in mr&&mr[i].forEach(m=>{m.call(null,\
 o,c,d)})}(e.plugins||[]).forEach(i=>{for(let c in i.hooks)mr[c]=(mr[c]||[]).\
 concat(i.hooks[c])});let Xs=(i,c,d)=>d,Ae=De({key:null,setSeries:!1,filters:\
 {pub:da,sub:da},scales:[V,v[1]?v[1].scale:null],match:[pa,pa,Xs],values:[nul\
 l,null]},j.sync);Ae.match.length==2&&Ae.match.push(Xs),j.sync=Ae;let ei=Ae.k\
 ey,xl=uu(ei);function Io(i,c,d,m,_,w,k){Ae.filters.pub(i,c,d,m,_,w,k)&&xl.pu\
-b(i,c,d,m,_,w,k)}xl.sub(o);function wc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
-,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=wc;function vc(){xl.unsub(o),es.delet\
-e(o),Cn.clear(),Jl(Fr,xo,Zs),p.remove(),de?.remove(),Ke("destroy")}o.destroy\
-=vc;function Pl(){Ke("init",e,t),Ls(t||e.data,!1),I[V]?_l(V,I[V]):ll(),ir=we\
+b(i,c,d,m,_,w,k)}xl.sub(o);function kc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
+,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=kc;function Sc(){xl.unsub(o),es.delet\
+e(o),Cn.clear(),Kl(Fr,xo,Zs),p.remove(),de?.remove(),Qe("destroy")}o.destroy\
+=Sc;function Pl(){Qe("init",e,t),Ls(t||e.data,!1),I[V]?_l(V,I[V]):ll(),ir=we\
 .show&&(we.width>0||we.height>0),Ln=Mt=!0,rl(e.width,e.height)}return v.forE\
-ach(Ms),L.forEach(Xu),n?n instanceof HTMLElement?(n.appendChild(p),Pl()):n(o\
+ach(Ms),L.forEach(tc),n?n instanceof HTMLElement?(n.appendChild(p),Pl()):n(o\
 ,Pl):Pl(),o}tt.assign=De;tt.fmtNum=is;tt.rangeNum=Ir;tt.rangeLog=qr;tt.range\
-Asinh=ls;tt.orient=Jn;tt.pxRatio=fe;tt.join=Rf;tt.fmtDate=us,tt.tzDate=Ff;tt\
-.sync=uu;{tt.addGap=kd,tt.clipGaps=Gr;let e=tt.paths={points:hu};e.linear=_u\
-,e.stepped=Pd,e.bars=Cd,e.spline=Md}var gs=50,Hd=new Intl.Collator("en",{num\
+Asinh=ls;tt.orient=Kn;tt.pxRatio=fe;tt.join=Af;tt.fmtDate=us,tt.tzDate=Wf;tt\
+.sync=uu;{tt.addGap=xd,tt.clipGaps=Gr;let e=tt.paths={points:hu};e.linear=_u\
+,e.stepped=Td,e.bars=Md,e.spline=Ld}var gs=50,Id=new Intl.Collator("en",{num\
 eric:!0});function Ut(e){let{title:t,columns:n,rows:o,idOf:r,head:s=vu}=e;re\
 turn o===void 0&&e.hasFailed===!0?null:o?.length?u("table",{"aria-label":t,c\
 hildren:[u("thead",{children:u("tr",{children:n.map(s)})}),u("tbody",{childr\
@@ -1273,25 +1273,25 @@ en:o.map(l=>u("tr",{class:r(l)===e.chosenId?"chosen":void 0,children:n.map((\
 kind:t}){return u("th",{scope:"col",class:t,children:e})}function No(e){let{\
 title:t,columns:n,rows:o,textOf:r}=e,{search:s="",sort:l=e.order,page:a=""}=\
 Ce.value.query,f=Hn(()=>{let b=s.trim().toLowerCase(),y=o?.filter(S=>r(S).to\
-LowerCase().includes(b));return y&&Fd(y,n,l)},[o,s,l]),p=Math.ceil((f?.lengt\
+LowerCase().includes(b));return y&&Wd(y,n,l)},[o,s,l]),p=Math.ceil((f?.lengt\
 h??0)/gs),h=Math.max(1,Math.min(Bo(a)??1,p)),g=u("input",{type:"search",plac\
 eholder:"Search","aria-label":\`Search \${t.toLowerCase()}\`,value:s,onInput\
 :b=>Pr(ce({search:b.currentTarget.value,page:""}),"replace")});return u(Oe,{\
 title:t,tools:g,children:[u(Ut,{...e,rows:f?.slice((h-1)*gs,h*gs),empty:o?.l\
-ength===0?e.empty:"Nothing matches the search.",head:b=>Id(b,l)}),p>1&&u("di\
+ength===0?e.empty:"Nothing matches the search.",head:b=>zd(b,l)}),p>1&&u("di\
 v",{class:"card-foot",children:[u("span",{class:"note",children:["Page ",W(h\
 )," of ",W(p)]}),u(Fe,{to:h>1&&ce({page:h-1}),children:"Previous"}),u(Fe,{to\
-:h<p&&ce({page:h+1}),children:"Next"})]})]})}function Fd(e,t,n){let{rank:o=(\
+:h<p&&ce({page:h+1}),children:"Next"})]})]})}function Wd(e,t,n){let{rank:o=(\
 )=>0}=t.find(({title:l})=>l===n.replace(/^-/,""))??{},r=n.startsWith("-")?-1\
-:1,s=(l,a)=>typeof l=="string"?Hd.compare(l,String(a)):Number(a)-l;return e.\
+:1,s=(l,a)=>typeof l=="string"?Id.compare(l,String(a)):Number(a)-l;return e.\
 map(l=>({row:l,place:o(l)})).sort((l,a)=>r*s(l.place,a.place)).map(({row:l})\
-=>l)}function Id(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return vu(e\
+=>l)}function zd(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return vu(e\
 );let l=t===n==(n==="Name")?"ascending":"descending",a=t===n||t===\`-\${n}\`\
 ;return u("th",{scope:"col",class:\`sorts \${o??""}\`,"aria-sort":a?l:void 0\
 ,children:u("a",{href:ce({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})}v\
-ar Su=150,zd=3e4,ku=matchMedia("(prefers-color-scheme: dark)");function Qn(e\
+ar Su=150,qd=3e4,ku=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
 ){let{title:t,lines:n,points:o=[],format:r}=e,s=$e(null),l=$e(void 0),[a,f]=\
-Ne(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(qd(e,f)\
+Ne(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(Ud(e,f)\
 ,[[]],s.current),S=new ResizeObserver(([M])=>{y.setSize({width:M?.contentRec\
 t.width??0,height:Su})});S.observe(s.current);let T=()=>y.redraw();return ku\
 .addEventListener("change",T),()=>{ku.removeEventListener("change",T),S.disc\
@@ -1303,295 +1303,300 @@ b",{children:He(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"note\
  u(Oe,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
 ia-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:s}),b&&u\
 ("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",{c\
-lass:"note below",children:e.children}),u(Wd,{...e})]})}function Wd({title:e\
+lass:"note below",children:e.children}),u(Bd,{...e})]})}function Bd({title:e\
 ,lines:t,points:n=[],format:o}){let[r,s]=Ne(!1),l=[{title:"Time",cell:({atMs\
 :a})=>wn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
 (p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggle:\
 a=>s(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
 }),r&&u(Ut,{title:\`\${e}: the means of ten seconds, newest first\`,columns:\
-l,rows:zi(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}functi\
-on qd({lines:e,format:t},n){let o=s=>getComputedStyle(document.body).getProp\
+l,rows:Wi(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}functi\
+on Ud({lines:e,format:t},n){let o=s=>getComputedStyle(document.body).getProp\
 ertyValue(\`--\${s}\`),r={stroke:()=>o("muted"),font:\`11px \${o("sans")}\`,\
 ticks:{show:!1}};return{width:300,height:Su,ms:1,padding:[10,28,0,0],legend:\
 {show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:s})=>n(s\
 .idx??void 0)]},scales:{x:{range:({data:[s]})=>{let l=s[s.length-1]??0;retur\
-n[Math.min(s[0]??0,l-zd),l]}},y:{range:(s,l,a)=>[0,Ii(Math.max(2,a))]}},axes\
+n[Math.min(s[0]??0,l-qd),l]}},y:{range:(s,l,a)=>[0,Ii(Math.max(2,a))]}},axes\
 :[{...r,size:26,space:90,grid:{show:!1},values:(s,l)=>l.map(wn)},{...r,size:\
 62,grid:{stroke:()=>o("line"),width:1},splits:(s,l,a,f)=>[0,f/2,f],values:(s\
 ,l)=>l.map(t)}],series:[{},...e.map(([,s])=>({stroke:()=>o(s),width:2,points\
 :{show:!1},...e.length===1&&{fill:()=>\`\${o(s)}22\`}}))]}}var xu={records:1\
-00,seconds:5},Bd=6e4;function Oo(...e){let t=vt(e,f=>f.dead),n=vt(e,f=>f.ski\
-pped),o=e.filter(({paused:f})=>!f),r=({waiting:f,workers:p})=>f>0&&p.length=\
-==0,s=o.filter(f=>!r(f)),l=Math.max(0,...s.map(f=>f.oldestMs)),a=[];return t\
->0&&a.push({tone:"bad",text:tn(t,"dead job")}),n>0&&a.push({tone:"bad",text:\
-tn(n,"skipped job")}),o.length<e.length&&a.push({tone:"warn",text:"Paused"})\
-,s.length<o.length&&a.push({tone:"warn",text:"No workers"}),l>=Bd&&a.push({t\
-one:"warn",text:\`Jobs wait \${at(l)}\`}),a}function _s(e,t){return e.offset\
-<t.startOffset&&e.lag>t.endOffset-t.startOffset?[{tone:"bad",text:"Unread re\
-cords deleted"}]:e.lag>=Math.max(xu.records,xu.seconds*(t.rate??0))?[{tone:"\
-warn",text:"Reader behind"}]:[]}function Yr(e){return e.some(({tone:t})=>t==\
-="bad")?2:Math.min(1,e.length)}function Pu(e,t,n){let o=new Map;for(let l of\
- t??[])l.lag>(o.get(l.log)?.lag??-1)&&o.set(l.log,l);let r=new Map;for(let l\
- of n??[]){let a=r.get(l.log)??[];a.push(l),r.set(l.log,a)}let s=t!==void 0&\
-&n!==void 0;return e.map(l=>{let a=o.get(l.name),f=a===void 0?[]:_s(a,l);ret\
-urn{...l,slowest:a,isChecked:s,concerns:[...Oo(...r.get(l.name)??[]),...f]}}\
-)}var Cu=[["Waiting",({waiting:e})=>e],["Active",({active:e})=>e],["Delayed"\
-,({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})=>e],["Workers",\
-({workers:e})=>e.length]],Ud=[{title:"Name",cell:({log:e,name:t})=>u(X,{chil\
-dren:[u("a",{href:je(["logs",e,"queues",t]),children:Q(t)}),u("span",{class:\
-"sub",children:Q(e)})]}),rank:({name:e})=>e},{title:"Status",kind:"wide",cel\
-l:e=>u(kn,{of:Oo(e)}),rank:e=>Yr(Oo(e))},...Cu.map(([e,t])=>({title:e,kind:"\
-number",cell:n=>W(t(n)),rank:t}))];function nr(e){let t=e===void 0?["queues"\
-]:["logs",e,"queues"];return Te(t.join("/"),async n=>n.list(...t))}function \
-ys(e){return Cu.map(([t,n])=>{let o=e&&vt(e,n);return[t,He(o,W),t==="Dead"&&\
-!!o&&"bad"]})}function Tu(){let e=nr();return u(X,{children:[u(kt,{title:"Qu\
-eues"}),u(ut,{as:"tiles",facts:ys(e.value)}),u(bs,{queues:e})]})}function bs\
-({queues:e}){return u(X,{children:[u(Ie,{of:e,what:"the queues"}),u(No,{titl\
-e:"All queues",columns:Ud,rows:e.value,hasFailed:e.problem!==void 0,idOf:({i\
-d:t})=>t,textOf:({log:t,name:n})=>\`\${t}/\${n}\`,order:"Status",empty:"Ther\
-e are no queues. A queue appears when a worker first uses it."})]})}var ws=(\
-{startOffset:e,endOffset:t})=>t-e,Mu=({slowest:e})=>e?.lag??-1,Gd=[{title:"N\
-ame",cell:({name:e})=>u("a",{href:je(["logs",e]),children:Q(e)}),rank:({name\
-:e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.l\
-ength>0?u(kn,{of:e}):"\\u2013",rank:e=>Yr(e.concerns)*1e15+(e.concerns.lengt\
-h>0?Mu(e):0)},{title:"Records/s",kind:"number",cell:({rate:e})=>He(e,yn),ran\
-k:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>W(ws(e)),rank:ws}\
-,{title:"Size",kind:"number",cell:({bytes:e})=>bn(e),rank:({bytes:e})=>e},{t\
-itle:"Slowest reader",cell:({name:e,slowest:t})=>t?u("a",{href:je(["logs",e]\
-,{tab:"cursors"}),children:Q(t.name)}):"\\u2013"},{title:"Lag",kind:"number"\
-,cell:({slowest:e})=>He(e?.lag,W),rank:Mu}];function Ru({logs:e}){let t=Te("\
-cursors",async a=>a.list("cursors"),{isPaused:e.value===void 0}),n=nr(),o=Hn\
-(()=>e.value&&Pu(e.value.logs,t.value,n.value),[e.value,t.value,n.value]),r=\
-t.value&&o?.filter(({concerns:a})=>a.length>0).length,s=t.value&&vt(t.value,\
-a=>a.lag),l=n.value&&vt(n.value,a=>a.dead);return u(X,{children:[u(kt,{title\
-:"Logs"}),u(Ie,{of:e,what:"the logs"}),u(Ie,{of:t,what:"the cursors"}),u(Ie,\
-{of:n,what:"the queues"}),u("div",{class:"summary",children:[u(ut,{as:"tiles\
-",facts:[["Logs",He(o?.length,W)],["Records",He(o&&vt(o,ws),W)],["Size",He(o\
-&&vt(o,({bytes:a})=>a),bn)],["Need attention",He(r,W),!!r&&"warn"],["Total l\
-ag",He(s,W)],["Dead jobs",He(l,W),!!l&&"bad"]]}),u(vs,{title:"Appends to all\
- logs",of:e.value})]}),u(No,{title:"All logs",columns:Gd,rows:o,hasFailed:e.\
-problem!==void 0,idOf:({id:a})=>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?\
-.name??""}\`,order:"Status",empty:"There are no logs that you may read."})]}\
-)}function vs(e){let t=[["Records/s","blue"]];return u(Qn,{title:e.title,lin\
-es:t,points:e.of?.points,format:yn})}var Kd=1e3,Jd=5e3;function Lu(e){let{st\
-atus:t}=e;if(t===void 0)return u(kt,{title:"Cluster"});let{tone:n,title:o,te\
-xt:r}=Or(t),s=t.readOnly||t.leader===null;return u(X,{children:[u(kt,{title:\
-"Cluster",children:u("span",{class:"note",children:["Id ",u("code",{children\
-:t.clusterId??"none yet"})]})}),u("p",{id:"verdict",class:\`notice \${n}\`,c\
-hildren:[u("strong",{children:[o,"."]})," ",Q(r)]}),u(ut,{as:"tiles",facts:[\
-["Leader",Q(t.leader?.name??"none")],["Writes",s?"refused":"accepted",s&&"ba\
-d"],["Term",W(t.term)],["Commit index",W(t.commitIndex)],["Applied index",W(\
-t.appliedIndex)],["End of default",W(t.endOffset)]]}),u(Yd,{status:t}),u("di\
-v",{class:"pair",children:[u(vs,{title:"Appends to all logs",of:e.logs.value\
-}),u(Xd,{status:t})]}),u(ep,{})]})}var Zr=({node:e},t)=>t===e.id&&e.name===w\
-o.value;function Au(e){let t=Ki(e.httpAddr,location);return t===void 0?u(X,{\
-children:Q(e.name)}):u("a",{href:t,children:Q(e.name)})}function ks(e){retur\
-n e!==null?u(X,{children:W(e)}):u("span",{class:"note",children:"unknown"})}\
-var Qd=[{title:"Role",cell:({role:e,voter:t})=>u(X,{children:[u("span",{clas\
-s:\`chip \${e}\`,children:e}),u("span",{class:"sub",children:t?"voter":"no v\
-ote"})]})},{title:"Health",cell:({alive:e,lastContactMs:t})=>u(X,{children:[\
-u(ct,{tone:e?"good":"bad",children:e?"reachable":"unreachable"}),u("span",{c\
-lass:"sub",children:t===null?"":t===0?"now":\`\${at(t)} ago\`})]})},{title:"\
-Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<Kd?ks(e):u("b",{class:"\
-warn",children:ks(e)})},{title:"Match index",kind:"number",cell:({matchIndex\
-:e})=>ks(e)},{title:"gRPC address",cell:({rpcAddr:e})=>u("code",{children:Q(\
-e)})}];function Yd({status:e}){let{members:t,node:n,leader:o,source:r}=e,s=\`\
-As only \${Q(n.name)} sees them, because it has no contact with a leader\`,l\
-=r==="leader"?"As the leader sees them":s,a=Zr(e,o?.id)?"As this node, the l\
-eader, sees them":l;return u(Oe,{id:"members",title:"Members",tools:u("span"\
-,{class:"note",children:a}),children:u(Ut,{title:"Members",columns:[{title:"\
-Member",cell:p=>{let h=Object.entries(p.tags??{}).map(g=>g.join("="));return\
- u(X,{children:[Zr(e,p.id)?Q(p.name):u(Au,{...p}),Zr(e,p.id)&&u("span",{clas\
-s:"note",children:" this node"}),u("code",{class:"sub",children:Q([p.httpAdd\
-r,...h].join(" "))})]})}},...Qd],rows:t.toSorted((p,h)=>p.name.localeCompare\
-(h.name,"en",{numeric:!0})),idOf:({id:p})=>p,empty:"This node doesn't belong\
- to a cluster yet."})})}function Zd(e,t){let n={atMs:Ze.wallNow(),histogram:\
-Hi(e)},{samples:o=[],points:r}=t??{},s=o.filter(f=>f.atMs>=n.atMs-Jd),l=s[0]\
-??o.at(-1),a=[.5,.99].map(f=>Fi(l?.histogram,n.histogram,f)).map(f=>f&&f*1e3\
-);return{samples:[...s,n],points:zn(r,{atMs:n.atMs,values:a})}}function Xd({\
-status:e}){let{leader:t}=e,n=Zr(e,t?.id),{value:o,problem:r}=Te("metrics",as\
-ync(l,a)=>Zd(await l.text("metrics"),a),{hasRates:!0,weight:4,isPaused:!n});\
-return u(Qn,{title:"Append latency",lines:[["p50","blue"],["p99","amber"]],p\
-oints:o?.points,format:at,children:[n?r?.message??"Appends that this node an\
-swered, estimated from buckets.":"Only the leader measures appends.",!n&&t&&\
-u(X,{children:[" See ",u(Au,{...t}),"."]})]})}function ep(){let e="cluster/e\
-xplain",{value:t}=Te(e,async o=>o.json(e),{everyMs:1e4});if(!t?.findings.len\
-gth)return null;let n={error:"bad",warning:"warn",info:"plain"};return u(Oe,\
-{title:"Findings",children:u("ul",{class:"card-body",children:t.findings.map\
-(({code:o,severity:r,detail:s,action:l})=>u("li",{children:[u(ct,{tone:n[r],\
-children:o})," ",Q(s),u("span",{class:"sub",children:Q(l)})]}))})})}var Xr=n\
-ew Ot(void 0),Yn=new Ot(void 0);Ce.listen(()=>{Xr.set(void 0),Yn.set(void 0)\
-});var Nu="The node hasn't said yet what you may do.",tp={not_applied:"Nothi\
-ng was changed.",unknown:"The change may have been made."};function el(e){le\
-t t=Ye(["logs",e,"rights"]),{value:n}=Te(t,async o=>o.json(t),{everyMs:3e4})\
-;return n===void 0?Nu:n.reason??void 0}function tl({reason:e}){return e===vo\
-id 0||e===Nu?null:u("p",{class:"notice plain",children:[u("strong",{children\
-:"You can't change anything here."})," ",e]})}function Ss({detail:e}){return\
- e>1}function Zn(e){let{change:t,refusal:n,question:o}=e,[r,s]=Ne(!1),l=asyn\
-c()=>{if(n!==void 0&&Yn.set({tone:"bad",text:n}),!(n!==void 0||r)){if(o!==vo\
-id 0){Xr.set({...o,change:t});return}s(!0),await Ou(t,void 0),s(!1)}};return\
- u("button",{type:"button",class:e.isDangerous?"danger":void 0,"aria-label":\
-e.label,"aria-disabled":n!==void 0||r,title:n,onClick:a=>Ss(a)||void l(),onK\
-eyDown:a=>a.repeat&&a.key==="Enter"&&a.preventDefault(),children:e.children}\
-)}async function Ou(e,t){Yn.set(void 0);try{Yn.set({tone:"good",text:await e\
-(t)})}catch(n){let{message:o,outcome:r}=vn(n);Yn.set({tone:"bad",text:\`\${o\
-} \${tp[r??""]??""}\`})}Wn()}function Du(){let e=Fn(Xr),t=Fn(Yn);return u(X,\
-{children:[e&&u(np,{...e}),u("div",{id:"result",role:"status",children:t&&u(\
-"p",{class:\`notice \${t.tone}\`,children:[u("span",{children:Q(t.text,500)}\
-),u("button",{type:"button",onClick:()=>Yn.set(void 0),children:"Dismiss"})]\
-})})]})}function np({title:e,body:t,verb:n,change:o}){let r=$e(null);return \
-en(()=>r.current?.showModal(),[]),u("dialog",{ref:r,"aria-labelledby":"quest\
-ion",onClose:()=>Xr.set(void 0),children:u("form",{onSubmit:s=>{s.preventDef\
-ault(),Ou(o,s.currentTarget),r.current?.close()},children:[u("h2",{id:"quest\
-ion",children:e}),t,u("div",{class:"row end",children:[u("button",{type:"but\
-ton",onClick:()=>r.current?.close(),children:"Cancel"}),u("button",{type:"su\
-bmit",class:"primary danger",children:n})]})]})})}var op={not_applied:"Nothi\
-ng was appended.",unknown:"It may have been appended. It's safe to press App\
-end again: nothing is appended twice.",applied:"It was appended."},rp="The l\
-og was deleted and created again. To append to it, open this form again.";fu\
-nction Eu(e){let[t]=Ne(e.log),n=e.refusal??(t.id===e.log.id?void 0:rp),o=$e(\
-null),r=$e(void 0),[s,l]=Ne(void 0),a=p=>o.current?.querySelector(\`[name=\$\
-{p}]\`)?.focus();en(()=>a("message"),[]);let f=async()=>{if(o.current===null\
-||n!==void 0||s==="busy")return;let p=ip(o.current);if(typeof p!="string"){a\
-(p.field),l(u("p",{class:"fault",children:Q(p.fault)}));return}l("busy"),r.c\
-urrent?.body!==p&&(r.current={body:p,key:\`dashboard-\${Mi.uuid()}\`});let{s\
-aid:h,isAppended:g}=await ap(t,r.current);g&&(r.current=void 0),l(h),Wn()};r\
-eturn u(Oe,{id:"append",title:"Append a record",tools:u(Fe,{to:ce({append:""\
-}),children:"Close"}),children:u("form",{ref:o,class:"card-body",autocomplet\
-e:"off",onKeyDown:p=>lp(p,f),onSubmit:p=>{p.preventDefault(),f()},children:[\
-u(sp,{}),u("div",{class:"row",children:[u("button",{type:"submit",class:"pri\
-mary","aria-disabled":n!==void 0||s==="busy",title:n,onClick:p=>Ss(p)&&p.pre\
-ventDefault(),children:"Append"}),u("span",{class:"note",children:n??"or pre\
-ss Ctrl+Enter"})]}),u("div",{role:"status",children:s==="busy"?"Appending\\u\
-2026":s})]})})}function lp(e,t){if(e.key!=="Enter"||e.isComposing)return;let\
- n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextAreaElement||((n||e.\
-repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function sp(){return u("div",\
-{class:"fields",children:[u("label",{class:"whole",children:["Value",u("text\
-area",{name:"message",rows:4,spellcheck:!1})]}),u("label",{children:["Store \
-as",u("select",{name:"form",children:[u("option",{children:"Text"}),u("optio\
-n",{children:"JSON"})]})]}),u("label",{children:["Key (optional)",u("input",\
-{name:"key",type:"text",spellcheck:!1})]}),u("label",{children:["Headers (op\
-tional)",u("textarea",{name:"headers",rows:1,spellcheck:!1,placeholder:"name\
-: value"})]})]})}function ip(e){let t=zt(e,"message"),n=zt(e,"form")==="JSON\
-";try{n&&JSON.parse(t)}catch(s){return{field:"message",fault:\`This isn't JS\
-ON: \${s.message}\`}}let o=new Map;for(let s of zt(e,"headers").match(/\\S.*\
-/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(s)??[];if(l===void 0)return{\
-field:"headers",fault:"Write each header as name: value."};if(o.has(l.trim()\
-))return{field:"headers",fault:"Name each header only once."};o.set(l.trim()\
-,a)}let r=JSON.stringify({json:n,key:zt(e,"key")||void 0,headers:o.size>0?Ob\
-ject.fromEntries(o):void 0});return\`{"message":\${n?t:JSON.stringify(t)},\$\
-{r.slice(1)}\`}async function ap({name:e,id:t},n){let o=t===0?"dashboard/app\
-end":Ye(["logs",e,"data"],{id:t}),{body:r,key:s}=n,l=Ze.now();try{let f=awai\
-t(await In(o,{method:"POST",headers:{"Idempotency-Key":s},body:r})).text(),{\
-offset:p,duplicate:h}=JSON.parse(f),g=\` in \${at(Ze.now()-l)}, on the disks\
- of a majority\`;return{said:u("p",{class:"notice good",children:[h?"Already\
- appended":"Appended"," at offset"," ",u("a",{href:ce({tab:"",record:p}),chi\
-ldren:W(p)}),h?"":g,"."]}),isAppended:!0}}catch(a){let{message:f,outcome:p}=\
-vn(a);n.isInDoubt||=p==="unknown";let h=n.isInDoubt&&p!=="applied"?"unknown"\
-:p;return{said:u("p",{class:"notice bad",children:\`\${Q(f)} \${op[h??""]??"\
-"}\`}),isAppended:!1}}}function Vu(e){let{log:t,cursors:n}=e;return u(X,{chi\
-ldren:[u(Ie,{of:n,what:"the cursors"}),u(No,{title:"Cursors",columns:[{title\
-:"Name",cell:({name:r})=>Q(r),rank:({name:r})=>r},{title:"Status",kind:"wide\
-",cell:r=>u(kn,{of:_s(r,t)})},{title:"Offset",kind:"number",cell:({offset:r}\
-)=>u("a",{href:je(["logs",t.name],{from:r}),children:W(r)}),rank:({offset:r}\
-)=>r},{title:"Lag",kind:"number",cell:({lag:r})=>W(r),rank:({lag:r})=>r},{ti\
-tle:"Holder",cell:({holder:r})=>Q(r??"\\u2013")},{title:"Last moved",kind:"t\
-ight",cell:({movedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell\
-:r=>u(up,{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:(\
-{id:r})=>r,textOf:({name:r,holder:s})=>\`\${r} \${s??""}\`,order:"Lag",empty\
-:"This log has no cursors. A cursor appears when a reader first saves its pl\
-ace."})]})}function up({log:e,refusal:t,cursor:n}){let o=Q(n.name),r=async a\
-=>{let f=Number(a&&zt(a,"offset")),p=JSON.stringify({offset:f,reset:!0,id:n.\
-id,logId:e.id});return await vo(Ye(["logs",e.name,"cursors",n.name]),{method\
-:"PUT",body:p}),\`The cursor \${o} is at offset \${W(f)} now.\`},s=n.holder=\
-==null?void 0:"A reader holds this cursor. Stop it first.",l=u(cp,{log:e,cur\
-sor:n});return u(Zn,{change:r,refusal:t??s,label:\`Reset \${o}\`,question:{t\
-itle:\`Reset the cursor \${o}?\`,body:l,verb:"Reset"},children:"Reset"})}fun\
-ction cp(e){let{startOffset:t}=e.log,{offset:n,lag:o}=e.cursor,r=Math.max(e.\
-log.endOffset,n+o),[s,l]=Ne(String(n));return u(X,{children:[u("p",{children\
-:["It is at offset ",W(n),". If you move it back, its reader gets records ag\
-ain. If you move it forward, its reader skips records."]}),u("p",{children:"\
-Stop its readers first. A running Kafka consumer would overwrite the new off\
-set."}),u("label",{children:["New offset",u("input",{name:"offset",type:"num\
-ber",required:!0,min:t,max:r,value:s,onInput:a=>l(a.currentTarget.value)})]}\
-),u("div",{class:"row",children:[u("button",{type:"button",onClick:()=>l(Str\
-ing(t)),children:["Start: ",W(t)]}),u("button",{type:"button",onClick:()=>l(\
-String(r)),children:["End: ",W(r)]})]})]})}var Xn={row:300,card:2e4},nl=4096\
-,$u=200;function or({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==\
-void 0?u(Ps,{base64:o,max:t/4}):n===void 0||n===""?u("span",{class:"note",ch\
-ildren:n===""?"empty":"\\u2013"}):u("code",{children:xs(n,t)})}function xs(e\
-,t){return Q(e,t)+(e.length>t?"\\u2026":"")}function Ps({base64:e,max:t}){re\
-turn u(X,{children:[u(ct,{children:"bytes"})," ",u("code",{children:Vi(e,t)}\
-)]})}function rr({record:{message:e,form:t}}){if(t==="null")return u(ct,{chi\
-ldren:"no value"});if(t==="bytes")return u(Ps,{base64:e,max:16});if(e==="")r\
-eturn u("span",{class:"note",children:"empty"});let n=e.length-Xn.row;return\
- u(X,{children:[u("code",{class:"preview",children:Q(e,Xn.row)}),n>0&&u("spa\
-n",{class:"note",children:tn(n,"more character")})]})}function ju(e){let{log\
-:t,offset:n}=e,o=$l(t,{offset:n}),r=Te(o,async a=>Li(await a.text(o)),{every\
-Ms:1/0}),s=$e(null);Nt(()=>{let a=document.activeElement;return()=>{a instan\
-ceof HTMLElement&&a.focus({preventScroll:!0})}},[]),Nt(()=>{s.current?.conta\
-ins(document.activeElement)||s.current?.focus()},[n]);let l=u(Fe,{to:ce({rec\
-ord:"",as:""}),children:"Close"});return u("div",{class:"beside",ref:s,tabIn\
-dex:-1,children:u(Oe,{id:"record",title:\`Record \${W(n)}\`,tools:l,children\
-:[u(Ie,{of:r,what:"this record"}),r.value&&u(fp,{record:r.value,path:o}),u("\
-div",{class:"card-foot",children:[u(Fe,{to:n>t.startOffset&&ce({record:n-1})\
-,children:"Previous"}),u(Fe,{to:n+1<t.endOffset&&ce({record:n+1}),children:"\
-Next"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Newest"\
-})]})]})})}function fp({record:e,path:t}){let{timestamp:n,producedAtMs:o,for\
-m:r,message:s,headers:l={}}=e,a=Object.entries(l).map(([g,b])=>({name:g,valu\
-e:b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push(["Prod\
-ucer's time",Cr(o)]),p.push(["Key",u(or,{record:e,max:Xn.card})]);let h=r===\
-"bytes"?bn(atob(s).length):tn(s.length,"character");return p.push(["Value",r\
-==="null"?u(rr,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body",chi\
-ldren:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"}),f.\
-length>0&&u(ut,{as:"list",facts:f.slice(0,$u).map(dp)}),r!=="null"&&u(pp,{re\
-cord:e,path:t}),u("p",{class:"note",children:[s.length>Xn.card||f.length>$u?\
-"This is only a part. ":"",u("a",{href:t,onClick:Lr,children:"Show all as JS\
-ON"})]})]})}function dp({name:e,value:t,encoding:n}){let o=xs(e,1e3);return \
-t===null?[o,u(ct,{children:"no value"})]:n==="base64"?[o,u(Ps,{base64:t,max:\
-nl})]:[o,u("code",{children:xs(t,Xn.card)})]}function pp({record:e,path:t}){\
-let{message:n,form:o}=e,r=Hn(()=>o==="bytes"?void 0:Oi(n,Xn.card),[e]),s=[..\
-.r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=s.find(p=>p===Ce.value.\
-query.as)??s[0],a={Accept:"application/octet-stream"},f=Te(t,async p=>{let h\
-=await p.blob(t,{headers:a}),g=Di(new Uint8Array(await h.slice(0,nl).arrayBu\
-ffer()));return h.size>nl?\`\${g}
+00,seconds:5},Gd=6e4;function Pu(e){let t=e.filter(({paused:o})=>!o),n=({wai\
+ting:o,workers:r})=>o>0&&r.length===0;return{dead:e.filter(({dead:o})=>o>0),\
+skipped:e.filter(({skipped:o})=>o>0),paused:e.filter(({paused:o})=>o),unserv\
+ed:t.filter(n),slow:t.filter(o=>!n(o)&&o.oldestMs>=Gd)}}function Cu({lag:e,d\
+eleted:t=0},n){return t>0?"deleted":e>=Math.max(xu.records,xu.seconds*n)?"be\
+hind":void 0}function Oo(...e){let{paused:t,unserved:n,slow:o,...r}=Pu(e),s=\
+vt(r.dead,f=>f.dead),l=vt(r.skipped,f=>f.skipped),a=[];if(s>0&&a.push({tone:\
+"bad",text:tn(s,"dead job")}),l>0&&a.push({tone:"bad",text:tn(l,"skipped job\
+")}),t.length>0&&a.push({tone:"warn",text:"Paused"}),n.length>0&&a.push({ton\
+e:"warn",text:"No workers"}),o.length>0){let f=Math.max(...o.map(p=>p.oldest\
+Ms));a.push({tone:"warn",text:\`Jobs wait \${at(f)}\`})}return a}function _s\
+(e,t){let n=Cu(e,t.rate??0);return n==="deleted"?[{tone:"bad",text:"Unread r\
+ecords deleted"}]:n==="behind"?[{tone:"warn",text:"Reader behind"}]:[]}funct\
+ion Yr(e){return e.some(({tone:t})=>t==="bad")?2:Math.min(1,e.length)}functi\
+on Tu(e,t,n){let o=new Map;for(let l of t??[])l.offset<(o.get(l.log)?.offset\
+??1/0)&&o.set(l.log,l);let r=new Map;for(let l of n??[]){let a=r.get(l.log)?\
+?[];a.push(l),r.set(l.log,a)}let s=t!==void 0&&n!==void 0;return e.map(l=>{l\
+et a=o.get(l.name),f=a===void 0?[]:_s(a,l);return{...l,slowest:a,isChecked:s\
+,concerns:[...Oo(...r.get(l.name)??[]),...f]}})}var Mu=[["Waiting",({waiting\
+:e})=>e],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({d\
+ead:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]],Qd=[\
+{title:"Name",cell:({log:e,name:t})=>u(X,{children:[u("a",{href:je(["logs",e\
+,"queues",t]),children:J(t)}),u("span",{class:"sub",children:J(e)})]}),rank:\
+({name:e})=>e},{title:"Status",kind:"wide",cell:e=>u(kn,{of:Oo(e)}),rank:e=>\
+Yr(Oo(e))},...Mu.map(([e,t])=>({title:e,kind:"number",cell:n=>W(t(n)),rank:t\
+}))];function nr(e){let t=e===void 0?["queues"]:["logs",e,"queues"];return T\
+e(t.join("/"),async n=>n.list(...t))}function ys(e){return Mu.map(([t,n])=>{\
+let o=e&&vt(e,n);return[t,He(o,W),t==="Dead"&&!!o&&"bad"]})}function Ru(){le\
+t e=nr();return u(X,{children:[u(kt,{title:"Queues"}),u(ut,{as:"tiles",facts\
+:ys(e.value)}),u(bs,{queues:e})]})}function bs({queues:e}){return u(X,{child\
+ren:[u(Ie,{of:e,what:"the queues"}),u(No,{title:"All queues",columns:Qd,rows\
+:e.value,hasFailed:e.problem!==void 0,idOf:({id:t})=>t,textOf:({log:t,name:n\
+})=>\`\${t}/\${n}\`,order:"Status",empty:"There are no queues. A queue appea\
+rs when a worker first uses it."})]})}var ws=({startOffset:e,endOffset:t})=>\
+t-e,Lu=({slowest:e})=>e?.lag??-1,Kd=[{title:"Name",cell:({name:e})=>u("a",{h\
+ref:je(["logs",e]),children:J(e)}),rank:({name:e})=>e},{title:"Status",kind:\
+"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?u(kn,{of:e}):"\\u2013"\
+,rank:e=>Yr(e.concerns)*1e15+(e.concerns.length>0?Lu(e):0)},{title:"Records/\
+s",kind:"number",cell:({rate:e})=>He(e,yn),rank:({rate:e})=>e??0},{title:"Re\
+cords",kind:"number",cell:e=>W(ws(e)),rank:ws},{title:"Size",kind:"number",c\
+ell:({bytes:e})=>bn(e),rank:({bytes:e})=>e},{title:"Slowest reader",cell:({n\
+ame:e,slowest:t})=>t?u("a",{href:je(["logs",e],{tab:"cursors"}),children:J(t\
+.name)}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>He(e?.lag\
+,W),rank:Lu}];function Au({logs:e}){let t=Te("cursors",async a=>a.list("curs\
+ors"),{isPaused:e.value===void 0}),n=nr(),o=Hn(()=>e.value&&Tu(e.value.logs,\
+t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({concerns:\
+a})=>a.length>0).length,s=t.value&&vt(t.value,a=>a.lag),l=n.value&&vt(n.valu\
+e,a=>a.dead);return u(X,{children:[u(kt,{title:"Logs"}),u(Ie,{of:e,what:"the\
+ logs"}),u(Ie,{of:t,what:"the cursors"}),u(Ie,{of:n,what:"the queues"}),u("d\
+iv",{class:"summary",children:[u(ut,{as:"tiles",facts:[["Logs",He(o?.length,\
+W)],["Records",He(o&&vt(o,ws),W)],["Size",He(o&&vt(o,({bytes:a})=>a),bn)],["\
+Need attention",He(r,W),!!r&&"warn"],["Total lag",He(s,W)],["Dead jobs",He(l\
+,W),!!l&&"bad"]]}),u(vs,{title:"Appends to all logs",of:e.value})]}),u(No,{t\
+itle:"All logs",columns:Kd,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})\
+=>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?.name??""}\`,order:"Status",em\
+pty:"There are no logs that you may read."})]})}function vs(e){let t=[["Reco\
+rds/s","blue"]];return u(Jn,{title:e.title,lines:t,points:e.of?.points,forma\
+t:yn})}var Jd=1e3,Yd=5e3;function Nu(e){let{status:t}=e;if(t===void 0)return\
+ u(kt,{title:"Cluster"});let{tone:n,title:o,text:r}=Or(t),s=t.readOnly||t.le\
+ader===null;return u(X,{children:[u(kt,{title:"Cluster",children:u("span",{c\
+lass:"note",children:["Id ",u("code",{children:t.clusterId??"none yet"})]})}\
+),u("p",{id:"verdict",class:\`notice \${n}\`,children:[u("strong",{children:\
+[o,"."]})," ",J(r)]}),u(ut,{as:"tiles",facts:[["Leader",J(t.leader?.name??"n\
+one")],["Writes",s?"refused":"accepted",s&&"bad"],["Term",W(t.term)],["Commi\
+t index",W(t.commitIndex)],["Applied index",W(t.appliedIndex)],["End of defa\
+ult",W(t.endOffset)]]}),u(Xd,{status:t}),u("div",{class:"pair",children:[u(v\
+s,{title:"Appends to all logs",of:e.logs.value}),u(tp,{status:t})]}),u(np,{}\
+)]})}var Zr=({node:e},t)=>t===e.id&&e.name===wo.value;function Ou(e){let t=Q\
+i(e.httpAddr,location);return t===void 0?u(X,{children:J(e.name)}):u("a",{hr\
+ef:t,children:J(e.name)})}function ks(e){return e!==null?u(X,{children:W(e)}\
+):u("span",{class:"note",children:"unknown"})}var Zd=[{title:"Role",cell:({r\
+ole:e,voter:t})=>u(X,{children:[u("span",{class:\`chip \${e}\`,children:e}),\
+u("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cel\
+l:({alive:e,lastContactMs:t})=>u(X,{children:[u(ct,{tone:e?"good":"bad",chil\
+dren:e?"reachable":"unreachable"}),u("span",{class:"sub",children:t===null?"\
+":t===0?"now":\`\${at(t)} ago\`})]})},{title:"Lag in entries",kind:"number",\
+cell:({lag:e})=>(e??0)<Jd?ks(e):u("b",{class:"warn",children:ks(e)})},{title\
+:"Match index",kind:"number",cell:({matchIndex:e})=>ks(e)},{title:"gRPC addr\
+ess",cell:({rpcAddr:e})=>u("code",{children:J(e)})}];function Xd({status:e})\
+{let{members:t,node:n,leader:o,source:r}=e,s=\`As only \${J(n.name)} sees th\
+em, because it has no contact with a leader\`,l=r==="leader"?"As the leader \
+sees them":s,a=Zr(e,o?.id)?"As this node, the leader, sees them":l;return u(\
+Oe,{id:"members",title:"Members",tools:u("span",{class:"note",children:a}),c\
+hildren:u(Ut,{title:"Members",columns:[{title:"Member",cell:p=>{let h=Object\
+.entries(p.tags??{}).map(g=>g.join("="));return u(X,{children:[Zr(e,p.id)?J(\
+p.name):u(Ou,{...p}),Zr(e,p.id)&&u("span",{class:"note",children:" this node\
+"}),u("code",{class:"sub",children:J([p.httpAddr,...h].join(" "))})]})}},...\
+Zd],rows:t.toSorted((p,h)=>p.name.localeCompare(h.name,"en",{numeric:!0})),i\
+dOf:({id:p})=>p,empty:"This node doesn't belong to a cluster yet."})})}funct\
+ion ep(e,t){let n={atMs:Ze.wallNow(),histogram:Hi(e)},{samples:o=[],points:r\
+}=t??{},s=o.filter(f=>f.atMs>=n.atMs-Yd),l=s[0]??o.at(-1),a=[.5,.99].map(f=>\
+Fi(l?.histogram,n.histogram,f)).map(f=>f&&f*1e3);return{samples:[...s,n],poi\
+nts:Wn(r,{atMs:n.atMs,values:a})}}function tp({status:e}){let{leader:t}=e,n=\
+Zr(e,t?.id),{value:o,problem:r}=Te("metrics",async(l,a)=>ep(await l.text("me\
+trics"),a),{hasRates:!0,weight:4,isPaused:!n});return u(Jn,{title:"Append la\
+tency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:at,chi\
+ldren:[n?r?.message??"Appends that this node answered, estimated from bucket\
+s.":"Only the leader measures appends.",!n&&t&&u(X,{children:[" See ",u(Ou,{\
+...t}),"."]})]})}function np(){let e="cluster/explain",{value:t}=Te(e,async \
+o=>o.json(e),{everyMs:1e4});if(!t?.findings.length)return null;let n={error:\
+"bad",warning:"warn",info:"plain"};return u(Oe,{title:"Findings",children:u(\
+"ul",{class:"card-body",children:t.findings.map(({code:o,severity:r,detail:s\
+,action:l})=>u("li",{children:[u(ct,{tone:n[r],children:o})," ",J(s),u("span\
+",{class:"sub",children:J(l)})]}))})})}var Xr=new Ot(void 0),Yn=new Ot(void \
+0);Ce.listen(()=>{Xr.set(void 0),Yn.set(void 0)});var Du="The node hasn't sa\
+id yet what you may do.",op={not_applied:"Nothing was changed.",unknown:"The\
+ change may have been made."};function el(e){let t=Ye(["logs",e,"rights"]),{\
+value:n}=Te(t,async o=>o.json(t),{everyMs:3e4});return n===void 0?Du:n.reaso\
+n??void 0}function tl({reason:e}){return e===void 0||e===Du?null:u("p",{clas\
+s:"notice plain",children:[u("strong",{children:"You can't change anything h\
+ere."})," ",e]})}function Ss({detail:e}){return e>1}function Zn(e){let{chang\
+e:t,refusal:n,question:o}=e,[r,s]=Ne(!1),l=async()=>{if(n!==void 0&&Yn.set({\
+tone:"bad",text:n}),!(n!==void 0||r)){if(o!==void 0){Xr.set({...o,change:t})\
+;return}s(!0),await Eu(t,void 0),s(!1)}};return u("button",{type:"button",cl\
+ass:e.isDangerous?"danger":void 0,"aria-label":e.label,"aria-disabled":n!==v\
+oid 0||r,title:n,onClick:a=>Ss(a)||void l(),onKeyDown:a=>a.repeat&&a.key==="\
+Enter"&&a.preventDefault(),children:e.children})}async function Eu(e,t){Yn.s\
+et(void 0);try{Yn.set({tone:"good",text:await e(t)})}catch(n){let{message:o,\
+outcome:r}=vn(n);Yn.set({tone:"bad",text:\`\${o} \${op[r??""]??""}\`})}zn()}\
+function Vu(){let e=Fn(Xr),t=Fn(Yn);return u(X,{children:[e&&u(rp,{...e}),u(\
+"div",{id:"result",role:"status",children:t&&u("p",{class:\`notice \${t.tone\
+}\`,children:[u("span",{children:J(t.text,500)}),u("button",{type:"button",o\
+nClick:()=>Yn.set(void 0),children:"Dismiss"})]})})]})}function rp({title:e,\
+body:t,verb:n,change:o}){let r=$e(null);return en(()=>r.current?.showModal()\
+,[]),u("dialog",{ref:r,"aria-labelledby":"question",onClose:()=>Xr.set(void \
+0),children:u("form",{onSubmit:s=>{s.preventDefault(),Eu(o,s.currentTarget),\
+r.current?.close()},children:[u("h2",{id:"question",children:e}),t,u("div",{\
+class:"row end",children:[u("button",{type:"button",onClick:()=>r.current?.c\
+lose(),children:"Cancel"}),u("button",{type:"submit",class:"primary danger",\
+children:n})]})]})})}var lp={not_applied:"Nothing was appended.",unknown:"It\
+ may have been appended. It's safe to press Append again: nothing is appende\
+d twice.",applied:"It was appended."},sp="The log was deleted and created ag\
+ain. To append to it, open this form again.";function $u(e){let[t]=Ne(e.log)\
+,n=e.refusal??(t.id===e.log.id?void 0:sp),o=$e(null),r=$e(void 0),[s,l]=Ne(v\
+oid 0),a=p=>o.current?.querySelector(\`[name=\${p}]\`)?.focus();en(()=>a("me\
+ssage"),[]);let f=async()=>{if(o.current===null||n!==void 0||s==="busy")retu\
+rn;let p=up(o.current);if(typeof p!="string"){a(p.field),l(u("p",{class:"fau\
+lt",children:J(p.fault)}));return}l("busy"),r.current?.body!==p&&(r.current=\
+{body:p,key:\`dashboard-\${Mi.uuid()}\`});let{said:h,isAppended:g}=await cp(\
+t,r.current);g&&(r.current=void 0),l(h),zn()};return u(Oe,{id:"append",title\
+:"Append a record",tools:u(Fe,{to:ce({append:""}),children:"Close"}),childre\
+n:u("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:p=>ip(p,f),\
+onSubmit:p=>{p.preventDefault(),f()},children:[u(ap,{}),u("div",{class:"row"\
+,children:[u("button",{type:"submit",class:"primary","aria-disabled":n!==voi\
+d 0||s==="busy",title:n,onClick:p=>Ss(p)&&p.preventDefault(),children:"Appen\
+d"}),u("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),u("div",{\
+role:"status",children:s==="busy"?"Appending\\u2026":s})]})})}function ip(e,\
+t){if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e\
+.target instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n\
+&&!e.repeat&&t())}function ap(){return u("div",{class:"fields",children:[u("\
+label",{class:"whole",children:["Value",u("textarea",{name:"message",rows:4,\
+spellcheck:!1})]}),u("label",{children:["Store as",u("select",{name:"form",c\
+hildren:[u("option",{children:"Text"}),u("option",{children:"JSON"})]})]}),u\
+("label",{children:["Key (optional)",u("input",{name:"key",type:"text",spell\
+check:!1})]}),u("label",{children:["Headers (optional)",u("textarea",{name:"\
+headers",rows:1,spellcheck:!1,placeholder:"name: value"})]})]})}function up(\
+e){let t=Wt(e,"message"),n=Wt(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(\
+s){return{field:"message",fault:\`This isn't JSON: \${s.message}\`}}let o=ne\
+w Map;for(let s of Wt(e,"headers").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]\
++):\\s*(.*)$/.exec(s)??[];if(l===void 0)return{field:"headers",fault:"Write \
+each header as name: value."};if(o.has(l.trim()))return{field:"headers",faul\
+t:"Name each header only once."};o.set(l.trim(),a)}let r=JSON.stringify({jso\
+n:n,key:Wt(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});\
+return\`{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}async function\
+ cp({name:e,id:t},n){let o=t===0?"dashboard/append":Ye(["logs",e,"data"],{id\
+:t}),{body:r,key:s}=n,l=Ze.now();try{let f=await(await In(o,{method:"POST",h\
+eaders:{"Idempotency-Key":s},body:r})).text(),{offset:p,duplicate:h}=JSON.pa\
+rse(f),g=\` in \${at(Ze.now()-l)}, on the disks of a majority\`;return{said:\
+u("p",{class:"notice good",children:[h?"Already appended":"Appended"," at of\
+fset"," ",u("a",{href:ce({tab:"",record:p}),children:W(p)}),h?"":g,"."]}),is\
+Appended:!0}}catch(a){let{message:f,outcome:p}=vn(a);n.isInDoubt||=p==="unkn\
+own";let h=n.isInDoubt&&p!=="applied"?"unknown":p;return{said:u("p",{class:"\
+notice bad",children:\`\${J(f)} \${lp[h??""]??""}\`}),isAppended:!1}}}functi\
+on ju(e){let{log:t,cursors:n}=e;return u(X,{children:[u(Ie,{of:n,what:"the c\
+ursors"}),u(No,{title:"Cursors",columns:[{title:"Name",cell:({name:r})=>J(r)\
+,rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>u(kn,{of:_s(r,t)})}\
+,{title:"Offset",kind:"number",cell:({offset:r})=>u("a",{href:je(["logs",t.n\
+ame],{from:r}),children:W(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"numb\
+er",cell:({lag:r})=>W(r),rank:({lag:r})=>r},{title:"Deleted unread",kind:"nu\
+mber",cell:({deleted:r=0})=>W(r),rank:({deleted:r=0})=>r},{title:"Holder",ce\
+ll:({holder:r})=>J(r??"\\u2013")},{title:"Last moved",kind:"tight",cell:({mo\
+vedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell:r=>u(fp,{...e,\
+cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,text\
+Of:({name:r,holder:s})=>\`\${r} \${s??""}\`,order:"Lag",empty:"This log has \
+no cursors. A cursor appears when a reader first saves its place."})]})}func\
+tion fp({log:e,refusal:t,cursor:n}){let o=J(n.name),r=async a=>{let f=Number\
+(a&&Wt(a,"offset")),p=JSON.stringify({offset:f,reset:!0,id:n.id,logId:e.id})\
+;return await vo(Ye(["logs",e.name,"cursors",n.name]),{method:"PUT",body:p})\
+,\`The cursor \${o} is at offset \${W(f)} now.\`},s=n.holder===null?void 0:"\
+A reader holds this cursor. Stop it first.",l=u(dp,{log:e,cursor:n});return \
+u(Zn,{change:r,refusal:t??s,label:\`Reset \${o}\`,question:{title:\`Reset th\
+e cursor \${o}?\`,body:l,verb:"Reset"},children:"Reset"})}function dp(e){let\
+{startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,s=Math.max(e.log\
+.endOffset,n+r+o),[l,a]=Ne(String(n));return u(X,{children:[u("p",{children:\
+["It is at offset ",W(n),". If you move it back, its reader gets records aga\
+in. If you move it forward, its reader skips records."]}),u("p",{children:"S\
+top its readers first. A running Kafka consumer would overwrite the new offs\
+et."}),u("label",{children:["New offset",u("input",{name:"offset",type:"numb\
+er",required:!0,min:t,max:s,value:l,onInput:f=>a(f.currentTarget.value)})]})\
+,u("div",{class:"row",children:[u("button",{type:"button",onClick:()=>a(Stri\
+ng(t)),children:["Start: ",W(t)]}),u("button",{type:"button",onClick:()=>a(S\
+tring(s)),children:["End: ",W(s)]})]})]})}var Xn={row:300,card:2e4},nl=4096,\
+Hu=200;function or({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==v\
+oid 0?u(Ps,{base64:o,max:t/4}):n===void 0||n===""?u("span",{class:"note",chi\
+ldren:n===""?"empty":"\\u2013"}):u("code",{children:xs(n,t)})}function xs(e,\
+t){return J(e,t)+(e.length>t?"\\u2026":"")}function Ps({base64:e,max:t}){ret\
+urn u(X,{children:[u(ct,{children:"bytes"})," ",u("code",{children:Vi(e,t)})\
+]})}function rr({record:{message:e,form:t}}){if(t==="null")return u(ct,{chil\
+dren:"no value"});if(t==="bytes")return u(Ps,{base64:e,max:16});if(e==="")re\
+turn u("span",{class:"note",children:"empty"});let n=e.length-Xn.row;return \
+u(X,{children:[u("code",{class:"preview",children:J(e,Xn.row)}),n>0&&u("span\
+",{class:"note",children:tn(n,"more character")})]})}function Fu(e){let{log:\
+t,offset:n}=e,o=$l(t,{offset:n}),r=Te(o,async a=>Li(await a.text(o)),{everyM\
+s:1/0}),s=$e(null);Nt(()=>{let a=document.activeElement;return()=>{a instanc\
+eof HTMLElement&&a.focus({preventScroll:!0})}},[]),Nt(()=>{s.current?.contai\
+ns(document.activeElement)||s.current?.focus()},[n]);let l=u(Fe,{to:ce({reco\
+rd:"",as:""}),children:"Close"});return u("div",{class:"beside",ref:s,tabInd\
+ex:-1,children:u(Oe,{id:"record",title:\`Record \${W(n)}\`,tools:l,children:\
+[u(Ie,{of:r,what:"this record"}),r.value&&u(pp,{record:r.value,path:o}),u("d\
+iv",{class:"card-foot",children:[u(Fe,{to:n>t.startOffset&&ce({record:n-1}),\
+children:"Previous"}),u(Fe,{to:n+1<t.endOffset&&ce({record:n+1}),children:"N\
+ext"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Newest"}\
+)]})]})})}function pp({record:e,path:t}){let{timestamp:n,producedAtMs:o,form\
+:r,message:s,headers:l={}}=e,a=Object.entries(l).map(([g,b])=>({name:g,value\
+:b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push(["Produ\
+cer's time",Cr(o)]),p.push(["Key",u(or,{record:e,max:Xn.card})]);let h=r==="\
+bytes"?bn(atob(s).length):tn(s.length,"character");return p.push(["Value",r=\
+=="null"?u(rr,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body",chil\
+dren:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"}),f.l\
+ength>0&&u(ut,{as:"list",facts:f.slice(0,Hu).map(mp)}),r!=="null"&&u(hp,{rec\
+ord:e,path:t}),u("p",{class:"note",children:[s.length>Xn.card||f.length>Hu?"\
+This is only a part. ":"",u("a",{href:t,onClick:Lr,children:"Show all as JSO\
+N"})]})]})}function mp({name:e,value:t,encoding:n}){let o=xs(e,1e3);return t\
+===null?[o,u(ct,{children:"no value"})]:n==="base64"?[o,u(Ps,{base64:t,max:n\
+l})]:[o,u("code",{children:xs(t,Xn.card)})]}function hp({record:e,path:t}){l\
+et{message:n,form:o}=e,r=Hn(()=>o==="bytes"?void 0:Oi(n,Xn.card),[e]),s=[...\
+r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=s.find(p=>p===Ce.value.q\
+uery.as)??s[0],a={Accept:"application/octet-stream"},f=Te(t,async p=>{let h=\
+await p.blob(t,{headers:a}),g=Di(new Uint8Array(await h.slice(0,nl).arrayBuf\
+fer()));return h.size>nl?\`\${g}
 \${tn(h.size-nl,"more byte")}\`:g},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n u(X,{children:[u("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:s.map(p=>u("a",{href:ce({as:p}),"aria-current":p===l?"true":void 0,ch\
 ildren:p}))}),u(Ie,{of:f,what:"the bytes"}),u("pre",{tabIndex:0,role:"group"\
 ,"aria-label":"Value",class:l==="Bytes"?"dump":"",children:[l==="JSON"&&r?.m\
-ap(({kind:p,text:h})=>u("span",{class:p,children:Q(h)})),l==="Text"&&Q(n,Xn.\
-card),l==="Bytes"&&f.value]})]})}var mp=[{title:"Offset",kind:"tight",cell:(\
+ap(({kind:p,text:h})=>u("span",{class:p,children:J(h)})),l==="Text"&&J(n,Xn.\
+card),l==="Bytes"&&f.value]})]})}var gp=[{title:"Offset",kind:"tight",cell:(\
 {offset:e})=>u("a",{href:ce({record:e}),"aria-label":\`Read offset \${e}\`,c\
 hildren:W(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(Sn,{at:e}\
 )},{title:"Key",cell:e=>u(or,{record:e})},{title:"Value",kind:"wide",cell:e=\
->u(rr,{record:e})}];function Hu({log:e}){let{from:t="",key:n="",record:o=""}\
+>u(rr,{record:e})}];function Iu({log:e}){let{from:t="",key:n="",record:o=""}\
 =Ce.value.query,r=t==="",s=\`\${t} \${n}\`,[l,a]=Ne(void 0);en(()=>a(void 0)\
 ,[s]);let f=l===s,p=Te(s,r?Ui(e,n):Bi(e,t,n),r?{everyMs:500,everyMsMax:3e3,i\
 sPaused:f}:{everyMs:1/0}),{value:h,problem:g}=p,b=f?"Paused":h&&!g?"Live":"C\
 onnecting",y=Bo(o),S=r&&u(X,{children:[u(ct,{tone:b==="Live"?"good":"plain",\
 children:b}),u("button",{type:"button",onClick:()=>a(f?void 0:s),children:f?\
 "Resume":"Pause"})]}),T=r?h?.records.at(-1)?.offset:void 0;return u("div",{c\
-lass:y===void 0?"split":"split open",children:[y!==void 0&&u(ju,{log:e,offse\
+lass:y===void 0?"split":"split open",children:[y!==void 0&&u(Fu,{log:e,offse\
 t:y}),u(Oe,{id:"records",title:r?"Newest records":"Records",tools:S,children\
-:[u("div",{class:"toolbar",children:[u(_p,{}),u(hp,{log:e,page:h})]}),u(Ie,{\
+:[u("div",{class:"toolbar",children:[u(bp,{}),u(_p,{log:e,page:h})]}),u(Ie,{\
 of:p,what:"the records"}),u(Ut,{title:r?"Records, newest first":"Records, ol\
-dest first",columns:mp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
+dest first",columns:gp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
 et:M})=>M,chosenId:y,empty:r?"There are no records yet.":"There are no recor\
 ds on this page.",hasFailed:g!==void 0})]}),u(Er,{text:T===void 0?"":\`Newes\
-t offset: \${T}.\`,everyMs:2e4})]})}function hp(e){let{from:t="",key:n=""}=C\
+t offset: \${T}.\`,everyMs:2e4})]})}function _p(e){let{from:t="",key:n=""}=C\
 e.value.query,{log:o,page:r}=e,s=r?.records[0]?.offset??Math.min(r?.next??0,\
 o.endOffset),l=\`before:\${s}\`,a=r?.next??1/0;return u("nav",{class:"row","\
 aria-label":"Pages of records",children:[n!==""&&u(Fe,{to:ce({key:"",from:""\
-}),children:["Clear key ",Q(n,30)]}),u(Fe,{to:t!=="earliest"&&ce({from:"earl\
+}),children:["Clear key ",J(n,30)]}),u(Fe,{to:t!=="earliest"&&ce({from:"earl\
 iest"}),children:"Oldest"}),u(Fe,{to:n===""&&s>o.startOffset&&ce({from:l}),c\
 hildren:"Older"}),u(Fe,{to:t!==""&&a<o.endOffset&&ce({from:a}),children:"New\
-er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function gp(e,t)\
+er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function yp(e,t)\
 {if(e==="Key")return ce({key:t,from:"",record:""});if(e==="Offset"){let o=Bo\
 (t);return o===void 0?void 0:ce({key:"",from:o,record:o})}let n=new Date(t);\
 if(!Number.isNaN(n.getTime()))return ce({from:\`timestamp:\${n.toISOString()\
-}\`,record:""})}function _p(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
-,[n,o]=Ne(!1),r=l=>{let a=gp(e,zt(l,"place"));o(a===void 0),a!==void 0&&Pr(a\
+}\`,record:""})}function bp(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
+,[n,o]=Ne(!1),r=l=>{let a=yp(e,Wt(l,"place"));o(a===void 0),a!==void 0&&Pr(a\
 )},s={name:"place","aria-label":e,"aria-invalid":n};return u("form",{class:"\
 row",autocomplete:"off",onSubmit:l=>{l.preventDefault(),r(l.currentTarget)},\
 children:[u("select",{"aria-label":"Jump to",value:e,onChange:l=>{t(l.curren\
@@ -1600,15 +1605,15 @@ lue:l,children:l}))}),e==="Time"?u("input",{...s,type:"datetime-local",step:\
 1},e):u("input",{...s,type:"text",placeholder:e==="Key"?"order-7":"0"},e),u(\
 "button",{type:"submit",children:"Go"}),n&&u("p",{class:"fault",role:"alert"\
 ,children:e==="Time"?"Enter a day and a time.":"An offset is a whole number \
-from 0."})]})}function Fu({name:e}){let t=Ye(["logs",e]),n=Te(t,async(h,g)=>\
+from 0."})]})}function Wu({name:e}){let t=Ye(["logs",e]),n=Te(t,async(h,g)=>\
 Nr([await h.json(t)],g)),o=el(e),r=n.problem?.code==="unknown-log",s=n.value\
 ?.logs[0],l=r?void 0:s,[,a,f]=/^(.+)~(\\d+)$/.exec(e)??[],p=Ce.value.query.a\
 ppend!==void 0;return u(X,{children:[u(kt,{title:e,above:[["Logs",je([])]],b\
 eside:a&&u(ct,{children:["Partition ",f," of a Kafka topic"]}),children:l&&u\
 ("a",{class:"button primary",href:ce({append:p?"":1}),"aria-expanded":p,chil\
 dren:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}\
-),u(tl,{reason:o}),p&&s&&u(Eu,{log:s,refusal:o}),l&&u(yp,{log:l,refusal:o},l\
-.id)]})}function yp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,s=T\
+),u(tl,{reason:o}),p&&s&&u($u,{log:s,refusal:o}),l&&u(wp,{log:l,refusal:o},l\
+.id)]})}function wp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,s=T\
 e(n,async h=>h.list("logs",n,"cursors")),l=nr(n),a=Ce.value.query.tab,f=["cu\
 rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
 .max(...s.value.map(h=>h.lag)):void 0;return u(X,{children:[u(ut,{as:"tiles"\
@@ -1616,30 +1621,30 @@ rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
 ["Start offset",W(o)],["End offset",W(r)],["Largest lag",He(p,W)]]}),u(Dr,{c\
 urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.length\
 ,W)],["queues","Queues",He(l.value?.length,W)],["settings","Settings"]]}),f=\
-=="records"&&u(Hu,{log:t}),f==="cursors"&&u(Vu,{...e,cursors:s}),f==="queues\
-"&&u(bs,{queues:l}),f==="settings"&&u(bp,{log:t})]})}function bp({log:e}){le\
+=="records"&&u(Iu,{log:t}),f==="cursors"&&u(ju,{...e,cursors:s}),f==="queues\
+"&&u(bs,{queues:l}),f==="settings"&&u(vp,{log:t})]})}function vp({log:e}){le\
 t{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Oe,{title:"Settings\
 ",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Rete\
 ntion by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit":\
-bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var wp=25,zu={dead\
+bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var kp=25,qu={dead\
 :{title:"Dead jobs",time:"Died",run:"Retry",route:"retry"},delayed:{title:"D\
-elayed jobs",time:"Due",run:"Run",route:"run"}};function Wu(e){let{queue:t,s\
-tate:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:wp},s=Ye(["logs",t\
+elayed jobs",time:"Due",run:"Run",route:"run"}};function Bu(e){let{queue:t,s\
+tate:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:kp},s=Ye(["logs",t\
 .log,"queues",t.name,n],r),l=Te(s,async g=>Tr(await g.text(s))),{title:a,tim\
-e:f}=zu[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u("a",{href:je\
+e:f}=qu[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u("a",{href:je\
 (["logs",t.log],{from:g,record:g}),children:W(g)})},{title:"Key",cell:g=>u(o\
 r,{record:g})},{title:"Value and last error",kind:"wide",cell:g=>u(X,{childr\
-en:[u(rr,{record:g}),g.error!=null&&u("code",{class:"error",children:Q(g.err\
+en:[u(rr,{record:g}),g.error!=null&&u("code",{class:"error",children:J(g.err\
 or)})]})},{title:"Attempts",kind:"number",cell:({attempt:g=0})=>W(g)},{title\
 :f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(Sn,{at:g??b})},{title:"Actio\
-ns",kind:"actions",cell:({offset:g})=>u(Iu,{...e,offset:g})}],h=l.value?.nex\
-t??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u(Iu,{...e}),children\
+ns",kind:"actions",cell:({offset:g})=>u(zu,{...e,offset:g})}],h=l.value?.nex\
+t??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u(zu,{...e}),children\
 :[u(Ie,{of:l,what:"the jobs"}),u(Ut,{title:a,columns:p,rows:l.value?.records\
 ,hasFailed:l.problem!==void 0,idOf:({offset:g})=>g,empty:\`There are no \${o\
 ===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==void 0)&&u("div",{clas\
 s:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""}),children:"First"}\
-),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})]})}function Iu({que\
-ue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=zu[t],l=o===void 0,a=l?\
+),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})]})}function zu({que\
+ue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=qu[t],l=o===void 0,a=l?\
 \`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues",e.name,t],p=async(\
 y,S)=>{let T=await vo(Ye(S,{id:e.id,offsets:o}),{method:y});return tn(JSON.p\
 arse(await T.text()).count,"job")},h=l?\`The queue has \${tn(e[t],\`\${t} jo\
@@ -1650,41 +1655,41 @@ OST",[...f,s])} will run now.\`,refusal:n,label:\`\${r} \${a}\`,...l&&{quest\
 ion:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:l?\`\${r} all\`:r}),u(Z\
 n,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,refusal:n,label:\`Dr\
 op \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Drop"},isDangerous:!\
-0,children:l?"Drop all":"Drop"})]})}var vp=[["Waiting","blue"],["Active","gr\
-een"],["Delayed","amber"],["Dead","red"]];function kp(e,t){let n=t?.queue.id\
+0,children:l?"Drop all":"Drop"})]})}var Sp=[["Waiting","blue"],["Active","gr\
+een"],["Delayed","amber"],["Dead","red"]];function xp(e,t){let n=t?.queue.id\
 ===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:s,delayed:l,dead:a,done:f}\
 =e,p=Uo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));return{queue:e,jo\
-bs:zn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:zn(n?.rates,{atMs:o,values:[p\
-]})}}function qu({log:e,name:t}){let n=Ye(["logs",e,"queues",t]),o=Te(n,asyn\
-c(h,g)=>kp(await h.json(n),g)),r=el(e),s=o.problem?.code.startsWith("unknown\
+bs:Wn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:Wn(n?.rates,{atMs:o,values:[p\
+]})}}function Uu({log:e,name:t}){let n=Ye(["logs",e,"queues",t]),o=Te(n,asyn\
+c(h,g)=>xp(await h.json(n),g)),r=el(e),s=o.problem?.code.startsWith("unknown\
 -")===!0,l=s?void 0:o.value,a=l?.queue,f=async()=>{let h=JSON.stringify({id:\
 a?.id,paused:!a?.paused});return await vo(n,{method:"PUT",body:h}),a?.paused\
 ?"The queue runs again.":"The queue is paused. Active jobs finish."},p=[["Qu\
 eues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return u(X,{childre\
 n:[u(kt,{title:t,above:p,beside:a&&u(kn,{of:Oo(a)}),children:a&&u(Zn,{change\
 :f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:s?{problem:o.pr\
-oblem}:o,what:"this queue"}),u(tl,{reason:r}),l&&u(Sp,{...l,refusal:r},a?.id\
-)]})}function Sp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.tab,r=["delaye\
+oblem}:o,what:"this queue"}),u(tl,{reason:r}),l&&u(Pp,{...l,refusal:r},a?.id\
+)]})}function Pp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.tab,r=["delaye\
 d","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?"\\u2013":at\
 (t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[...ys([t]).slice(\
-0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Qn,{title:"J\
-obs",lines:vp,points:e.jobs,format:yn}),u(Qn,{title:"Done",lines:[["Jobs/s",\
+0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Jn,{title:"J\
+obs",lines:Sp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines:[["Jobs/s",\
 "green"]],points:e.rates,format:yn})]}),u(Dr,{current:r,tabs:[["dead","Dead"\
 ,W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Workers",W(t.work\
-ers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(Wu,{q\
+ers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(Bu,{q\
 ueue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",children:u(U\
-t,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>Q(l)},{title:"Act\
+t,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>J(l)},{title:"Act\
 ive jobs",kind:"number",cell:({active:l})=>W(l)}],rows:t.workers.map((l,a)=>\
 ({...l,at:a})),idOf:({at:l})=>l,empty:"No worker is connected."})}),r==="set\
-tings"&&u(xp,{queue:t})]})}function xp({queue:e}){return u(Oe,{title:"Settin\
+tings"&&u(Cp,{queue:t})]})}function Cp({queue:e}){return u(Oe,{title:"Settin\
 gs",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["At\
 tempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longest backoff",\
 at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at(e.deadMs)],\
-["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}function Bu(e){\
+["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}function Gu(e){\
 let t=$e(null);return en(()=>{document.title=\`\${e.server}: Token needed \\\
 xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"sign-in",chil\
 dren:u("form",{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.prev\
-entDefault(),$i(zt(n.currentTarget,"token").trim())},children:[u("img",{src:\
+entDefault(),$i(Wt(n.currentTarget,"token").trim())},children:[u("img",{src:\
 "dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{children:[e.ser\
 ver," needs a token"]}),u("p",{class:"note",id:"token-note",children:"A toke\
 n is a secret from the cluster's access file. This page keeps it until you c\
@@ -1692,47 +1697,47 @@ lose the tab."}),u("label",{children:["Token",u("input",{ref:t,name:"token",\
 type:"password",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"a\
 ria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p",{id:"token\
 -fault",class:"fault",children:"The node doesn't accept this token."}),u("bu\
-tton",{type:"submit",class:"primary",children:"Continue"})]})})}var Pp=[["Lo\
+tton",{type:"submit",class:"primary",children:"Continue"})]})})}var Tp=[["Lo\
 gs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 \
 12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7H4\
-zM8 7.5h.1M8 17.5h.1"]];function Cp(){let{state:e,token:t}=Fn(an),n=Fn(wo);r\
-eturn e!=="open"?u(Bu,{server:n,isRefused:e==="refused"}):u(Tp,{server:n,has\
-Token:t!==""})}function Tp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
+zM8 7.5h.1M8 17.5h.1"]];function Mp(){let{state:e,token:t}=Fn(an),n=Fn(wo);r\
+eturn e!=="open"?u(Gu,{server:n,isRefused:e==="refused"}):u(Rp,{server:n,has\
+Token:t!==""})}function Rp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
 son("cluster",{timeoutMs:5e3})),o=n.value&&Or(n.value),r=n.problem!==void 0,\
 s=$e(null),l=t.join("/"),a=$e(l);return Nt(()=>{let f=r?"No answer":\`\${e.s\
 erver}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slice(-1),"progl\
 og"].join(" \\xB7 "),a.current!==l&&(a.current=l,s.current?.focus(),scrollTo\
 (0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("button",{type:"\
 button",class:"skip",onClick:()=>s.current?.focus(),children:"Skip to the co\
-ntent"}),u(Rp,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabIndex:-1,childr\
-en:[r&&u(Lp,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&u("p",{class\
-:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",Q(\
-o.text)]}),u(Mp,{status:n.value})]}),u("footer",{children:["cluster","metric\
+ntent"}),u(Ap,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabIndex:-1,childr\
+en:[r&&u(Np,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&u("p",{class\
+:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",J(\
+o.text)]}),u(Lp,{status:n.value})]}),u("footer",{children:["cluster","metric\
 s","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick:Lr,children\
-:["/",f.replace("?verbose","")]}))}),u(Du,{}),u(Er,{text:o&&!r?\`\${o.title}\
-. \${o.text}\`:"",everyMs:4e3})]})}function Mp({status:e}){let{path:t}=Ce.va\
+:["/",f.replace("?verbose","")]}))}),u(Vu,{}),u(Er,{text:o&&!r?\`\${o.title}\
+. \${o.text}\`:"",everyMs:4e3})]})}function Lp({status:e}){let{path:t}=Ce.va\
 lue,[n,o,r,s]=t,l=Te("logs",async(a,f)=>Nr(await a.list("logs"),f),{hasRates\
 :!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===void 0||n==="l\
-ogs")return u(Ru,{logs:l});if(n==="queues")return u(Tu,{});if(n==="cluster")\
-return u(Lu,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r===\
-void 0)return u(Fu,{name:o},a);if(r==="queues"&&s)return u(qu,{log:o,name:s}\
+ogs")return u(Au,{logs:l});if(n==="queues")return u(Ru,{});if(n==="cluster")\
+return u(Nu,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r===\
+void 0)return u(Wu,{name:o},a);if(r==="queues"&&s)return u(Uu,{log:o,name:s}\
 ,a)}return u(kt,{title:"There is no such page",above:[["Logs",je([])]]})}fun\
-ction Rp(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
+ction Ap(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
 =="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`;return u(\
 "header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{src:\
 "dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{\
-"aria-label":"Sections",children:Pp.map(([l,a,f])=>u("a",{href:je(a),"aria-c\
+"aria-label":"Sections",children:Tp.map(([l,a,f])=>u("a",{href:je(a),"aria-c\
 urrent":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","aria-\
 hidden":"true",children:u("path",{d:f})}),l]}))}),u("div",{class:"server",ch\
 ildren:[u("span",{id:"server",children:e.server}),u("span",{id:"health",chil\
 dren:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Clu\
 ster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:s})}),e\
 .hasToken&&u("button",{type:"button",onClick:ji,children:"Forget the token"}\
-)]})]})}function Lp({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
+)]})]})}function Np({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
 ice bad banner",role:"alert",children:[u("p",{children:[u("strong",{children\
-:e===void 0?"No answer.":"Connection lost."})," ",Q(t?.message??"",500)," Th\
+:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," Th\
 e page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]}),u\
-("button",{type:"button",onClick:Wn,children:"Retry now"})]})}mi(u(Cp,{}),do\
+("button",{type:"button",onClick:zn,children:"Retry now"})]})}mi(u(Mp,{}),do\
 cument.getElementById("app")??document.body);
 `,
 };

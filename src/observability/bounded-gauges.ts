@@ -14,7 +14,12 @@ export const boundedGaugeTable = {
     help: "Offset after the last committed record, by log, on the leader.",
   },
   proglog_per_log_bytes: { help: "Size of the files with the records, by log, on the leader." },
-  proglog_cursor_lag: { help: "Records after the cursor, by log and cursor, on the leader." },
+  proglog_cursor_lag: {
+    help: "Unread records that still exist, by log and cursor, on the leader.",
+  },
+  proglog_cursor_deleted: {
+    help: "Unread records that were deleted, by log and cursor, on the leader.",
+  },
   proglog_queue_jobs: { help: "Jobs by log, queue and state, on the leader." },
   proglog_queue_oldest_seconds: {
     help: "Time since the oldest waiting job became due, by log and queue, on the leader.",
@@ -31,6 +36,8 @@ export interface CursorReading {
   readonly log: string;
   readonly cursor: string;
   readonly lag: number;
+  /** Missing if there are none. The cursor then has only one series. */
+  readonly deleted?: number;
 }
 
 export interface LogReading {
@@ -79,7 +86,8 @@ export function* boundedText(reading: BoundedReading): Steps<string> {
     series.forEach(add);
   }
   const queueCount = queues.length + unreadQueueCount;
-  const all = queueCount * seriesPerQueue + cursors.length + logs.length * seriesPerLog;
+  const ofCursors = cursors.length + cursors.filter(({ deleted }) => deleted !== undefined).length;
+  const all = queueCount * seriesPerQueue + ofCursors + logs.length * seriesPerLog;
   add(["proglog_series_left_out", {}, all - shown]);
   return Object.entries(boundedGaugeTable)
     .map(([name, { help }]) => {
@@ -93,7 +101,9 @@ type Subject = QueueStatus | CursorReading | LogReading;
 /** The readers that are furthest behind come first, queues before cursors. Logs come last. */
 function byUrgency({ queues, cursors, logs }: BoundedReading): Subject[] {
   const backlogOf = (reader: QueueStatus | CursorReading): number =>
-    "lag" in reader ? reader.lag : reader.waiting + reader.active + reader.dead;
+    "lag" in reader
+      ? reader.lag + (reader.deleted ?? 0)
+      : reader.waiting + reader.active + reader.dead;
   const readers = [...queues, ...cursors].sort((one, other) => backlogOf(other) - backlogOf(one));
   return [...readers, ...[...logs].sort((one, other) => other.bytes - one.bytes)];
 }
@@ -101,7 +111,10 @@ function byUrgency({ queues, cursors, logs }: BoundedReading): Subject[] {
 function seriesOf(subject: Subject): Series[] {
   const { log } = subject;
   if ("lag" in subject) {
-    return [["proglog_cursor_lag", { log, cursor: subject.cursor }, subject.lag]];
+    const { cursor, lag, deleted } = subject;
+    const series: Series[] = [["proglog_cursor_lag", { log, cursor }, lag]];
+    if (deleted !== undefined) series.push(["proglog_cursor_deleted", { log, cursor }, deleted]);
+    return series;
   }
   if ("bytes" in subject) {
     return [

@@ -19,6 +19,7 @@ import type {
   LogChanges,
   LogsService,
 } from "./api.js";
+import type { CatchUp } from "./cluster/catch-up.js";
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
 import type { LogSources } from "./log-sources.js";
@@ -53,6 +54,7 @@ export interface NodeServices extends LogSources {
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly tickets: Tickets;
+  readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
 }
 
@@ -87,6 +89,14 @@ const nothing = (): undefined => undefined;
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   takeTicket: async ({ tickets }, { log }) => Promise.resolve({ ticket: tickets.take(log) }),
+  async findLog(services, request, context) {
+    await services.catchUp.beforeLookup();
+    return sharedHandlers.findLog(services, request, context);
+  },
+  async listLogs(services, request, context) {
+    await services.catchUp.beforeList();
+    return sharedHandlers.listLogs(services, request, context);
+  },
   putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
@@ -104,10 +114,15 @@ const handlers: Handlers<NodeServices> = {
     topics.grow(log, partitions, { isTrial }).then(nothing),
   trimPartition: async ({ topics }, { logId, offset }) => topics.trim(logId, offset),
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
-  listCursors: async ({ cursors }, { log, logId }) => cursors.list(log, logId),
+  async listCursors({ cursors, catchUp }, { log, logId }) {
+    await catchUp.beforeList();
+    return cursors.list(log, logId);
+  },
   changeCursor: async ({ cursors }, request, { signal }) => cursors.change(request, signal),
-  listAllCursors: async ({ cursors }, request, { scope }) =>
-    cursors.listAll(request, visibleTo(request, scope)),
+  async listAllCursors({ cursors, catchUp }, request, { scope }) {
+    await catchUp.beforeList();
+    return cursors.listAll(request, visibleTo(request, scope));
+  },
   putQueue: async ({ queues }, request) => queues.put(request),
   findQueue: async ({ queues }, request) => queues.status(request),
   listQueues: async ({ queues }, request, { scope }) =>

@@ -12,6 +12,7 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
     ...cursor,
     offset: BigInt(cursor.offset),
     lag: BigInt(cursor.lag),
+    deleted: cursor.deleted === undefined ? undefined : BigInt(cursor.deleted),
     holder: cursor.holder ?? "",
   };
 }
@@ -19,10 +20,12 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
+  const { deleted, ...rest } = wire;
   return {
-    ...wire,
+    ...rest,
     offset: offsetFrom(wire.offset, "offset"),
     lag: offsetFrom(wire.lag, "lag"),
+    ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
     holder: wire.holder === "" ? null : wire.holder,
   };
 }

@@ -118,9 +118,13 @@ function noneIfForbidden(error: unknown): undefined {
 }
 
 function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
-  const rows = cursors.map(({ log, name, offset, lag, holder, movedAt }) => [
-    ...[log, name, String(offset), String(lag), holder ?? "-", movedAt],
+  const hasDeleted = cursors.some(({ deleted }) => deleted !== undefined);
+  const ifDeleted = (cell: string): string[] => (hasDeleted ? [cell] : []);
+  const rows = cursors.map(({ log, name, offset, lag, deleted = 0, holder, movedAt }) => [
+    ...[log, name, String(offset), String(lag), ...ifDeleted(String(deleted))],
+    ...[holder ?? "-", movedAt],
   ]);
-  const table = [["LOG", "NAME", "OFFSET", "LAG", "HOLDER", "MOVED"], ...rows];
+  const titles = ["LOG", "NAME", "OFFSET", "LAG", ...ifDeleted("DELETED"), "HOLDER", "MOVED"];
+  const table = [titles, ...rows];
   return tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)));
 }

@@ -39,6 +39,7 @@ export function queueLines(queues: readonly QueueStatus[]): string[] {
 export function statusLines(queue: QueueStatus): string[] {
   return tableLines([
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
+    ["paused", queue.paused ? "yes" : "no"],
     ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
     ["oldest", ageOf(queue)],
     ["attempts", String(queue.attempts)],
@@ -47,6 +48,7 @@ export function statusLines(queue: QueueStatus): string[] {
     ["lease", formatDuration(queue.leaseMs)],
     ["keep-dead", formatDuration(queue.deadMs)],
     ["order", queue.order],
+    ...(queue.workers.length === 0 ? [["workers", "none"]] : []),
     ...queue.workers.map(({ name, active }) => ["worker", `${name}, ${active} active`]),
   ]);
 }

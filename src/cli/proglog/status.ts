@@ -7,7 +7,7 @@ import type { Argv } from "yargs";
 
 import type { ClusterStatus, Explanation } from "../../client/grpc/cluster-admin.js";
 import type { LogDescription } from "../../common/api/log-description.js";
-import { counted } from "../../service/explain/types.js";
+import { counted, countedEntries } from "../../service/explain/types.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
@@ -15,6 +15,8 @@ import { memberLines } from "./members/member-lines.js";
 
 /** How long the status waits for the list of logs. */
 const listMsMax = 2000;
+/** A busy node is always a few entries behind. */
+const behindCountMin = 100;
 
 export const statusCommand: ProglogCommand = {
   usage: "status",
@@ -106,6 +108,13 @@ function summaryLines(status: ClusterStatus, named: LogDescription[] | undefined
   if (named !== undefined && named.length > 0) {
     const sum = named.reduce((all, log) => all + log.endOffset - log.startOffset, 0);
     lines.push(`         ${counted(named.length, "named log")}: ${counted(sum, "record")}`);
+  }
+  const left = status.commitIndex - status.appliedIndex;
+  if (left >= behindCountMin) {
+    const entries = countedEntries(left);
+    lines.push(
+      `behind   ${status.node.name} has ${entries} left to apply, so it counts too few records`,
+    );
   }
   if (source === "local" && leader?.id !== status.node.id) {
     lines.push(`source   only ${status.node.name}, which gets no answer from a leader`);

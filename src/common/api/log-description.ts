@@ -95,8 +95,10 @@ export interface CursorDescription {
   readonly id: number;
   /** The next offset to read. */
   readonly offset: number;
-  /** Number of records from there to the end of the log. */
+  /** Number of records from there to the end of the log that still exist. */
   readonly lag: number;
+  /** Number of unread records that retention has deleted; missing if there are none. */
+  readonly deleted?: number;
   /** Who has claimed it. */
   readonly holder: string | null;
   /** Rises with each claim and release. */

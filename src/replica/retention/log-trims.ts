@@ -30,6 +30,8 @@ function lateMs(log: number, retentionMs: number): number {
 }
 
 export class LogTrims {
+  /** By log: the offset below which records have expired, if a queue kept some at the last check. */
+  readonly heldBack = new Map<number, number>();
   readonly #logs: CommitLogs;
   readonly #clock: Pick<Clock, "now" | "wallNow">;
   /** The timestamp of a log's first record, as far as it is known. */
@@ -64,12 +66,14 @@ export class LogTrims {
       const { startOffset } = this.#logs.stateOf(row.log);
       const byAge = Math.max(this.#byTimeHeld(row), byTimestamps);
       const needed = byAge > startOffset ? this.#firstNeeded(row.log) : Infinity;
+      if (needed < byAge) this.heldBack.set(row.log, byAge);
+      else this.heldBack.delete(row.log);
       const byBytes = this.#byBytes(row);
       const wanted = Math.max(byBytes, needed < byAge ? this.#cutAt(row.log, needed) : byAge);
       if (wanted > startOffset)
         trims.push(wanted > byBytes ? [row.log, wanted, byBytes] : [row.log, wanted]);
     }
-    for (const byLog of [this.#oldestMs, this.#earlier]) {
+    for (const byLog of [this.#oldestMs, this.#earlier, this.heldBack]) {
       for (const log of byLog.keys()) if (!seen.has(log)) byLog.delete(log);
     }
     return trims;

@@ -36,6 +36,7 @@ import type { ExplainingParts } from "../explain/gather.js";
 import type { Explanation } from "../explain/types.js";
 import { leaderHint, noLeaderError } from "../leader.js";
 import type { PeerCalls } from "../peer-calls.js";
+import type { CatchUp } from "./catch-up.js";
 import { Departures } from "./departures.js";
 import { timeOf } from "./membership-history.js";
 import type { MembershipHistory } from "./membership-history.js";
@@ -52,6 +53,7 @@ export interface ClusterParts {
   readonly hearForming: (request: FormRequest) => Promise<FormAnswer> | undefined;
   /** The minimum election timeout. A shorter silence is no sign of a failure. */
   readonly electionTimeoutMs: number;
+  readonly catchUp: CatchUp;
   readonly explaining: ExplainingParts;
   readonly history: MembershipHistory;
 }
@@ -59,10 +61,6 @@ export interface ClusterParts {
 /** How long a change waits for an earlier change to be committed. */
 const changePatienceMs = 8000;
 const changeRetryMs = 50;
-/** A leader counts as ready if fewer committed entries than this wait to be applied. */
-const leaderBehindMax = 1000;
-/** A follower that is at most this many election timeouts behind its leader counts as ready. */
-const lagTimeouts = 5;
 
 export class Cluster implements ClusterService, ClusterChanges {
   readonly #parts: ClusterParts;
@@ -79,6 +77,7 @@ export class Cluster implements ClusterService, ClusterChanges {
       replica,
       clock,
       peers,
+      catchUp: parts.catchUp,
       ...parts.explaining,
       status: () => this.localStatus(),
     });
@@ -176,14 +175,9 @@ export class Cluster implements ClusterService, ClusterChanges {
   }
 
   readiness(): Readiness {
-    const { replica, clusterId, electionTimeoutMs } = this.#parts;
-    const { leaderId, commitIndex } = replica.status();
-    const { isLeader } = replica;
-    const behind = isLeader ? commitIndex - replica.appliedIndex : replica.lag.entries;
-    const isLevel = isLeader
-      ? behind < leaderBehindMax
-      : replica.lag.ms <= lagTimeouts * electionTimeoutMs;
-    const isCaughtUp = leaderId !== null && commitIndex > 0 && isLevel;
+    const { replica, clusterId, catchUp } = this.#parts;
+    const { leaderId } = replica.status();
+    const { entriesLeft: behind, isDone: isCaughtUp } = catchUp;
     const leader = leaderId === null ? "the leader is not known" : "known";
     const isTold = isCaughtUp || (leaderId !== null && behind > 0);
     const lag = isTold ? `${String(behind)} entries behind` : "not known to have caught up";

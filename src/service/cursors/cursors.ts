@@ -25,6 +25,7 @@ import { pageAfter } from "../paging.js";
 import { waitForCall } from "../waiting.js";
 import { groupOf } from "./group-names.js";
 import { GroupOffsets } from "./group-offsets.js";
+import { unreadAt } from "./unread.js";
 
 /** How long a claim lasts without a renewal, unless it has a `leaseMs`. */
 export const claimMs = claimLeaseMs.maximum;
@@ -109,15 +110,14 @@ export class Cursors implements CursorsService {
   #describe(log: string, row: CursorRow): CursorDescription {
     const { logs } = this.#parts.replica;
     const { name, offset, epoch, holder, movedMs } = row;
-    const endOffset = logs.has(row.log) ? logs.stateOf(row.log).endOffset : offset;
-    const lag = Math.max(0, endOffset - offset);
+    const unread = logs.has(row.log) ? unreadAt(offset, logs.stateOf(row.log)) : { lag: 0 };
     const movedAt = new Date(movedMs).toISOString();
     return {
       log,
       name,
       id: row.cursor,
       offset,
-      lag,
+      ...unread,
       holder: holder === "" ? null : holder,
       epoch,
       movedAt,

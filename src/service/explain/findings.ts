@@ -8,10 +8,10 @@
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
-import type { QueueTrouble } from "../queues/queues.js";
 import { explainAddresses } from "./addresses.js";
 import type { MemberAddress } from "./addresses.js";
-import { explainQueues } from "./queue-findings.js";
+import type { ReaderFacts } from "./reader-facts.js";
+import { explainReaders } from "./reader-findings.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
 import type { Explanation, Finding, IfStopped, NamedMember, VoteRefusal } from "./types.js";
 
@@ -45,7 +45,9 @@ export interface ExplainFacts {
   readonly addresses: readonly MemberAddress[];
   readonly refusals: readonly VoteRefusal[];
   /** Only the leader knows them. */
-  readonly queues?: readonly QueueTrouble[] | undefined;
+  readonly readers?: ReaderFacts | undefined;
+  /** The entries that this node must apply before it's ready. */
+  readonly catchUpCount?: number;
   /** Only meaningful on the leader. */
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
 }
@@ -69,7 +71,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...status.members.flatMap((member) => explainMember(facts, member)),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
-    ...explainQueues(facts.queues ?? []),
+    ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
   ];
   const findings = bySeverity(found);
   return {
@@ -162,8 +164,9 @@ function explainSelf(facts: ExplainFacts): Finding[] {
         "its log says why. If this happens again and again, its disk is failing.",
     });
   }
-  const behind = status.commitIndex - status.appliedIndex;
-  if (behind >= behindCountMax) {
+  const { catchUpCount = 0 } = facts;
+  const behind = Math.max(catchUpCount, status.commitIndex - status.appliedIndex);
+  if (catchUpCount > 0 || behind >= behindCountMax) {
     findings.push({
       code: "catching-up",
       severity: "info",

@@ -13,12 +13,13 @@ import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ClusterStatus } from "../api.js";
+import type { CatchUp } from "../cluster/catch-up.js";
 import type { VoteNotes } from "../cluster/vote-notes.js";
 import type { PeerCalls } from "../peer-calls.js";
-import type { QueueTrouble } from "../queues/queues.js";
 import type { MemberAddress } from "./addresses.js";
 import { explainLocally, summaryOf } from "./findings.js";
 import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
+import type { ReaderFacts } from "./reader-facts.js";
 import { bySeverity } from "./types.js";
 import type { Asked, Explanation, Finding, NamedMember, VoteRefusal } from "./types.js";
 
@@ -34,7 +35,7 @@ export interface ExplainingParts {
   readonly votersMax: number;
   /** Number of sealed segments that are known to be damaged. */
   readonly damagedCount: () => number;
-  readonly queues?: () => readonly QueueTrouble[];
+  readonly readers?: () => Promise<ReaderFacts | undefined>;
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: (() => ExpiringCertificate | undefined) | undefined;
@@ -44,6 +45,7 @@ export interface ExplainingParts {
 
 export interface ExplainerParts extends ExplainingParts {
   readonly replica: Replica;
+  readonly catchUp: Pick<CatchUp, "isDone" | "entriesLeft">;
   readonly clock: Clock;
   readonly peers: Pick<PeerCalls, "call">;
   readonly status: () => ClusterStatus;
@@ -86,7 +88,12 @@ export class Explaining {
   async #explain(): Promise<Explanation> {
     const { replica, clock, status, votersMax, promotionBlock, damagedCount } = this.#parts;
     const { lastIndex: waitingIndex } = replica.status();
-    const [addresses] = await Promise.all([this.#addresses(), sleep(clock, waitingMs)]);
+    const [addresses, readers] = await Promise.all([
+      this.#addresses(),
+      this.#parts.readers?.(),
+      sleep(clock, waitingMs),
+    ]);
+    const { isDone, entriesLeft } = this.#parts.catchUp;
     return explainLocally({
       votersMax,
       promotionBlock,
@@ -97,7 +104,8 @@ export class Explaining {
       isDiskLow: replica.isDiskLow,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
-      queues: this.#parts.queues?.(),
+      readers,
+      catchUpCount: isDone ? 0 : entriesLeft,
       timestampsAheadMs: replica.timestampsAheadMs,
       refusals: this.#refusals(),
     });

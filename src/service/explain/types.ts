@@ -35,6 +35,14 @@ export const findingTable = {
   "even-voters": "the number of voters is even, so one of them adds no safety",
   "queue-stalled": "a queue can't read on, because too many jobs are delayed or dead",
   "jobs-skipped": "retention has deleted jobs of a queue before they were done",
+  "no-workers": "jobs are waiting in a queue that has no worker",
+  "jobs-wait": "a job has been due for at least a minute, although its queue has workers",
+  "queue-paused": "a queue is paused",
+  "jobs-dead": "a queue has jobs that failed permanently",
+  "jobs-not-counted": "the leader couldn't count the waiting jobs in time",
+  "retention-held": "retention keeps expired records, because a queue hasn't finished them",
+  "unread-deleted": "retention has deleted records that a cursor hadn't reached",
+  "reader-behind": "a cursor is far behind the end of its log",
 } as const;
 
 export type FindingCode = keyof typeof findingTable;

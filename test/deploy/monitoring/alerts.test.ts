@@ -150,6 +150,10 @@ const situations: Readonly<
     differs: { [lag]: onLeader("0+5") },
     fires: { ProglogCursorBehind: 1 },
   },
+  "retention has passed a reader, so its lag no longer grows": {
+    differs: { [lag]: onLeader("500+0"), [lag.replace("lag", "deleted")]: onLeader("1+5") },
+    fires: { ProglogUnreadDeleted: 1 },
+  },
   "a reader is far behind, but catches up": {
     differs: { [lag]: onLeader("90000-100x90") },
     fires: {},

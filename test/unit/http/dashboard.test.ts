@@ -13,6 +13,7 @@ import { describe, expect, test } from "vitest";
 import { assetsModule } from "../../../scripts/dashboard.js";
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { queueDefaults } from "../../../src/common/api/queues.js";
+import { unreadAt } from "../../../src/service/cursors/unread.js";
 import { dashboardAssets } from "../../../src/gen/dashboard-assets.js";
 import { logRows, queueConcerns } from "../../../src/http/dashboard/data/attention.js";
 import {
@@ -396,7 +397,11 @@ describe("what needs attention", () => {
       const sizes = { bytes: 0, retentionBytes: 0, retentionMs: 0, rate };
       const log = { name: "a", id: 1, startOffset: 500, endOffset: 1000, ...sizes };
       const cursor = { log: "a", name: "c~1", id: 1, holder: null, epoch: 0, movedAt: "" };
-      const cursors = [999, slowest].map((offset) => ({ ...cursor, offset, lag: 1000 - offset }));
+      const cursors = [999, slowest].map((offset) => ({
+        ...cursor,
+        offset,
+        ...unreadAt(offset, log),
+      }));
       const [row] = logRows([log], cursors, [{ ...queue, log: "other", dead: 1 }]);
       expect(row?.slowest?.offset).toBe(slowest);
       expect(row?.concerns.map(({ text }) => text)).toEqual(texts);

@@ -40,7 +40,14 @@ export function servicesOf(
 ) {
   const { replica, peers, cluster } = node;
   const tickets = new Tickets(replica);
-  const services = { logNameOf: () => undefined, cluster, tickets, ...some } as NodeServices;
+  const catchUp = { beforeLookup: async () => undefined, beforeList: async () => undefined };
+  const services = {
+    logNameOf: () => undefined,
+    cluster,
+    tickets,
+    catchUp,
+    ...some,
+  } as NodeServices;
   const otherLeader = () => (replica.isLeader ? undefined : leaderHint(replica));
   return { ...services, call: nodeCall(services, { otherLeader, peers }) };
 }

@@ -16,6 +16,7 @@ import type {
   JoinRequest,
   NodeIdentity,
 } from "../../../src/service/api.js";
+import { CatchUp } from "../../../src/service/cluster/catch-up.js";
 import { Cluster } from "../../../src/service/cluster/cluster.js";
 import type { ClusterParts } from "../../../src/service/cluster/cluster.js";
 import { MembershipHistory } from "../../../src/service/cluster/membership-history.js";
@@ -49,6 +50,12 @@ export function clusterOn(
     peers: peers as PeerCalls,
     transport: { lastContact } as Transport,
     electionTimeoutMs: 1000,
+    catchUp: new CatchUp({
+      replica,
+      clock,
+      electionTimeoutMs: 1000,
+      confirm: async () => replica.confirm(),
+    }),
     explaining: {
       votes: new VoteNotes(clock),
       votersMax: 5,
@@ -143,7 +150,7 @@ export class ClusterWorld {
       isDiskLow: { get: () => this.isDiskLow },
       appliedIndex: { get: () => this.appliedIndex },
       formats: { get: () => ({ needed: this.format }) },
-      hasAppliedInTerm: { value: true },
+      hasAppliedInTerm: { get: () => this.commitIndex > 0 },
     });
     this.replica = replica as unknown as Replica;
     const peers: Partial<PeerCalls> = {

@@ -124,6 +124,16 @@ groups:
           summary: The cursor {{ $labels.cursor }} of the log {{ $labels.log }} keeps falling behind.
           description: Its lag is at least {{ $value | humanize }} records. Its reader has stopped, or is too slow.
           runbook_url: docs/troubleshooting.md#a-reader-falls-behind
+      # Once retention passes a cursor, its lag stops growing, and the alert above ends.
+      - alert: ProglogUnreadDeleted
+        expr: max by (namespace, job, log, cursor) (max_over_time(proglog_cursor_deleted[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records deleted before the cursor {{ $labels.cursor }} of the log {{ $labels.log }} reached them: {{ $value }}"
+          description: Move the cursor to the start of the log, or delete it.
+          runbook_url: docs/troubleshooting.md#a-reader-falls-behind
       - alert: ProglogJobsWait
         expr: max by (namespace, job, log, queue) (max_over_time(proglog_queue_oldest_seconds[2m])) > 900
         for: 5m

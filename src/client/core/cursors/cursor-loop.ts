@@ -266,7 +266,8 @@ export class CursorLoop {
         // With `from`, the put never moves a cursor that another reader has just created.
         const created = await this.#put({ from: to, to }, limits);
         this.#createdAt = to;
-        this.#createdAtEnd = created.offset === to && start === undefined ? to + created.lag : 0;
+        const end = to + (created.deleted ?? 0) + created.lag;
+        this.#createdAtEnd = created.offset === to && start === undefined ? end : 0;
         return created;
       } catch (error) {
         // Another reader has created the cursor in the meantime.

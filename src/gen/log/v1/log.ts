@@ -85,7 +85,7 @@ export interface Cursor {
   name: string;
   /** The next offset to read. */
   offset: bigint;
-  /** Number of records from there to the end of the log. */
+  /** Number of records from there to the end of the log that still exist. */
   lag: bigint;
   /** Who has claimed it. Empty if nobody has. */
   holder: string;
@@ -95,6 +95,8 @@ export interface Cursor {
   movedAt: string;
   /** Never used again for another cursor. */
   id: number;
+  /** Number of unread records that retention has deleted. Missing if there are none. */
+  deleted?: bigint | undefined;
 }
 
 export interface GetCursorRequest {
@@ -1056,7 +1058,7 @@ export const TakeTicketResponse: MessageFns<TakeTicketResponse> = {
 };
 
 function createBaseCursor(): Cursor {
-  return { log: "", name: "", offset: 0n, lag: 0n, holder: "", epoch: 0, movedAt: "", id: 0 };
+  return { log: "", name: "", offset: 0n, lag: 0n, holder: "", epoch: 0, movedAt: "", id: 0, deleted: undefined };
 }
 
 export const Cursor: MessageFns<Cursor> = {
@@ -1090,6 +1092,12 @@ export const Cursor: MessageFns<Cursor> = {
     }
     if (message.id !== 0) {
       writer.uint32(64).uint32(message.id);
+    }
+    if (message.deleted !== undefined) {
+      if (BigInt.asUintN(64, message.deleted) !== message.deleted) {
+        throw new globalThis.Error("value provided for field message.deleted of type uint64 too large");
+      }
+      writer.uint32(72).uint64(message.deleted);
     }
     return writer;
   },
@@ -1169,6 +1177,14 @@ export const Cursor: MessageFns<Cursor> = {
             }
 
             message.id = reader.uint32();
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.deleted = reader.uint64() as bigint;
             continue;
           }
         }

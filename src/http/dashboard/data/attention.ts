@@ -1,17 +1,13 @@
 /**
- * Decides what needs attention in a log or a queue, and makes the rows of the overview.
+ * Words what needs attention in a log or a queue, and makes the rows of the overview.
  * It doesn't touch the page.
  */
+import { cursorConcernOf, queuesByConcern } from "../../../common/api/attention.js";
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import { counted, duration } from "./format.js";
 import { sumOf } from "./samples.js";
 import type { Tone } from "./verdict.js";
-
-/** A reader needs attention if it is behind by this many records, and by this much time. */
-const lagWarned = { records: 100, seconds: 5 };
-/** So does a job that has waited this long. */
-const oldestWarnedMs = 60_000;
 
 /** Something that needs attention. */
 export interface Concern {
@@ -35,19 +31,16 @@ export interface LogRow extends RatedLog {
 
 /** What needs attention in these queues together, most serious first. */
 export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
-  const dead = sumOf(queues, (queue) => queue.dead);
-  const skipped = sumOf(queues, (queue) => queue.skipped);
-  const running = queues.filter(({ paused }) => !paused);
-  const isUnserved = ({ waiting, workers }: QueueStatus): boolean =>
-    waiting > 0 && workers.length === 0;
-  const served = running.filter((queue) => !isUnserved(queue));
-  const oldestMs = Math.max(0, ...served.map((queue) => queue.oldestMs));
+  const { paused, unserved, slow, ...failed } = queuesByConcern(queues);
+  const dead = sumOf(failed.dead, (queue) => queue.dead);
+  const skipped = sumOf(failed.skipped, (queue) => queue.skipped);
   const concerns: Concern[] = [];
   if (dead > 0) concerns.push({ tone: "bad", text: counted(dead, "dead job") });
   if (skipped > 0) concerns.push({ tone: "bad", text: counted(skipped, "skipped job") });
-  if (running.length < queues.length) concerns.push({ tone: "warn", text: "Paused" });
-  if (served.length < running.length) concerns.push({ tone: "warn", text: "No workers" });
-  if (oldestMs >= oldestWarnedMs) {
+  if (paused.length > 0) concerns.push({ tone: "warn", text: "Paused" });
+  if (unserved.length > 0) concerns.push({ tone: "warn", text: "No workers" });
+  if (slow.length > 0) {
+    const oldestMs = Math.max(...slow.map((queue) => queue.oldestMs));
     concerns.push({ tone: "warn", text: `Jobs wait ${duration(oldestMs)}` });
   }
   return concerns;
@@ -55,11 +48,9 @@ export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
 
 /** What needs attention in a cursor of this log. */
 export function cursorConcerns(cursor: CursorDescription, log: RatedLog): Concern[] {
-  // The cursor may have been read earlier than the log. Its lag tells where the log ended then.
-  const isTrimmed = cursor.offset < log.startOffset && cursor.lag > log.endOffset - log.startOffset;
-  if (isTrimmed) return [{ tone: "bad", text: "Unread records deleted" }];
-  const isBehind = cursor.lag >= Math.max(lagWarned.records, lagWarned.seconds * (log.rate ?? 0));
-  return isBehind ? [{ tone: "warn", text: "Reader behind" }] : [];
+  const concern = cursorConcernOf(cursor, log.rate ?? 0);
+  if (concern === "deleted") return [{ tone: "bad", text: "Unread records deleted" }];
+  return concern === "behind" ? [{ tone: "warn", text: "Reader behind" }] : [];
 }
 
 /** Higher for what is more serious; 0 if nothing needs attention. */
@@ -75,7 +66,8 @@ export function logRows(
 ): LogRow[] {
   const slowestOf = new Map<string, CursorDescription>();
   for (const cursor of cursors ?? []) {
-    if (cursor.lag > (slowestOf.get(cursor.log)?.lag ?? -1)) slowestOf.set(cursor.log, cursor);
+    if (cursor.offset < (slowestOf.get(cursor.log)?.offset ?? Infinity))
+      slowestOf.set(cursor.log, cursor);
   }
   const queuesOf = new Map<string, QueueStatus[]>();
   for (const queue of queues ?? []) {

@@ -40,6 +40,12 @@ export function CursorList(
       rank: ({ offset }) => offset,
     },
     { title: "Lag", kind: "number", cell: ({ lag }) => count(lag), rank: ({ lag }) => lag },
+    {
+      title: "Deleted unread",
+      kind: "number",
+      cell: ({ deleted = 0 }) => count(deleted),
+      rank: ({ deleted = 0 }) => deleted,
+    },
     { title: "Holder", cell: ({ holder }) => visible(holder ?? "–") },
     { title: "Last moved", kind: "tight", cell: ({ movedAt }) => <Time at={movedAt} /> },
     { title: "Actions", kind: "actions", cell: (cursor) => <Reset {...props} cursor={cursor} /> },
@@ -91,8 +97,8 @@ function Target(props: {
   readonly cursor: CursorDescription;
 }): VNode {
   const { startOffset } = props.log;
-  const { offset, lag } = props.cursor;
-  const endOffset = Math.max(props.log.endOffset, offset + lag);
+  const { offset, lag, deleted = 0 } = props.cursor;
+  const endOffset = Math.max(props.log.endOffset, offset + deleted + lag);
   const [typed, type] = useState(String(offset));
   return (
     <>

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { explainQueues } from "../../../../src/service/explain/queue-findings.js";
+import { explainStalled } from "../../../../src/service/explain/reader-findings.js";
 import { Queues } from "../../../../src/service/queues/queues.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 
@@ -24,7 +24,8 @@ async function start() {
 
 test("skipped jobs are a warning while the queue is still at the start of its log", async () => {
   const { core, run, client } = await start();
-  const findings = async () => (await client.cluster.explain()).findings;
+  const findings = async () =>
+    (await client.cluster.explain()).findings.filter(({ code }) => code !== "no-workers");
   await client.produceBatch(["a", "b", "c"]);
   await run(core.queues.put({ ...named, settings: {} }));
   expect(await findings()).toEqual([]);
@@ -65,7 +66,7 @@ test("a queue that can't park its next job is reported as stalled", async () => 
   await run(core.log.produce({ records: encodeRecords([record, record]) }));
   await run(queues.put({ ...named, settings: {} }));
   await run(queues.take({ ...named, worker: "a", max: 1, waitMs: 1000 }));
-  expect(explainQueues(queues.troubles())).toMatchObject([{ code: "queue-stalled" }]);
+  expect(explainStalled(queues.troubles())).toMatchObject([{ code: "queue-stalled" }]);
 });
 
 test("a new leader starts many queues in several turns, and lists them all", async () => {

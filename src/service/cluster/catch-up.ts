@@ -1,0 +1,115 @@
+/**
+ * Whether this node has caught up, and what descriptions of logs and cursors wait for if it hasn't.
+ *
+ * A node starts with the state of its last checkpoint. It applies the rest of its Raft log only once
+ * a leader has said that those entries are committed. Until then, it knows less than it has
+ * acknowledged, and a few entries may hold millions of records.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Replica } from "../../replica/replica.js";
+import { waitForCall } from "../waiting.js";
+
+/** A leader has caught up if fewer committed entries than this wait to be applied. */
+const leaderBehindMax = 1000;
+/**
+ * In election timeouts: how far a follower may be behind its leader, and how long a node that has
+ * just started expects a leader.
+ */
+const patienceTimeouts = 5;
+
+export interface CatchUpParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly electionTimeoutMs: number;
+  /** Waits until this node has everything that was acknowledged before the call. */
+  readonly confirm: () => Promise<void>;
+}
+
+export class CatchUp {
+  readonly #parts: CatchUpParts;
+  readonly #patienceMs: number;
+  readonly #startMs: number;
+  /** The end of the Raft log at the start. */
+  readonly #foundIndex: number;
+
+  constructor(parts: CatchUpParts) {
+    this.#parts = parts;
+    this.#patienceMs = patienceTimeouts * parts.electionTimeoutMs;
+    this.#startMs = parts.clock.now();
+    this.#foundIndex = parts.replica.status().lastIndex;
+  }
+
+  /** The committed entries that this node knows of, and hasn't applied. */
+  get entriesLeft(): number {
+    const { replica } = this.#parts;
+    if (!replica.isLeader) return replica.lag.entries;
+    return replica.status().commitIndex - replica.appliedIndex;
+  }
+
+  /** True if this node knows a leader, and lacks at most what was committed in the last seconds. */
+  get isDone(): boolean {
+    const { replica } = this.#parts;
+    // Until it commits an entry of its own term, a new leader's commit index may be far too low.
+    if (!this.#hasLeader || !replica.hasAppliedInTerm) return false;
+    return replica.isLeader
+      ? this.entriesLeft < leaderBehindMax
+      : replica.lag.ms <= this.#patienceMs;
+  }
+
+  /** How long this node has lacked committed entries; Infinity if it has done so since its start. */
+  get lagMs(): number {
+    const { replica } = this.#parts;
+    // A leader may have replaced entries that the node found, but that weren't committed.
+    const foundIndex = Math.min(this.#foundIndex, replica.status().lastIndex);
+    return replica.appliedIndex < foundIndex ? Infinity : replica.lag.ms;
+  }
+
+  get #hasLeader(): boolean {
+    return this.#parts.replica.status().leaderId !== null;
+  }
+
+  /**
+   * Waits until this node may describe a log. Without a leader, it describes what it has, because
+   * clients need the log's id to read the records that it has.
+   *
+   * @throws ProglogError `cannot-confirm`
+   */
+  async beforeLookup(): Promise<void> {
+    const { replica, clock, confirm } = this.#parts;
+    if (this.isDone) return;
+    const timeoutMs = this.#startMs + this.#patienceMs - clock.now();
+    if (!this.#hasLeader && this.lagMs === Infinity && timeoutMs > 0) {
+      const subscribe = (end: () => void): (() => void) =>
+        replica.onChange(() => {
+          if (this.#hasLeader) end();
+        });
+      await waitForCall(clock, subscribe, { timeoutMs });
+    }
+    if (this.#hasLeader) await confirm();
+  }
+
+  /**
+   * Waits until this node may list logs or cursors. Without a leader, it lists what it has, unless
+   * it hasn't caught up since its start.
+   *
+   * @throws ProglogError `cannot-confirm`
+   */
+  async beforeList(): Promise<void> {
+    await this.beforeLookup();
+    if (this.#hasLeader || this.lagMs < Infinity) return;
+    const detail = "This node needs a leader to catch up after its start. Ask another, or retry.";
+    throw new ProglogError("cannot-confirm", detail, { retryAfterMs: 1000 });
+  }
+
+  /** If this node is the only voter, waits until it has caught up, or has stopped making progress. */
+  async ifAlone(signal: AbortSignal): Promise<void> {
+    const { replica, clock } = this.#parts;
+    const { id, configuration } = replica.status();
+    if (configuration.voters.length !== 1 || configuration.voters[0]?.id !== id) return;
+    const limits = { timeoutMs: this.#patienceMs, signal };
+    while (!replica.isLeader || !replica.hasAppliedInTerm) {
+      if ((await waitForCall(clock, (end) => replica.onApplied(end), limits)) !== "done") return;
+    }
+  }
+}

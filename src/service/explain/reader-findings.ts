@@ -1,0 +1,158 @@
+/**
+ * The findings about work queues and cursors. Each kind is one finding, however many of them it
+ * concerns, and names the worst ones first.
+ */
+import { cursorConcernOf, queuesByConcern } from "../../common/api/attention.js";
+import type { QueueTrouble } from "../queues/queues.js";
+import type { ReaderFacts } from "./reader-facts.js";
+import type { Finding, FindingCode } from "./types.js";
+import { counted, joined, timeText } from "./types.js";
+
+const namedMax = 5;
+
+interface Named {
+  readonly log: string;
+  readonly name: string;
+}
+
+/** Says what needs attention in queues and cursors. */
+export function explainReaders(facts: ReaderFacts): Finding[] {
+  return [
+    ...explainStalled(facts.troubles),
+    ...explainWaiting(facts),
+    ...explainFailed(facts),
+    ...explainHeld(facts),
+    ...explainCursors(facts),
+  ];
+}
+
+/** Says which queues can't read on. */
+export function explainStalled(troubles: readonly QueueTrouble[]): Finding[] {
+  const stalled = troubles.filter(({ isStalled }) => isStalled);
+  return warning("queue-stalled", stalled, () => [
+    "The cluster has reached its limit of delayed and dead jobs, so newer jobs wait in " +
+      `${namesOf(stalled)}. Nothing is lost.`,
+    "See who has them with proglog queues, and drop some with proglog queues drop.",
+  ]);
+}
+
+function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
+  const concerns = queuesByConcern(queues);
+  const unserved = worstFirst(concerns.unserved, "waiting");
+  const slow = worstFirst(concerns.slow, "oldestMs");
+  const paused = worstFirst(concerns.paused, "waiting");
+  return [
+    ...warning("no-workers", unserved, () => [
+      `No worker takes the ${total(unserved, "waiting", "waiting job")} of ${namesOf(unserved)}.`,
+      "Start a worker. Delete queues that nobody uses.",
+    ]),
+    ...warning("jobs-wait", slow, (first) => [
+      `Jobs have waited for up to ${timeText(first.oldestMs)} in ${namesOf(slow)}.`,
+      `Run more workers, or look for retries that hold up keys: ${command("delayed", first)}`,
+    ]),
+    ...warning("queue-paused", paused, (first) => [
+      `No job starts in ${namesOf(paused)}, which ${paused.length === 1 ? "is" : "are"} paused.`,
+      `If that isn't intended any more, run ${command("resume", first)}`,
+    ]),
+    ...warning("jobs-not-counted", areJobsCounted ? [] : queues, () => [
+      "The leader couldn't count the waiting jobs in time.",
+      "Run proglog queues, which waits longer. If this lasts, the leader or its disk is too busy.",
+    ]),
+  ];
+}
+
+function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
+  const concerns = queuesByConcern(queues);
+  const dead = worstFirst(concerns.dead, "dead");
+  // The count never falls, so only queues that are still in danger get a warning.
+  const behind = troubles.filter(({ skipped, isAtStart }) => skipped > 0 && isAtStart);
+  const skipping = worstFirst<Named & { skipped: number }, "skipped">(
+    behind.length > 0 ? behind : concerns.skipped,
+    "skipped",
+  );
+  const severity = behind.length > 0 ? "warning" : "info";
+  return [
+    ...warning("jobs-dead", dead, (first) => [
+      `${total(dead, "dead", "job")} of ${namesOf(dead)} failed permanently.`,
+      `Look at the errors with ${command("dead", first)}, and then retry or drop the jobs.`,
+    ]),
+    ...warning("jobs-skipped", skipping, () => [
+      `Retention has deleted ${total(skipping, "skipped", "unfinished job")} of ${namesOf(skipping)}.`,
+      "Let the log keep more bytes, or run more workers. Delete queues that nobody uses.",
+    ]).map((finding): Finding => ({ ...finding, severity })),
+  ];
+}
+
+function explainHeld({ queues }: ReaderFacts): Finding[] {
+  const holding = worstFirst(
+    queues.filter(({ heldCount }) => heldCount > 0),
+    "heldCount",
+  );
+  return warning("retention-held", holding, (first) => [
+    `Retention keeps expired records because of unfinished jobs in ${namesOf(holding)}. ` +
+      `In ${first.log}, it keeps ${counted(first.heldCount, "record")} for that reason.`,
+    `Finish or drop these jobs, or delete the queue. To see their state, run ${command("show", first)}`,
+  ]);
+}
+
+function explainCursors({ cursors }: ReaderFacts): Finding[] {
+  const having = (concern: string) =>
+    cursors
+      .filter((cursor) => cursorConcernOf(cursor, cursor.rate) === concern)
+      .map((cursor) => ({ deleted: 0, ...cursor }));
+  const overtaken = worstFirst(having("deleted"), "deleted");
+  const behind = worstFirst(having("behind"), "lag");
+  return [
+    ...warning("unread-deleted", overtaken, () => [
+      `Retention has deleted ${total(overtaken, "deleted", "record")} that ` +
+        `${namesOf(overtaken, "cursor")} hadn't reached.`,
+      "Move such a cursor to the start of its log with proglog cursors set, or delete it. Let " +
+        "the log keep more.",
+    ]),
+    ...warning("reader-behind", behind, (first) => [
+      `Up to ${counted(first.lag, "record")} wait for ${namesOf(behind, "cursor")}.`,
+      "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody uses.",
+    ]),
+  ];
+}
+
+/** One warning about these subjects, if there are any. */
+function warning<Subject>(
+  code: FindingCode,
+  [first]: readonly Subject[],
+  say: (first: Subject) => readonly [detail: string, action: string],
+): Finding[] {
+  if (first === undefined) return [];
+  const [detail, action] = say(first);
+  return [{ code, severity: "warning", member: null, detail, action }];
+}
+
+function worstFirst<Subject extends Readonly<Record<Key, number>>, Key extends string>(
+  subjects: readonly Subject[],
+  key: Key,
+): Subject[] {
+  return [...subjects].sort((one, other) => other[key] - one[key]);
+}
+
+function total<Key extends string>(
+  subjects: readonly Readonly<Record<Key, number>>[],
+  key: Key,
+  noun: string,
+): string {
+  return counted(
+    subjects.reduce((sum, subject) => sum + subject[key], 0),
+    noun,
+  );
+}
+
+function command(action: string, { log, name }: Named): string {
+  return `proglog queues ${action} ${name} --log ${log}`;
+}
+
+/** `the queue a/b`, `the queues a/b and a/c`. */
+function namesOf(subjects: readonly Named[], noun = "queue"): string {
+  const names = subjects.slice(0, namedMax).map(({ log, name }) => `${log}/${name}`);
+  const rest = subjects.length - names.length;
+  const all = joined(rest > 0 ? [...names, `${String(rest)} more`] : names);
+  return `the ${noun}${subjects.length === 1 ? "" : "s"} ${all}`;
+}
