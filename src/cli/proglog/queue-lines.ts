@@ -3,6 +3,8 @@
  * Keys and errors come from users, so they are written as plain text.
  */
 import { formatDuration } from "../../agent/options/duration.js";
+import type { JobError } from "../../common/api/job-error.js";
+import { errorSummary } from "../../common/api/job-error.js";
 import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
 import { jobStates } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
@@ -53,23 +55,24 @@ export function statusLines(queue: QueueStatus): string[] {
   ]);
 }
 
-type Job = Parameters<typeof logRecordOf>[0] & Omit<ListedJob, "record">;
+type Job = Parameters<typeof logRecordOf>[0] & Omit<ListedJob, "record"> & JobError;
 
 /** A line for each job, because there can be too many jobs for a table. */
-export function jobLine({ offset, key, attempt, atMs, error }: Job, isDelayed: boolean): string {
+export function jobLine(job: Job, isDelayed: boolean): string {
+  const { offset, key, attempt, atMs, error } = job;
   return [
     offset,
     `${isDelayed ? "due" : "died"} ${timestampText(atMs)}`,
     ...(key === undefined ? [] : [`key ${JSON.stringify(key)}`]),
     ...(attempt === 0 ? [] : [`after ${counted(attempt, "attempt")}`]),
-    ...(error === null ? [] : [error]),
+    ...(error === null ? [] : [errorSummary(job)]),
   ].join("  ");
 }
 
 /** The record as `consume --json` prints it, with the fields of the job. */
 export function jobJson(job: Job): string {
-  const { attempt, atMs, error } = job;
-  const fields = JSON.stringify({ attempt, atMs, error });
+  const { attempt, atMs, error, errorDetails } = job;
+  const fields = JSON.stringify({ attempt, atMs, error, errorDetails });
   // A line break in a JSON value is only white space, and mustn't become an escape.
   const record = recordJson(logRecordOf(job)).replace(/[\t\n\r]/g, " ");
   return `${record.slice(0, -1)},${fields.slice(1)}`;

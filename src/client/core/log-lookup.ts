@@ -24,6 +24,7 @@ export class LogLookup {
   /** True once the leader has confirmed that the log exists. */
   #isConfirmed = false;
   readonly #listeners: (() => void)[] = [];
+  readonly #holds = new Set<Promise<void>>();
 
   constructor(name: string, calls: Calls) {
     this.name = name;
@@ -39,6 +40,22 @@ export class LogLookup {
   /** True if `find` needn't ask anyone. */
   get isSure(): boolean {
     return this.#id === 0 || this.#isConfirmed;
+  }
+
+  /** While appends must wait, a promise to await before looking here again. It never rejects. */
+  get hold(): Promise<void> | undefined {
+    return this.#holds.size === 0 ? undefined : this.#holds.values().next().value;
+  }
+
+  /** Makes this client's appends to the log wait. @returns A function that ends the wait. */
+  holdAppends(): () => void {
+    let release: () => void;
+    const hold = new Promise<void>((resolve) => (release = resolve));
+    this.#holds.add(hold);
+    return () => {
+      this.#holds.delete(hold);
+      release();
+    };
   }
 
   /** True if the log has been found, and its id differs from `id`. */

@@ -373,7 +373,9 @@ export class HttpAppends {
     const move = sending.appends[0]?.move;
     const onFailure = (error: ProglogError): void => void (sending.last = notApplied(error));
     try {
-      await this.#parts.log.find({ ...limits, onFailure }, "linearizable", "append");
+      const { log } = this.#parts;
+      await log.find({ ...limits, onFailure }, "linearizable", "append");
+      while (log.hold !== undefined) await unlessAborted(log.hold, limits.signal);
       return move === undefined ? undefined : await unlessAborted(move, limits.signal);
     } catch (thrown) {
       throw notApplied(asError(thrown, "not_applied"));

@@ -9,6 +9,7 @@
  * was its only one, it gets another. A last attempt also goes only to a call that has just arrived,
  * because a worker that has waited for long may have lost its network meanwhile.
  */
+import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import type * as api from "../../common/api/queues.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
@@ -57,7 +58,6 @@ interface Waiting {
 
 type Failure = Omit<api.Failure, "lease">;
 
-const errorBytesMax = 1024;
 const expiry: Failure = { error: "The worker's lease has expired." };
 /** How long a pause waits for workers to start or give back their jobs, and how often it looks. */
 const pausing = { waitMs: 1000, lookMs: 10 };
@@ -434,7 +434,7 @@ export class Dispatcher {
     const { replica, random } = this.#parts;
     const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
     const nowMs = replica.nowMs();
-    const error = cutToBytes(failure.error ?? "The attempt has failed.", errorBytesMax);
+    const error = cutToBytes(failure.error ?? "The attempt has failed.", jobErrorBytesMax);
     const job = { offset, state: "retry", atMs: nowMs, attempts: attempt, hash, error } as const;
     if (failure.retryMs !== undefined && failure.giveUp !== true) {
       return { ...job, atMs: nowMs + failure.retryMs, attempts: attempt - 1 };

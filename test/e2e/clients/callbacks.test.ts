@@ -69,7 +69,8 @@ test("a node goes on if its logger and its listeners fail", async () => {
     print.mockRestore();
     rmSync(dataDir, { recursive: true });
   });
-  node.onMembership((): unknown => Promise.reject(Object.create(null)));
+  // `String` throws for an object without a prototype.
+  node.onMembership((): unknown => Promise.reject(Object.create(null) as Error));
   // What a node finds at its first look isn't an event.
   await until("the first look", async () => {
     const { text } = await ask(`http://${node.httpAddr}/metrics`);

@@ -354,6 +354,16 @@ test("makes every change on a follower, and asks before a destructive one", asyn
   await stage.changeEverything("mails");
 });
 
+test("shows a job's error on one line, and the rest on request", async () => {
+  const error = "fetch failed\n--\nTypeError\ncaused by Error: refused\nat send (mail.js:7:3)";
+  await stage.makeQueue("failing", { error });
+  await stage.open("logs/failing/queues/senders");
+  await stage.shows(".error", /^fetch failed, caused by Error: refused$/);
+  await stage.press(page.locator("#jobs summary").first());
+  await stage.shows("#jobs details .error", /refused\s+at send \(mail\.js:7:3\)$/);
+  await stage.expectFit(320, 1100);
+});
+
 test("a double click retries one job, not also the one that takes its place", async () => {
   await stage.makeQueue("hasty");
   await stage.open("logs/hasty/queues/senders");

@@ -1,13 +1,151 @@
-/** Turns what a handler has thrown into the text that the queue keeps. */
+/**
+ * Turns what a handler has thrown into the text that the queue keeps:
+ *
+ *     fetch failed
+ *     --
+ *     TypeError
+ *     caused by Error [ECONNREFUSED]: connect ECONNREFUSED 127.0.0.1:8080
+ *     at async callPartner (file:///app/partner.js:12:3)
+ *
+ * Invariants: nothing here throws or runs without end, whatever the handler has thrown. The text
+ * fits into what a node keeps, so the node never cuts off the details.
+ */
+import { detailsMark, jobErrorBytesMax } from "../../../common/api/job-error.js";
 import type { Failure } from "../../../common/api/queues.js";
 import { shownValue } from "../../../common/shown-value.js";
 import { GiveUp, RetryAfter } from "./job.js";
 
-/** Says how the attempt with this lease has failed. The queue keeps 1 KiB of the text. */
+const limits = {
+  /** A long message leaves this much for the details. */
+  detailsBytes: 400,
+  lineBytes: 160,
+  causes: 32,
+  frames: 5,
+};
+
+const noMessage = "The attempt has failed.";
+
+/** Says how the attempt with this lease has failed. */
 export function failureOf(lease: string, thrown: unknown): Failure {
-  const { message = thrown } = Object(thrown) as { readonly message?: unknown };
-  const text = typeof message === "string" ? message : shownValue(thrown);
-  const error = text.slice(0, 1024).replace(/\p{Surrogate}/gu, "\ufffd") || undefined;
-  if (thrown instanceof RetryAfter) return { lease, error, retryMs: thrown.delayMs };
-  return thrown instanceof GiveUp ? { lease, error, giveUp: true } : { lease, error };
+  const retryMs = unlessThrown(() => (thrown instanceof RetryAfter ? thrown.delayMs : undefined));
+  // A later attempt is routine, so it isn't worth the space of a stack.
+  const error = textOf(thrown, retryMs === undefined ? framesOf(thrown) : []);
+  if (retryMs !== undefined) return { lease, error, retryMs };
+  const giveUp = unlessThrown(() => thrown instanceof GiveUp) === true;
+  return giveUp ? { lease, error, giveUp } : { lease, error };
+}
+
+function textOf(thrown: unknown, frames: readonly string[]): string {
+  const causes = causesOf(thrown);
+  const kind = kindOf(thrown);
+  // Node.js throws an AggregateError without a message if no address of a host answers.
+  const message = [thrown, ...causes].map(messageOf).find((text) => text !== "") ?? noMessage;
+  const causeLines = causes.map((cause) => {
+    const parts = [kindOf(cause), messageOf(cause)].filter((part) => part !== "");
+    return lineOf(`caused by ${parts.join(": ")}`);
+  });
+  const head = kind === "" ? [] : [lineOf(kind)];
+  const lines = [...new Set([...head, ...causeLines, ...frames])];
+  const mostUseful = [...head, ...causeLines.slice(-1), ...frames.slice(0, 1), ...lines];
+  const reserved = Math.min(limits.detailsBytes, bytesOf(detailsMark + lines.join("\n")));
+  const start = cut(message, jobErrorBytesMax - (lines.length === 0 ? 0 : reserved));
+  // The first line has no line break of its own.
+  const kept = fitting(mostUseful, jobErrorBytesMax - bytesOf(start + detailsMark) + 1);
+  const details = lines.filter((line) => kept.has(line)).join("\n");
+  return details === "" ? start : start + detailsMark + details;
+}
+
+/** Takes one line after another, if it still fits with its line break. */
+function fitting(lines: readonly string[], bytesMax: number): ReadonlySet<string> {
+  const kept = new Set<string>();
+  let left = bytesMax;
+  for (const line of new Set(lines)) {
+    const bytes = bytesOf(line) + 1;
+    if (bytes > left) continue;
+    kept.add(line);
+    left -= bytes;
+  }
+  return kept;
+}
+
+/** The errors behind an error, the nearest first: each `cause`, and those of an AggregateError. */
+function causesOf(thrown: unknown): unknown[] {
+  const found = new Set([thrown]);
+  // This loop also visits what it adds, and a set ends every cycle.
+  for (const one of found) {
+    const errors = fieldOf(one, "errors");
+    const members = unlessThrown(() =>
+      Array.isArray(errors) ? [...(errors as unknown[]).slice(0, limits.causes)] : [],
+    );
+    for (const cause of [fieldOf(one, "cause"), ...(members ?? [])]) {
+      if (cause !== undefined && cause !== null && found.size <= limits.causes) found.add(cause);
+    }
+  }
+  return [...found].slice(1);
+}
+
+function messageOf(thrown: unknown): string {
+  const message = fieldOf(thrown, "message") ?? thrown;
+  return typeof message === "string" ? message : shownValue(thrown);
+}
+
+/** The name and the code, such as `Error [ECONNREFUSED]`; empty if it has neither. */
+function kindOf(thrown: unknown): string {
+  const [name, code] = [fieldOf(thrown, "name"), fieldOf(thrown, "code")];
+  const hasCode = typeof code === "string" || typeof code === "number";
+  return `${typeof name === "string" ? name : ""} ${hasCode ? `[${code}]` : ""}`.trim();
+}
+
+/** The top of the stack, without the frames inside Node.js. */
+function framesOf(thrown: unknown): string[] {
+  const stack = fieldOf(thrown, "stack");
+  if (typeof stack !== "string") return [];
+  // V8 repeats the message, which may hold another stack. Other engines write `name@place`.
+  const message = messageOf(thrown);
+  const at = stack.indexOf(message);
+  return stack
+    .slice(at < 0 ? 0 : at + message.length)
+    .split("\n", 100)
+    .filter((line) => /^\s+at |^[^\s@]*@/.test(line) && !/[ (]node:/.test(line))
+    .slice(0, limits.frames)
+    .map(frameLine);
+}
+
+/** A long frame loses its middle, because it starts with the function and ends with the line. */
+function frameLine(frame: string): string {
+  const line = frame.trim();
+  return lineOf(
+    line.length <= limits.lineBytes ? line : `${line.slice(0, 50)}…${line.slice(-100)}`,
+  );
+}
+
+function lineOf(text: string): string {
+  return cut(text, limits.lineBytes).replace(/\s+/g, " ");
+}
+
+function fieldOf(thrown: unknown, name: string): unknown {
+  return unlessThrown((): unknown => Reflect.get(Object(thrown), name));
+}
+
+function unlessThrown<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    // A getter or a proxy of the program has thrown. The rest of its error still tells something.
+    return undefined;
+  }
+}
+
+const encoder = new TextEncoder();
+const scratch = new Uint8Array(jobErrorBytesMax);
+
+/** The start of a text, in whole characters that UTF-8 can represent. */
+function cut(text: string, bytesMax: number): string {
+  const { read } = encoder.encodeInto(text, scratch.subarray(0, bytesMax));
+  return text.slice(0, read).replace(/\p{Surrogate}/gu, "\ufffd");
+}
+
+/** Counts at most the bytes that a node keeps. */
+function bytesOf(text: string): number {
+  return encoder.encodeInto(text, scratch).written;
 }

@@ -4,6 +4,7 @@
  * Invariant: the queue's id is found on first use and never changes. So nothing that was meant for
  * a deleted queue reaches a later one with the same name.
  */
+import { jobErrorOf } from "../../../common/api/job-error.js";
 import type {
   InQueue,
   JobSelection,
@@ -47,8 +48,10 @@ export type ParkedJob<Item> = Omit<Item, "data"> &
     readonly attempt: number;
     /** When it died, or when it is due, in milliseconds since 1970. */
     readonly atMs: number;
-    /** The last error; null if it hasn't failed. */
+    /** The message of the last error; null if it hasn't failed. */
     readonly error: string | null;
+    /** That error's name and code, its causes and the top of its stack, each on a line. */
+    readonly errorDetails?: string;
   };
 
 type State = JobSelection["state"];
@@ -86,7 +89,10 @@ export class Queue<Item> {
    *   job more than once.
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
    */
-  work(handler: (job: Job<Item>) => unknown, options: WorkOptions<Job<Item>> = {}): QueueWorker {
+  work(
+    handler: (job: Job<Item>) => unknown,
+    options: WorkOptions<Job<Item>> = {},
+  ): Required<QueueWorker> {
     const place = async (limits: Deadline): Promise<InQueue> => {
       const found = await this.#place(limits);
       this.#tellUnusedOptions(options.onError);
@@ -94,7 +100,10 @@ export class Queue<Item> {
     };
     const onFailure = (error: unknown): void => this.#log.note(error);
     const parts = { calls: this.#log.calls, records: this.#records, place, onFailure };
-    return new Worker(parts, handler, options);
+    // A queue that starts at the end would miss what this client appends until the queue exists.
+    const mayMiss = this.#options.from === "latest" && this.#id === undefined;
+    const holdAppends = mayMiss ? () => this.#log.holdAppends() : undefined;
+    return new Worker({ ...parts, holdAppends }, handler, options);
   }
 
   /** A program that changes its options would otherwise run with the old ones and never know. */
@@ -190,7 +199,11 @@ export class Queue<Item> {
         calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
       const page = await this.#log.watch(calls.run(filter, ["offsets", "key"], ask));
       for (const { record, attempt, atMs, error } of page.jobs) {
-        const job = Object.assign(this.#records.itemOf(record), { attempt, atMs, error });
+        const job = Object.assign(
+          this.#records.itemOf(record),
+          { attempt, atMs },
+          jobErrorOf(error),
+        );
         try {
           // `itemOf` made this item, and only its transport knows the type.
           this.#records.addData?.(job as never);

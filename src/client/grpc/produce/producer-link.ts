@@ -94,6 +94,8 @@ export class ProducerLink {
   /** True if the last new frame had a single entry. */
   #isSingle = false;
   #isClosed = false;
+  /** The hold on the log's appends whose end wakes this link. */
+  #hold: Promise<void> | undefined;
   #pause: Timer | undefined;
   #linger: Timer | undefined;
   #watch: Timer | undefined;
@@ -162,7 +164,12 @@ export class ProducerLink {
       if (this.#stream !== undefined) this.#leaveLater();
       return;
     }
-    const { servers } = this.#parts;
+    const { servers, log } = this.#parts;
+    if (log.hold !== undefined) {
+      // A queue of this client is being created, and must not miss these records.
+      if (this.#hold !== log.hold) void (this.#hold = log.hold).then(() => this.wake());
+      return;
+    }
     if (this.#stream !== undefined && this.#sent.size === 0) {
       // If the leader has changed, move to it now, while no append is under way.
       const isElsewhere = servers.leader !== undefined && servers.leader !== this.#stream.address;

@@ -4,6 +4,7 @@
  */
 import type { VNode } from "preact";
 
+import { errorSummary, jobErrorOf } from "../../../common/api/job-error.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import { count, counted } from "../data/format.js";
@@ -53,7 +54,7 @@ export function Jobs(props: JobsProps): VNode {
       cell: (job) => (
         <>
           <Preview record={job} />
-          {job.error != null && <code class="error">{visible(job.error)}</code>}
+          {job.error != null && <LastError text={job.error} />}
         </>
       ),
     },
@@ -126,6 +127,22 @@ function Buttons({
       >
         {isAll ? "Drop all" : "Drop"}
       </Action>
+    </>
+  );
+}
+
+/** An error on one line. Its other lines are folded, so that they don't fill the table. */
+function LastError({ text }: { readonly text: string }): VNode {
+  const summary = errorSummary(jobErrorOf(text));
+  return (
+    <>
+      <code class="error">{visible(summary)}</code>
+      {summary !== text && (
+        <details>
+          <summary>Show the whole error</summary>
+          <code class="error">{visible(text)}</code>
+        </details>
+      )}
     </>
   );
 }
