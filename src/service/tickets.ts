@@ -2,7 +2,7 @@
  * Keeps a late request from undoing a later one (ADR-0038).
  *
  * A caller takes a ticket from the leader, and sends it with its change. Tickets are numbered, so a
- * call that begins after another has ended has the higher number, wherever the other's request is
+ * call that begins after another has ended has the higher number, even if the other's request is
  * held up. All of this is in the leader's memory, and ends with its term. A ticket is
  * `cluster.term.number`, which `_log_endOffset` may follow.
  *

@@ -165,13 +165,13 @@ export class Queue<Item> {
   }
 
   /** Gives dead jobs all their attempts again. @returns How many. */
-  async retryDead(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("dead", "run", filter, arguments);
+  async retryDead(filter?: JobFilter): Promise<number> {
+    return this.#changeJobs("dead", "run", filterOf(filter, arguments.length));
   }
 
   /** Forgets dead jobs. @returns How many. */
-  async dropDead(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("dead", "drop", filter, arguments);
+  async dropDead(filter?: JobFilter): Promise<number> {
+    return this.#changeJobs("dead", "drop", filterOf(filter, arguments.length));
   }
 
   /** Lists the jobs that are delayed or wait for a retry, by offset. */
@@ -180,13 +180,13 @@ export class Queue<Item> {
   }
 
   /** Makes delayed jobs due now. @returns How many. */
-  async runNow(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("delayed", "run", filter, arguments);
+  async runNow(filter?: JobFilter): Promise<number> {
+    return this.#changeJobs("delayed", "run", filterOf(filter, arguments.length));
   }
 
   /** Finishes delayed jobs without running them. @returns How many. */
-  async cancel(filter: JobFilter = {}): Promise<number> {
-    return this.#changeJobs("delayed", "drop", filter, arguments);
+  async cancel(filter?: JobFilter): Promise<number> {
+    return this.#changeJobs("delayed", "drop", filterOf(filter, arguments.length));
   }
 
   async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
@@ -216,14 +216,7 @@ export class Queue<Item> {
     }
   }
 
-  /** @param given The program's arguments. Only they tell `cancel(undefined)` from `cancel()`. */
-  async #changeJobs(
-    state: State,
-    action: "run" | "drop",
-    filter: JobFilter,
-    given: ArrayLike<unknown>,
-  ): Promise<number> {
-    if (given.length > 0) refuseMissingSelection(given[0]);
+  async #changeJobs(state: State, action: "run" | "drop", filter: JobFilter): Promise<number> {
     const selection = { state, action, ...selectionOf(filter) };
     return this.#change(filter, ["offsets", "key"], async (place, limits) => {
       if (selection.offsets?.length === 0) return 0;
@@ -293,18 +286,21 @@ function printWorkerError(error: unknown): void {
 }
 
 /**
- * Refuses what would select more jobs than it seems to, such as `{ key: user.id }` without an id.
- * An empty list, a set or a promise has no options either, and so would select all jobs.
+ * Returns the filter of a change. Refuses what would select more jobs than it seems to, such as
+ * `{ key: user.id }` without an id. An empty list, a set or a promise would select all jobs too.
+ *
+ * @param argumentCount Tells `cancel(undefined)` from `cancel()`.
  */
-function refuseMissingSelection(filter: unknown): void {
-  if (Object.prototype.toString.call(filter) !== "[object Object]") {
+function filterOf(filter: JobFilter | undefined, argumentCount: number): JobFilter {
+  if (argumentCount === 0) return {};
+  if (filter === undefined || Object.prototype.toString.call(filter) !== "[object Object]") {
     throw invalid("Select jobs with an object such as { key }. For all jobs, pass no argument.");
   }
-  for (const name of ["key", "offsets"]) {
-    if (!(name in (filter as object)) || Reflect.get(filter as object, name) !== undefined)
-      continue;
+  for (const name of ["key", "offsets"] as const) {
+    if (!(name in filter) || filter[name] !== undefined) continue;
     throw invalid(`Option ${name} is undefined. To select jobs without it, leave it out.`);
   }
+  return filter;
 }
 
 function selectionOf(filter: JobFilter): Pick<JobSelection, "offsets" | "key"> {
