@@ -12,7 +12,13 @@ import { Client } from "../../../src/index.js";
 import type { TestCluster } from "../../support/cluster/harness.js";
 import { briefly, until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
-import { brokersOf, kafkaJs, needKafkaTools, startKafkaCluster } from "./kafka-cluster.js";
+import {
+  brokersOf,
+  kafkaJs,
+  needPython,
+  pythonSources,
+  startKafkaCluster,
+} from "./kafka-cluster.js";
 
 const partitions = [0, 1, 2];
 
@@ -42,10 +48,10 @@ class Members {
   readonly #child;
   readonly #closed;
 
-  constructor(topic: string, settings: readonly object[]) {
+  constructor(python: string, topic: string, settings: readonly object[]) {
     const program = join(import.meta.dirname, "clients/members.py");
     const words = [brokersOf(cluster).join(), topic, ...settings.map((one) => JSON.stringify(one))];
-    this.#child = spawn("/usr/bin/python3", [program, ...words], {
+    this.#child = spawn(python, [program, ...words], {
       stdio: ["pipe", "pipe", "inherit"],
     });
     this.#closed = once(this.#child, "close");
@@ -143,10 +149,10 @@ async function untilProgress(topic: string): Promise<void> {
 }
 
 test("three consumers have no rebalance in ten handovers and a stop, and read nothing twice", async (context) => {
-  needKafkaTools(context);
+  const python = needPython(context, "Debian");
   const topic = "handovers";
   await create(topic);
-  const members = new Members(topic, [{}, {}, {}]);
+  const members = new Members(python, topic, [{}, {}, {}]);
   await untilShared(3, members);
   const [changes, ids] = [members.changes, await memberIdsOf(topic)];
   const stop = load(topic);
@@ -170,28 +176,30 @@ test("three consumers have no rebalance in ten handovers and a stop, and read no
   expect(members.valuesOf("read").sort()).toEqual(sent.sort());
 });
 
-test("a static member gets its partitions back without a rebalance, and fences its twin", async (context) => {
-  needKafkaTools(context);
-  const topic = "static";
-  await create(topic);
-  // No session ends during this test.
-  const named = (id: string): object[] => [
-    { "group.instance.id": id, "session.timeout.ms": 300_000 },
-  ];
-  const [other, killed] = [new Members(topic, named("a")), new Members(topic, named("b"))];
-  await untilShared(2, other, killed);
-  const [{ changes }, { shares }] = [other, killed];
-  load(topic);
-  await killed.kill();
-  await client.cluster.transferLeader(undefined);
-  const restarted = new Members(topic, named("b"));
-  await untilProgress(topic);
-  expect(restarted.shares).toEqual(shares);
-  const twin = new Members(topic, named("b"));
-  await until("the earlier program to be fenced", async () =>
-    restarted.valuesOf("error").find((text) => String(text).includes("fenced")),
-  );
-  await untilProgress(topic);
-  expect(twin.shares).toEqual(shares);
-  expect(other.changes).toEqual(changes);
-});
+test.for(pythonSources)(
+  "a static member of %s's librdkafka gets its partitions back without a rebalance, and fences its twin",
+  async (source, context) => {
+    const python = needPython(context, source);
+    const topic = `static-${source}`;
+    await create(topic);
+    // No session ends during this test.
+    const named = (id: string): Members =>
+      new Members(python, topic, [{ "group.instance.id": id, "session.timeout.ms": 300_000 }]);
+    const [other, killed] = [named("a"), named("b")];
+    await untilShared(2, other, killed);
+    const [{ changes }, { shares }] = [other, killed];
+    load(topic);
+    await killed.kill();
+    await client.cluster.transferLeader(undefined);
+    const restarted = named("b");
+    await untilProgress(topic);
+    expect(restarted.shares).toEqual(shares);
+    const twin = named("b");
+    await until("the earlier program to be fenced", async () =>
+      restarted.valuesOf("error").find((text) => String(text).includes("fenced")),
+    );
+    await untilProgress(topic);
+    expect(twin.shares).toEqual(shares);
+    expect(other.changes).toEqual(changes);
+  },
+);

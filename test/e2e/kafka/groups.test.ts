@@ -151,6 +151,8 @@ test("a group's offsets are cursors, which show its lag, can be reset, and are b
   expect((await fetch(address, { method: "DELETE" })).status).toBe(204);
   expect(await offsetsOf(groupId, topic)).toEqual(["2", "-1", "100"]);
 
+  await memberOf("stayers", topic);
+  await untilCommitted("stayers", topic, 3);
   const restored = new TestCluster();
   onTestFinished(async () => restored.close());
   const broker = `127.0.0.1:${await freePort()}`;
@@ -163,6 +165,8 @@ test("a group's offsets are cursors, which show its lag, can be reset, and are b
   const other = kafkaJs([broker]).admin();
   onTestFinished(async () => other.disconnect());
   expect(await offsetsOf(groupId, topic, other)).toEqual(["2", "-1", "100"]);
+  const { groups } = await other.describeGroups(["stayers"]);
+  expect(groups).toMatchObject([{ state: "Empty", members: [] }]);
 });
 
 test("a backup of one log says that its topic has other partitions", async () => {
