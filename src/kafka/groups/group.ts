@@ -6,8 +6,8 @@
  *                            ▲                                        │ the leader syncs
  *                            └── a member comes, goes or changes ── Stable
  *
- * A static member has an instance id. If it restarts, it takes over its own place under a new member
- * id, and the old id is fenced. It loses its place only if its session ends, or if it's removed.
+ * A static member has an instance id. If it restarts, it takes over its own place under a new
+ * member id, and the old id is fenced. It keeps its place even if it misses a rebalance.
  *
  * Invariants: the generation rises each time that all members have joined. A member has a session
  * timer unless it waits for an answer. Every wait has a timer, and ends when the group closes.
@@ -49,7 +49,7 @@ export interface Seat {
   readonly assignment: Buffer;
 }
 
-/** What the next coordinator needs to know about a group. */
+/** The state of a group that the next coordinator needs. */
 export interface Roster {
   readonly generation: number;
   /** False during a rebalance. The next coordinator starts that rebalance again. */
@@ -179,7 +179,7 @@ export class Group {
 
   /** True if a restarted or second program has taken this static member's place. */
   isFenced({ memberId, instanceId }: Identity): boolean {
-    // librdkafka forgets its id if its session ends, and stops for good if it's told it's fenced.
+    // librdkafka forgets its id if its session ends, and would treat being fenced as fatal.
     if (memberId === "" || this.#members.get(memberId)?.profile.instanceId === instanceId) {
       return false;
     }

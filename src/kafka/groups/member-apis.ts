@@ -165,8 +165,8 @@ const membership = {
 const outcome = { throttleTimeMs: fixed(since(1, int32)), errorCode: int16 };
 
 /**
- * Version 1 adds the throttle time. 2 adds nothing. 3 adds static members. 4 is flexible. In 5, both
- * sides name the protocol.
+ * Version 1 adds the throttle time. 2 adds nothing. 3 adds static members. 4 is flexible. In 5,
+ * both sides name the protocol.
  */
 export function syncGroup(coordinator: Coordinator): Api {
   const protocol = { protocolType: since(5, nullableString), protocol: since(5, nullableString) };

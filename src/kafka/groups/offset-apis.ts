@@ -88,14 +88,19 @@ export function offsetCommit({ coordinator, offsets }: GroupsParts): Api {
         partitions.map(({ index, offset, note }) => ({ log: logOf(name, index), offset, note })),
       );
       const canMoveAny = [...allowed].every(({ name }) => call.may("write", name));
-      const allow = (): void => coordinator.allowCommit(request.groupId, request);
+      const allow = (): void => {
+        coordinator.allowCommit(request.groupId, request);
+        // The commit gets its place in the log in this step. If a client commits without waiting,
+        // its commits would otherwise pile up in front of its heartbeats.
+        call.proceed();
+      };
       let errorCodes: number[];
       try {
         await coordinator.open();
         const committing = offsets.commit(request.groupId, wanted, { canMoveAny, allow });
         const faults = await committing.catch(async (error: unknown) => {
-          // An entry proves that this node leads. A refusal has none, and it makes the member give
-          // up its partitions.
+          // An entry proves that this node leads. A refusal doesn't have one, but it makes the
+          // member give up its partitions.
           if (error instanceof KafkaError) await coordinator.confirm(request.groupId);
           throw error;
         });
@@ -132,7 +137,7 @@ const fetched = list(
 /**
  * Versions 0 and 1 are the same here. 2 can ask for all offsets, and has an error for the group. 3
  * adds the throttle time. 4 adds nothing. 5 adds the leader epoch. 6 is flexible. 7 can wait for
- * transactions, of which there are none. 8 asks about several groups.
+ * transactions, which changes nothing here. 8 asks about several groups.
  */
 export function offsetFetch(parts: GroupsParts): Api {
   return api({

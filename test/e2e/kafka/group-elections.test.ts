@@ -123,7 +123,9 @@ function load(topic: string): () => Promise<string[]> {
     await sending;
     return sent;
   };
-  onTestFinished(async () => void (await stop()));
+  onTestFinished(async () => {
+    await stop();
+  });
   return stop;
 }
 
@@ -139,10 +141,11 @@ async function untilProgress(topic: string): Promise<void> {
   await Promise.all(
     partitions.map(async (partition) => {
       const log = client.log(partitionName(topic, partition));
-      const [{ offset = 0, lag = 0 } = {}] = await log.cursors();
+      const [before] = await log.cursors();
+      const endOffset = before === undefined ? 0 : before.offset + before.lag;
       await until(`a commit in partition ${partition}`, async () => {
         const [cursor] = await log.cursors();
-        return (cursor?.offset ?? 0) > offset + lag || undefined;
+        return (cursor?.offset ?? 0) > endOffset || undefined;
       });
     }),
   );

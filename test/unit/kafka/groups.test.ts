@@ -152,6 +152,21 @@ describe("offsets", () => {
     expect(await node.fetch("my group")).toEqual(["3", "-1"]);
   });
 
+  test("that a client sends without waiting share an entry, and keep their order", async () => {
+    await start();
+    const { appliedIndex } = net.replica("n1");
+    const answers: Promise<number[]>[] = [];
+    for (const offset of [5, 9, 7]) {
+      await new Promise<void>((proceed) => {
+        const answer = node.commit(outside, [offset], { proceed });
+        answers.push(answer.finally(proceed));
+      });
+    }
+    expect(await Promise.all(answers)).toEqual([[0], [0], [0]]);
+    expect(net.replica("n1").appliedIndex).toBe(appliedIndex + 1);
+    expect(await node.fetch()).toEqual(["7", "-1"]);
+  });
+
   test("a deposed leader neither commits nor answers", async () => {
     await start();
     const [first] = await node.pair();
@@ -278,7 +293,7 @@ test("a description has the caller's operations if it asks for them", async () =
   expect(await operationsOf(false)).toBe(operationsNotAsked);
 });
 
-test("only the leader lists groups, and a node without a leader doesn't say there are none", async () => {
+test("only the leader lists groups, and other nodes refuse while there is no leader", async () => {
   await start();
   await node.pair();
   const list = async (at: Node, types: string[] = []): Promise<unknown> =>

@@ -26,7 +26,7 @@ def consume(member, more):
         "bootstrap.servers": brokers,
         "group.id": topic,
         "auto.offset.reset": "earliest",
-        "heartbeat.interval.ms": 100,
+        "heartbeat.interval.ms": 500,
         "auto.commit.interval.ms": 100,
         "fetch.wait.max.ms": 100,
         "log_level": 0,

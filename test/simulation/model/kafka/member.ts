@@ -1,6 +1,7 @@
 /**
  * A member of a group, which behaves as Kafka's consumers do. It also stalls, vanishes, and sends
- * commits late. Static members share a few instance ids, so they replace each other. It takes its records from the ledger, because reads have their own checks.
+ * commits late. Static members share a few instance ids, so they replace each other. A member
+ * takes its records from the ledger, because reads have their own checks.
  */
 import type { NodeCore } from "../../../../src/agent/node-core.js";
 import { partitionName } from "../../../../src/common/api/log-description.js";
@@ -82,7 +83,7 @@ export class Member {
         await this.#commit(this.#formerShare);
       }
       await this.#poll(random.integer(0, 4));
-      // Clients stop for good, but a commit may already be on its way.
+      // A fenced client stops, but it may still have requests on their way.
       if (this.#isFenced && random.chance(0.5)) return;
       await program.pause(random.chance(0.02) ? 2 * sessionMs : pollMs);
       if (!this.#connection.isOpen) await program.pause(200);

@@ -18,7 +18,7 @@ export interface SentCommit {
   readonly generation: number | undefined;
   /** The logs that the member has read. Others may have their names by now. */
   readonly logs: readonly TrueLog[];
-  /** True if a later generation had been formed, or the member was gone, when the commit arrived. */
+  /** True if it arrived after a later generation was formed, or after its member was gone. */
   isLate?: boolean;
 }
 
