@@ -211,7 +211,7 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ue,ri,xc,_n,Cl,wr,li,gr,si,Ml,Tl,Pc,Wo=Symbol.for("pv"),vr={},kr=[],Cc=/\
+var ue,ri,Tc,_n,Cl,wr,li,gr,si,Ml,Tl,Mc,Wo=Symbol.for("pv"),vr={},kr=[],Rc=/\
 ^m(i|n|o|s|text|space)$/,ii=Array.isArray,ai=kr.slice,$n=Object.assign;funct\
 ion Vn(e){e&&e.parentNode&&e.remove()}function _r(e,t,n,o,r){var s={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Wo,_\
@@ -228,18 +228,18 @@ e(n),Rl(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,s,o||jn(t),32&t.__u,l),\
 n.__v=t.__v,n.__.__k[n.__i]=n,pi(s,n,l),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(f){return f&&(n.__e\
 =f.__e)})}finally{(wr=_n.length)&&(Cl||queueMicrotask)(ui)}}function ci(e,t,\
-n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||kr;for(ii(t)||(t=[t]),f=Tc(n,t\
+n,o,r,s,l,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||kr;for(ii(t)||(t=[t]),f=Lc(n,t\
 ,v,f,M=t.length),g=0;g<M;g++)(y=n.__k[g])!=null&&(b=~y.__i&&v[y.__i]||vr,y._\
 _i=g,A=Rl(e,y,b,r,s,l,a,f,p,h),S=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Ll(b\
 .ref,null,y,b),y.ref&&h.push(y.ref,y.__c||S,y)),T=T||S,!(4&y.__u)||y.__v&&f&\
 &f==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&A!==void 0?f\
 =A:S&&(f=S.nextSibling):f=fi(y,f,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
-1);return n.__e=T,f}function Tc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,S=n.length,\
+1);return n.__e=T,f}function Lc(e,t,n,o,r){var s,l,a,f,p,h,g,b,y,S=n.length,\
 T=S,M=0,A=0,v=e.__k=Array(r);for(s=0;s<r;s++)(l=t[s])!=null&&typeof l!="bool\
 ean"&&typeof l!="function"?(typeof l!="object"||l.constructor===String?l=v[s\
 ]=_r(null,l):ii(l)?l=v[s]=_r(X,{children:l}):l.constructor===Wo&&l.__b?l=v[s\
 ]=_r(l.type,l.props,l.key,l.ref,l.__v):v[s]=l,f=s+M,l.__=e,l.__b=e.__b+1,a=n\
-ull,~(p=l.__i=Mc(l,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,p\
+ull,~(p=l.__i=Ac(l,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(l.__u|=16,p\
 ==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,A=1)):(~p||(r>S?M--:r<S&&M++),typeof\
  l.type!="function"&&(l.__u|=4))):v[s]=null;if(A){for(h=[],g=[],s=0;s<r;s++)\
 if((l=v[s])&&16&l.__u){for(M=0,b=h.length;M<b;)h[y=M+b>>1]<l.__i?M=y+1:b=y;h\
@@ -250,7 +250,7 @@ _P)return t;if(r=e.__k)for(s=0;s<r.length;s++)(l=r[s])&&(l.__=e,t=fi(l,t,n,!\
 1));return t}for(t&&!t.parentNode&&(t=jn(e))&&!t.parentNode&&(t=null),a=e.__\
 e,f=t;f&&f.nodeType==8;)f=f.nextSibling;for(a!=f&&(!o&&n.moveBefore&&a.paren\
 tNode?n.moveBefore(a,t):n.insertBefore(a,t||null)),t=a;(t=t&&t.nextSibling)&\
-&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Mc(e,t,n,o){var\
+&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Ac(e,t,n,o){var\
  r,s=e.key,l=e.type,a=t[n],f=a&&!(2&a.__u);if(a===null&&s==null||f&&s==a.key\
 &&l==a.type)return n;if(o>(f?1:0)){for(r=n-1;r>=0;r--)if((a=t[r])&&!(2&a.__u\
 )&&s==a.key&&l==a.type)return r;for(r=n+1;r<t.length;r++)if((a=t[r])&&!(2&a.\
@@ -260,14 +260,14 @@ __u)&&s==a.key&&l==a.type)return r}return-1}function oi(e,t,n){n==null&&(n="\
 (e.style.cssText=o=""),o)for(t in o)n&&t in n||oi(e.style,t);if(n)for(t in n\
 )o&&n[t]===o[t]||oi(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
 function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(l=Tl[\
-t]||(Tl[t]=Rc(t)),(e.__a||(e.__a={}))[t]=Ml,s=t!=(t=t.replace(si,"$1")),(t=t\
+t]||(Tl[t]=Nc(t)),(e.__a||(e.__a={}))[t]=Ml,s=t!=(t=t.replace(si,"$1")),(t=t\
 .slice(2))[0]<"a"&&(t=t.toLowerCase()),n?e.addEventListener(t,l,s):e.removeE\
 ventListener(t,l,s));else{if(r=="http://www.w3.org/2000/svg")t=t.replace(/xl\
 ink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="h\
 ref"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="\
 colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 }if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute\
-(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Rc(e){return functio\
+(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Nc(e){return functio\
 n(t){var n=this.__e;if(n){if(n=n[e],t[gr]==null)t[gr]=Ml++;else if(t[gr]<thi\
 s.__a[e])return;return n(ue.event?ue.event(t):t)}}}function Rl(e,t,n,o,r,s,l\
 ,a,f,p){var h,g,b,y,S,T,M,A,v,L,x,Q,V,Y,q,ee,z,R,B=t.type;if(t.constructor!=\
@@ -276,7 +276,7 @@ Type==8?a=br(h,s):s.push(h),a=s[0]||a),(h=ue.__b)&&h(t);e:if(typeof B=="func\
 tion"){b=l.length;try{if(A=t.props,v=(h=B.prototype)&&h.render,L=(h=B.contex\
 tType)&&o[h.__c],x=h?L?L.props.value:h.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y._\
 _g|=1)):(v?t.__c=y=new B(A,x):(t.__c=y=new yr(A,x),y.constructor=B,y.render=\
-Ac),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
+Dc),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
 &(y.__s||(y.__s=y.state),B.getDerivedStateFromProps&&(y.__s==y.state&&(y.__s\
 =$n({},y.__s)),$n(y.__s,B.getDerivedStateFromProps(A,y.__s)))),S=y.props,T=y\
 .state,y.__v=t,n.__c){if(A!==S&&v&&!B.getDerivedStateFromProps&&y.componentW\
@@ -304,14 +304,14 @@ en){if(t.__u|=128|f,s){for(~(z=s.indexOf(a||void 0))||(z=s.length);(R=s[z-1]\
 .__z||(t.__c.__z=q)))?(t.__e=q,a=h):t.__e=a,a=a&&a.nextSibling}else s&&s.som\
 e(Vn);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(G){G&&(G\
 .__=t)}),O&&O.then||di(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),ue.__e(O,t,\
-n)}}else a=t.__e=Lc(n.__e,t,n,o,r,s,l,f,p,e);return(h=ue.diffed)&&h(t),a}fun\
+n)}}else a=t.__e=Oc(n.__e,t,n,o,r,s,l,f,p,e);return(h=ue.diffed)&&h(t),a}fun\
 ction br(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.n\
 extSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.data\
 .startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function di(e){e&&(e.__c&&(e\
 .__c.__g|=4),e.__k&&e.__k.some(di))}function pi(e,t,n){for(var o=0;o<n.lengt\
 h;)Ll(n[o++],n[o++],n[o++]);ue.__c&&ue.__c(t,e),e.some(function(r){try{e=r._\
 _h,r.__h=[],e.some(function(s){s.call(r)})}catch(s){ue.__e(s,r.__v)}})}funct\
-ion Lc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||vr,L=t.props,x=t.\
+ion Oc(e,t,n,o,r,s,l,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||vr,L=t.props,x=t.\
 type;if(x=="svg"?r="http://www.w3.org/2000/svg":x=="math"?r="http://www.w3.o\
 rg/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),s){for(h=0;h<s.le\
 ngth;h++)if((S=s[h])&&(x?S.localName==x:S.nodeType==3)){e=S,s[h]=null;break}\
@@ -325,7 +325,7 @@ Checked"in L||hr(e,h,null,S,r);for(h in L)S=L[h],h=="children"?y=S:h=="dange\
 rouslySetInnerHTML"?g=S:h=="value"?T=S:h=="checked"?M=S:a&&typeof S!="functi\
 on"||v[h]===S||hr(e,h,S,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
 nerHTML)||(e.innerHTML=g.__html),t.__k=[]):(b&&(e.textContent=""),(x=="forei\
-gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Cc.test(x))&&(r="http://\
+gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Rc.test(x))&&(r="http://\
 www.w3.org/1999/xhtml"),ci(p,y,t,n,o,r,s,l,s?s[0]:n.__k&&jn(n,0),a,f),s&&s.s\
 ome(Vn)),a&&x!="textarea"||(h="value",x=="progress"&&T==null?e.removeAttribu\
 te(h):T==null||T===e[h]&&(x!="progress"||T)||hr(e,h,T,v[h],r),h="checked",M!\
@@ -338,7 +338,7 @@ f(o.componentWillUnmount)try{o.componentWillUnmount()}catch(a){ue.__e(a,t)}o\
 .__P=o.__n=null}if(o=e.__k)for(l=0;l<o.length;l++)o[l]&&Al(o[l],t,typeof e.t\
 ype!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=br(o,s=[]))&&\
 (o==e.__e&&s.some(Vn),Vn(r),Vn(o)),Vn(e.__e)),e.__e=e.__c=e.__=null}function\
- Ac(e,t,n){return this.constructor(e,n)}function mi(e,t){var n,o,r,s;ue.__&&\
+ Dc(e,t,n){return this.constructor(e,n)}function mi(e,t){var n,o,r,s;ue.__&&\
 ue.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k\
 ,t.__k=_r(X,{children:[e]}),r=[],s=[],Rl(t,t.__k,o||vr,vr,t.namespaceURI,o?n\
 ull:t.firstChild?ai.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,s),pi(r\
@@ -346,17 +346,17 @@ ull:t.firstChild?ai.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,s),pi(r\
 t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((l=(s=r.constru\
 ctor)&&s.getDerivedStateFromError)&&r.setState(s.getDerivedStateFromError(e)\
 ),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),l=1),l&&8&r.__g)return \
-void(r.__g|=2)}catch(a){e=a}}throw wr=0,e}},ri=0,xc=function(e){return e!=nu\
+void(r.__g|=2)}catch(a){e=a}}throw wr=0,e}},ri=0,Tc=function(e){return e!=nu\
 ll&&e.constructor===Wo},yr.prototype.setState=function(e,t){var n=this.__s;n\
 &&n!=this.state||(n=this.__s=$n({},this.state)),typeof e=="function"&&(e=e($\
 n({},n),this.props)),e&&($n(n,e),this.__v&&(t&&this.__k.push(t),ni(this)))},\
 yr.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
 (e),ni(this))},yr.prototype.render=X,_n=[],wr=0,li=function(e,t){return e.__\
-v.__b-t.__v.__b},gr=Symbol(),si=/(PointerCapture)$|Capture$/i,Ml=0,Tl={},Pc=\
+v.__b-t.__v.__b},gr=Symbol(),si=/(PointerCapture)$|Capture$/i,Ml=0,Tl={},Mc=\
 0;var ki,ht,hi,Nl=Object.is,Sr=0,Si=[],xr=[],Je=ue,gi=Je.__r,_i=Je.diffed,yi\
 =Je.__c,bi=Je.unmount;function qo(e){var t=ki++;Je.__h&&Je.__h(ht,t,Sr||e),S\
 r=0;var n=ht.__H||(ht.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}funct\
-ion Ne(e){return Sr=1,Nc(Ci,e)}function Nc(e,t,n){var o,r=qo(2);return r.t=e\
+ion Ne(e){return Sr=1,Ec(Ci,e)}function Ec(e,t,n){var o,r=qo(2);return r.t=e\
 ,r.__c||(r.__=[n?n(t):Ci(void 0,t),function(s){var l=(r.__N||r.__)[0],a=r.t(\
 l,s);Nl(l,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=ht,ht.__f||(ht.\
 __f=!0,ht.shouldComponentUpdate=(o=ht.shouldComponentUpdate,function(s,l,a){\
@@ -370,7 +370,7 @@ ar n=qo(7);return Dl(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function xi(){for(var\
  e=qo(11),t=ht.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o\
 &&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Pi(e){for(var t,n=[],o=\
 function(){try{zo(t)}catch(r){e?Je.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
-ion(){throw r},n.push(t))}};t=xr.shift();)o();xr=n}function Oc(){var e;do fo\
+ion(){throw r},n.push(t))}};t=xr.shift();)o();xr=n}function Vc(){var e;do fo\
 r(Pi(1);e=Si.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
 (Ol),t.__h=[]}catch(n){t.__h=[],Je.__e(n,e.__v)}}while(xr.length)}Je.__k=Pi,\
 Je.__r=function(e){gi&&gi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
@@ -383,10 +383,10 @@ tion(){throw o}]}}),yi&&yi(e,t)},Je.unmount=function(e){bi&&bi(e);var t,n,o=\
 e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void \
 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,vi(xr.push(\
 r))}else zo(r)}catch(s){t=s}}),o.__H=void 0,t&&Je.__e(t,o.__v))};var wi=type\
-of requestAnimationFrame=="function";function Dc(e){var t=function(){clearTi\
+of requestAnimationFrame=="function";function $c(e){var t=function(){clearTi\
 meout(n),wi&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=wi&\
 &requestAnimationFrame(t)}function vi(e){e!=1&&hi==Je.requestAnimationFrame|\
-|((hi=Je.requestAnimationFrame)||Dc)(Oc)}function zo(e){var t=e.__c;typeof t\
+|((hi=Je.requestAnimationFrame)||$c)(Vc)}function zo(e){var t=e.__c;typeof t\
 =="function"&&(e.__c=void 0,t())}function Ol(e){e.__c=e.__()}function Dl(e,t\
 ){return!e||e.length!=t.length||t.some(function(n,o){return!Nl(n,e[o])})}fun\
 ction Ci(e,t){return typeof t=="function"?t(e):t}var Ot=class{#e;#t=new Set;\
@@ -395,15 +395,15 @@ constructor(t){this.#e=t}get value(){return this.#e}set(t){this.#e=t;for(let\
 nction Fn(e){let[,t]=Ne({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
 ar Ce=new Ot(El());addEventListener("hashchange",()=>Ce.set(El()));function \
 El(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s.exec(location.hash)??[];return{p\
-ath:e.split("/").filter(o=>o!=="").map(Ec),query:Object.fromEntries(new URLS\
-earchParams(t))}}function Ec(e){try{return decodeURIComponent(e)}catch{retur\
+ath:e.split("/").filter(o=>o!=="").map(jc),query:Object.fromEntries(new URLS\
+earchParams(t))}}function jc(e){try{return decodeURIComponent(e)}catch{retur\
 n e}}function Ye(e,t={}){let n=Object.entries(t).filter(([,o])=>o!==void 0&&\
 o!=="").map(([o,r])=>\`\${o}=\${encodeURIComponent(r??"")}\`);return e.map(e\
 ncodeURIComponent).join("/")+(n.length?\`?\${n.join("&")}\`:"")}function je(\
 e,t={}){return\`#/\${Ye(e,t)}\`}function ce(e){let{path:t,query:n}=Ce.value;\
 return je(t,{...n,...e})}function Pr(e,t="push"){history[\`\${t}State\`](nul\
-l,"",e),Ce.set(El())}var Vc=new Intl.NumberFormat("en",{maximumFractionDigit\
-s:0});function W(e){return Vc.format(e).replaceAll(",","\\u202F")}function t\
+l,"",e),Ce.set(El())}var Hc=new Intl.NumberFormat("en",{maximumFractionDigit\
+s:0});function W(e){return Hc.format(e).replaceAll(",","\\u202F")}function t\
 n(e,t){return\`\${W(e)} \${t}\${e===1?"":"s"}\`}function yn(e){return e>=1e6\
 ?\`\${sn(e/1e6)}M\`:e>=1e4?\`\${sn(e/1e3)}k\`:sn(e)}function sn(e){return e>\
 =100?W(e):String(Number(e.toFixed(1)))}function bn(e){let t=["B","KiB","MiB"\
@@ -445,9 +445,9 @@ nction Di(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 .padStart(4,"0")}  \${Ei(o).padEnd(23)}  \${r}\`)}return t.join(\`
 \`)}function Ei(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
 in(" ")}function Vi(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Ei(o)+(n.length>t?" \\u2026":"")}var $c=/(?![\\t\\n])[\\\
+harCodeAt(0));return Ei(o)+(n.length>t?" \\u2026":"")}var Fc=/(?![\\t\\n])[\\\
 p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function J(e,t=1/0){return e.slice(0,t\
-).replace($c,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
+).replace(Fc,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
 UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Mr="prog\
 log-token",an=new Ot({token:Rr(e=>e.getItem(Mr))??"",state:"open"}),wo=new O\
 t(""),It=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
@@ -462,14 +462,14 @@ r(e=>e.removeItem(Mr)),location.reload()}async function In(e,t={}){let{token\
 /json"),n!==""&&l.set("Authorization",\`Bearer \${encodeURI(n)}\`);let a=new\
  AbortController,f=()=>a.abort(),p=Ze.setTimer(r,f);s.signal?.addEventListen\
 er("abort",f);try{let h={cache:"no-store",redirect:"error",signal:a.signal},\
-g=await fetch(e,{...s,...h,headers:l});if(n===an.value.token&&Hc(g,n),g.ok)r\
+g=await fetch(e,{...s,...h,headers:l});if(n===an.value.token&&Wc(g,n),g.ok)r\
 eturn await g.blob();throw new It(await g.json())}catch(h){throw h instanceo\
 f It?h:new It}finally{p.cancel(),s.signal?.removeEventListener("abort",f)}}a\
-sync function vo(e,t){return In(await jc(e),t)}async function jc(e){try{let{\
+sync function vo(e,t){return In(await Ic(e),t)}async function Ic(e){try{let{\
 ticket:t}=JSON.parse(await(await In("ticket")).text());return\`\${e}\${e.inc\
 ludes("?")?"&":"?"}ticket=\${encodeURIComponent(t)}\`}catch(t){let{code:n,me\
 ssage:o}=vn(t);if(n==="unsafe-change"||n==="not-found")return e;throw new It\
-({code:n,detail:o,outcome:"not_applied"})}}function Hc({status:e,ok:t,header\
+({code:n,detail:o,outcome:"not_applied"})}}function Wc({status:e,ok:t,header\
 s:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==wo.value&&wo.set(r),t&&o\
 !==""&&Rr(s=>s.setItem(Mr,o)),!(e!==401||an.value.state!=="open")&&(Rr(s=>s.\
 removeItem(Mr)),an.set({token:"",state:o===""?"asking":"refused"}))}function\
@@ -509,7 +509,7 @@ n,o)=>{let r=async a=>Ar(n,e,t===""?{from:-a}:{key:t,last:a});if(o?.next==nu\
 ll)return Qo(r,Go);let s={from:o.next,key:t,limit:Go},l=await Ar(n,e,s).catc\
 h(a=>{if(!(a instanceof It&&a.code==="offset-trimmed"))throw a});return l===\
 void 0?Qo(r,Go):(l.next??0)<qi(l)?Qo(r,l.records.length||Go):{...l,records:[\
-...o.records,...l.records].slice(-Go)}}}var Fc=60,Ic=1e4,Wc=2e4,Gi=new Ot(vo\
+...o.records,...l.records].slice(-Go)}}}var zc=60,qc=1e4,Bc=2e4,Gi=new Ot(vo\
 id 0);document.addEventListener("visibilitychange",()=>{document.hidden||zn(\
 )});function zn(){Gi.set(void 0)}var jl=class{bytes=0;#e;constructor(t){this\
 .#e=t}async blob(t,n={}){let o=await In(t,{...n,signal:this.#e});return this\
@@ -518,14 +518,14 @@ son(t,n){return JSON.parse(await this.text(t,n))}async list(...t){let n=[],o\
 ;do{let r=await this.json(Ye(t,{after:o}));n.push(...r[t.at(-1)??""]??[]),o=\
 r.next??void 0}while(o!==void 0);return n}};function Te(e,t,n={}){let[,o]=Ne\
 ({}),r=$e({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}}\
-);let s=r.current;return Nt(()=>{if(n.isPaused!==!0)return zc(t,n,s.polled,l\
-=>{s.polled=l,o({})})},[s,n.isPaused]),s.polled}function zc(e,{everyMs:t=2e3\
+);let s=r.current;return Nt(()=>{if(n.isPaused!==!0)return Uc(t,n,s.polled,l\
+=>{s.polled=l,o({})})},[s,n.isPaused]),s.polled}function Uc(e,{everyMs:t=2e3\
 ,everyMsMax:n=3e4,weight:o=1,hasRates:r=!1},s,l){let a,f,[p,h]=[0,0],g=()=>{\
 a?.cancel(),f?.abort()},b=async()=>{g();let{signal:S}=f=new AbortController,\
 T=new jl(S),M=await e(T,s.value).then(Q=>({value:Q,atMs:Ze.wallNow()}),Q=>({\
 ...s,problem:vn(Q)}));if(S.aborted)return;l(s=M),p=M.problem===void 0?0:p+1,\
-h+=1;let A=Math.min(n,o*T.bytes/Fc),v=r&&h===1?0:A,L=p>0?Math.min(Ic,500*2**\
-p):t,x=Math.max(L,v,document.hidden?Wc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
+h+=1;let A=Math.min(n,o*T.bytes/zc),v=r&&h===1?0:A,L=p>0?Math.min(qc,500*2**\
+p):t,x=Math.max(L,v,document.hidden?Bc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
 )};b();let y=Gi.listen(()=>{b()});return()=>{y(),g()}}function Or(e){let{lea\
 der:t,members:n,node:o,quorum:r,readOnly:s}=e,l=n.filter(({alive:h})=>!h);if\
 (t===null)return{tone:"bad",title:r?"No leader":"No leader, no quorum",text:\
@@ -542,10 +542,10 @@ ngth} of \${n.length} unreachable\`,text:g}}let f=\`, and all \${n.length} m\
 embers are reachable\`;return{tone:"good",title:"Healthy",text:\`\${a}\${n.l\
 ength===1?" and is the only member":f}.\`}}function Qi(e,t){return/^(?:[A-Za\
 -z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protoc\
-ol}//\${e}/#/cluster\`:void 0}var qc=Symbol.for("pv"),Bc=0;function u(e,t,n,\
+ol}//\${e}/#/cluster\`:void 0}var Gc=Symbol.for("pv"),Qc=0;function u(e,t,n,\
 o,r,s){t||(t={});var l,a,f=t;if("ref"in f&&typeof e!="function")for(a in f={\
 },t)a=="ref"?l=t[a]:f[a]=t[a];var p={type:e,props:f,key:n,ref:l,__k:null,__:\
-null,__b:0,__e:null,__c:null,constructor:qc,__v:--Bc,__i:-1,__u:0};return(r|\
+null,__b:0,__e:null,__c:null,constructor:Gc,__v:--Qc,__i:-1,__u:0};return(r|\
 |s)&&(p.__source=r,p.__self=s),ue.vnode&&ue.vnode(p),p}function kt(e){return\
  u("div",{class:"heading",children:[u("div",{children:[e.above&&u("nav",{cla\
 ss:"crumbs","aria-label":"Breadcrumb",children:e.above.map(([t,n])=>u("a",{h\
@@ -574,14 +574,14 @@ n:Cr(Date.parse(e))})}function Er(e){let[t,n]=Ne(""),o=$e(-1/0);return Nt(()\
 =>{let r=Math.max(0,o.current+e.everyMs-Ze.now()),s=Ze.setTimer(r,()=>{e.tex\
 t!==""&&(o.current=Ze.now()),n(e.text)});return()=>s.cancel()},[e.text]),u("\
 p",{class:"hidden","aria-live":"polite",children:t})}function Wt(e,t){let n=\
-new FormData(e).get(t);return typeof n=="string"?n:""}var Uc="uplot",Gc="u-h\
-z",Qc="u-vt",Kc="u-title",Jc="u-wrap",Yc="u-under",Zc="u-over",Xc="u-axis",U\
-n="u-off",ef="u-select",tf="u-cursor-x",nf="u-cursor-y",of="u-cursor-pt",rf=\
-"u-legend",lf="u-live",sf="u-inline",af="u-series",uf="u-marker",Ki="u-label\
-",cf="u-value",Jo="width",Yo="height";var Ji="bottom",ko="left",Hl="right",n\
+new FormData(e).get(t);return typeof n=="string"?n:""}var Kc="uplot",Jc="u-h\
+z",Yc="u-vt",Zc="u-title",Xc="u-wrap",ef="u-under",tf="u-over",nf="u-axis",U\
+n="u-off",of="u-select",rf="u-cursor-x",lf="u-cursor-y",sf="u-cursor-pt",af=\
+"u-legend",uf="u-live",cf="u-inline",ff="u-series",df="u-marker",Ki="u-label\
+",pf="u-value",Jo="width",Yo="height";var Ji="bottom",ko="left",Hl="right",n\
 s="#000",Yi=ns+"0",Fl="mousemove",Zi="mousedown",Il="mouseup",Xi="mouseenter\
-",ea="mouseleave",ta="dblclick",ff="resize",df="scroll",na="change",Fr="dppx\
-change",os="--",Ro=typeof window<"u",Ul=Ro?document:null,xo=Ro?window:null,p\
+",ea="mouseleave",ta="dblclick",mf="resize",hf="scroll",na="change",Fr="dppx\
+change",os="--",Ro=typeof window<"u",Ul=Ro?document:null,xo=Ro?window:null,g\
 f=Ro?navigator:null,fe,Vr;function Gl(){let e=devicePixelRatio;fe!=e&&(fe=e,\
 Vr&&Kl(na,Vr,Gl),Vr=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
 resolution: \${fe+.001}dppx)\`),Gn(na,Vr,Gl),xo.dispatchEvent(new CustomEven\
@@ -595,14 +595,14 @@ v",e,t)}var oa=new WeakMap;function nn(e,t,n,o,r){let s="translate("+t+"px,"\
 et(e);o!=r&&(ra.set(e,o),e.style.background=t,e.style.borderColor=n)}var sa=\
 new WeakMap;function ia(e,t,n,o){let r=t+""+n,s=sa.get(e);r!=s&&(sa.set(e,r)\
 ,e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0\
-,e.style.marginTop=o?-n/2+"px":0)}var rs={passive:!0},mf={...rs,capture:!0};\
-function Gn(e,t,n,o){t.addEventListener(e,n,o?mf:rs)}function Kl(e,t,n,o){t.\
+,e.style.marginTop=o?-n/2+"px":0)}var rs={passive:!0},_f={...rs,capture:!0};\
+function Gn(e,t,n,o){t.addEventListener(e,n,o?_f:rs)}function Kl(e,t,n,o){t.\
 removeEventListener(e,n,rs)}Ro&&Gl();function qt(e,t,n,o){let r;n=n||0,o=o||\
 t.length-1;let s=o<=2147483647;for(;o-n>1;)r=s?n+o>>1:xt((n+o)/2),t[r]<e?n=r\
 :o=r;return e-t[n]<=t[o]-e?n:o}function Ea(e){return(n,o,r)=>{let s=-1,l=-1;\
 for(let a=o;a<=r;a++)if(e(n[a])){s=a;break}for(let a=r;a>=o;a--)if(e(n[a])){\
-l=a;break}return[s,l]}}var Va=e=>e!=null,$a=e=>e!=null&&e>0,zr=Ea(Va),hf=Ea(\
-$a);function gf(e,t,n,o=0,r=!1){let s=r?hf:zr,l=r?$a:Va;[t,n]=s(e,t,n);let a\
+l=a;break}return[s,l]}}var Va=e=>e!=null,$a=e=>e!=null&&e>0,zr=Ea(Va),yf=Ea(\
+$a);function bf(e,t,n,o=0,r=!1){let s=r?yf:zr,l=r?$a:Va;[t,n]=s(e,t,n);let a\
 =e[t],f=e[t];if(t>-1)if(o==1)a=e[t],f=e[n];else if(o==-1)a=e[n],f=e[t];else \
 for(let p=t;p<=n;p++){let h=e[p];l(h)&&(h<a?a=h:h>f&&(f=h))}return[a??ge,f??\
 -ge]}function qr(e,t,n,o){let r=ca(e),s=ca(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n\
@@ -610,9 +610,9 @@ for(let p=t;p<=n;p++){let h=e[p];l(h)&&(h<a?a=h:h>f&&(f=h))}return[a??ge,f??\
 ))),g=Po(n,p),b=Po(n,h);return n==10&&(p<0&&(g=_e(g,-p)),h<0&&(b=_e(b,-h))),\
 o||n==2?(e=g*r,t=b*s):(e=Wa(e,g),t=Br(t,b)),[e,t]}function ls(e,t,n,o){let r\
 =qr(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var ss=.1,aa={mode:3,pad\
-:ss},Xo={pad:0,soft:null,mode:0},_f={min:Xo,max:Xo};function Ir(e,t,n,o){ret\
-urn Ur(n)?ua(e,t,n):(Xo.pad=n,Xo.soft=o?0:null,Xo.mode=o?3:0,ua(e,t,_f))}fun\
-ction ie(e,t){return e??t}function yf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
+:ss},Xo={pad:0,soft:null,mode:0},wf={min:Xo,max:Xo};function Ir(e,t,n,o){ret\
+urn Ur(n)?ua(e,t,n):(Xo.pad=n,Xo.soft=o?0:null,Xo.mode=o?3:0,ua(e,t,wf))}fun\
+ction ie(e,t){return e??t}function vf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
 );t<=n;){if(e[t]!=null)return!0;t++}return!1}function ua(e,t,n){let o=n.min,\
 r=n.max,s=ie(o.pad,0),l=ie(r.pad,0),a=ie(o.hard,-ge),f=ie(r.hard,ge),p=ie(o.\
 soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(z\
@@ -621,15 +621,15 @@ e(e),ze(t)),M=un(T),A=ze(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
 )),Q=v*(y==0?e==0?.1:1:s),V=_e(Wa(e-Q,x/10),24),Y=e>=p&&(g==1||g==3&&V<=p||g\
 ==2&&V>=p)?p:ge,q=ft(a,V<Y&&e>=Y?Y:Bt(Y,V)),ee=v*(y==0?t==0?.1:1:l),z=_e(Br(\
 t+ee,x/10),24),R=t<=h&&(b==1||b==3&&z>=h||b==2&&z<=h)?h:-ge,B=Bt(f,z>R&&t<=R\
-?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var bf=new Intl.NumberFormat(Ro\
-?pf.language:"en-US"),is=e=>bf.format(e),Pt=Math,Hr=Pt.PI,ze=Pt.abs,xt=Pt.fl\
+?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var kf=new Intl.NumberFormat(Ro\
+?gf.language:"en-US"),is=e=>kf.format(e),Pt=Math,Hr=Pt.PI,ze=Pt.abs,xt=Pt.fl\
 oor,We=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,Po=Pt.pow,ca=Pt.sign,un=Pt.lo\
-g10,ja=Pt.log2,wf=(e,t=1)=>Pt.sinh(e)*t,Wl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
+g10,ja=Pt.log2,Sf=(e,t=1)=>Pt.sinh(e)*t,Wl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
 ction fa(e){return(un((e^e>>31)-(e>>31))|0)+1}function Jl(e,t,n){return Bt(f\
 t(e,t),n)}function Ha(e){return typeof e=="function"}function oe(e){return H\
-a(e)?e:()=>e}var vf=()=>{},Fa=e=>e,Ia=(e,t)=>t,kf=e=>null,da=e=>!0,pa=(e,t)=\
->e==t,Sf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Qn=e=>{if(qa(e)||Pn.has(e))return e;let\
- t=\`\${e}\`,n=t.match(Sf);if(n==null)return e;let o=n[0].length-1;if(t.inde\
+a(e)?e:()=>e}var xf=()=>{},Fa=e=>e,Ia=(e,t)=>t,Pf=e=>null,da=e=>!0,pa=(e,t)=\
+>e==t,Cf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Qn=e=>{if(qa(e)||Pn.has(e))return e;let\
+ t=\`\${e}\`,n=t.match(Cf);if(n==null)return e;let o=n[0].length-1;if(t.inde\
 xOf("e-")!=-1){let[r,s]=t.split("e");return+\`\${Qn(r)}e\${s}\`}return _e(e,\
 o)};function qn(e,t){return Qn(_e(Qn(e/t))*t)}function Br(e,t){return Qn(Et(\
 Qn(e/t))*t)}function Wa(e,t){return Qn(xt(Qn(e/t))*t)}function _e(e,t=0){if(\
@@ -638,58 +638,58 @@ w Map;function za(e){return((""+e).split(".")[1]||"").length}function tr(e,t\
 ,n,o){let r=[],s=o.map(za);for(let l=t;l<n;l++){let a=ze(l),f=_e(Po(e,l),a);\
 for(let p=0;p<o.length;p++){let h=e==10?+\`\${o[p]}e\${l}\`:o[p]*f,g=(l>=0?0\
 :a)+(l>=s[p]?0:s[p]),b=e==10?h:_e(h,g);r.push(b),Pn.set(b,g)}}return r}var e\
-r={},as=[],Co=[null,null],xn=Array.isArray,qa=Number.isInteger,xf=e=>e===voi\
+r={},as=[],Co=[null,null],xn=Array.isArray,qa=Number.isInteger,Tf=e=>e===voi\
 d 0;function ma(e){return typeof e=="string"}function Ur(e){let t=!1;if(e!=n\
-ull){let n=e.constructor;t=n==null||n==Object}return t}function Pf(e){return\
- e!=null&&typeof e=="object"}var Cf=Object.getPrototypeOf(Uint8Array),Ba="__\
+ull){let n=e.constructor;t=n==null||n==Object}return t}function Mf(e){return\
+ e!=null&&typeof e=="object"}var Rf=Object.getPrototypeOf(Uint8Array),Ba="__\
 proto__";function To(e,t=Ur){let n;if(xn(e)){let o=e.find(r=>r!=null);if(xn(\
 o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=To(e[r],t)}else \
-n=e.slice()}else if(e instanceof Cf)n=e.slice();else if(t(e)){n={};for(let o\
+n=e.slice()}else if(e instanceof Rf)n=e.slice();else if(t(e)){n={};for(let o\
  in e)o!=Ba&&(n[o]=To(e[o],t))}else n=e;return n}function De(e){let t=argume\
 nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Ba&&(Ur(e[r])?D\
-e(e[r],To(o[r])):e[r]=To(o[r]))}return e}var Tf=0,Mf=1,Rf=2;function Lf(e,t,\
+e(e[r],To(o[r])):e[r]=To(o[r]))}return e}var Lf=0,Af=1,Nf=2;function Of(e,t,\
 n){for(let o=0,r,s=-1;o<t.length;o++){let l=t[o];if(l>s){for(r=l-1;r>=0&&e[r\
-]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[s=r++]=null}}}function Af(\
-e,t){if(Df(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].\
-slice(1));return Ef(l[0])||(l=Of(l)),l}let n=new Set;for(let l=0;l<e.length;\
+]==null;)e[r--]=null;for(r=l+1;r<n&&e[r]==null;)e[s=r++]=null}}}function Df(\
+e,t){if($f(e)){let l=e[0].slice();for(let a=1;a<e.length;a++)l.push(...e[a].\
+slice(1));return jf(l[0])||(l=Vf(l)),l}let n=new Set;for(let l=0;l<e.length;\
 l++){let f=e[l][0],p=f.length;for(let h=0;h<p;h++)n.add(f[h])}let o=[Array.f\
 rom(n).sort((l,a)=>l-a)],r=o[0].length,s=new Map;for(let l=0;l<r;l++)s.set(o\
 [0][l],l);for(let l=0;l<e.length;l++){let a=e[l],f=a[0];for(let p=1;p<a.leng\
-th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:Mf,y=[];for(let S=0;S\
-<h.length;S++){let T=h[S],M=s.get(f[S]);T===null?b!=Tf&&(g[M]=T,b==Rf&&y.pus\
-h(M)):g[M]=T}Lf(g,y,r),o.push(g)}}return o}var Nf=typeof queueMicrotask>"u"?\
-e=>Promise.resolve().then(e):queueMicrotask;function Of(e){let t=e[0],n=t.le\
+th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[l][p]:Af,y=[];for(let S=0;S\
+<h.length;S++){let T=h[S],M=s.get(f[S]);T===null?b!=Lf&&(g[M]=T,b==Nf&&y.pus\
+h(M)):g[M]=T}Of(g,y,r),o.push(g)}}return o}var Ef=typeof queueMicrotask>"u"?\
+e=>Promise.resolve().then(e):queueMicrotask;function Vf(e){let t=e[0],n=t.le\
 ngth,o=Array(n);for(let s=0;s<o.length;s++)o[s]=s;o.sort((s,l)=>t[s]-t[l]);l\
 et r=[];for(let s=0;s<e.length;s++){let l=e[s],a=Array(n);for(let f=0;f<n;f+\
-+)a[f]=l[o[f]];r.push(a)}return r}function Df(e){let t=e[0][0],n=t.length;fo\
++)a[f]=l[o[f]];r.push(a)}return r}function $f(e){let t=e[0][0],n=t.length;fo\
 r(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for\
-(let s=0;s<n;s++)if(r[s]!=t[s])return!1}}return!0}function Ef(e,t=100){let n\
+(let s=0;s<n;s++)if(r[s]!=t[s])return!1}}return!0}function jf(e,t=100){let n\
 =e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=\
 o&&e[r]==null;)r--;if(r<=o)return!0;let s=ft(1,xt((r-o+1)/t));for(let l=e[o]\
 ,a=o+s;a<=r;a+=s){let f=e[a];if(f!=null){if(f<=l)return!1;l=f}}return!0}var \
 Ua=["January","February","March","April","May","June","July","August","Septe\
 mber","October","November","December"],Ga=["Sunday","Monday","Tuesday","Wedn\
 esday","Thursday","Friday","Saturday"];function Qa(e){return e.slice(0,3)}va\
-r Vf=Ga.map(Qa),$f=Ua.map(Qa),jf={MMMM:Ua,MMM:$f,WWWW:Ga,WWW:Vf};function Ko\
-(e){return(e<10?"0":"")+e}function Hf(e){return(e<10?"00":e<100?"0":"")+e}va\
-r Ff={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
+r Hf=Ga.map(Qa),Ff=Ua.map(Qa),If={MMMM:Ua,MMM:Ff,WWWW:Ga,WWW:Hf};function Ko\
+(e){return(e<10?"0":"")+e}function Wf(e){return(e<10?"00":e<100?"0":"")+e}va\
+r zf={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
 =>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Ko(e.getMonth()+\
 1),M:e=>e.getMonth()+1,DD:e=>Ko(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.\
 WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Ko(e.getHours()),H:e=>e.\
 getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getH\
 ours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?\
 "p":"a",mm:e=>Ko(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>Ko(e.getSeconds()\
-),s:e=>e.getSeconds(),fff:e=>Hf(e.getMilliseconds())};function us(e,t){t=t||\
-jf;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
-{"?Ff[r[1]]:r[0]);return s=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n\
-[a]=="string"?n[a]:n[a](s,t);return l}}var If=new Intl.DateTimeFormat().reso\
-lvedOptions().timeZone;function Wf(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
-n=new Date(+e+e.getTimezoneOffset()*6e4):t==If?n=e:(n=new Date(e.toLocaleStr\
+),s:e=>e.getSeconds(),fff:e=>Wf(e.getMilliseconds())};function us(e,t){t=t||\
+If;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
+{"?zf[r[1]]:r[0]);return s=>{let l="";for(let a=0;a<n.length;a++)l+=typeof n\
+[a]=="string"?n[a]:n[a](s,t);return l}}var qf=new Intl.DateTimeFormat().reso\
+lvedOptions().timeZone;function Bf(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
+n=new Date(+e+e.getTimezoneOffset()*6e4):t==qf?n=e:(n=new Date(e.toLocaleStr\
 ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ka=\
-e=>e%1==0,Wr=[1,2,2.5,5],zf=tr(10,-32,0,Wr),Ja=tr(10,0,32,Wr),qf=Ja.filter(K\
-a),Bn=zf.concat(Ja),cs=\`
-\`,Ya="{YYYY}",ha=cs+Ya,Za="{M}/{D}",Zo=cs+Za,$r=Zo+"/{YY}",Xa="{aa}",Bf="{h\
-}:{mm}",So=Bf+Xa,ga=cs+So,_a=":{ss}",pe=null;function eu(e){let t=e*1e3,n=t*\
+e=>e%1==0,Wr=[1,2,2.5,5],Uf=tr(10,-32,0,Wr),Ja=tr(10,0,32,Wr),Gf=Ja.filter(K\
+a),Bn=Uf.concat(Ja),cs=\`
+\`,Ya="{YYYY}",ha=cs+Ya,Za="{M}/{D}",Zo=cs+Za,$r=Zo+"/{YY}",Xa="{aa}",Qf="{h\
+}:{mm}",So=Qf+Xa,ga=cs+So,_a=":{ss}",pe=null;function eu(e){let t=e*1e3,n=t*\
 60,o=n*60,r=o*24,s=r*30,l=r*365,f=(e==1?tr(10,0,3,Wr).filter(Ka):tr(10,-3,0,\
 Wr)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,s,s*2,s*3,s*4,s*6,l,l*2,l*\
@@ -706,29 +706,29 @@ R=V==q?V:_e(zl(Y.getFullYear()+z,Y.getMonth()+ee,1)*e,3),B=new Date(We(R/e))\
 tMinutes()/n+B.getSeconds()/o,G=M/o,I=b.axes[y]._space,re=A/I;for(;R=_e(R+M,\
 e==1?0:3),!(R>T);)if(G>1){let F=xt(_e(O+G,6))%24,le=g(R).getHours()-F;le>1&&\
 (le=-1),R-=le*o,O=(O+G)%24;let me=v[v.length-1];_e((R-me)/M,3)*re>=.7&&v.pus\
-h(R)}else v.push(R)}return v}}return[f,p,h]}var[Uf,Gf,Qf]=eu(1),[Kf,Jf,Yf]=e\
+h(R)}else v.push(R)}return v}}return[f,p,h]}var[Kf,Jf,Yf]=eu(1),[Zf,Xf,ed]=e\
 u(.001);tr(2,-53,53,[1]);function ya(e,t){return e.map(n=>n.map((o,r)=>r==0|\
 |r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function ba(e,t){return(n,o,r,s\
 ,l)=>{let a=t.find(S=>l>=S[0])||t[t.length-1],f,p,h,g,b,y;return o.map(S=>{l\
 et T=e(S),M=T.getFullYear(),A=T.getMonth(),v=T.getDate(),L=T.getHours(),x=T.\
 getMinutes(),Q=T.getSeconds(),V=M!=f&&a[2]||A!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
 5]||x!=b&&a[6]||Q!=y&&a[7]||a[1];return f=M,p=A,h=v,g=L,b=x,y=Q,V(T)})}}func\
-tion Zf(e,t){let n=us(t);return(o,r,s,l,a)=>r.map(f=>n(e(f)))}function zl(e,\
-t,n){return new Date(e,t,n)}function wa(e,t){return t(e)}var Xf="{YYYY}-{MM}\
+tion td(e,t){let n=us(t);return(o,r,s,l,a)=>r.map(f=>n(e(f)))}function zl(e,\
+t,n){return new Date(e,t,n)}function wa(e,t){return t(e)}var nd="{YYYY}-{MM}\
 -{DD} {h}:{mm}{aa}";function va(e,t){return(n,o,r,s)=>s==null?os:t(e(o))}fun\
-ction ed(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
-n.points.stroke(e,t):null}function td(e,t){return e.series[t].fill(e,t)}var \
-nd={show:!0,live:!0,isolate:!1,mount:vf,markers:{show:!0,width:2,stroke:ed,f\
-ill:td,dash:"solid"},idx:null,idxs:null,values:[]};function od(e,t){let n=e.\
+ction od(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
+n.points.stroke(e,t):null}function rd(e,t){return e.series[t].fill(e,t)}var \
+ld={show:!0,live:!0,isolate:!1,mount:xf,markers:{show:!0,width:2,stroke:od,f\
+ill:rd,dash:"solid"},idx:null,idxs:null,values:[]};function sd(e,t){let n=e.\
 cursor.points,o=Dt(),r=n.size(e,t);ke(o,Jo,r),ke(o,Yo,r);let s=r/-2;ke(o,"ma\
 rginLeft",s),ke(o,"marginTop",s);let l=n.width(e,t,r);return l&&ke(o,"border\
-Width",l),o}function rd(e,t){let n=e.series[t].points;return n._fill||n._str\
-oke}function ld(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
-tion sd(e,t){return e.series[t].points.size}var ql=[0,0];function id(e,t,n){\
+Width",l),o}function id(e,t){let n=e.series[t].points;return n._fill||n._str\
+oke}function ad(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
+tion ud(e,t){return e.series[t].points.size}var ql=[0,0];function cd(e,t,n){\
 return ql[0]=t,ql[1]=n,ql}function jr(e,t,n,o=!0){return r=>{r.button==0&&(!\
 o||r.target==t)&&n(r)}}function Bl(e,t,n,o=!0){return r=>{(!o||r.target==t)&\
-&n(r)}}var ad={show:!0,x:!0,y:!0,lock:!1,move:id,points:{one:!1,show:od,size\
-:sd,width:0,stroke:ld,fill:rd},bind:{mousedown:jr,mouseup:jr,click:jr,dblcli\
+&n(r)}}var fd={show:!0,x:!0,y:!0,lock:!1,move:cd,points:{one:!1,show:sd,size\
+:ud,width:0,stroke:ad,fill:id},bind:{mousedown:jr,mouseup:jr,click:jr,dblcli\
 ck:jr,mousemove:Bl,mouseleave:Bl,mouseenter:Bl},drag:{setScale:!0,x:!0,y:!1,\
 dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation\
 ()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias:0},hover:{skip:[v\
@@ -739,36 +739,36 @@ le-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-se\
 rif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color E\
 moji"',ru="bold "+ds,lu=1.5,ka={show:!0,scale:"x",stroke:ns,space:50,gap:5,a\
 lignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:2,grid:fs,ticks:n\
-u,border:ou,font:ds,lineGap:lu,rotate:0},ud="Value",cd="Time",Sa={show:!0,sc\
-ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function fd(e,t,n,o,r){retu\
-rn t.map(s=>s==null?"":is(s))}function dd(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
+u,border:ou,font:ds,lineGap:lu,rotate:0},dd="Value",pd="Time",Sa={show:!0,sc\
+ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function md(e,t,n,o,r){retu\
+rn t.map(s=>s==null?"":is(s))}function hd(e,t,n,o,r,s,l){let a=[],f=Pn.get(r\
 )||0;n=l?n:_e(Br(n,r),f);for(let p=n;p<=o;p=_e(p+r,f))a.push(Object.is(p,-0)\
 ?0:p);return a}function Yl(e,t,n,o,r,s,l){let a=[],f=e.scales[e.axes[t].scal\
 e].log,p=f==10?un:ja,h=xt(p(n));r=Po(f,h),f==10&&(r=Bn[qt(r,Bn)]);let g=n,b=\
 r*f;f==10&&(b=Bn[qt(b,Bn)]);do a.push(g),g=g+r,f==10&&!Pn.has(g)&&(g=_e(g,Pn\
 .get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Bn[qt(b,Bn)]));while(g<=o);return a}fun\
-ction pd(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Yl(e,t,f\
+ction gd(e,t,n,o,r,s,l){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Yl(e,t,f\
 t(f,n),o,r):[f],h=o>=0&&n<=0?[0]:[];return(n<-f?Yl(e,t,ft(f,-o),-n,r):[f]).r\
-everse().map(b=>-b).concat(h,p)}var su=/./,md=/[12357]/,hd=/[125]/,xa=/1/,Zl\
+everse().map(b=>-b).concat(h,p)}var su=/./,_d=/[12357]/,yd=/[125]/,xa=/1/,Zl\
 =(e,t,n,o)=>e.map((r,s)=>t==4&&r==0||s%o==0&&n.test(r.toExponential()[r<0?1:\
-0])?r:null);function gd(e,t,n,o,r){let s=e.axes[n],l=s.scale,a=e.scales[l],f\
-=e.valToPos,p=s._space,h=f(10,l),g=f(9,l)-h>=p?su:f(7,l)-h>=p?md:f(5,l)-h>=p\
-?hd:xa;if(g==xa){let b=ze(f(1,l)-h);if(b<p)return Zl(t.slice().reverse(),a.d\
-istr,g,Et(p/b)).reverse()}return Zl(t,a.distr,g,1)}function _d(e,t,n,o,r){le\
+0])?r:null);function bd(e,t,n,o,r){let s=e.axes[n],l=s.scale,a=e.scales[l],f\
+=e.valToPos,p=s._space,h=f(10,l),g=f(9,l)-h>=p?su:f(7,l)-h>=p?_d:f(5,l)-h>=p\
+?yd:xa;if(g==xa){let b=ze(f(1,l)-h);if(b<p)return Zl(t.slice().reverse(),a.d\
+istr,g,Et(p/b)).reverse()}return Zl(t,a.distr,g,1)}function wd(e,t,n,o,r){le\
 t s=e.axes[n],l=s.scale,a=s._space,f=e.valToPos,p=ze(f(1,l)-f(2,l));return p\
-<a?Zl(t.slice().reverse(),3,su,Et(a/p)).reverse():t}function yd(e,t,n,o){ret\
+<a?Zl(t.slice().reverse(),3,su,Et(a/p)).reverse():t}function vd(e,t,n,o){ret\
 urn o==null?os:t==null?"":is(t)}var Pa={show:!0,scale:"y",stroke:ns,space:30\
 ,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:3,grid:fs\
-,ticks:nu,border:ou,font:ds,lineGap:lu,rotate:0};function bd(e,t){let n=3+(e\
-||1)*2;return _e(n*t,3)}function wd(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
+,ticks:nu,border:ou,font:ds,lineGap:lu,rotate:0};function kd(e,t){let n=3+(e\
+||1)*2;return _e(n*t,3)}function Sd(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
 ._data[0],s=e.valToPos(r[o[0]],n,!0),l=e.valToPos(r[o[1]],n,!0),a=ze(l-s),f=\
 e.series[t],p=a/(f.points.space*fe);return o[1]-o[0]<=p}var Ca={scale:null,a\
 uto:!0,sorted:0,min:ge,max:-ge},iu=(e,t,n,o,r)=>r,Ta={show:!0,auto:!0,sorted\
 :0,gaps:iu,alpha:1,facets:[De({},Ca,{scale:"x"}),De({},Ca,{scale:"y"})]},Ma=\
 {scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:iu,alpha:1,points:{show\
-:wd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
-ction vd(e,t,n,o,r){return n/10}var au={time:!0,auto:!0,distr:1,log:10,asinh\
-:1,min:null,max:null,dir:1,ori:0},kd=De({},au,{time:!1,ori:1}),Ra={};functio\
+:Sd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
+ction xd(e,t,n,o,r){return n/10}var au={time:!0,auto:!0,distr:1,log:10,asinh\
+:1,min:null,max:null,dir:1,ori:0},Pd=De({},au,{time:!1,ori:1}),Ra={};functio\
 n uu(e,t){let n=Ra[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},u\
 nsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,s,l,a,f,p){for(let h=0;h<n.\
 plots.length;h++)n.plots[h]!=r&&n.plots[h].pub(o,r,s,l,a,f,p)}},e!=null&&(Ra\
@@ -779,7 +779,7 @@ b=a.left,y=a.top,S=a.width,T=a.height,M=e.valToPosH,A=e.valToPosV;return h.o\
 ri==0?n(r,f,p,h,g,M,A,b,y,S,T,Qr,Lo,Jr,fu,pu):n(r,f,p,h,g,A,M,y,b,T,S,Kr,Ao,\
 hs,du,mu)}function ps(e,t){let n=0,o=0,r=ie(e.bands,as);for(let s=0;s<r.leng\
 th;s++){let l=r[s];l.series[0]==t?n=l.dir:l.series[1]==t&&(l.dir==1?o|=1:o|=\
-2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Sd(e,t,n,o,r){let s=e.mode,l=e\
+2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Cd(e,t,n,o,r){let s=e.mode,l=e\
 .series[t],a=s==2?l.facets[1].scale:l.scale,f=e.scales[a];return r==-1?f.min\
 :r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function cn(e,t,n,o,r,s){retur\
 n Kn(e,t,(l,a,f,p,h,g,b,y,S,T,M)=>{let A=l.pxRound,v=p.dir*(p.ori==0?1:-1),L\
@@ -788,7 +788,7 @@ x],h,M,S)),q=A(g(a[Q],p,T,y)),ee=A(b(s==1?h.max:h.min,h,M,S)),z=new Path2D(r\
 );return L(z,q,ee),L(z,V,ee),L(z,V,Y),z})}function Gr(e,t,n,o,r,s){let l=nul\
 l;if(e.length>0){l=new Path2D;let a=t==0?Jr:hs,f=n;for(let g=0;g<e.length;g+\
 +){let b=e[g];if(b[1]>b[0]){let y=b[0]-f;y>0&&a(l,f,o,y,o+s),f=b[1]}}let p=n\
-+r-f,h=10;p>0&&a(l,f,o-h/2,p,o+s+h)}return l}function xd(e,t,n){let o=e[e.le\
++r-f,h=10;p>0&&a(l,f,o-h/2,p,o+s+h)}return l}function Td(e,t,n){let o=e[e.le\
 ngth-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function ms(e,t,n,o,r,s,l){let a=[],\
 f=e.length;for(let p=r==1?n:o;p>=n&&p<=o;p+=r)if(t[p]===null){let g=p,b=p;if\
 (r==1)for(;++p<=o&&t[p]===null;)b=p;else for(;--p>=n&&t[p]===null;)b=p;let y\
@@ -810,10 +810,10 @@ ath2D,{left:z,top:R,width:B,height:O}=t.bbox;Jr(ee,z-Y,R-Y,B+Y*2,O+Y*2);let \
 G=I=>{if(f[I]!=null){let re=A(g(a[I],p,T,y)),F=A(b(f[I],h,M,S));L(q,re+V,F),\
 x(q,re,F,V,0,Hr*2)}};if(s)s.forEach(G);else for(let I=o;I<=r;I++)G(I);return\
 {stroke:Q>0?q:null,fill:q,clip:ee,flags:Mo|Xl}})}function gu(e){return(t,n,o\
-,r,s,l)=>{o!=r&&(s!=o&&l!=o&&e(t,n,o),s!=r&&l!=r&&e(t,n,r),e(t,n,l))}}var Pd\
-=gu(Lo),Cd=gu(Ao);function _u(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>K\
+,r,s,l)=>{o!=r&&(s!=o&&l!=o&&e(t,n,o),s!=r&&l!=r&&e(t,n,r),e(t,n,l))}}var Md\
+=gu(Lo),Rd=gu(Ao);function _u(e){let t=ie(e?.alignGaps,0);return(n,o,r,s)=>K\
 n(n,o,(l,a,f,p,h,g,b,y,S,T,M)=>{[r,s]=zr(f,r,s);let A=l.pxRound,v=O=>A(g(O,p\
-,T,y)),L=O=>A(b(O,h,M,S)),x,Q;p.ori==0?(x=Lo,Q=Pd):(x=Ao,Q=Cd);let V=p.dir*(\
+,T,y)),L=O=>A(b(O,h,M,S)),x,Q;p.ori==0?(x=Lo,Q=Md):(x=Ao,Q=Rd);let V=p.dir*(\
 p.ori==0?1:-1),Y={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,\
 flags:Mo},q=Y.stroke,ee=!1;if(s-r>=T*4){let O=j=>n.posToVal(j,p.key,!0),G=nu\
 ll,I=null,re,F,dt,Se=v(a[V==1?r:s]),le=v(a[r]),me=v(a[s]),te=O(V==1?le+1:me-\
@@ -827,7 +827,7 @@ t[R,B]=ps(n,o);if(l.fill!=null||R!=0){let O=Y.fill=new Path2D(q),G=l.fillTo(\
 n,o,l.min,l.max,R),I=L(G),re=v(a[r]),F=v(a[s]);V==-1&&([F,re]=[re,F]),x(O,F,\
 I),x(O,re,I)}if(!l.spanGaps){let O=[];ee&&O.push(...ms(a,f,r,s,V,v,t)),Y.gap\
 s=O=l.gaps(n,o,r,s,O),Y.clip=Gr(O,p.ori,y,S,T,M)}return B!=0&&(Y.band=B==2?[\
-cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Td(e){let t=\
+cn(n,o,r,s,q,-1),cn(n,o,r,s,q,1)]:cn(n,o,r,s,q,B)),Y})}function Ld(e){let t=\
 ie(e.align,1),n=ie(e.ascDesc,!1),o=ie(e.alignGaps,0),r=ie(e.extend,!1);retur\
 n(s,l,a,f)=>Kn(s,l,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
 ,{left:Q,width:V}=s.bbox,Y=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
@@ -844,7 +844,7 @@ f,le),z.clip=Gr(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[cn(s,l,a,f,R,\
 -1),cn(s,l,a,f,R,1)]:cn(s,l,a,f,R,Se)),z})}function Aa(e,t,n,o,r,s,l=ge){if(\
 e.length>1){let a=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if\
 (a!=null){let h=ze(e[f]-e[a]);h<p&&(p=h,l=ze(n(e[f],o,r,s)-n(e[a],o,r,s)))}a\
-=f}}return l}function Md(e){e=e||er;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
+=f}}return l}function Ad(e){e=e||er;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
 o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let s=oe(r)\
 ,l=1-t[0],a=ie(t[1],ge),f=ie(t[2],1),p=ie(e.disp,er),h=ie(e.each,y=>{}),{fil\
 l:g,stroke:b}=p;return(y,S,T,M)=>Kn(y,S,(A,v,L,x,Q,V,Y,q,ee,z,R)=>{let B=A.p\
@@ -873,7 +873,7 @@ e(ye,Ee),Q,R,ee),Qt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
 (Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Qt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
 y,S,E,Qt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
 idth==0?A._fill:A._stroke??A._fill,rt.width=0),rt.fill=Gt?Ct:no,rt})}functio\
-n Rd(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Kn(o,r,(a,f,p,h,g,b,y,S,\
+n Nd(e,t){let n=ie(t?.alignGaps,0);return(o,r,s,l)=>Kn(o,r,(a,f,p,h,g,b,y,S,\
 T,M,A)=>{[s,l]=zr(p,s,l);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
 )),Q,V,Y;h.ori==0?(Q=Qr,Y=Lo,V=pu):(Q=Kr,Y=Ao,V=mu);let q=h.dir*(h.ori==0?1:\
 -1),ee=L(f[q==1?s:l]),z=ee,R=[],B=[];for(let F=q==1?s:l;F>=s&&F<=l;F+=q)if(p\
@@ -883,7 +883,7 @@ I,re]=ps(o,r);if(a.fill!=null||I!=0){let F=O.fill=new Path2D(G),dt=a.fillTo(\
 o,r,a.min,a.max,I),Se=x(dt);Y(F,z,Se),Y(F,ee,Se)}if(!a.spanGaps){let F=[];F.\
 push(...ms(f,p,s,l,q,L,n)),O.gaps=F=a.gaps(o,r,s,l,F),O.clip=Gr(F,h.ori,S,T,\
 M,A)}return re!=0&&(O.band=re==2?[cn(o,r,s,l,G,-1),cn(o,r,s,l,G,1)]:cn(o,r,s\
-,l,G,re)),O})}function Ld(e){return Rd(Ad,e)}function Ad(e,t,n,o,r,s){let l=\
+,l,G,re)),O})}function Od(e){return Nd(Dd,e)}function Dd(e,t,n,o,r,s){let l=\
 e.length;if(l<2)return null;let a=new Path2D;if(n(a,e[0],t[0]),l==2)o(a,e[1]\
 ,t[1]);else{let f=Array(l),p=Array(l-1),h=Array(l-1),g=Array(l-1);for(let b=\
 0;b<l-1;b++)h[b]=t[b+1]-t[b],g[b]=e[b+1]-e[b],p[b]=h[b]/g[b];f[0]=p[0];for(l\
@@ -891,59 +891,59 @@ et b=1;b<l-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(g[b-\
 1]+g[b])/((2*g[b]+g[b-1])/p[b-1]+(g[b]+2*g[b-1])/p[b]),isFinite(f[b])||(f[b]\
 =0));f[l-1]=p[l-2];for(let b=0;b<l-1;b++)r(a,e[b]+g[b]/3,t[b]+f[b]*g[b]/3,e[\
 b+1]-g[b]/3,t[b+1]-f[b+1]*g[b]/3,e[b+1],t[b+1])}return a}var es=new Set;func\
-tion Na(){for(let e of es)e.syncRect(!0)}Ro&&(Gn(ff,xo,Na),Gn(df,xo,Na,!0),G\
-n(Fr,xo,()=>{tt.pxRatio=fe}));var Nd=_u(),Od=hu();function Oa(e,t,n,o){retur\
+tion Na(){for(let e of es)e.syncRect(!0)}Ro&&(Gn(mf,xo,Na),Gn(hf,xo,Na,!0),G\
+n(Fr,xo,()=>{tt.pxRatio=fe}));var Ed=_u(),Vd=hu();function Oa(e,t,n,o){retur\
 n(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((s,l)=>ts(\
-s,l,t,n))}function Dd(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
+s,l,t,n))}function $d(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
 ts(e,t,n,o){return De({},t==0?n:o,e)}function yu(e,t,n){return t==null?Co:[t\
-,n]}var Ed=yu;function Vd(e,t,n){return t==null?Co:Ir(t,n,ss,!0)}function bu\
-(e,t,n,o){return t==null?Co:qr(t,n,e.scales[o].log,!1)}var $d=bu;function wu\
-(e,t,n,o){return t==null?Co:ls(t,n,e.scales[o].log,!1)}var jd=wu;function Hd\
+,n]}var jd=yu;function Hd(e,t,n){return t==null?Co:Ir(t,n,ss,!0)}function bu\
+(e,t,n,o){return t==null?Co:qr(t,n,e.scales[o].log,!1)}var Fd=bu;function wu\
+(e,t,n,o){return t==null?Co:ls(t,n,e.scales[o].log,!1)}var Id=wu;function Wd\
 (e,t,n,o,r){let s=ft(fa(e),fa(t)),l=t-e,a=qt(r/o*l,n);do{let f=n[a],p=o*f/l;\
 if(p>=r&&s+(f<5?Pn.get(f):0)<=17)return[f,p]}while(++a<n.length);return[0,0]\
 }function Da(e){let t,n;return e=e.replace(/(\\d+)px/,(o,r)=>(t=We((n=+r)*fe\
-))+"px"),[e,t,n]}function Fd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
+))+"px"),[e,t,n]}function zd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
  n=_e(t[2]*fe,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function tt(\
 e,t,n){let o={mode:ie(e.mode,1)},r=o.mode;function s(i,c,d,m){let _=c.valToP\
 ct(i);return m+d*(c.dir==-1?1-_:_)}function l(i,c,d,m){let _=c.valToPct(i);r\
 eturn m+d*(c.dir==-1?_:1-_)}function a(i,c,d,m){return c.ori==0?s(i,c,d,m):l\
-(i,c,d,m)}o.valToPosH=s,o.valToPosV=l;let f=!1;o.status=0;let p=o.root=Dt(Uc\
-);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Kc,p);i.textCon\
-tent=e.title}let h=zt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Jc,p);Gn("cl\
+(i,c,d,m)}o.valToPosH=s,o.valToPosV=l;let f=!1;o.status=0;let p=o.root=Dt(Kc\
+);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Zc,p);i.textCon\
+tent=e.title}let h=zt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Xc,p);Gn("cl\
 ick",b,i=>{i.target===S&&(be!=ho||Pe!=go)&&et.click(o,i)},!0);let y=o.under=\
-Dt(Yc,b);b.appendChild(h);let S=o.over=Dt(Zc,b);e=To(e);let T=+ie(e.pxAlign,\
+Dt(ef,b);b.appendChild(h);let S=o.over=Dt(tf,b);e=To(e);let T=+ie(e.pxAlign,\
 1),M=La(T);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let A=e.\
-ms||.001,v=o.series=r==1?Oa(e.series||[],Sa,Ma,!1):Dd(e.series||[null],Ta),L\
+ms||.001,v=o.series=r==1?Oa(e.series||[],Sa,Ma,!1):$d(e.series||[null],Ta),L\
 =o.axes=Oa(e.axes||[],ka,Pa,!0),x=o.scales={},Q=o.bands=e.bands||[];Q.forEac\
 h(i=>{i.fill=oe(i.fill||null),i.dir=ie(i.dir,-1)});let V=r==2?v[1].facets[0]\
-.scale:v[0].scale,Y={axes:uc,series:rc},q=(e.drawOrder||["axes","series"]).m\
+.scale:v[0].scale,Y={axes:dc,series:ic},q=(e.drawOrder||["axes","series"]).m\
 ap(i=>Y[i]);function ee(i){let c=i.distr==3?d=>un(d>0?d:i.clamp(o,d,i.min,i.\
 max,i.key)):i.distr==4?d=>Wl(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
  d=>{let m=c(d),{_min:_,_max:w}=i,k=w-_;return(m-_)/k}}function z(i){let c=x\
 [i];if(c==null){let d=(e.scales||er)[i]||er;if(d.from!=null){z(d.from);let m\
 =De({},x[d.from],d,{key:i});m.valToPct=ee(m),x[i]=m}else{c=x[i]=De({},i==V?a\
-u:kd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
+u:Pd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
 ]==null||_[1]==null)&&(_={min:_[0]==null?aa:{mode:1,hard:_[0],soft:_[0]},max\
 :_[1]==null?aa:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&Ur(_))){let k=_;_=(P,\
-C,N)=>C==null?Co:Ir(C,N,k)}c.range=oe(_||(m?Ed:i==V?c.distr==3?$d:c.distr==4\
-?jd:yu:c.distr==3?bu:c.distr==4?wu:Vd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
-clamp||vd),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
+C,N)=>C==null?Co:Ir(C,N,k)}c.range=oe(_||(m?jd:i==V?c.distr==3?Fd:c.distr==4\
+?Id:yu:c.distr==3?bu:c.distr==4?wu:Hd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
+clamp||xd),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
 ch(i=>{z(i.scale)}),L.forEach(i=>{z(i.scale)});for(let i in e.scales)z(i);le\
-t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Gc),O=s,G=l):(St(p,Qc),O=l,G=s);let I=\
+t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Jc),O=s,G=l):(St(p,Yc),O=l,G=s);let I=\
 {};for(let i in x){let c=x[i];(c.min!=null||c.max!=null)&&(I[i]={min:c.min,m\
 ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(We(i/A))),F=e.fmtD\
-ate||us,dt=A==1?Qf(re):Yf(re),Se=ba(re,ya(A==1?Gf:Jf,F)),le=va(re,wa(Xf,F)),\
-me=[],te=o.legend=De({},nd,e.legend),j=o.cursor=De({},ad,{drag:{y:r==2}},e.c\
+ate||us,dt=A==1?Yf(re):ed(re),Se=ba(re,ya(A==1?Jf:Xf,F)),le=va(re,wa(nd,F)),\
+me=[],te=o.legend=De({},ld,e.legend),j=o.cursor=De({},fd,{drag:{y:r==2}},e.c\
 ursor),Ee=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
 e.dash=oe(xe.dash),xe.stroke=oe(xe.stroke),xe.fill=oe(xe.fill);let de,Vt,gt,\
 Me=[],Gt=[],on,Ct=!1,fn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
-l,on=Ct?i(o,1,0):{_:0};for(let c in on)fn[c]=os}if(Ee)if(de=zt("table",rf,p)\
+l,on=Ct?i(o,1,0):{_:0};for(let c in on)fn[c]=os}if(Ee)if(de=zt("table",af,p)\
 ,gt=zt("tbody",null,de),te.mount(o,de),Ct){Vt=zt("thead",null,de,gt);let i=z\
 t("tr",null,Vt);zt("th",null,i);for(var eo in on)zt("th",Ki,i).textContent=e\
-o}else St(de,sf),te.live&&St(de,lf);let to={show:!0},Do={show:!1};function l\
-r(i,c){if(c==0&&(Ct||!te.live||r==2))return Co;let d=[],m=zt("tr",af,gt,gt.c\
+o}else St(de,cf),te.live&&St(de,uf);let to={show:!0},Do={show:!1};function l\
+r(i,c){if(c==0&&(Ct||!te.live||r==2))return Co;let d=[],m=zt("tr",ff,gt,gt.c\
 hildNodes[c]);St(m,i.class),i.show||St(m,Un);let _=zt("th",null,m);if(xe.sho\
-w){let P=Dt(uf,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
+w){let P=Dt(df,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
 dash(o,c)+" "+xe.stroke(o,c)),P.style.background=xe.fill(o,c)}}let w=Dt(Ki,_\
 );i.label instanceof HTMLElement?w.appendChild(i.label):w.textContent=i.labe\
 l,c>0&&(xe.show||(w.style.color=i.width>0?xe.stroke(o,c):xe.fill(o,c)),rt("c\
@@ -951,22 +951,22 @@ lick",_,P=>{if(j._lock)return;An(P);let C=v.indexOf(i);if((P.ctrlKey||P.meta\
 Key)!=te.isolate){let N=v.some((D,$)=>$>0&&$!=C&&D.show);v.forEach((D,$)=>{$\
 >0&&Jt($,N?$==C?to:Do:to,!0,Ae.setSeries)})}else Jt(C,{show:!i.show},!0,Ae.s\
 etSeries)},!1),lo&&rt(Xi,_,P=>{j._lock||(An(P),Jt(v.indexOf(i),yo,!0,Ae.setS\
-eries))},!1));for(var k in on){let P=zt("td",cf,m);P.textContent="--",d.push\
+eries))},!1));for(var k in on){let P=zt("td",pf,m);P.textContent="--",d.push\
 (P)}return[m,d]}let Cn=new Map;function rt(i,c,d,m=!0){let _=Cn.get(c)||{},w\
 =j.bind[i](o,c,d,m);w&&(Gn(i,c,_[i]=w),Cn.set(c,_))}function no(i,c,d){let m\
 =Cn.get(c)||{};for(let _ in m)(i==null||_==i)&&(Kl(_,c,m[_]),delete m[_]);i=\
 =null&&Cn.delete(c)}let rn=0,Tn=0,Z=0,E=0,ye=0,Ve=0,oo=ye,Mn=Ve,Qt=Z,Rn=E,_t\
 =0,Tt=0,pt=0,$t=0;o.bbox={};let ol=!1,sr=!1,ro=!1,Ln=!1,ir=!1,Mt=!1;function\
  rl(i,c,d){(d||i!=o.width||c!=o.height)&&Cs(i,c),co(!1),ro=!0,sr=!0,fo()}fun\
-ction Cs(i,c){o.width=rn=Z=i,o.height=Tn=E=c,ye=Ve=0,Yu(),Zu();let d=o.bbox;\
+ction Cs(i,c){o.width=rn=Z=i,o.height=Tn=E=c,ye=Ve=0,ec(),tc();let d=o.bbox;\
 _t=d.left=qn(ye*fe,.5),Tt=d.top=qn(Ve*fe,.5),pt=d.width=qn(Z*fe,.5),$t=d.hei\
-ght=qn(E*fe,.5)}let Qu=3;function Ku(){let i=!1,c=0;for(;!i;){c++;let d=ic(c\
-),m=ac(c);i=c==Qu||d&&m,i||(Cs(o.width,o.height),sr=!0)}}function Ju({width:\
-i,height:c}){rl(i,c)}o.setSize=Ju;function Yu(){let i=!1,c=!1,d=!1,m=!1;L.fo\
+ght=qn(E*fe,.5)}let Yu=3;function Zu(){let i=!1,c=0;for(;!i;){c++;let d=cc(c\
+),m=fc(c);i=c==Yu||d&&m,i||(Cs(o.width,o.height),sr=!0)}}function Xu({width:\
+i,height:c}){rl(i,c)}o.setSize=Xu;function ec(){let i=!1,c=!1,d=!1,m=!1;L.fo\
 rEach((_,w)=>{if(_.show&&_._show){let{side:k,_size:P}=_,C=k%2,N=_.label!=nul\
 l?_.labelSize:0,D=P+N;D>0&&(C?(Z-=D,k==3?(ye+=D,m=!0):d=!0):(E-=D,k==0?(Ve+=\
 D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,Z-=dn[1]+dn[3],ye+=dn[3],E\
--=dn[2]+dn[0],Ve+=dn[0]}function Zu(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
+-=dn[2]+dn[0],Ve+=dn[0]}function tc(){let i=ye+Z,c=Ve+E,d=ye,m=Ve;function _\
 (w,k){switch(w){case 1:return i+=k,i-k;case 2:return c+=k,c-k;case 3:return \
 d-=k,d+k;case 0:return m-=k,m+k}}L.forEach((w,k)=>{if(w.show&&w._show){let P\
 =w.side;w._pos=_(P,w._size),w.label!=null&&(w._lpos=_(P,w.labelSize))}})}if(\
@@ -982,35 +982,35 @@ he<=N&&(C=U)}else C=U==null?ne:ne==null?U:k-ne<=U-k?ne:U}else D&&ze(K-O(ae[k\
 et nt=j.points;nt.show=oe(nt.show),nt.size=oe(nt.size),nt.stroke=oe(nt.strok\
 e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Kt=o.focus=De({},e.focus||{\
 alpha:.3},j.focus),lo=Kt.prox>=0,so=lo&&nt.one,Rt=[],io=[],ao=[];function Ts\
-(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,of),St(d,i.\
+(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,sf),St(d,i.\
 class),nn(d,-10,-10,Z,E),S.insertBefore(d,Rt[c]),d}function Ms(i,c){if(r==1|\
 |c>0){let d=r==1&&x[i.scale].time,m=i.value;i.value=d?ma(m)?va(re,wa(m,F)):m\
-||le:m||yd,i.label=i.label||(d?cd:ud)}if(so||c>0){i.width=i.width==null?1:i.\
-width,i.paths=i.paths||Nd||kf,i.fillTo=oe(i.fillTo||Sd),i.pxAlign=+ie(i.pxAl\
+||le:m||vd,i.label=i.label||(d?pd:dd)}if(so||c>0){i.width=i.width==null?1:i.\
+width,i.paths=i.paths||Ed||Pf,i.fillTo=oe(i.fillTo||Cd),i.pxAlign=+ie(i.pxAl\
 ign,T),i.pxRound=La(i.pxAlign),i.stroke=oe(i.stroke||null),i.fill=oe(i.fill|\
-|null),i._stroke=i._fill=i._paths=i._focus=null;let d=bd(ft(1,i.width),1),m=\
-i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Od,_\
+|null),i._stroke=i._fill=i._paths=i._focus=null;let d=kd(ft(1,i.width),1),m=\
+i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Vd,_\
 stroke:null,_fill:null},i.points);m.show=oe(m.show),m.filter=oe(m.filter),m.\
 fill=oe(m.fill),m.stroke=oe(m.stroke),m.paths=oe(m.paths),m.pxAlign=i.pxAlig\
 n}if(Ee){let d=lr(i,c);Me.splice(c,0,d[0]),Gt.splice(c,0,d[1]),te.values.pus\
 h(null)}if(ot){me.splice(c,0,null);let d=null;so?c==0&&(d=Ts(i,c)):c>0&&(d=T\
 s(i,c)),Rt.splice(c,0,d),io.splice(c,0,0),ao.splice(c,0,0)}Qe("addSeries",c)\
-}function Xu(i,c){c=c??v.length,i=r==1?ts(i,c,Sa,Ma):ts(i,c,{},Ta),v.splice(\
-c,0,i),Ms(v[c],c)}o.addSeries=Xu;function ec(i){if(v.splice(i,1),Ee){te.valu\
+}function nc(i,c){c=c??v.length,i=r==1?ts(i,c,Sa,Ma):ts(i,c,{},Ta),v.splice(\
+c,0,i),Ms(v[c],c)}o.addSeries=nc;function oc(i){if(v.splice(i,1),Ee){te.valu\
 es.splice(i,1),Gt.splice(i,1);let c=Me.splice(i,1)[0];no(null,c.firstChild),\
 c.remove()}ot&&(me.splice(i,1),Rt.splice(i,1)[0].remove(),io.splice(i,1),ao.\
-splice(i,1)),Qe("delSeries",i)}o.delSeries=ec;let Nn=[!1,!1,!1,!1];function \
-tc(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
+splice(i,1)),Qe("delSeries",i)}o.delSeries=oc;let Nn=[!1,!1,!1,!1];function \
+rc(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
 ale=d?v[1].scale:V,m=x[i.scale]);let _=m.time;i.size=oe(i.size),i.space=oe(i\
 .space),i.rotate=oe(i.rotate),xn(i.incrs)&&i.incrs.forEach(k=>{!Pn.has(k)&&P\
-n.set(k,za(k))}),i.incrs=oe(i.incrs||(m.distr==2?qf:_?A==1?Uf:Kf:Bn)),i.spli\
-ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Yl:m.distr==4?pd:dd)),i.stroke=\
+n.set(k,za(k))}),i.incrs=oe(i.incrs||(m.distr==2?Gf:_?A==1?Kf:Zf:Bn)),i.spli\
+ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Yl:m.distr==4?gd:hd)),i.stroke=\
 oe(i.stroke),i.grid.stroke=oe(i.grid.stroke),i.ticks.stroke=oe(i.ticks.strok\
 e),i.border.stroke=oe(i.border.stroke);let w=i.values;i.values=xn(w)&&!xn(w[\
-0])?oe(w):_?xn(w)?ba(re,ya(w,F)):ma(w)?Zf(re,w):w||Se:w||fd,i.filter=oe(i.fi\
-lter||(m.distr>=3&&m.log==10?gd:m.distr==3&&m.log==2?_d:Ia)),i.font=Da(i.fon\
+0])?oe(w):_?xn(w)?ba(re,ya(w,F)):ma(w)?td(re,w):w||Se:w||md,i.filter=oe(i.fi\
+lter||(m.distr>=3&&m.log==10?bd:m.distr==3&&m.log==2?wd:Ia)),i.font=Da(i.fon\
 t),i.labelFont=Da(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
-=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(Xc\
+=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(nf\
 ,b))}}function Eo(i,c,d,m){let[_,w,k,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
 c==0&&!_||c==2&&!k?We(ka.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?We(P\
 a.size/2):0),N}let Rs=o.padding=(e.padding||[Eo,Eo,Eo,Eo]).map(i=>oe(ie(i,Eo\
@@ -1030,12 +1030,12 @@ l,al,ul,cl,fl,dl,mt;function As(i,c,d,m,_,w){i??=Yi,d??=as,m??="butt",_??=Yi\
 etLineDash(il=d)}function Ns(i,c,d,m){c!=uo&&(g.fillStyle=uo=c),i!=cl&&(g.fo\
 nt=cl=i),d!=fl&&(g.textAlign=fl=d),m!=dl&&(g.textBaseline=dl=m)}function pl(\
 i,c,d,m,_=0){if(m.length>0&&i.auto(o,Vo)&&(c==null||c.min==null)){let w=ie(q\
-e,0),k=ie(Be,m.length-1),P=d.min==null?gf(m,w,k,_,i.distr==3):[d.min,d.max];\
+e,0),k=ie(Be,m.length-1),P=d.min==null?bf(m,w,k,_,i.distr==3):[d.min,d.max];\
 i.min=Bt(i.min,d.min=P[0]),i.max=ft(i.max,d.max=P[1])}}let Os={min:null,max:\
-null};function nc(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
+null};function lc(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
 ]!=null&&_.auto(o,Vo))&&(I[m]=Os)}for(let m in x){let _=x[m];I[m]==null&&_.f\
 rom!=null&&I[_.from]!=null&&(I[m]=Os)}I[V]!=null&&co(!0);let i={};for(let m \
-in I){let _=I[m];if(_!=null){let w=i[m]=To(x[m],Pf);if(_.min!=null)De(w,_);e\
+in I){let _=I[m];if(_!=null){let w=i[m]=To(x[m],Mf);if(_.min!=null)De(w,_);e\
 lse if(m!=V||r==2)if(Xe==0&&w.from==null){let k=w.range(o,null,null,m);w.min\
 =k[0],w.max=k[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,_)=>{if(r==1\
 ){let w=m.scale,k=I[w];if(k==null)return;let P=i[w];if(_==0){let C=P.range(o\
@@ -1054,12 +1054,12 @@ tr;w._min=k==3?un(w.min):k==4?Wl(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
 _max=k==3?un(w.max):k==4?Wl(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
 !0}}if(d){v.forEach((m,_)=>{r==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
 aths=null)});for(let m in c)ro=!0,Qe("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
-}for(let m in I)I[m]=null}function oc(i){let c=Jl(qe-1,0,Xe-1),d=Jl(Be+1,0,X\
+}for(let m in I)I[m]=null}function sc(i){let c=Jl(qe-1,0,Xe-1),d=Jl(Be+1,0,X\
 e-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==null&&d<Xe-1;)d++;return[c,d]}func\
-tion rc(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Kt.alpha;i&&(g.globalAlpha\
+tion ic(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Kt.alpha;i&&(g.globalAlpha\
 =mt=Kt.alpha),v.forEach((c,d)=>{if(d>0&&c.show&&(Ds(d,!1),Ds(d,!0),c._paths=\
 =null)){let m=mt;mt!=c.alpha&&(g.globalAlpha=mt=c.alpha);let _=r==2?[0,t[d][\
-0].length-1]:oc(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
+0].length-1]:sc(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
 mt=m)}}),v.forEach((c,d)=>{if(d>0&&c.show){let m=mt;mt!=c.alpha&&(g.globalAl\
 pha=mt=c.alpha),c._paths!=null&&Es(d,!1);{let _=c._paths!=null?c._paths.gaps\
 :null,w=c.points.show(o,d,qe,Be,_),k=c.points.filter(o,d,w,_);(w||k)&&(c.poi\
@@ -1070,10 +1070,10 @@ et d=c?v[i].points:v[i],{stroke:m,fill:_,clip:w,flags:k,_stroke:P=d._stroke,\
 _fill:C=d._fill,_width:N=d.width}=d._paths;N=_e(N*fe,3);let D=null,$=N%2/2;c\
 &&C==null&&(C=N>0?"#fff":P);let K=d.pxAlign==1&&$>0;if(K&&g.translate($,$),!\
 c){let ae=_t-N/2,se=Tt-N/2,ne=pt+N,U=$t+N;D=new Path2D,D.rect(ae,se,ne,U)}c?\
-ml(P,N,d.dash,d.cap,C,m,_,k,w):lc(i,P,N,d.dash,d.cap,C,m,_,k,D,w),K&&g.trans\
-late(-$,-$)}function lc(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&Q.forEach((K,a\
+ml(P,N,d.dash,d.cap,C,m,_,k,w):ac(i,P,N,d.dash,d.cap,C,m,_,k,D,w),K&&g.trans\
+late(-$,-$)}function ac(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&Q.forEach((K,a\
 e)=>{if(K.series[0]==i){let se=v[K.series[1]],ne=t[K.series[1]],U=(se._paths\
-||er).band;xn(U)&&(U=K.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&yf(ne,qe,\
+||er).band;xn(U)&&(U=K.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&vf(ne,qe,\
 Be)?(ve=K.fill(o,ae)||w,H=se._paths.clip):U=null,ml(c,d,m,_,ve,k,P,C,N,D,H,U\
 ),$=!0}}),$||ml(c,d,m,_,w,k,P,C,N,D)}let Vs=Mo|Xl;function ml(i,c,d,m,_,w,k,\
 P,C,N,D,$){As(i,c,d,m,_),(C||N||$)&&(g.save(),C&&g.clip(C),N&&g.clip(N)),$?(\
@@ -1082,21 +1082,21 @@ P&Vs)==Vs?(g.clip($),D&&g.clip(D),fr(_,k),cr(i,w,c)):P&Xl?(fr(_,k),g.clip($)\
 w,c)):(fr(_,k),cr(i,w,c)),(C||N||$)&&g.restore()}function cr(i,c,d){d>0&&(c \
 instanceof Map?c.forEach((m,_)=>{g.strokeStyle=ur=_,g.stroke(m)}):c!=null&&i\
 &&g.stroke(c))}function fr(i,c){c instanceof Map?c.forEach((d,m)=>{g.fillSty\
-le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function sc(i,c,d,m){let _=L[i],w;\
+le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function uc(i,c,d,m){let _=L[i],w;\
 if(m<=0)w=[0,0];else{let k=_._space=_.space(o,i,c,d,m),P=_._incrs=_.incrs(o,\
-i,c,d,m,k);w=Hd(c,d,P,m,k)}return _._found=w}function hl(i,c,d,m,_,w,k,P,C,N\
+i,c,d,m,k);w=Wd(c,d,P,m,k)}return _._found=w}function hl(i,c,d,m,_,w,k,P,C,N\
 ){let D=k%2/2;T==1&&g.translate(D,D),As(P,k,C,N,P),g.beginPath();let $,K,ae,\
 se,ne=_+(m==0||m==3?-w:w);d==0?(K=_,se=ne):($=_,ae=ne);for(let U=0;U<i.lengt\
 h;U++)c[U]!=null&&(d==0?$=ae=i[U]:K=se=i[U],g.moveTo($,K),g.lineTo(ae,se));g\
-.stroke(),T==1&&g.translate(-D,-D)}function ic(i){let c=!0;return L.forEach(\
+.stroke(),T==1&&g.translate(-D,-D)}function cc(i){let c=!0;return L.forEach(\
 (d,m)=>{if(!d.show)return;let _=x[d.scale];if(_.min==null){d._show&&(c=!1,d.\
 _show=!1,co(!1));return}else d._show||(c=!1,d._show=!0,co(!1));let w=d.side,\
-k=w%2,{min:P,max:C}=_,[N,D]=sc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
+k=w%2,{min:P,max:C}=_,[N,D]=uc(m,P,C,k==0?Z:E);if(D==0)return;let $=_.distr=\
 =2,K=d._splits=d.splits(o,m,P,C,N,D,$),ae=_.distr==2?K.map(H=>jt[H]):K,se=_.\
 distr==2?jt[K[1]]-jt[K[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
 ,D,se);d._rotate=w==2?d.rotate(o,ne,m,D):0;let U=d._size;d._size=Et(d.size(o\
-,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function ac(i){let c=!0;return Rs.\
-forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function uc()\
+,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function fc(i){let c=!0;return Rs.\
+forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function dc()\
 {for(let i=0;i<L.length;i++){let c=L[i];if(!c.show||!c._show)continue;let d=\
 c.side,m=d%2,_,w,k=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
 !=null){let st=c.labelGap*P,wt=We((c._lpos+st)*fe);Ns(c.labelFont[0],k,"cent\
@@ -1121,10 +1121,10 @@ t.stroke(o,i),Xt.dash,Xt.cap),H.show&&hl([Le],[1],m==0?1:0,m==0?1:2,m==1?Tt:\
 _t,m==1?$t:pt,_e(H.width*fe,3),H.stroke(o,i),H.dash,H.cap)}Qe("drawAxes")}fu\
 nction co(i){v.forEach((c,d)=>{d>0&&(c._paths=null,i&&(r==1?(c.min=null,c.ma\
 x=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}let dr=!1,gl=!1,$o=\
-[];function cc(){gl=!1;for(let i=0;i<$o.length;i++)Qe(...$o[i]);$o.length=0}\
-function fo(){dr||(Nf($s),dr=!0)}function fc(i,c=!1){dr=!0,gl=c,i(o),$s(),c&\
-&$o.length>0&&queueMicrotask(cc)}o.batch=fc;function $s(){if(ol&&(nc(),ol=!1\
-),ro&&(Ku(),ro=!1),sr){if(ke(y,ko,ye),ke(y,"top",Ve),ke(y,Jo,Z),ke(y,Yo,E),k\
+[];function pc(){gl=!1;for(let i=0;i<$o.length;i++)Qe(...$o[i]);$o.length=0}\
+function fo(){dr||(Ef($s),dr=!0)}function mc(i,c=!1){dr=!0,gl=c,i(o),$s(),c&\
+&$o.length>0&&queueMicrotask(pc)}o.batch=mc;function $s(){if(ol&&(lc(),ol=!1\
+),ro&&(Zu(),ro=!1),sr){if(ke(y,ko,ye),ke(y,"top",Ve),ke(y,Jo,Z),ke(y,Yo,E),k\
 e(S,ko,ye),ke(S,"top",Ve),ke(S,Jo,Z),ke(S,Yo,E),ke(b,Jo,rn),ke(b,Yo,Tn),h.wi\
 dth=We(rn*fe),h.height=We(Tn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
 de:_})=>{if(i!=null)if(c){let w=_===3||_===0?d:0,k=_%2==1;ke(i,k?"left":"top\
@@ -1145,38 +1145,38 @@ r(we),ir=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(wl(),Mt=!\
 min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=qt(c.min,t[0]),c.max=qt(c.ma\
 x,t[0]),c.min==c.max&&c.max++),I[i]=c,ol=!0,fo()}}o.setScale=_l;let yl,bl,po\
 ,mo,js,Hs,ho,go,Fs,Is,be,Pe,pn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(yl=Dt\
-(tf,S)),j.y&&(bl=Dt(nf,S)),R.ori==0?(po=yl,mo=bl):(po=bl,mo=yl),be=j.left,Pe\
+(rf,S)),j.y&&(bl=Dt(lf,S)),R.ori==0?(po=yl,mo=bl):(po=bl,mo=yl),be=j.left,Pe\
 =j.top);let we=o.select=De({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
-.select),_o=we.show?Dt(ef,we.over?S:y):null;function pr(i,c){if(we.show){for\
+.select),_o=we.show?Dt(of,we.over?S:y):null;function pr(i,c){if(we.show){for\
 (let d in i)we[d]=i[d],d in kl&&ke(_o,d,i[d]);c!==!1&&Qe("setSelect")}}o.set\
-Select=pr;function dc(i){if(v[i].show)Ee&&Ql(Me[i],Un);else if(Ee&&St(Me[i],\
+Select=pr;function hc(i){if(v[i].show)Ee&&Ql(Me[i],Un);else if(Ee&&St(Me[i],\
 Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&nn(d,-10,-10,Z,E)}}function mn(i,c,d){\
-_l(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&_c(i),c.show!=null&&\
-v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,dc(w),r==2?(mn(_.face\
+_l(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&wc(i),c.show!=null&&\
+v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,hc(w),r==2?(mn(_.face\
 ts[0].scale,null,null),mn(_.facets[1].scale,null,null)):mn(_.scale,null,null\
 ),fo())}),d!==!1&&Qe("setSeries",i,c),m&&Io("setSeries",o,i,c)}o.setSeries=J\
-t;function pc(i,c){De(Q[i],c)}function mc(i,c){i.fill=oe(i.fill||null),i.dir\
-=ie(i.dir,-1),c=c??Q.length,Q.splice(c,0,i)}function hc(i){i==null?Q.length=\
-0:Q.splice(i,1)}o.addBand=mc,o.setBand=pc,o.delBand=hc;function gc(i,c){v[i]\
+t;function gc(i,c){De(Q[i],c)}function _c(i,c){i.fill=oe(i.fill||null),i.dir\
+=ie(i.dir,-1),c=c??Q.length,Q.splice(c,0,i)}function yc(i){i==null?Q.length=\
+0:Q.splice(i,1)}o.addBand=_c,o.setBand=gc,o.delBand=yc;function bc(i,c){v[i]\
 .alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),Ee&&Me[i]&&(Me[i].style.op\
-acity=c)}let ln,hn,On,yo={focus:!0};function _c(i){if(i!=On){let c=i==null,d\
+acity=c)}let ln,hn,On,yo={focus:!0};function wc(i){if(i!=On){let c=i==null,d\
 =Kt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
-null:w,d&&gc(_,w?1:Kt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(ea,de,i=>{j._lock||\
+null:w,d&&bc(_,w?1:Kt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(ea,de,i=>{j._lock||\
 (An(i),On!=null&&Jt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
 ];d&&(i=i/fe-(m.ori==1?Ve:ye));let _=Z;m.ori==1&&(_=E,i=_-i),m.dir==-1&&(i=_\
 -i);let w=m._min,k=m._max,P=i/_,C=w+(k-w)*P,N=m.distr;return N==3?Po(10,C):N\
-==4?wf(C,m.asinh):N==100?m.bwd(C):C}function yc(i,c){let d=Yt(i,V,c);return \
-qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=yc,o.posToVal=Yt,o.valT\
+==4?Sf(C,m.asinh):N==100?m.bwd(C):C}function vc(i,c){let d=Yt(i,V,c);return \
+qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=vc,o.posToVal=Yt,o.valT\
 oPos=(i,c,d)=>x[c].ori==0?s(i,x[c],d?pt:Z,d?_t:0):l(i,x[c],d?$t:E,d?Tt:0),o.\
 setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function Ws(i,c){ke(_o,\
 ko,we.left=i),ke(_o,Jo,we.width=c)}function zs(i,c){ke(_o,"top",we.top=i),ke\
-(_o,Yo,we.height=c)}let jo=R.ori==0?Ws:zs,Ho=R.ori==1?Ws:zs;function bc(){if\
+(_o,Yo,we.height=c)}let jo=R.ori==0?Ws:zs,Ho=R.ori==1?Ws:zs;function kc(){if\
 (Ee&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
 e.values[i],d=0;for(let m in c)Gt[i][d++].firstChild.nodeValue=c[m]}}functio\
-n wl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):xf(i.idx)||me\
+n wl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):Tf(i.idx)||me\
 .fill(i.idx),te.idx=me[0]),Ee&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
-1&&!Ct)&&wc(d,me[d]);bc()}Mt=!1,c!==!1&&Qe("setLegend")}o.setLegend=wl;funct\
-ion wc(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
+1&&!Ct)&&Sc(d,me[d]);kc()}Mt=!1,c!==!1&&Qe("setLegend")}o.setLegend=wl;funct\
+ion Sc(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
 value(o,c==null?null:m[c],i,c),_=_==null?fn:{_}),te.values[i]=_}function Dn(\
 i,c,d){Fs=be,Is=Pe,[be,Pe]=j.move(o,be,Pe),j.left=be,j.top=Pe,ot&&(po&&nn(po\
 ,We(be),0,Z,E),mo&&nn(mo,0,We(Pe),Z,E));let m,_=qe>Be;ln=ge,hn=null;let w=R.\
@@ -1237,32 +1237,32 @@ N>0||D>0,K=Bs!=P||Us!=C||Gs!=N||Qs!=D;if($&&K&&pr(we),et.setScale&&$&&K){let\
  ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&mn(V,Yt(ae,V),Yt(a\
 e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&mn(\
 H,Yt(ne+U,H),Yt(ne,H))}Sl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
-;i!=null&&(no(Il,Ul),Io(Il,o,be,Pe,Z,E,null))}function vc(i,c,d,m,_,w,k){if(\
+;i!=null&&(no(Il,Ul),Io(Il,o,be,Pe,Z,E,null))}function xc(i,c,d,m,_,w,k){if(\
 j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,K;R.ori==0?($=Ue,K\
 =Ge):($=Ge,K=Ue),$&&K&&(C=be<=D||be>=Z-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
 :Z),K&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
 (null,!0,!0),P&&(pn=P)}function Ys(i,c,d,m,_,w,k){j._lock||(An(i),ll(),Sl(),\
-i!=null&&Io(ta,o,be,Pe,Z,E,null))}function Zs(){L.forEach(Fd),rl(o.width,o.h\
+i!=null&&Io(ta,o,be,Pe,Z,E,null))}function Zs(){L.forEach(zd),rl(o.width,o.h\
 eight,!0)}Gn(Fr,xo,Zs);let bo={};bo.mousedown=Ks,bo.mousemove=qs,bo.mouseup=\
 Js,bo.dblclick=Ys,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
 1&&Jt(d,m,!0,!1)},ot&&(rt(Zi,S,Ks),rt(Fl,S,qs),rt(Xi,S,i=>{An(i),Fo(!1)}),rt\
-(ea,S,vc),rt(ta,S,Ys),es.add(o),o.syncRect=Fo);let mr=o.hooks=e.hooks||{};fu\
+(ea,S,xc),rt(ta,S,Ys),es.add(o),o.syncRect=Fo);let mr=o.hooks=e.hooks||{};fu\
 nction Qe(i,c,d){gl?$o.push([i,c,d]):i in mr&&mr[i].forEach(m=>{m.call(null,\
 o,c,d)})}(e.plugins||[]).forEach(i=>{for(let c in i.hooks)mr[c]=(mr[c]||[]).\
 concat(i.hooks[c])});let Xs=(i,c,d)=>d,Ae=De({key:null,setSeries:!1,filters:\
 {pub:da,sub:da},scales:[V,v[1]?v[1].scale:null],match:[pa,pa,Xs],values:[nul\
 l,null]},j.sync);Ae.match.length==2&&Ae.match.push(Xs),j.sync=Ae;let ei=Ae.k\
 ey,xl=uu(ei);function Io(i,c,d,m,_,w,k){Ae.filters.pub(i,c,d,m,_,w,k)&&xl.pu\
-b(i,c,d,m,_,w,k)}xl.sub(o);function kc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
-,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=kc;function Sc(){xl.unsub(o),es.delet\
+b(i,c,d,m,_,w,k)}xl.sub(o);function Pc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
+,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=Pc;function Cc(){xl.unsub(o),es.delet\
 e(o),Cn.clear(),Kl(Fr,xo,Zs),p.remove(),de?.remove(),Qe("destroy")}o.destroy\
-=Sc;function Pl(){Qe("init",e,t),Ls(t||e.data,!1),I[V]?_l(V,I[V]):ll(),ir=we\
+=Cc;function Pl(){Qe("init",e,t),Ls(t||e.data,!1),I[V]?_l(V,I[V]):ll(),ir=we\
 .show&&(we.width>0||we.height>0),Ln=Mt=!0,rl(e.width,e.height)}return v.forE\
-ach(Ms),L.forEach(tc),n?n instanceof HTMLElement?(n.appendChild(p),Pl()):n(o\
+ach(Ms),L.forEach(rc),n?n instanceof HTMLElement?(n.appendChild(p),Pl()):n(o\
 ,Pl):Pl(),o}tt.assign=De;tt.fmtNum=is;tt.rangeNum=Ir;tt.rangeLog=qr;tt.range\
-Asinh=ls;tt.orient=Kn;tt.pxRatio=fe;tt.join=Af;tt.fmtDate=us,tt.tzDate=Wf;tt\
-.sync=uu;{tt.addGap=xd,tt.clipGaps=Gr;let e=tt.paths={points:hu};e.linear=_u\
-,e.stepped=Td,e.bars=Md,e.spline=Ld}var gs=50,Id=new Intl.Collator("en",{num\
+Asinh=ls;tt.orient=Kn;tt.pxRatio=fe;tt.join=Df;tt.fmtDate=us,tt.tzDate=Bf;tt\
+.sync=uu;{tt.addGap=Td,tt.clipGaps=Gr;let e=tt.paths={points:hu};e.linear=_u\
+,e.stepped=Ld,e.bars=Ad,e.spline=Od}var gs=50,qd=new Intl.Collator("en",{num\
 eric:!0});function Ut(e){let{title:t,columns:n,rows:o,idOf:r,head:s=vu}=e;re\
 turn o===void 0&&e.hasFailed===!0?null:o?.length?u("table",{"aria-label":t,c\
 hildren:[u("thead",{children:u("tr",{children:n.map(s)})}),u("tbody",{childr\
@@ -1273,25 +1273,25 @@ en:o.map(l=>u("tr",{class:r(l)===e.chosenId?"chosen":void 0,children:n.map((\
 kind:t}){return u("th",{scope:"col",class:t,children:e})}function No(e){let{\
 title:t,columns:n,rows:o,textOf:r}=e,{search:s="",sort:l=e.order,page:a=""}=\
 Ce.value.query,f=Hn(()=>{let b=s.trim().toLowerCase(),y=o?.filter(S=>r(S).to\
-LowerCase().includes(b));return y&&Wd(y,n,l)},[o,s,l]),p=Math.ceil((f?.lengt\
+LowerCase().includes(b));return y&&Bd(y,n,l)},[o,s,l]),p=Math.ceil((f?.lengt\
 h??0)/gs),h=Math.max(1,Math.min(Bo(a)??1,p)),g=u("input",{type:"search",plac\
 eholder:"Search","aria-label":\`Search \${t.toLowerCase()}\`,value:s,onInput\
 :b=>Pr(ce({search:b.currentTarget.value,page:""}),"replace")});return u(Oe,{\
 title:t,tools:g,children:[u(Ut,{...e,rows:f?.slice((h-1)*gs,h*gs),empty:o?.l\
-ength===0?e.empty:"Nothing matches the search.",head:b=>zd(b,l)}),p>1&&u("di\
+ength===0?e.empty:"Nothing matches the search.",head:b=>Ud(b,l)}),p>1&&u("di\
 v",{class:"card-foot",children:[u("span",{class:"note",children:["Page ",W(h\
 )," of ",W(p)]}),u(Fe,{to:h>1&&ce({page:h-1}),children:"Previous"}),u(Fe,{to\
-:h<p&&ce({page:h+1}),children:"Next"})]})]})}function Wd(e,t,n){let{rank:o=(\
+:h<p&&ce({page:h+1}),children:"Next"})]})]})}function Bd(e,t,n){let{rank:o=(\
 )=>0}=t.find(({title:l})=>l===n.replace(/^-/,""))??{},r=n.startsWith("-")?-1\
-:1,s=(l,a)=>typeof l=="string"?Id.compare(l,String(a)):Number(a)-l;return e.\
+:1,s=(l,a)=>typeof l=="string"?qd.compare(l,String(a)):Number(a)-l;return e.\
 map(l=>({row:l,place:o(l)})).sort((l,a)=>r*s(l.place,a.place)).map(({row:l})\
-=>l)}function zd(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return vu(e\
+=>l)}function Ud(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return vu(e\
 );let l=t===n==(n==="Name")?"ascending":"descending",a=t===n||t===\`-\${n}\`\
 ;return u("th",{scope:"col",class:\`sorts \${o??""}\`,"aria-sort":a?l:void 0\
 ,children:u("a",{href:ce({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})}v\
-ar Su=150,qd=3e4,ku=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
+ar Su=150,Gd=3e4,ku=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
 ){let{title:t,lines:n,points:o=[],format:r}=e,s=$e(null),l=$e(void 0),[a,f]=\
-Ne(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(Ud(e,f)\
+Ne(void 0);Nt(()=>{if(s.current===null)return;let y=l.current=new tt(Kd(e,f)\
 ,[[]],s.current),S=new ResizeObserver(([M])=>{y.setSize({width:M?.contentRec\
 t.width??0,height:Su})});S.observe(s.current);let T=()=>y.redraw();return ku\
 .addEventListener("change",T),()=>{ku.removeEventListener("change",T),S.disc\
@@ -1303,27 +1303,27 @@ b",{children:He(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"note\
  u(Oe,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
 ia-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:s}),b&&u\
 ("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",{c\
-lass:"note below",children:e.children}),u(Bd,{...e})]})}function Bd({title:e\
+lass:"note below",children:e.children}),u(Qd,{...e})]})}function Qd({title:e\
 ,lines:t,points:n=[],format:o}){let[r,s]=Ne(!1),l=[{title:"Time",cell:({atMs\
 :a})=>wn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
 (p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggle:\
 a=>s(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
 }),r&&u(Ut,{title:\`\${e}: the means of ten seconds, newest first\`,columns:\
 l,rows:Wi(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}functi\
-on Ud({lines:e,format:t},n){let o=s=>getComputedStyle(document.body).getProp\
+on Kd({lines:e,format:t},n){let o=s=>getComputedStyle(document.body).getProp\
 ertyValue(\`--\${s}\`),r={stroke:()=>o("muted"),font:\`11px \${o("sans")}\`,\
 ticks:{show:!1}};return{width:300,height:Su,ms:1,padding:[10,28,0,0],legend:\
 {show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:s})=>n(s\
 .idx??void 0)]},scales:{x:{range:({data:[s]})=>{let l=s[s.length-1]??0;retur\
-n[Math.min(s[0]??0,l-qd),l]}},y:{range:(s,l,a)=>[0,Ii(Math.max(2,a))]}},axes\
+n[Math.min(s[0]??0,l-Gd),l]}},y:{range:(s,l,a)=>[0,Ii(Math.max(2,a))]}},axes\
 :[{...r,size:26,space:90,grid:{show:!1},values:(s,l)=>l.map(wn)},{...r,size:\
 62,grid:{stroke:()=>o("line"),width:1},splits:(s,l,a,f)=>[0,f/2,f],values:(s\
 ,l)=>l.map(t)}],series:[{},...e.map(([,s])=>({stroke:()=>o(s),width:2,points\
 :{show:!1},...e.length===1&&{fill:()=>\`\${o(s)}22\`}}))]}}var xu={records:1\
-00,seconds:5},Gd=6e4;function Pu(e){let t=e.filter(({paused:o})=>!o),n=({wai\
+00,seconds:5},Jd=6e4;function Pu(e){let t=e.filter(({paused:o})=>!o),n=({wai\
 ting:o,workers:r})=>o>0&&r.length===0;return{dead:e.filter(({dead:o})=>o>0),\
 skipped:e.filter(({skipped:o})=>o>0),paused:e.filter(({paused:o})=>o),unserv\
-ed:t.filter(n),slow:t.filter(o=>!n(o)&&o.oldestMs>=Gd)}}function Cu({lag:e,d\
+ed:t.filter(n),slow:t.filter(o=>!n(o)&&o.oldestMs>=Jd)}}function Cu({lag:e,d\
 eleted:t=0},n){return t>0?"deleted":e>=Math.max(xu.records,xu.seconds*n)?"be\
 hind":void 0}function Oo(...e){let{paused:t,unserved:n,slow:o,...r}=Pu(e),s=\
 vt(r.dead,f=>f.dead),l=vt(r.skipped,f=>f.skipped),a=[];if(s>0&&a.push({tone:\
@@ -1340,7 +1340,7 @@ on Tu(e,t,n){let o=new Map;for(let l of t??[])l.offset<(o.get(l.log)?.offset\
 et a=o.get(l.name),f=a===void 0?[]:_s(a,l);return{...l,slowest:a,isChecked:s\
 ,concerns:[...Oo(...r.get(l.name)??[]),...f]}})}var Mu=[["Waiting",({waiting\
 :e})=>e],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({d\
-ead:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]],Qd=[\
+ead:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]],Yd=[\
 {title:"Name",cell:({log:e,name:t})=>u(X,{children:[u("a",{href:je(["logs",e\
 ,"queues",t]),children:J(t)}),u("span",{class:"sub",children:J(e)})]}),rank:\
 ({name:e})=>e},{title:"Status",kind:"wide",cell:e=>u(kn,{of:Oo(e)}),rank:e=>\
@@ -1350,11 +1350,11 @@ e(t.join("/"),async n=>n.list(...t))}function ys(e){return Mu.map(([t,n])=>{\
 let o=e&&vt(e,n);return[t,He(o,W),t==="Dead"&&!!o&&"bad"]})}function Ru(){le\
 t e=nr();return u(X,{children:[u(kt,{title:"Queues"}),u(ut,{as:"tiles",facts\
 :ys(e.value)}),u(bs,{queues:e})]})}function bs({queues:e}){return u(X,{child\
-ren:[u(Ie,{of:e,what:"the queues"}),u(No,{title:"All queues",columns:Qd,rows\
+ren:[u(Ie,{of:e,what:"the queues"}),u(No,{title:"All queues",columns:Yd,rows\
 :e.value,hasFailed:e.problem!==void 0,idOf:({id:t})=>t,textOf:({log:t,name:n\
 })=>\`\${t}/\${n}\`,order:"Status",empty:"There are no queues. A queue appea\
 rs when a worker first uses it."})]})}var ws=({startOffset:e,endOffset:t})=>\
-t-e,Lu=({slowest:e})=>e?.lag??-1,Kd=[{title:"Name",cell:({name:e})=>u("a",{h\
+t-e,Lu=({slowest:e})=>e?.lag??-1,Zd=[{title:"Name",cell:({name:e})=>u("a",{h\
 ref:je(["logs",e]),children:J(e)}),rank:({name:e})=>e},{title:"Status",kind:\
 "wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?u(kn,{of:e}):"\\u2013"\
 ,rank:e=>Yr(e.concerns)*1e15+(e.concerns.length>0?Lu(e):0)},{title:"Records/\
@@ -1373,11 +1373,11 @@ iv",{class:"summary",children:[u(ut,{as:"tiles",facts:[["Logs",He(o?.length,\
 W)],["Records",He(o&&vt(o,ws),W)],["Size",He(o&&vt(o,({bytes:a})=>a),bn)],["\
 Need attention",He(r,W),!!r&&"warn"],["Total lag",He(s,W)],["Dead jobs",He(l\
 ,W),!!l&&"bad"]]}),u(vs,{title:"Appends to all logs",of:e.value})]}),u(No,{t\
-itle:"All logs",columns:Kd,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})\
+itle:"All logs",columns:Zd,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})\
 =>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?.name??""}\`,order:"Status",em\
 pty:"There are no logs that you may read."})]})}function vs(e){let t=[["Reco\
 rds/s","blue"]];return u(Jn,{title:e.title,lines:t,points:e.of?.points,forma\
-t:yn})}var Jd=1e3,Yd=5e3;function Nu(e){let{status:t}=e;if(t===void 0)return\
+t:yn})}var Xd=1e3,ep=5e3;function Nu(e){let{status:t}=e;if(t===void 0)return\
  u(kt,{title:"Cluster"});let{tone:n,title:o,text:r}=Or(t),s=t.readOnly||t.le\
 ader===null;return u(X,{children:[u(kt,{title:"Cluster",children:u("span",{c\
 lass:"note",children:["Id ",u("code",{children:t.clusterId??"none yet"})]})}\
@@ -1385,20 +1385,20 @@ lass:"note",children:["Id ",u("code",{children:t.clusterId??"none yet"})]})}\
 [o,"."]})," ",J(r)]}),u(ut,{as:"tiles",facts:[["Leader",J(t.leader?.name??"n\
 one")],["Writes",s?"refused":"accepted",s&&"bad"],["Term",W(t.term)],["Commi\
 t index",W(t.commitIndex)],["Applied index",W(t.appliedIndex)],["End of defa\
-ult",W(t.endOffset)]]}),u(Xd,{status:t}),u("div",{class:"pair",children:[u(v\
-s,{title:"Appends to all logs",of:e.logs.value}),u(tp,{status:t})]}),u(np,{}\
+ult",W(t.endOffset)]]}),u(np,{status:t}),u("div",{class:"pair",children:[u(v\
+s,{title:"Appends to all logs",of:e.logs.value}),u(rp,{status:t})]}),u(lp,{}\
 )]})}var Zr=({node:e},t)=>t===e.id&&e.name===wo.value;function Ou(e){let t=Q\
 i(e.httpAddr,location);return t===void 0?u(X,{children:J(e.name)}):u("a",{hr\
 ef:t,children:J(e.name)})}function ks(e){return e!==null?u(X,{children:W(e)}\
-):u("span",{class:"note",children:"unknown"})}var Zd=[{title:"Role",cell:({r\
+):u("span",{class:"note",children:"unknown"})}var tp=[{title:"Role",cell:({r\
 ole:e,voter:t})=>u(X,{children:[u("span",{class:\`chip \${e}\`,children:e}),\
 u("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cel\
 l:({alive:e,lastContactMs:t})=>u(X,{children:[u(ct,{tone:e?"good":"bad",chil\
 dren:e?"reachable":"unreachable"}),u("span",{class:"sub",children:t===null?"\
 ":t===0?"now":\`\${at(t)} ago\`})]})},{title:"Lag in entries",kind:"number",\
-cell:({lag:e})=>(e??0)<Jd?ks(e):u("b",{class:"warn",children:ks(e)})},{title\
+cell:({lag:e})=>(e??0)<Xd?ks(e):u("b",{class:"warn",children:ks(e)})},{title\
 :"Match index",kind:"number",cell:({matchIndex:e})=>ks(e)},{title:"gRPC addr\
-ess",cell:({rpcAddr:e})=>u("code",{children:J(e)})}];function Xd({status:e})\
+ess",cell:({rpcAddr:e})=>u("code",{children:J(e)})}];function np({status:e})\
 {let{members:t,node:n,leader:o,source:r}=e,s=\`As only \${J(n.name)} sees th\
 em, because it has no contact with a leader\`,l=r==="leader"?"As the leader \
 sees them":s,a=Zr(e,o?.id)?"As this node, the leader, sees them":l;return u(\
@@ -1407,25 +1407,25 @@ hildren:u(Ut,{title:"Members",columns:[{title:"Member",cell:p=>{let h=Object\
 .entries(p.tags??{}).map(g=>g.join("="));return u(X,{children:[Zr(e,p.id)?J(\
 p.name):u(Ou,{...p}),Zr(e,p.id)&&u("span",{class:"note",children:" this node\
 "}),u("code",{class:"sub",children:J([p.httpAddr,...h].join(" "))})]})}},...\
-Zd],rows:t.toSorted((p,h)=>p.name.localeCompare(h.name,"en",{numeric:!0})),i\
+tp],rows:t.toSorted((p,h)=>p.name.localeCompare(h.name,"en",{numeric:!0})),i\
 dOf:({id:p})=>p,empty:"This node doesn't belong to a cluster yet."})})}funct\
-ion ep(e,t){let n={atMs:Ze.wallNow(),histogram:Hi(e)},{samples:o=[],points:r\
-}=t??{},s=o.filter(f=>f.atMs>=n.atMs-Yd),l=s[0]??o.at(-1),a=[.5,.99].map(f=>\
+ion op(e,t){let n={atMs:Ze.wallNow(),histogram:Hi(e)},{samples:o=[],points:r\
+}=t??{},s=o.filter(f=>f.atMs>=n.atMs-ep),l=s[0]??o.at(-1),a=[.5,.99].map(f=>\
 Fi(l?.histogram,n.histogram,f)).map(f=>f&&f*1e3);return{samples:[...s,n],poi\
-nts:Wn(r,{atMs:n.atMs,values:a})}}function tp({status:e}){let{leader:t}=e,n=\
-Zr(e,t?.id),{value:o,problem:r}=Te("metrics",async(l,a)=>ep(await l.text("me\
+nts:Wn(r,{atMs:n.atMs,values:a})}}function rp({status:e}){let{leader:t}=e,n=\
+Zr(e,t?.id),{value:o,problem:r}=Te("metrics",async(l,a)=>op(await l.text("me\
 trics"),a),{hasRates:!0,weight:4,isPaused:!n});return u(Jn,{title:"Append la\
 tency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:at,chi\
 ldren:[n?r?.message??"Appends that this node answered, estimated from bucket\
 s.":"Only the leader measures appends.",!n&&t&&u(X,{children:[" See ",u(Ou,{\
-...t}),"."]})]})}function np(){let e="cluster/explain",{value:t}=Te(e,async \
+...t}),"."]})]})}function lp(){let e="cluster/explain",{value:t}=Te(e,async \
 o=>o.json(e),{everyMs:1e4});if(!t?.findings.length)return null;let n={error:\
 "bad",warning:"warn",info:"plain"};return u(Oe,{title:"Findings",children:u(\
 "ul",{class:"card-body",children:t.findings.map(({code:o,severity:r,detail:s\
 ,action:l})=>u("li",{children:[u(ct,{tone:n[r],children:o})," ",J(s),u("span\
 ",{class:"sub",children:J(l)})]}))})})}var Xr=new Ot(void 0),Yn=new Ot(void \
 0);Ce.listen(()=>{Xr.set(void 0),Yn.set(void 0)});var Du="The node hasn't sa\
-id yet what you may do.",op={not_applied:"Nothing was changed.",unknown:"The\
+id yet what you may do.",sp={not_applied:"Nothing was changed.",unknown:"The\
  change may have been made."};function el(e){let t=Ye(["logs",e,"rights"]),{\
 value:n}=Te(t,async o=>o.json(t),{everyMs:3e4});return n===void 0?Du:n.reaso\
 n??void 0}function tl({reason:e}){return e===void 0||e===Du?null:u("p",{clas\
@@ -1438,44 +1438,44 @@ ass:e.isDangerous?"danger":void 0,"aria-label":e.label,"aria-disabled":n!==v\
 oid 0||r,title:n,onClick:a=>Ss(a)||void l(),onKeyDown:a=>a.repeat&&a.key==="\
 Enter"&&a.preventDefault(),children:e.children})}async function Eu(e,t){Yn.s\
 et(void 0);try{Yn.set({tone:"good",text:await e(t)})}catch(n){let{message:o,\
-outcome:r}=vn(n);Yn.set({tone:"bad",text:\`\${o} \${op[r??""]??""}\`})}zn()}\
-function Vu(){let e=Fn(Xr),t=Fn(Yn);return u(X,{children:[e&&u(rp,{...e}),u(\
+outcome:r}=vn(n);Yn.set({tone:"bad",text:\`\${o} \${sp[r??""]??""}\`})}zn()}\
+function Vu(){let e=Fn(Xr),t=Fn(Yn);return u(X,{children:[e&&u(ip,{...e}),u(\
 "div",{id:"result",role:"status",children:t&&u("p",{class:\`notice \${t.tone\
 }\`,children:[u("span",{children:J(t.text,500)}),u("button",{type:"button",o\
-nClick:()=>Yn.set(void 0),children:"Dismiss"})]})})]})}function rp({title:e,\
+nClick:()=>Yn.set(void 0),children:"Dismiss"})]})})]})}function ip({title:e,\
 body:t,verb:n,change:o}){let r=$e(null);return en(()=>r.current?.showModal()\
 ,[]),u("dialog",{ref:r,"aria-labelledby":"question",onClose:()=>Xr.set(void \
 0),children:u("form",{onSubmit:s=>{s.preventDefault(),Eu(o,s.currentTarget),\
 r.current?.close()},children:[u("h2",{id:"question",children:e}),t,u("div",{\
 class:"row end",children:[u("button",{type:"button",onClick:()=>r.current?.c\
 lose(),children:"Cancel"}),u("button",{type:"submit",class:"primary danger",\
-children:n})]})]})})}var lp={not_applied:"Nothing was appended.",unknown:"It\
+children:n})]})]})})}var ap={not_applied:"Nothing was appended.",unknown:"It\
  may have been appended. It's safe to press Append again: nothing is appende\
-d twice.",applied:"It was appended."},sp="The log was deleted and created ag\
+d twice.",applied:"It was appended."},up="The log was deleted and created ag\
 ain. To append to it, open this form again.";function $u(e){let[t]=Ne(e.log)\
-,n=e.refusal??(t.id===e.log.id?void 0:sp),o=$e(null),r=$e(void 0),[s,l]=Ne(v\
+,n=e.refusal??(t.id===e.log.id?void 0:up),o=$e(null),r=$e(void 0),[s,l]=Ne(v\
 oid 0),a=p=>o.current?.querySelector(\`[name=\${p}]\`)?.focus();en(()=>a("me\
 ssage"),[]);let f=async()=>{if(o.current===null||n!==void 0||s==="busy")retu\
-rn;let p=up(o.current);if(typeof p!="string"){a(p.field),l(u("p",{class:"fau\
+rn;let p=dp(o.current);if(typeof p!="string"){a(p.field),l(u("p",{class:"fau\
 lt",children:J(p.fault)}));return}l("busy"),r.current?.body!==p&&(r.current=\
-{body:p,key:\`dashboard-\${Mi.uuid()}\`});let{said:h,isAppended:g}=await cp(\
+{body:p,key:\`dashboard-\${Mi.uuid()}\`});let{said:h,isAppended:g}=await pp(\
 t,r.current);g&&(r.current=void 0),l(h),zn()};return u(Oe,{id:"append",title\
 :"Append a record",tools:u(Fe,{to:ce({append:""}),children:"Close"}),childre\
-n:u("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:p=>ip(p,f),\
-onSubmit:p=>{p.preventDefault(),f()},children:[u(ap,{}),u("div",{class:"row"\
+n:u("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:p=>cp(p,f),\
+onSubmit:p=>{p.preventDefault(),f()},children:[u(fp,{}),u("div",{class:"row"\
 ,children:[u("button",{type:"submit",class:"primary","aria-disabled":n!==voi\
 d 0||s==="busy",title:n,onClick:p=>Ss(p)&&p.preventDefault(),children:"Appen\
 d"}),u("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),u("div",{\
-role:"status",children:s==="busy"?"Appending\\u2026":s})]})})}function ip(e,\
+role:"status",children:s==="busy"?"Appending\\u2026":s})]})})}function cp(e,\
 t){if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e\
 .target instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n\
-&&!e.repeat&&t())}function ap(){return u("div",{class:"fields",children:[u("\
+&&!e.repeat&&t())}function fp(){return u("div",{class:"fields",children:[u("\
 label",{class:"whole",children:["Value",u("textarea",{name:"message",rows:4,\
 spellcheck:!1})]}),u("label",{children:["Store as",u("select",{name:"form",c\
 hildren:[u("option",{children:"Text"}),u("option",{children:"JSON"})]})]}),u\
 ("label",{children:["Key (optional)",u("input",{name:"key",type:"text",spell\
 check:!1})]}),u("label",{children:["Headers (optional)",u("textarea",{name:"\
-headers",rows:1,spellcheck:!1,placeholder:"name: value"})]})]})}function up(\
+headers",rows:1,spellcheck:!1,placeholder:"name: value"})]})]})}function dp(\
 e){let t=Wt(e,"message"),n=Wt(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(\
 s){return{field:"message",fault:\`This isn't JSON: \${s.message}\`}}let o=ne\
 w Map;for(let s of Wt(e,"headers").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]\
@@ -1484,7 +1484,7 @@ each header as name: value."};if(o.has(l.trim()))return{field:"headers",faul\
 t:"Name each header only once."};o.set(l.trim(),a)}let r=JSON.stringify({jso\
 n:n,key:Wt(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});\
 return\`{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}async function\
- cp({name:e,id:t},n){let o=t===0?"dashboard/append":Ye(["logs",e,"data"],{id\
+ pp({name:e,id:t},n){let o=t===0?"dashboard/append":Ye(["logs",e,"data"],{id\
 :t}),{body:r,key:s}=n,l=Ze.now();try{let f=await(await In(o,{method:"POST",h\
 eaders:{"Idempotency-Key":s},body:r})).text(),{offset:p,duplicate:h}=JSON.pa\
 rse(f),g=\` in \${at(Ze.now()-l)}, on the disks of a majority\`;return{said:\
@@ -1492,7 +1492,7 @@ u("p",{class:"notice good",children:[h?"Already appended":"Appended"," at of\
 fset"," ",u("a",{href:ce({tab:"",record:p}),children:W(p)}),h?"":g,"."]}),is\
 Appended:!0}}catch(a){let{message:f,outcome:p}=vn(a);n.isInDoubt||=p==="unkn\
 own";let h=n.isInDoubt&&p!=="applied"?"unknown":p;return{said:u("p",{class:"\
-notice bad",children:\`\${J(f)} \${lp[h??""]??""}\`}),isAppended:!1}}}functi\
+notice bad",children:\`\${J(f)} \${ap[h??""]??""}\`}),isAppended:!1}}}functi\
 on ju(e){let{log:t,cursors:n}=e;return u(X,{children:[u(Ie,{of:n,what:"the c\
 ursors"}),u(No,{title:"Cursors",columns:[{title:"Name",cell:({name:r})=>J(r)\
 ,rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>u(kn,{of:_s(r,t)})}\
@@ -1501,17 +1501,17 @@ ame],{from:r}),children:W(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"numb\
 er",cell:({lag:r})=>W(r),rank:({lag:r})=>r},{title:"Deleted unread",kind:"nu\
 mber",cell:({deleted:r=0})=>W(r),rank:({deleted:r=0})=>r},{title:"Holder",ce\
 ll:({holder:r})=>J(r??"\\u2013")},{title:"Last moved",kind:"tight",cell:({mo\
-vedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell:r=>u(fp,{...e,\
+vedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell:r=>u(mp,{...e,\
 cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,text\
 Of:({name:r,holder:s})=>\`\${r} \${s??""}\`,order:"Lag",empty:"This log has \
 no cursors. A cursor appears when a reader first saves its place."})]})}func\
-tion fp({log:e,refusal:t,cursor:n}){let o=J(n.name),r=async a=>{let f=Number\
+tion mp({log:e,refusal:t,cursor:n}){let o=J(n.name),r=async a=>{let f=Number\
 (a&&Wt(a,"offset")),p=JSON.stringify({offset:f,reset:!0,id:n.id,logId:e.id})\
 ;return await vo(Ye(["logs",e.name,"cursors",n.name]),{method:"PUT",body:p})\
 ,\`The cursor \${o} is at offset \${W(f)} now.\`},s=n.holder===null?void 0:"\
-A reader holds this cursor. Stop it first.",l=u(dp,{log:e,cursor:n});return \
+A reader holds this cursor. Stop it first.",l=u(hp,{log:e,cursor:n});return \
 u(Zn,{change:r,refusal:t??s,label:\`Reset \${o}\`,question:{title:\`Reset th\
-e cursor \${o}?\`,body:l,verb:"Reset"},children:"Reset"})}function dp(e){let\
+e cursor \${o}?\`,body:l,verb:"Reset"},children:"Reset"})}function hp(e){let\
 {startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,s=Math.max(e.log\
 .endOffset,n+r+o),[l,a]=Ne(String(n));return u(X,{children:[u("p",{children:\
 ["It is at offset ",W(n),". If you move it back, its reader gets records aga\
@@ -1538,23 +1538,23 @@ eof HTMLElement&&a.focus({preventScroll:!0})}},[]),Nt(()=>{s.current?.contai\
 ns(document.activeElement)||s.current?.focus()},[n]);let l=u(Fe,{to:ce({reco\
 rd:"",as:""}),children:"Close"});return u("div",{class:"beside",ref:s,tabInd\
 ex:-1,children:u(Oe,{id:"record",title:\`Record \${W(n)}\`,tools:l,children:\
-[u(Ie,{of:r,what:"this record"}),r.value&&u(pp,{record:r.value,path:o}),u("d\
+[u(Ie,{of:r,what:"this record"}),r.value&&u(gp,{record:r.value,path:o}),u("d\
 iv",{class:"card-foot",children:[u(Fe,{to:n>t.startOffset&&ce({record:n-1}),\
 children:"Previous"}),u(Fe,{to:n+1<t.endOffset&&ce({record:n+1}),children:"N\
 ext"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Newest"}\
-)]})]})})}function pp({record:e,path:t}){let{timestamp:n,producedAtMs:o,form\
+)]})]})})}function gp({record:e,path:t}){let{timestamp:n,producedAtMs:o,form\
 :r,message:s,headers:l={}}=e,a=Object.entries(l).map(([g,b])=>({name:g,value\
 :b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push(["Produ\
 cer's time",Cr(o)]),p.push(["Key",u(or,{record:e,max:Xn.card})]);let h=r==="\
 bytes"?bn(atob(s).length):tn(s.length,"character");return p.push(["Value",r=\
 =="null"?u(rr,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body",chil\
 dren:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"}),f.l\
-ength>0&&u(ut,{as:"list",facts:f.slice(0,Hu).map(mp)}),r!=="null"&&u(hp,{rec\
+ength>0&&u(ut,{as:"list",facts:f.slice(0,Hu).map(_p)}),r!=="null"&&u(yp,{rec\
 ord:e,path:t}),u("p",{class:"note",children:[s.length>Xn.card||f.length>Hu?"\
 This is only a part. ":"",u("a",{href:t,onClick:Lr,children:"Show all as JSO\
-N"})]})]})}function mp({name:e,value:t,encoding:n}){let o=xs(e,1e3);return t\
+N"})]})]})}function _p({name:e,value:t,encoding:n}){let o=xs(e,1e3);return t\
 ===null?[o,u(ct,{children:"no value"})]:n==="base64"?[o,u(Ps,{base64:t,max:n\
-l})]:[o,u("code",{children:xs(t,Xn.card)})]}function hp({record:e,path:t}){l\
+l})]:[o,u("code",{children:xs(t,Xn.card)})]}function yp({record:e,path:t}){l\
 et{message:n,form:o}=e,r=Hn(()=>o==="bytes"?void 0:Oi(n,Xn.card),[e]),s=[...\
 r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=s.find(p=>p===Ce.value.q\
 uery.as)??s[0],a={Accept:"application/octet-stream"},f=Te(t,async p=>{let h=\
@@ -1566,7 +1566,7 @@ ildren:s.map(p=>u("a",{href:ce({as:p}),"aria-current":p===l?"true":void 0,ch\
 ildren:p}))}),u(Ie,{of:f,what:"the bytes"}),u("pre",{tabIndex:0,role:"group"\
 ,"aria-label":"Value",class:l==="Bytes"?"dump":"",children:[l==="JSON"&&r?.m\
 ap(({kind:p,text:h})=>u("span",{class:p,children:J(h)})),l==="Text"&&J(n,Xn.\
-card),l==="Bytes"&&f.value]})]})}var gp=[{title:"Offset",kind:"tight",cell:(\
+card),l==="Bytes"&&f.value]})]})}var bp=[{title:"Offset",kind:"tight",cell:(\
 {offset:e})=>u("a",{href:ce({record:e}),"aria-label":\`Read offset \${e}\`,c\
 hildren:W(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(Sn,{at:e}\
 )},{title:"Key",cell:e=>u(or,{record:e})},{title:"Value",kind:"wide",cell:e=\
@@ -1579,24 +1579,24 @@ children:b}),u("button",{type:"button",onClick:()=>a(f?void 0:s),children:f?\
 "Resume":"Pause"})]}),T=r?h?.records.at(-1)?.offset:void 0;return u("div",{c\
 lass:y===void 0?"split":"split open",children:[y!==void 0&&u(Fu,{log:e,offse\
 t:y}),u(Oe,{id:"records",title:r?"Newest records":"Records",tools:S,children\
-:[u("div",{class:"toolbar",children:[u(bp,{}),u(_p,{log:e,page:h})]}),u(Ie,{\
+:[u("div",{class:"toolbar",children:[u(kp,{}),u(wp,{log:e,page:h})]}),u(Ie,{\
 of:p,what:"the records"}),u(Ut,{title:r?"Records, newest first":"Records, ol\
-dest first",columns:gp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
+dest first",columns:bp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
 et:M})=>M,chosenId:y,empty:r?"There are no records yet.":"There are no recor\
 ds on this page.",hasFailed:g!==void 0})]}),u(Er,{text:T===void 0?"":\`Newes\
-t offset: \${T}.\`,everyMs:2e4})]})}function _p(e){let{from:t="",key:n=""}=C\
+t offset: \${T}.\`,everyMs:2e4})]})}function wp(e){let{from:t="",key:n=""}=C\
 e.value.query,{log:o,page:r}=e,s=r?.records[0]?.offset??Math.min(r?.next??0,\
 o.endOffset),l=\`before:\${s}\`,a=r?.next??1/0;return u("nav",{class:"row","\
 aria-label":"Pages of records",children:[n!==""&&u(Fe,{to:ce({key:"",from:""\
 }),children:["Clear key ",J(n,30)]}),u(Fe,{to:t!=="earliest"&&ce({from:"earl\
 iest"}),children:"Oldest"}),u(Fe,{to:n===""&&s>o.startOffset&&ce({from:l}),c\
 hildren:"Older"}),u(Fe,{to:t!==""&&a<o.endOffset&&ce({from:a}),children:"New\
-er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function yp(e,t)\
+er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function vp(e,t)\
 {if(e==="Key")return ce({key:t,from:"",record:""});if(e==="Offset"){let o=Bo\
 (t);return o===void 0?void 0:ce({key:"",from:o,record:o})}let n=new Date(t);\
 if(!Number.isNaN(n.getTime()))return ce({from:\`timestamp:\${n.toISOString()\
-}\`,record:""})}function bp(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
-,[n,o]=Ne(!1),r=l=>{let a=yp(e,Wt(l,"place"));o(a===void 0),a!==void 0&&Pr(a\
+}\`,record:""})}function kp(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
+,[n,o]=Ne(!1),r=l=>{let a=vp(e,Wt(l,"place"));o(a===void 0),a!==void 0&&Pr(a\
 )},s={name:"place","aria-label":e,"aria-invalid":n};return u("form",{class:"\
 row",autocomplete:"off",onSubmit:l=>{l.preventDefault(),r(l.currentTarget)},\
 children:[u("select",{"aria-label":"Jump to",value:e,onChange:l=>{t(l.curren\
@@ -1612,8 +1612,8 @@ ppend!==void 0;return u(X,{children:[u(kt,{title:e,above:[["Logs",je([])]],b\
 eside:a&&u(ct,{children:["Partition ",f," of a Kafka topic"]}),children:l&&u\
 ("a",{class:"button primary",href:ce({append:p?"":1}),"aria-expanded":p,chil\
 dren:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}\
-),u(tl,{reason:o}),p&&s&&u($u,{log:s,refusal:o}),l&&u(wp,{log:l,refusal:o},l\
-.id)]})}function wp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,s=T\
+),u(tl,{reason:o}),p&&s&&u($u,{log:s,refusal:o}),l&&u(Sp,{log:l,refusal:o},l\
+.id)]})}function Sp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,s=T\
 e(n,async h=>h.list("logs",n,"cursors")),l=nr(n),a=Ce.value.query.tab,f=["cu\
 rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
 .max(...s.value.map(h=>h.lag)):void 0;return u(X,{children:[u(ut,{as:"tiles"\
@@ -1622,122 +1622,132 @@ rsors","queues","settings"].find(h=>h===a)??"records",p=s.value?.length?Math\
 urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(s.value?.length\
 ,W)],["queues","Queues",He(l.value?.length,W)],["settings","Settings"]]}),f=\
 =="records"&&u(Iu,{log:t}),f==="cursors"&&u(ju,{...e,cursors:s}),f==="queues\
-"&&u(bs,{queues:l}),f==="settings"&&u(vp,{log:t})]})}function vp({log:e}){le\
+"&&u(bs,{queues:l}),f==="settings"&&u(xp,{log:t})]})}function xp({log:e}){le\
 t{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Oe,{title:"Settings\
 ",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Rete\
 ntion by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit":\
-bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var kp=25,qu={dead\
-:{title:"Dead jobs",time:"Died",run:"Retry",route:"retry"},delayed:{title:"D\
-elayed jobs",time:"Due",run:"Run",route:"run"}};function Bu(e){let{queue:t,s\
-tate:n}=e,{from:o}=Ce.value.query,r={id:t.id,from:o,limit:kp},s=Ye(["logs",t\
-.log,"queues",t.name,n],r),l=Te(s,async g=>Tr(await g.text(s))),{title:a,tim\
-e:f}=qu[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u("a",{href:je\
-(["logs",t.log],{from:g,record:g}),children:W(g)})},{title:"Key",cell:g=>u(o\
-r,{record:g})},{title:"Value and last error",kind:"wide",cell:g=>u(X,{childr\
-en:[u(rr,{record:g}),g.error!=null&&u("code",{class:"error",children:J(g.err\
-or)})]})},{title:"Attempts",kind:"number",cell:({attempt:g=0})=>W(g)},{title\
-:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(Sn,{at:g??b})},{title:"Actio\
-ns",kind:"actions",cell:({offset:g})=>u(zu,{...e,offset:g})}],h=l.value?.nex\
-t??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u(zu,{...e}),children\
-:[u(Ie,{of:l,what:"the jobs"}),u(Ut,{title:a,columns:p,rows:l.value?.records\
-,hasFailed:l.problem!==void 0,idOf:({offset:g})=>g,empty:\`There are no \${o\
-===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==void 0)&&u("div",{clas\
-s:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""}),children:"First"}\
-),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})]})}function zu({que\
-ue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=qu[t],l=o===void 0,a=l?\
-\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues",e.name,t],p=async(\
-y,S)=>{let T=await vo(Ye(S,{id:e.id,offsets:o}),{method:y});return tn(JSON.p\
-arse(await T.text()).count,"job")},h=l?\`The queue has \${tn(e[t],\`\${t} jo\
-b\`)}. \`:"",g=u("p",{children:[h,"Workers get them as soon as they are free\
-."]}),b=u("p",{children:[h,"A dropped job never runs again. Its record stays\
- in the log."]});return u(X,{children:[u(Zn,{change:async()=>\`\${await p("P\
-OST",[...f,s])} will run now.\`,refusal:n,label:\`\${r} \${a}\`,...l&&{quest\
-ion:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:l?\`\${r} all\`:r}),u(Z\
-n,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,refusal:n,label:\`Dr\
-op \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Drop"},isDangerous:!\
-0,children:l?"Drop all":"Drop"})]})}var Sp=[["Waiting","blue"],["Active","gr\
-een"],["Delayed","amber"],["Dead","red"]];function xp(e,t){let n=t?.queue.id\
-===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:s,delayed:l,dead:a,done:f}\
-=e,p=Uo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));return{queue:e,jo\
-bs:Wn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:Wn(n?.rates,{atMs:o,values:[p\
-]})}}function Uu({log:e,name:t}){let n=Ye(["logs",e,"queues",t]),o=Te(n,asyn\
-c(h,g)=>xp(await h.json(n),g)),r=el(e),s=o.problem?.code.startsWith("unknown\
--")===!0,l=s?void 0:o.value,a=l?.queue,f=async()=>{let h=JSON.stringify({id:\
-a?.id,paused:!a?.paused});return await vo(n,{method:"PUT",body:h}),a?.paused\
-?"The queue runs again.":"The queue is paused. Active jobs finish."},p=[["Qu\
-eues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return u(X,{childre\
-n:[u(kt,{title:t,above:p,beside:a&&u(kn,{of:Oo(a)}),children:a&&u(Zn,{change\
-:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:s?{problem:o.pr\
-oblem}:o,what:"this queue"}),u(tl,{reason:r}),l&&u(Pp,{...l,refusal:r},a?.id\
-)]})}function Pp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.tab,r=["delaye\
-d","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?"\\u2013":at\
-(t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[...ys([t]).slice(\
-0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(Jn,{title:"J\
-obs",lines:Sp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines:[["Jobs/s",\
-"green"]],points:e.rates,format:yn})]}),u(Dr,{current:r,tabs:[["dead","Dead"\
-,W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Workers",W(t.work\
-ers.length)],["settings","Settings"]]}),(r==="dead"||r==="delayed")&&u(Bu,{q\
-ueue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",children:u(U\
-t,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>J(l)},{title:"Act\
-ive jobs",kind:"number",cell:({active:l})=>W(l)}],rows:t.workers.map((l,a)=>\
-({...l,at:a})),idOf:({at:l})=>l,empty:"No worker is connected."})}),r==="set\
-tings"&&u(Cp,{queue:t})]})}function Cp({queue:e}){return u(Oe,{title:"Settin\
-gs",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["At\
-tempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longest backoff",\
-at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at(e.deadMs)],\
-["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}function Gu(e){\
-let t=$e(null);return en(()=>{document.title=\`\${e.server}: Token needed \\\
-xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"sign-in",chil\
-dren:u("form",{class:"card card-body",autocomplete:"off",onSubmit:n=>{n.prev\
-entDefault(),$i(Wt(n.currentTarget,"token").trim())},children:[u("img",{src:\
-"dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{children:[e.ser\
-ver," needs a token"]}),u("p",{class:"note",id:"token-note",children:"A toke\
-n is a secret from the cluster's access file. This page keeps it until you c\
-lose the tab."}),u("label",{children:["Token",u("input",{ref:t,name:"token",\
-type:"password",autocomplete:"off",required:!0,"aria-invalid":e.isRefused,"a\
-ria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p",{id:"token\
--fault",class:"fault",children:"The node doesn't accept this token."}),u("bu\
-tton",{type:"submit",class:"primary",children:"Continue"})]})})}var Tp=[["Lo\
-gs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 \
-12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7H4\
-zM8 7.5h.1M8 17.5h.1"]];function Mp(){let{state:e,token:t}=Fn(an),n=Fn(wo);r\
-eturn e!=="open"?u(Gu,{server:n,isRefused:e==="refused"}):u(Rp,{server:n,has\
-Token:t!==""})}function Rp(e){let{path:t}=Fn(Ce),n=Te("cluster",async f=>f.j\
-son("cluster",{timeoutMs:5e3})),o=n.value&&Or(n.value),r=n.problem!==void 0,\
-s=$e(null),l=t.join("/"),a=$e(l);return Nt(()=>{let f=r?"No answer":\`\${e.s\
-erver}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slice(-1),"progl\
-og"].join(" \\xB7 "),a.current!==l&&(a.current=l,s.current?.focus(),scrollTo\
-(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("button",{type:"\
-button",class:"skip",onClick:()=>s.current?.focus(),children:"Skip to the co\
-ntent"}),u(Ap,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabIndex:-1,childr\
-en:[r&&u(Np,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&u("p",{class\
-:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"."]})," ",J(\
-o.text)]}),u(Lp,{status:n.value})]}),u("footer",{children:["cluster","metric\
-s","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick:Lr,children\
-:["/",f.replace("?verbose","")]}))}),u(Vu,{}),u(Er,{text:o&&!r?\`\${o.title}\
-. \${o.text}\`:"",everyMs:4e3})]})}function Lp({status:e}){let{path:t}=Ce.va\
-lue,[n,o,r,s]=t,l=Te("logs",async(a,f)=>Nr(await a.list("logs"),f),{hasRates\
-:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===void 0||n==="l\
-ogs")return u(Au,{logs:l});if(n==="queues")return u(Ru,{});if(n==="cluster")\
-return u(Nu,{status:e,logs:l})}else if(n==="logs"){let a=t.join("/");if(r===\
-void 0)return u(Wu,{name:o},a);if(r==="queues"&&s)return u(Uu,{log:o,name:s}\
-,a)}return u(kt,{title:"There is no such page",above:[["Logs",je([])]]})}fun\
-ction Ap(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]=\
-=="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`;return u(\
-"header",{children:[u("a",{class:"brand",href:je([]),children:[u("img",{src:\
-"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{\
-"aria-label":"Sections",children:Tp.map(([l,a,f])=>u("a",{href:je(a),"aria-c\
-urrent":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","aria-\
-hidden":"true",children:u("path",{d:f})}),l]}))}),u("div",{class:"server",ch\
-ildren:[u("span",{id:"server",children:e.server}),u("span",{id:"health",chil\
-dren:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Clu\
-ster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",children:s})}),e\
-.hasToken&&u("button",{type:"button",onClick:ji,children:"Forget the token"}\
-)]})]})}function Np({cluster:{atMs:e,problem:t}}){return u("div",{class:"not\
-ice bad banner",role:"alert",children:[u("p",{children:[u("strong",{children\
-:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??"",500)," Th\
-e page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e)}.\`]}),u\
-("button",{type:"button",onClick:zn,children:"Retry now"})]})}mi(u(Mp,{}),do\
-cument.getElementById("app")??document.body);
+bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var zu=\`
+--
+\`;function qu(e){let t=e?.lastIndexOf(zu)??-1;return e===null||t<0?{error:e\
+}:{error:e.slice(0,t),errorDetails:e.slice(t+zu.length)}}function Bu({error:\
+e,errorDetails:t=""}){let[n=""]=(e??"").trim().split(/\\r?\\n/,1),o=t.split(\
+\`
+\`),[r="",s=""]=/\\[(.+)\\]$/.exec(o[0]??"")??[],l=o.findLast(f=>f.startsWit\
+h("caused by ")),a=n.includes(s)?n:\`\${n} \${r}\`;return l===void 0||l.ends\
+With(n)?a:\`\${a}, \${l}\`}var Pp=25,Gu={dead:{title:"Dead jobs",time:"Died"\
+,run:"Retry",route:"retry"},delayed:{title:"Delayed jobs",time:"Due",run:"Ru\
+n",route:"run"}};function Qu(e){let{queue:t,state:n}=e,{from:o}=Ce.value.que\
+ry,r={id:t.id,from:o,limit:Pp},s=Ye(["logs",t.log,"queues",t.name,n],r),l=Te\
+(s,async g=>Tr(await g.text(s))),{title:a,time:f}=Gu[n],p=[{title:"Offset",k\
+ind:"tight",cell:({offset:g})=>u("a",{href:je(["logs",t.log],{from:g,record:\
+g}),children:W(g)})},{title:"Key",cell:g=>u(or,{record:g})},{title:"Value an\
+d last error",kind:"wide",cell:g=>u(X,{children:[u(rr,{record:g}),g.error!=n\
+ull&&u(Cp,{text:g.error})]})},{title:"Attempts",kind:"number",cell:({attempt\
+:g=0})=>W(g)},{title:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(Sn,{at:g\
+??b})},{title:"Actions",kind:"actions",cell:({offset:g})=>u(Uu,{...e,offset:\
+g})}],h=l.value?.next??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u\
+(Uu,{...e}),children:[u(Ie,{of:l,what:"the jobs"}),u(Ut,{title:a,columns:p,r\
+ows:l.value?.records,hasFailed:l.problem!==void 0,idOf:({offset:g})=>g,empty\
+:\`There are no \${o===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==vo\
+id 0)&&u("div",{class:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""\
+}),children:"First"}),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})\
+]})}function Uu({queue:e,state:t,refusal:n,offset:o}){let{run:r,route:s}=Gu[\
+t],l=o===void 0,a=l?\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues\
+",e.name,t],p=async(y,S)=>{let T=await vo(Ye(S,{id:e.id,offsets:o}),{method:\
+y});return tn(JSON.parse(await T.text()).count,"job")},h=l?\`The queue has \$\
+{tn(e[t],\`\${t} job\`)}. \`:"",g=u("p",{children:[h,"Workers get them as so\
+on as they are free."]}),b=u("p",{children:[h,"A dropped job never runs agai\
+n. Its record stays in the log."]});return u(X,{children:[u(Zn,{change:async\
+()=>\`\${await p("POST",[...f,s])} will run now.\`,refusal:n,label:\`\${r} \$\
+{a}\`,...l&&{question:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:l?\`\$\
+{r} all\`:r}),u(Zn,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,ref\
+usal:n,label:\`Drop \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Dro\
+p"},isDangerous:!0,children:l?"Drop all":"Drop"})]})}function Cp({text:e}){l\
+et t=Bu(qu(e));return u(X,{children:[u("code",{class:"error",children:J(t)})\
+,t!==e&&u("details",{children:[u("summary",{children:"Show the whole error"}\
+),u("code",{class:"error",children:J(e)})]})]})}var Tp=[["Waiting","blue"],[\
+"Active","green"],["Delayed","amber"],["Dead","red"]];function Mp(e,t){let n\
+=t?.queue.id===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:s,delayed:l,de\
+ad:a,done:f}=e,p=Uo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));retur\
+n{queue:e,jobs:Wn(n?.jobs,{atMs:o,values:[r,s,l,a]}),rates:Wn(n?.rates,{atMs\
+:o,values:[p]})}}function Ku({log:e,name:t}){let n=Ye(["logs",e,"queues",t])\
+,o=Te(n,async(h,g)=>Mp(await h.json(n),g)),r=el(e),s=o.problem?.code.startsW\
+ith("unknown-")===!0,l=s?void 0:o.value,a=l?.queue,f=async()=>{let h=JSON.st\
+ringify({id:a?.id,paused:!a?.paused});return await vo(n,{method:"PUT",body:h\
+}),a?.paused?"The queue runs again.":"The queue is paused. Active jobs finis\
+h."},p=[["Queues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return \
+u(X,{children:[u(kt,{title:t,above:p,beside:a&&u(kn,{of:Oo(a)}),children:a&&\
+u(Zn,{change:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:s?{\
+problem:o.problem}:o,what:"this queue"}),u(tl,{reason:r}),l&&u(Rp,{...l,refu\
+sal:r},a?.id)]})}function Rp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.ta\
+b,r=["delayed","workers","settings"].find(l=>l===o)??"dead",s=t.waiting===0?\
+"\\u2013":at(t.oldestMs);return u(X,{children:[u(ut,{as:"tiles",facts:[...ys\
+([t]).slice(0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",children:[u(\
+Jn,{title:"Jobs",lines:Tp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines\
+:[["Jobs/s","green"]],points:e.rates,format:yn})]}),u(Dr,{current:r,tabs:[["\
+dead","Dead",W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Worke\
+rs",W(t.workers.length)],["settings","Settings"]]}),(r==="dead"||r==="delaye\
+d")&&u(Qu,{queue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",\
+children:u(Ut,{title:"Workers",columns:[{title:"Name",cell:({name:l})=>J(l)}\
+,{title:"Active jobs",kind:"number",cell:({active:l})=>W(l)}],rows:t.workers\
+.map((l,a)=>({...l,at:a})),idOf:({at:l})=>l,empty:"No worker is connected."}\
+)}),r==="settings"&&u(Lp,{queue:t})]})}function Lp({queue:e}){return u(Oe,{t\
+itle:"Settings",children:u("div",{class:"card-body",children:u(ut,{as:"list"\
+,facts:[["Attempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longe\
+st backoff",at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at\
+(e.deadMs)],["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}fun\
+ction Ju(e){let t=$e(null);return en(()=>{document.title=\`\${e.server}: Tok\
+en needed \\xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"s\
+ign-in",children:u("form",{class:"card card-body",autocomplete:"off",onSubmi\
+t:n=>{n.preventDefault(),$i(Wt(n.currentTarget,"token").trim())},children:[u\
+("img",{src:"dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{chi\
+ldren:[e.server," needs a token"]}),u("p",{class:"note",id:"token-note",chil\
+dren:"A token is a secret from the cluster's access file. This page keeps it\
+ until you close the tab."}),u("label",{children:["Token",u("input",{ref:t,n\
+ame:"token",type:"password",autocomplete:"off",required:!0,"aria-invalid":e.\
+isRefused,"aria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p\
+",{id:"token-fault",class:"fault",children:"The node doesn't accept this tok\
+en."}),u("button",{type:"submit",class:"primary",children:"Continue"})]})})}\
+var Ap=[["Logs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4\
+ 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4z\
+M4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Np(){let{state:e,token:t}=Fn(an\
+),n=Fn(wo);return e!=="open"?u(Ju,{server:n,isRefused:e==="refused"}):u(Op,{\
+server:n,hasToken:t!==""})}function Op(e){let{path:t}=Fn(Ce),n=Te("cluster",\
+async f=>f.json("cluster",{timeoutMs:5e3})),o=n.value&&Or(n.value),r=n.probl\
+em!==void 0,s=$e(null),l=t.join("/"),a=$e(l);return Nt(()=>{let f=r?"No answ\
+er":\`\${e.server}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slic\
+e(-1),"proglog"].join(" \\xB7 "),a.current!==l&&(a.current=l,s.current?.focu\
+s(),scrollTo(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("but\
+ton",{type:"button",class:"skip",onClick:()=>s.current?.focus(),children:"Sk\
+ip to the content"}),u(Ep,{...e,cluster:n,verdict:o}),u("main",{ref:s,tabInd\
+ex:-1,children:[r&&u(Vp,{cluster:n}),!r&&o&&o.tone!=="good"&&l!=="cluster"&&\
+u("p",{class:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"\
+."]})," ",J(o.text)]}),u(Dp,{status:n.value})]}),u("footer",{children:["clus\
+ter","metrics","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick\
+:Lr,children:["/",f.replace("?verbose","")]}))}),u(Vu,{}),u(Er,{text:o&&!r?\`\
+\${o.title}. \${o.text}\`:"",everyMs:4e3})]})}function Dp({status:e}){let{pa\
+th:t}=Ce.value,[n,o,r,s]=t,l=Te("logs",async(a,f)=>Nr(await a.list("logs"),f\
+),{hasRates:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===voi\
+d 0||n==="logs")return u(Au,{logs:l});if(n==="queues")return u(Ru,{});if(n==\
+="cluster")return u(Nu,{status:e,logs:l})}else if(n==="logs"){let a=t.join("\
+/");if(r===void 0)return u(Wu,{name:o},a);if(r==="queues"&&s)return u(Ku,{lo\
+g:o,name:s},a)}return u(kt,{title:"There is no such page",above:[["Logs",je(\
+[])]]})}function Ep(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t\
+[2]??(t[0]==="logs"?void 0:t[0]),s=o===void 0?"No answer":\`As of \${wn(o)}\`\
+;return u("header",{children:[u("a",{class:"brand",href:je([]),children:[u("\
+img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]})\
+,u("nav",{"aria-label":"Sections",children:Ap.map(([l,a,f])=>u("a",{href:je(\
+a),"aria-current":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 \
+24","aria-hidden":"true",children:u("path",{d:f})}),l]}))}),u("div",{class:"\
+server",children:[u("span",{id:"server",children:e.server}),u("span",{id:"he\
+alth",children:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.ver\
+dict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",childr\
+en:s})}),e.hasToken&&u("button",{type:"button",onClick:ji,children:"Forget t\
+he token"})]})]})}function Vp({cluster:{atMs:e,problem:t}}){return u("div",{\
+class:"notice bad banner",role:"alert",children:[u("p",{children:[u("strong"\
+,{children:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??""\
+,500)," The page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e\
+)}.\`]}),u("button",{type:"button",onClick:zn,children:"Retry now"})]})}mi(u\
+(Np,{}),document.getElementById("app")??document.body);
 `,
 };

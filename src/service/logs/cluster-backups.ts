@@ -15,6 +15,7 @@ import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
+import { formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 
@@ -43,16 +44,17 @@ export class ClusterBackups {
   /**
    * Sends a backup with everything that was acknowledged before the call.
    *
+   * @param formatMax The newest disk format that the caller can read.
    * @throws ProglogError; what the sink throws.
    */
-  async send(sink: BackupSink): Promise<void> {
+  async send(sink: BackupSink, formatMax = formatVersionMax): Promise<void> {
     if (this.#count >= backupCountMax) {
       throw new ProglogError("overloaded", "The node is sending too many backups.");
     }
     this.#count += 1;
     const release = this.#parts.replica.logs.holdAll();
     try {
-      await this.#write(async (bytes) => {
+      await this.#write(formatMax, async (bytes) => {
         for (let at = 0; at < bytes.length; at += pieceBytesMax) {
           await this.#hand(sink, bytes.subarray(at, at + pieceBytesMax));
         }
@@ -63,7 +65,7 @@ export class ClusterBackups {
     }
   }
 
-  async #write(sink: BackupSink): Promise<void> {
+  async #write(formatMax: number, sink: BackupSink): Promise<void> {
     const { replica, sending, clock, random } = this.#parts;
     const takenMs = clock.wallNow();
     await replica.confirm();
@@ -74,13 +76,15 @@ export class ClusterBackups {
         continue;
       }
       const origin = { clusterId: part.checkpoint.clusterId, startOffset: 0, takenMs };
+      const state =
+        formatOf(part.checkpoint) > formatMax ? inFormat3(part.checkpoint) : part.checkpoint;
       const texts: Buffer[] = [];
-      for (const text of checkpointTexts(part.checkpoint)) {
+      for (const text of checkpointTexts(state)) {
         texts.push(Buffer.from(text));
         await replica.keys.readTurns.take(text.length / 1024);
       }
       const checkpoint = Buffer.concat(texts);
-      const { format } = part.checkpoint;
+      const { format } = state;
       writer = new BackupWriter(sink, random, origin, { kind: "cluster", checkpoint, format });
     }
     await present(writer, "a snapshot has a checkpoint").finish();
@@ -102,6 +106,14 @@ export class ClusterBackups {
       timer.cancel();
     }
   }
+}
+
+/**
+ * The state as the command of release 0.3.0 can read it, so that its nightly backups go on after an
+ * upgrade. Only the members of groups are left out, which a restore drops anyway.
+ */
+function inFormat3({ format: _, ...state }: Checkpoint): Checkpoint {
+  return { ...state, groups: [], groupMembers: [] };
 }
 
 /** The checkpoint in a backup of a cluster. @throws DamageError */

@@ -11,7 +11,7 @@ import { checkpointIn, countsOf } from "../../../service/logs/cluster-backups.js
 import type { ClusterCounts } from "../../../service/logs/cluster-backups.js";
 import { BackupReader } from "../../../storage/backup-file.js";
 import type { BackupSink, BackupSummary } from "../../../storage/backup-file.js";
-import { allSegments } from "../../../storage/checkpoint/checkpoint.js";
+import { allSegments, formatVersionMax } from "../../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../storage/damage.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
 import { NodeConnection } from "../../../wire/node-connection.js";
@@ -61,7 +61,13 @@ async function* passedOn(
 ): AsyncGenerator<Buffer, void, undefined> {
   const { path, requestSerialize, responseDeserialize } = ClusterServiceService.backup;
   const call = connection.start((client, metadata) =>
-    client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, {}, metadata),
+    client.makeServerStreamRequest(
+      path,
+      requestSerialize,
+      responseDeserialize,
+      { format: formatVersionMax },
+      metadata,
+    ),
   );
   // Dropping the connection makes an unfinished call emit an error.
   call.on("error", () => undefined);

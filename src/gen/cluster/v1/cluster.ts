@@ -183,6 +183,8 @@ export interface ExplainResponse {
 }
 
 export interface BackupRequest {
+  /** The newest disk format that the caller can read. Release 0.3.0 sends none, and reads format 3. */
+  format?: number | undefined;
 }
 
 /** The next bytes of the file that `proglog restore` reads (docs/reference/formats.md). */
@@ -1584,11 +1586,14 @@ export const ExplainResponse: MessageFns<ExplainResponse> = {
 };
 
 function createBaseBackupRequest(): BackupRequest {
-  return {};
+  return { format: undefined };
 }
 
 export const BackupRequest: MessageFns<BackupRequest> = {
-  encode(_: BackupRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+  encode(message: BackupRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.format !== undefined) {
+      writer.uint32(8).uint32(message.format);
+    }
     return writer;
   },
 
@@ -1605,6 +1610,14 @@ export const BackupRequest: MessageFns<BackupRequest> = {
       while (reader.pos < end) {
         const tag = reader.uint32();
         switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.format = reader.uint32();
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;

@@ -15,7 +15,11 @@ import { sleep } from "../../../../src/common/clock.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
-import { BackupReader, BackupWriter } from "../../../../src/storage/backup-file.js";
+import {
+  backupHeaderBytes,
+  BackupReader,
+  BackupWriter,
+} from "../../../../src/storage/backup-file.js";
 import type { SavedLog } from "../../../../src/storage/backup-file.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
@@ -453,6 +457,23 @@ describe("a backup of a cluster", () => {
     );
     const keeping = backups.send(async () => dropRecords(started));
     await expect(settled(started, keeping)).rejects.toMatchObject({ code: "disk-full" });
+  });
+
+  test("is in format 3 for the command of release 0.3.0, and has every record", async () => {
+    const started = await source();
+    await settled(started, started.life.core.replica.formats.raise());
+    expect(started.life.core.replica.formats.applied).toBe(4);
+    const pieces: Buffer[] = [];
+    await settled(
+      started,
+      backupsOf(started).send(async (bytes) => void pieces.push(bytes), 3),
+    );
+    const backup = Buffer.concat(pieces);
+    expect(backup.readUInt16BE(backupHeaderBytes + 2)).toBe(3);
+    expect(backup.includes('"rowCount"')).toBe(true);
+    const disk = quickDisk();
+    await restored(disk, { backup });
+    expect(await logsOf(await startOn(disk))).toEqual(await logsOf(started));
   });
 
   test("is refused while the node sends two others", async () => {
