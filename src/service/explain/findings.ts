@@ -36,6 +36,8 @@ export interface ExplainFacts {
   readonly damagedCount: number;
   /** How far the newest record's timestamp is ahead of this leader's clock. */
   readonly timestampsAheadMs: number;
+  /** How far this node's clock is ahead of the cluster's time. */
+  readonly clockOffMs?: number;
   readonly certificate?: ExpiringCertificate | undefined;
   /**
    * The last index of the log a moment ago. If entries up to this index still aren't committed,
@@ -58,6 +60,9 @@ export interface ExplainFacts {
  */
 const behindCountMax = 1000;
 
+/** Clocks of healthy machines differ by less than this. */
+const clockOffMsMax = 10_000;
+
 /** Explains what a node knows by itself. */
 export function explainLocally(facts: ExplainFacts): Explanation {
   const { status, refusals } = facts;
@@ -65,6 +70,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
   const found = [
     ...explainSelf(facts),
     ...explainClock(facts),
+    ...explainOwnClock(facts),
     ...explainCertificate(facts),
     ...explainLeadership(facts),
     ...explainCommit(facts),
@@ -195,6 +201,21 @@ function explainClock({ status, timestampsAheadMs }: ExplainFacts): Finding[] {
       action:
         "Compare the clocks of all members. If this leader's clock is right, an earlier " +
         "leader's clock was ahead: correct the clock of that member, and wait.",
+    },
+  ];
+}
+
+function explainOwnClock({ status, clockOffMs = 0 }: ExplainFacts): Finding[] {
+  if (Math.abs(clockOffMs) <= clockOffMsMax) return [];
+  const { node: member } = status;
+  const off = `${timeText(Math.abs(clockOffMs))} ${clockOffMs > 0 ? "ahead of" : "behind"}`;
+  return [
+    {
+      code: "clock-ignored",
+      severity: "warning",
+      member,
+      detail: `The clock of ${member.name} is ${off} the cluster's time, so it isn't used.`,
+      action: "Correct the clock. If most voters' clocks stay wrong, the cluster follows them.",
     },
   ];
 }

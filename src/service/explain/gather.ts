@@ -106,6 +106,7 @@ export class Explaining {
       certificate: this.#parts.certificate?.(),
       readers,
       catchUpCount: isDone ? 0 : entriesLeft,
+      clockOffMs: clock.wallNow() - replica.nowMs(),
       timestampsAheadMs: replica.timestampsAheadMs,
       refusals: this.#refusals(),
     });
@@ -181,6 +182,7 @@ const ownCodes: ReadonlySet<string> = new Set([
   "disk-low",
   "data-damaged",
   "clock-behind",
+  "clock-ignored",
   "certificate-expires",
   "catching-up",
 ]);

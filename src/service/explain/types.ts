@@ -21,6 +21,7 @@ export const findingTable = {
   "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
   "data-damaged": "a node has damaged segments and is repairing them from other members",
   "clock-behind": "the leader's clock is behind the newest record, so timestamps stand still",
+  "clock-ignored": "a node's clock is far from the cluster's time, so it isn't used",
   "certificate-expires": "a node's certificate expires soon, or has expired",
   "catching-up": "a node has many entries left to apply",
   "member-silent": "a member hasn't been heard from recently",

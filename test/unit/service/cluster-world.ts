@@ -134,6 +134,7 @@ export class ClusterWorld {
       lag: this.lag,
       logs: { at: () => log ?? { startOffset: 3, endOffset: 8 } },
       timestampsAheadMs: 0,
+      nowMs: () => this.#clock.wallNow(),
       addresses: {
         current: (member: Member) => this.heard.get(member.id) ?? member,
         heard: (id: string) => this.heard.get(id),

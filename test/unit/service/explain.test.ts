@@ -400,8 +400,23 @@ test("a leader reports that its clock is behind the newest record", async () => 
   const cluster = await started({ nodes: 1 });
   const node = cluster.node("n1");
   node.skewClock({ stepMs: 3_600_000 });
+  // A jump counts only once it has lasted for more than a minute.
+  await cluster.advance(120_000);
   await cluster.client().produce("from the future");
   expect(codes(await explained(cluster, node))).not.toContain("clock-behind n1");
   node.skewClock({ stepMs: 0 });
+  await cluster.advance(120_000);
   expect(codes(await explained(cluster, node))).toContain("clock-behind n1");
+});
+
+test("every node names the member whose clock is ignored, until it's corrected", async () => {
+  const cluster = await started({ nodes: 3 });
+  const wrong = cluster.node("n2");
+  wrong.skewClock({ stepMs: -3_600_000 });
+  await cluster.advance(120_000);
+  for (const node of cluster.nodes) {
+    expect(codes(await explained(cluster, node))).toEqual(["clock-ignored n2"]);
+  }
+  wrong.skewClock({ stepMs: 0 });
+  expect(codes(await explained(cluster, wrong))).toEqual([]);
 });

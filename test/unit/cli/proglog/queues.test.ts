@@ -47,7 +47,10 @@ test("queues are set, listed, paused and deleted", async () => {
   expect(await json("queues pause q")).toMatchObject({ paused: true });
   expect((await run("queues")).printed).toMatch(/^default +q .* paused$/m);
   expect(await json("queues resume q")).toMatchObject({ paused: false });
-  expect((await run("queues show s --log mails")).printed).toMatch(/^keep-dead +2d$/m);
+  const shown = (await run("queues show s --log mails")).printed;
+  expect(shown).toMatch(/^keep-dead +2d$/m);
+  expect(shown).toMatch(/^paused +no$/m);
+  expect(shown).toMatch(/^workers +none$/m);
   await json("queues delete q");
   expect(await json("queues")).toMatchObject([{ name: "s" }]);
 });

@@ -1,4 +1,4 @@
-/** What `proglog status` says about the logs of a cluster. */
+/** What `proglog status` and `proglog cursors` say about the logs of a cluster. */
 import { expect, test } from "vitest";
 
 import { runWith } from "./run-with.js";
@@ -39,4 +39,21 @@ test("the status says which log it counts if the logs can't be listed", async ()
   expect(await logLines(refuse, { leader: null })).toEqual(["log      default: 0 records"]);
   // Without a leader, the list would only delay the status.
   expect(callCount).toBe(1);
+});
+
+test("the status says if the node that counts the records is far behind", async () => {
+  const lines = await logLines(async () => [defaultLog], { commitIndex: 760, appliedIndex: 10 });
+  expect(lines.at(-1)).toMatch(/^behind +n1 has 750 entries left to apply/);
+});
+
+test("the list of cursors shows deleted records only if there are any", async () => {
+  const cursor = { log: "a", name: "c", offset: 10, lag: 30, holder: null, movedAt: "then" };
+  const words = async (listed: object): Promise<string> => {
+    const { printed } = await runWith({ cursors: async () => [listed] }, ["cursors"]);
+    return printed.replace(/ +/g, " ");
+  };
+  expect(await words(cursor)).toBe("NAME OFFSET LAG HOLDER MOVED\nc 10 30 - then\n");
+  expect(await words({ ...cursor, deleted: 110 })).toBe(
+    "NAME OFFSET LAG DELETED HOLDER MOVED\nc 10 30 110 - then\n",
+  );
 });
