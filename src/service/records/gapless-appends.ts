@@ -6,6 +6,9 @@
  * what the log has under its sequences. Equal records aren't appended again. Other records are
  * appended aside: under a producer of their own, whose id names their sequence and their digest.
  *
+ * Such a producer has lost count, so from format 4 on it may also leave gaps. Otherwise,
+ * @platformatic/kafka could never write again after it has had several sends under way.
+ *
  * Invariant: a receipt means that every record of the batch has been in the log. Records that can't
  * be compared count as other records, so they may be stored twice, but are never lost.
  */
@@ -23,6 +26,7 @@ import type { Replica } from "../../replica/replica.js";
 import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
 import type { LogService } from "../api.js";
+import { proposeVoid } from "./outcome.js";
 import { digestOf } from "./records-digest.js";
 
 export interface GaplessBatch {
@@ -31,7 +35,7 @@ export interface GaplessBatch {
   readonly producer: ProducerSequence;
   readonly records: Buffer;
   readonly count: number;
-  readonly timeoutMs?: number | undefined;
+  readonly timeoutMs: number;
 }
 
 /** A batch that has been compared with the log. */
@@ -47,7 +51,7 @@ export interface Compared {
  *
  * - `due`: the log already has all earlier sequences
  * - `checked`: the state machine refuses the batch if it leaves a gap
- * - `unchecked`: nothing, because the producer may have been forgotten or lost in a restore
+ * - `unchecked`: nothing, because the producer may be forgotten, restored, or has lost count
  */
 export type Order = "due" | "checked" | "unchecked";
 
@@ -66,12 +70,31 @@ export class GaplessAppends {
     this.#turns = new Turns(clock);
   }
 
-  orderOf({ log, producer }: GaplessBatch): Order {
-    const { appends, mayBeForgotten, mayBeLost } = this.#replica.standingOf(producer, log);
+  orderOf(batch: GaplessBatch): Order {
+    const { log, producer } = batch;
+    const { appends, mayBeForgotten } = this.#replica.standingOf(producer, log);
     const last = appends.at(-1);
     const ahead = last && distance({ from: last.sequence, to: producer.sequence }) - last.count;
     if (ahead !== undefined && ahead <= 0) return "due";
-    return mayBeForgotten || mayBeLost ? "unchecked" : "checked";
+    return mayBeForgotten || this.#maySkip(batch) ? "unchecked" : "checked";
+  }
+
+  #maySkip(batch: GaplessBatch): boolean {
+    return this.#replica.standingOf(batch.producer, batch.log).mayBeLost || this.#isMarked(batch);
+  }
+
+  #isMarked({ log, producer }: GaplessBatch): boolean {
+    return this.#replica.standingOf(markOf(producer), log).appends.length > 0;
+  }
+
+  /** Notes that a producer has lost count. A void append does that, so later leaders know it too. */
+  async #mark(batch: GaplessBatch): Promise<void> {
+    if (this.#isMarked(batch)) return;
+    const { log, producer, timeoutMs } = batch;
+    const result = await proposeVoid(this.#replica, { log, producer: markOf(producer) }, timeoutMs);
+    if (!(result instanceof ProglogError)) return;
+    if (result.outcome !== "unknown") throw result;
+    throw new ProglogError("unavailable", "The leader can't commit entries now. Retry.");
   }
 
   /**
@@ -103,8 +126,7 @@ export class GaplessAppends {
    */
   async append({ held, rest }: Compared, span?: Span): Promise<Appended> {
     if (rest === undefined) return joined(held);
-    const { mayBeLost } = this.#replica.standingOf(rest.producer, rest.log);
-    const maySkip = mayBeLost && rest.producer.digest !== undefined;
+    const maySkip = rest.producer.digest !== undefined && this.#maySkip(rest);
     let refusal: ProglogError | undefined;
     try {
       const receipt = await this.#produce(rest, { ...rest.producer, maySkip }, span);
@@ -132,8 +154,10 @@ export class GaplessAppends {
       const start = partOf(batch, 0, count);
       const digest = await this.#digestOf(start);
       const known = count === original.count ? original.digest : undefined;
-      const isEqual = digest === (known ?? (await this.#digestAt(batch.log, place)));
-      return isEqual ? place : this.#appendAside(start, digest);
+      const stored = known ?? (await this.#digestAt(batch.log, place));
+      if (digest === stored) return place;
+      if (stored !== undefined) await this.#mark(batch);
+      return this.#appendAside(start, digest);
     }
     // A later batch may have overtaken this one. Before a full list, it may be a late retry.
     const laterAt = appends.findIndex((one) => into(one) < 0);
@@ -154,8 +178,9 @@ export class GaplessAppends {
     producer: ProducerSequence,
     span?: Span,
   ): Promise<Appended> {
-    const request = { records, producer, span, hasDetails: true };
-    return this.#logs.records(log).produce({ ...request, ...(timeoutMs && { timeoutMs }) });
+    return this.#logs
+      .records(log)
+      .produce({ records, producer, span, timeoutMs, hasDetails: true });
   }
 
   async #digestOf({ records, count }: GaplessBatch): Promise<number> {
@@ -178,6 +203,10 @@ export class GaplessAppends {
     }
     return this.#turns.run(digestOf(found));
   }
+}
+
+function markOf({ id }: ProducerSequence): ProducerSequence {
+  return { id: `${id}-reuses`, sequence: 0 };
 }
 
 /** The records of a batch from one ordinal to just before another. */

@@ -219,6 +219,23 @@ test("appends another batch with a sequence that was used, instead of dropping i
   expect(other).toMatchObject({ code: 0, offset: 2 });
 });
 
+test("a request of almost 100 MiB is appended whole", async () => {
+  await create("huge", 2);
+  const batch = batchOf([recordWith(Buffer.alloc(mebibyte / 4 - 200))]);
+  const parts = Array.from({ length: 400 }, (_, at) => ({ index: at % 2, batch }));
+  // The encoder refuses a message of this size, so the list of partitions is put together here.
+  const encoded = parts.map(({ index }) =>
+    encodeRequest(produceApi, 3, produceRequest("huge", batch, { index })),
+  );
+  const items = encoded.map((request) => request.subarray(-batch.length - 8));
+  const head = Buffer.from(encoded[0]?.subarray(0, -batch.length - 8) ?? []);
+  head.writeInt32BE(parts.length, head.length - 4);
+  raw.socket.write(framed(Buffer.concat([head, ...items])));
+  const [topic] = decodeResponse(produceApi, 3, (await raw.receive()) ?? Buffer.of()).topics;
+  expect(topic?.parts).toMatchObject(parts.map((_, at) => ({ code: 0, offset: at >> 1 })));
+  await admin.deleteTopics({ topics: ["huge"] });
+});
+
 test("a Produce stops decoding when its time is up", async () => {
   await create("late");
   const bomb = batchOf([recordWith(Buffer.alloc(5 * mebibyte))], {

@@ -122,4 +122,12 @@ export const kafkaMutants: readonly Mutant[] = [
     find: "if (this.#gapless.forgottenBelow > 0) return true;",
     replace: "if (id !== '') return true;",
   },
+  {
+    name: "kafka-repeat-not-compared",
+    rule: "R-L8",
+    why: "other records under a used sequence are acknowledged and lost",
+    file: "src/service/records/gapless-appends.ts",
+    find: "if (digest === stored) return place;",
+    replace: "if (stored !== -1) return place;",
+  },
 ];

@@ -178,6 +178,17 @@ test("a client that doesn't finish a large request loses its place to one that w
   expect([slow.destroyed, causes, started.length]).toEqual([true, ["slow"], 1]);
 });
 
+test("a huge request keeps its place for as long as it arrives fast enough", async () => {
+  const { connect, pass } = world();
+  const client = connect();
+  await client.send(requestOf(1, 4000 * kibibyte).subarray(0, 3072 * kibibyte));
+  await connect().send(requestOf(1, 3000 * kibibyte).subarray(0, 100));
+  await pass(7000);
+  expect(client.destroyed).toBe(false);
+  await pass(2000);
+  expect(client.destroyed).toBe(true);
+});
+
 test("a producer waits neither for huge requests nor for those of other APIs", async () => {
   const { connect, started } = world();
   await connect().send(listOf(1, 90 * kibibyte));

@@ -21,10 +21,15 @@ export class LinkedCluster {
   readonly #proxies = new Map<string, TcpProxy>();
 
   /** Starts n1, n2 and so on, and waits until all of them are voters. */
-  static async start(nodeCount: number, flags: readonly string[]): Promise<LinkedCluster> {
+  static async start(
+    nodeCount: number,
+    flags: readonly string[] | (() => Promise<string[]>),
+  ): Promise<LinkedCluster> {
     const linked = new LinkedCluster();
     try {
-      for (let at = 0; at < nodeCount; at += 1) (await linked.#prepare(flags)).start();
+      for (let at = 0; at < nodeCount; at += 1) {
+        (await linked.#prepare(typeof flags === "function" ? await flags() : flags)).start();
+      }
       await linked.cluster.untilVoters(nodeCount);
     } catch (error) {
       process.stderr.write(`${linked.cluster.logs()}\n`);

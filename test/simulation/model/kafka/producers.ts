@@ -1,6 +1,9 @@
 /**
  * Idempotent producers with up to five requests under way. Each leaves its records once, in order
  * and without gaps, unless the cluster has too many producers to remember them.
+ *
+ * Every third producer is like kafkajs: it gives the sequence of a failed batch to other records.
+ * Its acknowledged records must be in the log too.
  */
 import { encodeRecords } from "../../../../src/common/record.js";
 import { gaplessProducer } from "../../../../src/service/records/producer.js";
@@ -18,6 +21,7 @@ interface Batch {
 
 interface Producer {
   readonly id: number;
+  readonly reuses: boolean;
   readonly log: TrueLog;
   /** All that it has made, in order. */
   readonly values: string[];
@@ -28,10 +32,13 @@ interface Producer {
 }
 
 const underWayMax = 5;
+const timeoutMs = 3000;
 
 export class Producers {
   readonly #scene: Scene;
   readonly #all: Producer[] = [];
+  /** The most rows that the cluster can have for these producers. */
+  #rowCount = 0;
 
   constructor(scene: Scene) {
     this.#scene = scene;
@@ -39,15 +46,25 @@ export class Producers {
 
   /** True if the cluster may have forgotten producers. It then promises nothing, as Kafka does. */
   get #isExcused(): boolean {
-    return this.#all.length >= (this.#scene.world.plan.limits.producers?.clients ?? Infinity);
+    return this.#rowCount >= (this.#scene.world.plan.limits.producers?.clients ?? Infinity);
   }
 
   async run(program: Program, log: TrueLog): Promise<void> {
     const { random } = program;
     const id = this.#all.length + 1;
-    const producer: Producer = { id, log, values: [], open: [], epoch: 0, sequence: 0 };
+    const producer: Producer = {
+      id,
+      reuses: id % 3 === 0,
+      log,
+      values: [],
+      open: [],
+      epoch: 0,
+      sequence: 0,
+    };
     this.#all.push(producer);
+    this.#rowCount += producer.reuses ? 2 : 1;
     const connection = new Connection(this.#scene.world, program);
+    if (producer.reuses) return this.#runReusing(program, connection, producer);
     for (let left = random.integer(2, 8); left > 0 || this.#isWaiting(producer); left -= 1) {
       if (program.isStopped) return;
       if (producer.open.length === 0 && random.chance(0.15)) {
@@ -59,6 +76,19 @@ export class Producers {
       const [oldest] = producer.open;
       await this.#send(program, connection, producer);
       await program.pause(producer.open[0] === oldest ? 400 : random.pick([20, 150]));
+    }
+  }
+
+  async #runReusing(program: Program, connection: Connection, producer: Producer): Promise<void> {
+    const { random } = program;
+    for (let left = random.integer(4, 16); left > 0 && !program.isStopped; left -= 1) {
+      this.#add(producer, random.integer(1, 3));
+      await this.#send(program, connection, producer);
+      const failed = producer.open.pop();
+      producer.sequence = failed?.sequence ?? producer.sequence;
+      // Each record of a failed batch may lead to an append under a producer of its own.
+      this.#rowCount += 2 * (failed?.values.length ?? 0);
+      await program.pause(random.pick([20, 150]));
     }
   }
 
@@ -81,17 +111,22 @@ export class Producers {
     const sending = open.map(async (batch) => {
       const { epoch, sequence, values } = batch;
       const records = encodeRecords(values.map((value) => ({ value: Buffer.from(value) })));
-      const request = { records, producer: gaplessProducer(id, epoch, sequence) };
+      const named = gaplessProducer(id, epoch, sequence);
+      const request = { log: log.id, records, count: values.length, producer: named, timeoutMs };
       const what = `append of ${values.join(" ")} as ${epoch}/${sequence} to ${log.name}`;
-      const producing = connection.run(async ({ logs, replica }) =>
-        replica.isLeader ? logs.records(log.id, log.name).produce(request) : undefined,
+      const producing = connection.run(async ({ gapless, replica }) =>
+        replica.isLeader ? gapless.append(await gapless.compare(request)) : undefined,
       );
       const { answer } = await program.call(what, producing);
       const offset = answer?.value?.offset;
       if (answer !== undefined && offset === undefined) connection.close();
       if (offset === undefined) return;
       batch.isAcknowledged = true;
-      if (values.every((value, nth) => log.records[offset + nth]?.value === value)) return;
+      const isHeld = (value: string, nth: number): boolean =>
+        offset < 0
+          ? log.records.some((record) => record.value === value)
+          : log.records[offset + nth]?.value === value;
+      if (values.every(isHeld)) return;
       this.#scene.world.violate("lost", `the ${what} isn't at offset ${offset}`);
     });
     await Promise.all(sending);
@@ -109,7 +144,7 @@ export class Producers {
 
   judge(): void {
     if (this.#isExcused) return;
-    for (const { id, log, values } of this.#all) {
+    for (const { id, log, values } of this.#all.filter(({ reuses }) => !reuses)) {
       const held = log.records.flatMap(({ value }) => (value.startsWith(`k${id}-`) ? value : []));
       if (held.every((value, nth) => value === values[nth])) continue;
       this.#scene.world.violate("order", `${String(log)} holds ${held.join(" ")}`);
