@@ -10,6 +10,8 @@ import type { NodeLimits } from "../../src/agent/node-core.js";
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
+import { withBadDay } from "./bad-day.js";
+import type { BadDay } from "./bad-day.js";
 import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
@@ -29,6 +31,12 @@ export const firstQueueSeed = 4_000_000;
 
 /** From this seed on, it includes Kafka's topics, producers and groups instead. */
 export const firstKafkaSeed = 5_000_000;
+
+/** From this seed on, the model has work queues again, on a bad day (see bad-day.ts). */
+export const firstBadDaySeed = 6_000_000;
+
+/** From this seed on, it has Kafka's clients on a bad day. */
+export const firstBadKafkaSeed = 7_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
 export const modelSteps = 7000;
@@ -126,6 +134,8 @@ export interface Plan {
   readonly programs: readonly ProgramKind[];
   /** Undefined in seeds below `firstModelSeed`. */
   readonly model?: ModelPlan;
+  /** Undefined in seeds below `firstBadDaySeed`. */
+  readonly badDay?: BadDay;
 }
 
 /** How a run uses named logs and cursors. */
@@ -167,8 +177,10 @@ function planOfKind(seed: number, nodeCount?: number): Plan {
   if (seed < firstDamageSeed) return whole;
   if (seed < firstLogSeed) return damagePlan(whole);
   if (seed < firstModelSeed) return logPlan(whole);
-  const model = modelPlan(whole, nodeCount);
-  const extend = seed < firstKafkaSeed ? withQueues : withKafka;
+  const usual = modelPlan(whole, nodeCount);
+  const model = seed < firstBadDaySeed ? usual : withBadDay(usual);
+  const hasKafka = seed >= (seed < firstBadDaySeed ? firstKafkaSeed : firstBadKafkaSeed);
+  const extend = hasKafka ? withKafka : withQueues;
   const mixed = seed < firstQueueSeed ? model : extend(model);
   return random.chance(0.1) ? damagePlan(mixed) : mixed;
 }

@@ -197,6 +197,8 @@ class Run {
   #startFaults(): void {
     this.#faults.start();
     this.#damages.start();
+    this.#world.wallClocks.start(() => this.#isFaultyPhaseOver);
+    this.#world.lateRequests.start(() => this.#isFaultyPhaseOver);
   }
 
   /** Runs of the model are short, so they don't spend their faults on a cluster of one node. */
@@ -281,6 +283,7 @@ class Run {
       if (node !== undefined) {
         this.#invariants.check(node);
         this.#logInvariants.check(node);
+        this.#world.wallClocks.look(node);
       }
       if (this.#world.failures.length > 0) this.#faults.tend();
       if (this.#world.violation !== undefined) throw this.#world.violation;
@@ -300,6 +303,7 @@ class Run {
     this.#pipe?.stop();
     this.#shop?.stop();
     this.#model?.stop();
+    await this.#idle(this.#world.plan.badDay?.idleMs ?? 0);
     if (this.#world.plan.healsQuorumFirst) await this.#serveWithQuorum();
     this.#restartAll();
     // The model's calls find out more if they don't wait for the cluster to come to rest.
@@ -308,6 +312,14 @@ class Run {
     await this.#catchUp();
     if (this.#world.plan.clients.copiesRate > 0) await this.#repeat();
     await this.#judge();
+  }
+
+  async #idle(forMs: number): Promise<void> {
+    if (forMs === 0) return;
+    const { simulation } = this.#world;
+    const untilMs = simulation.nowMs + forMs;
+    this.#restartAll();
+    await this.#advance(() => simulation.nowMs >= untilMs);
   }
 
   /** Heals only a quorum, which must serve while the other nodes stay broken. */
@@ -363,6 +375,7 @@ class Run {
   /** Returns the reason why the cluster isn't at rest, or undefined if it is. */
   #lack(): string | undefined {
     if (this.#workCount > 0) return "clients are still working";
+    if (this.#world.simulation.nowMs < this.#world.lateRequests.lastMs) return "a request is late";
     const leader = this.#world.leader();
     if (leader?.life === undefined) return "there is no leader";
     const { configuration, commitIndex, isReady, lastIndex } = leader.life.core.replica.status();

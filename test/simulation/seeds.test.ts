@@ -9,6 +9,8 @@ import { expect, test } from "vitest";
 import type { SeedRun } from "./processes/failure.js";
 import { keptSeeds } from "./kept-seeds.js";
 import {
+  firstBadDaySeed,
+  firstBadKafkaSeed,
   firstDamageSeed,
   firstKafkaSeed,
   firstLogSeed,
@@ -71,6 +73,8 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
     ...range(firstModelSeed, 28).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstQueueSeed, 12).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstKafkaSeed, 10).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstBadDaySeed, 10).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstBadKafkaSeed, 2).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];
@@ -83,7 +87,7 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
 });
 
 test("a seed gives the same trace in another process and time zone", async () => {
-  const runs = [4, firstQueueSeed].map((seed) => ({ seed, steps: 4000 }));
+  const runs = [4, firstBadDaySeed].map((seed) => ({ seed, steps: 4000 }));
   const here: string[] = [];
   const there: string[] = [];
   for (const run of runs) here.push((await runSeed({ ...run, keepEvents: 0 })).hash);

@@ -13,9 +13,11 @@ import { SimulatedNetwork } from "../../src/testing/simulated/network.js";
 import { SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { AfterMicrotasks, EventOwner, SimulatedEvent } from "../../src/testing/simulation.js";
 import { Simulation } from "../../src/testing/simulation.js";
+import { LateRequests } from "./late-requests.js";
 import { ObservedLog } from "./observed-log.js";
 import type { Plan } from "./plan.js";
 import type { Trace } from "./trace.js";
+import { WallClocks } from "./wall-clocks.js";
 
 /** A broken promise, which is what a run looks for. */
 export class Violation extends Error {
@@ -68,6 +70,8 @@ export class World {
   readonly network: SimulatedNetwork;
   readonly nodes: SimulatedNode[] = [];
   readonly trace: Trace;
+  readonly wallClocks: WallClocks;
+  readonly lateRequests = new LateRequests(this);
   /** Clock rates by node. */
   readonly rates = new Map<string, number>();
   /** Number of injected faults, by kind. */
@@ -92,6 +96,7 @@ export class World {
   constructor(plan: Plan, trace: Trace) {
     this.plan = plan;
     this.trace = trace;
+    this.wallClocks = new WallClocks(this);
     this.network = new SimulatedNetwork(this.simulation, new SeededRandom(plan.seed, "network"));
     this.network.faults = plan.link;
     for (let at = 1; at <= plan.nodeCount; at += 1) this.#addNode(`n${String(at)}`);
@@ -114,6 +119,7 @@ export class World {
       membershipLookMs: 0,
       limits: this.plan.limits,
       clockRate: () => this.rates.get(name) ?? 1,
+      onStart: (started) => this.wallClocks.started(started),
       onCheckpoint: (saving, { raftFile: _own, ...common }) => {
         this.#checkCheckpoint(saving, common.appliedIndex, crc32(encodeCheckpoint(common)));
       },

@@ -108,7 +108,10 @@ export class SimulatedAppends extends EventEmitter implements ProduceBatchCall {
     const copy = { ...request, records: Buffer.from(request.records) };
     const wait = new AbortController();
     if (isPatient(concernFrom(request).writeConcern)) this.#patient.set(id, wait);
-    const answer = this.#stream.ask(async (core) => this.#append(core, copy, wait.signal));
+    const answer = this.#stream.ask(
+      async (core) => this.#append(core, copy, wait.signal),
+      "append",
+    );
     void this.#follow(
       answer.finally(() => this.#patient.delete(id)),
       "data",

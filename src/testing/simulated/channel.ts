@@ -106,7 +106,7 @@ class SimulatedChannel implements NodeCalls {
 
   async read(request: ReadRequest, limits: Limits): Promise<LogRecord> {
     const { offset, consistency, log = 0, logName } = request;
-    return this.#ask("read", limits, async ({ logs }) => {
+    return this.#ask({ kind: "read", name: "read" }, limits, async ({ logs }) => {
       const record = await logs.records(log, logName).read(offset, { consistency });
       return { ...record, value: Buffer.from(record.value) };
     });
@@ -115,12 +115,12 @@ class SimulatedChannel implements NodeCalls {
   readonly call: Call = async (name, request, limits) => {
     const stream = this.#open();
     return callOver(stream, { name, request, isForwarded: false }, async (work) =>
-      this.#ask(operations[name].kind, limits, work, stream),
+      this.#ask({ kind: operations[name].kind, name }, limits, work, stream),
     );
   };
 
   async #ask<T>(
-    kind: Operation["kind"],
+    { kind, name }: { readonly kind: Operation["kind"]; readonly name: string },
     limits: Limits,
     work: (core: NodeCore) => Promise<T>,
     stream = this.#open(),
@@ -140,7 +140,7 @@ class SimulatedChannel implements NodeCalls {
       });
       signal?.addEventListener("abort", abort, { once: true });
       stream
-        .ask(async (core) => answerOf(work(core)))
+        .ask(async (core) => answerOf(work(core)), name)
         .catch((cause: unknown) => {
           throw unanswered(kind, ProglogError.from(cause).message, cause);
         })

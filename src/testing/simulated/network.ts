@@ -80,6 +80,8 @@ export class SimulatedNetwork {
   readonly random: SeededRandom;
   faults: LinkFaults = goodLink;
   observer: NetworkObserver | undefined;
+  /** Returns how long a request with this name is held up on its way to a host. */
+  lateMsOf: (name: string, host: string) => number = () => 0;
   /** The endpoints by host, which is the part of an address before the port. */
   readonly #endpoints = new Map<string, Endpoint>();
   readonly #links = new Map<string, Link>();

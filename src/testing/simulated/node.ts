@@ -37,6 +37,8 @@ export interface SimulatedNodeParts {
   readonly limits?: NodeLimits;
   /** Speed of the node's clock relative to virtual time. Called at each start. */
   readonly clockRate?: () => number;
+  /** Called when the node has a new process, before any of its code runs. */
+  readonly onStart?: (node: SimulatedNode) => void;
   /** Called with each checkpoint before it is written. */
   readonly onCheckpoint?: (node: SimulatedNode, checkpoint: Checkpoint) => void;
   /**
@@ -113,6 +115,7 @@ export class SimulatedNode {
     const { simulation, clockRate } = this.#parts;
     const process = new SimulatedProcess(simulation, clockRate?.() ?? 1);
     this.#process = process;
+    this.#parts.onStart?.(this);
     this.#openWhole(process).catch((error: unknown) => {
       this.#ended(process, error as Error);
     });

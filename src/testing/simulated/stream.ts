@@ -6,6 +6,7 @@
  * new process, so it never gets requests that were meant for the old process.
  */
 import type { NodeCore } from "../../agent/node-core.js";
+import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { CallEndpoint } from "./call-endpoint.js";
 import type { Endpoint, SimulatedNetwork } from "./network.js";
@@ -37,6 +38,8 @@ export class SimulatedStream {
   #resendMs = resendMs.least;
   /** Resolves when all earlier requests have started at the node. */
   #begun: Promise<void> = Promise.resolve();
+  /** How long the newest request with a name was held up. */
+  #lateMs = 0;
 
   /** @param to The node's host. */
   constructor(parts: StreamParts, to: string) {
@@ -49,10 +52,12 @@ export class SimulatedStream {
    * once, even if the request is sent again.
    *
    * @param work Must not reject. If it fails at the node, it must return the error as its answer.
+   * @param name The network may hold up a request that has a name. A request without one, such as
+   *   a cancellation, is then held up as long.
    * @throws ProglogError `unavailable` if the connection is broken. The function may still have
    *   run. The error's `cause` has the reason.
    */
-  async ask<T>(work: (core: NodeCore) => Promise<T>): Promise<T> {
+  async ask<T>(work: (core: NodeCore) => Promise<T>, name?: string): Promise<T> {
     const { network, host, process } = this.#parts;
     const before = this.#begun;
     let begin: () => void = () => undefined;
@@ -67,7 +72,7 @@ export class SimulatedStream {
         const heard = await network.call(caller, this.#to, async (at) => {
           this.#served ??= at;
           if (this.#served !== at) throw new ProglogError("unavailable", "The node has restarted.");
-          answer ??= before.then(() => {
+          answer ??= this.#heldUp(before, at.process, name).then(() => {
             begin();
             return work((at as CallEndpoint).core());
           });
@@ -82,6 +87,11 @@ export class SimulatedStream {
         this.#resendMs = Math.min(2 * timeoutMs, resendMs.most);
       }
     }
+  }
+
+  #heldUp(before: Promise<void>, at: SimulatedProcess, name: string | undefined): Promise<unknown> {
+    if (name !== undefined) this.#lateMs = this.#parts.network.lateMsOf(name, this.#to);
+    return this.#lateMs === 0 ? before : Promise.all([before, sleep(at, this.#lateMs)]);
   }
 
   /** Runs a function at the node after all earlier requests have started, unless that fails. */

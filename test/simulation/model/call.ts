@@ -22,3 +22,9 @@ export function mayActAt(call: Call, at: number): boolean {
   if (at < call.beganAt || isRefused(call)) return false;
   return call.answer === undefined || at <= call.endedAt;
 }
+
+/** Returns true if `later` began after `call` was over, and was acknowledged before this step. */
+export function isOutdated(call: Call, later: Call, at: number): boolean {
+  const isLater = later !== call && call.endedAt <= later.beganAt;
+  return isLater && later.answer !== undefined && later.endedAt < at;
+}

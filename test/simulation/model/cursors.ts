@@ -21,12 +21,17 @@ export function cursors(scene: Scene): Feature {
     (run: (program: Program, handle: Handle, name: string) => Promise<unknown>) =>
     async (program: Program): Promise<unknown> =>
       run(program, program.anyHandle(), program.random.pick(program.plan.cursorNames));
+  const setTwice = async (...terms: Parameters<Operator["set"]>): Promise<void> => {
+    await operator.set(...terms);
+    await operator.set(...terms);
+  };
   return {
     actions: {
       commit: { weight: 7, isLong: true, run: commit },
       set: { weight: 5, run: onAny(async (...terms) => operator.set(...terms)) },
       show: { weight: 1, run: onAny(async (...terms) => operator.show(...terms)) },
       delete: { weight: 1.5, run: onAny(async (...terms) => operator.delete(...terms)) },
+      ...(scene.world.plan.badDay && { setTwice: { weight: 6, run: onAny(setTwice) } }),
     },
     probe: async (program) => operator.probe(program),
     judge: () => {

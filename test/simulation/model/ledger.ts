@@ -9,6 +9,7 @@ import { decodeBatch } from "../../../src/common/record.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
 import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
+import type { Retention } from "../../../src/machine/log-table.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
@@ -35,6 +36,8 @@ export interface TrueRecord extends Moment {
   readonly key: string | undefined;
   readonly value: string;
   readonly timestampMs: number;
+  /** When it was appended, by a wall clock that is right. */
+  readonly wallMs: number;
   /** Where the log started when the record was appended. */
   readonly startOffset: number;
 }
@@ -45,8 +48,10 @@ export class TrueLog {
   readonly createdAt: number;
   deletedAt = Infinity;
   startOffset = 0;
-  hasHadRetention = false;
-  hasHadSizeLimit = false;
+  /** All settings that it has had, oldest first. */
+  readonly settings: (Required<Retention> & { readonly at: number })[] = [];
+  /** Where it started after each trim, and when that was by a wall clock that is right. */
+  readonly trims: { readonly startOffset: number; readonly wallMs: number }[] = [];
   /** By offset. */
   readonly records: TrueRecord[] = [];
 
@@ -54,6 +59,18 @@ export class TrueLog {
     this.id = id;
     this.name = name;
     this.createdAt = createdAt;
+  }
+
+  get hasHadSizeLimit(): boolean {
+    return this.settings.some(({ retentionBytes }) => retentionBytes > 0);
+  }
+
+  noteSettings(row: Partial<Retention>, at: number): void {
+    const { retentionBytes = 0, retentionMs = 0, keys = false } = row;
+    const last = this.settings.at(-1);
+    const isSame = last?.retentionBytes === retentionBytes && last.retentionMs === retentionMs;
+    if (!isSame || last.keys !== keys)
+      this.settings.push({ retentionBytes, retentionMs, keys, at });
   }
 
   /** Returns the first wanted record from an offset on. */
@@ -236,6 +253,7 @@ export class Ledger {
         key,
         value: value.toString(),
         timestampMs,
+        wallMs: this.wallMs,
         startOffset,
       };
       log.records[offset] = record;
@@ -256,10 +274,12 @@ export class Ledger {
     for (const { row, state } of [{ ...first, state: { startOffset } }, ...rows]) {
       const log = this.logs.get(row.log) ?? new TrueLog(row.log, row.name, this.now);
       this.logs.set(row.log, log);
-      if (state.startOffset > log.startOffset) this.trimCount += 1;
+      if (state.startOffset > log.startOffset) {
+        this.trimCount += 1;
+        log.trims.push({ startOffset: state.startOffset, wallMs: this.wallMs });
+      }
       log.startOffset = state.startOffset;
-      log.hasHadRetention ||= (row.retentionBytes ?? 0) + (row.retentionMs ?? 0) > 0;
-      log.hasHadSizeLimit ||= (row.retentionBytes ?? 0) > 0;
+      log.noteSettings(row, this.now);
     }
     for (const log of this.liveLogs()) {
       if (log.id !== 0 && !rows.some(({ row }) => row.log === log.id)) log.deletedAt = this.now;

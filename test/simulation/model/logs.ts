@@ -6,7 +6,11 @@ import { topicOf } from "../../../src/common/api/log-description.js";
 import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { mayActAt } from "./call.js";
 import type { Feature, Scene } from "./feature.js";
+import type { TrueLog } from "./ledger.js";
 import type { Program } from "./program.js";
+import { Settings } from "./settings.js";
+
+const hourMs = 3_600_000;
 
 export function logs(scene: Scene): Feature {
   const keeper = new Keeper(scene);
@@ -14,6 +18,9 @@ export function logs(scene: Scene): Feature {
     actions: {
       create: { weight: 1.5, run: async (program) => keeper.createAny(program) },
       replace: { weight: 0.4, run: async (program) => keeper.replace(program) },
+      ...(scene.world.plan.badDay && {
+        changeTwice: { weight: 6, run: async (program) => keeper.changeTwice(program) },
+      }),
     },
     prepare: async (program) => keeper.prepare(program),
     probe: async (program) => keeper.probe(program),
@@ -29,17 +36,19 @@ export function needsAllMembers({ ledger, world }: Scene): boolean {
 
 function anySettings({ random, plan }: Program): LogSettings {
   const retention = random.chance(plan.retentionRate)
-    ? random.pick([{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 600 }])
+    ? random.pick(plan.retentions)
     : random.pick([{}, { retentionBytes: 0, retentionMs: 0 }]);
   return { ...retention, keys: random.chance(0.95) };
 }
 
 class Keeper {
   readonly #scene: Scene;
+  readonly #settings: Settings<TrueLog>;
   #probeCount = 0;
 
   constructor(scene: Scene) {
     this.#scene = scene;
+    this.#settings = new Settings(scene.world);
   }
 
   async prepare(program: Program): Promise<void> {
@@ -66,10 +75,22 @@ class Keeper {
     await this.create(program, name, anySettings(program));
   }
 
+  /** An operator changes a log, and then thinks better of it. */
+  async changeTwice(program: Program): Promise<void> {
+    const { name } = program.anyHandle();
+    await this.create(program, name, { retentionMs: program.random.pick([1, 2, 3]) * hourMs });
+    await this.create(program, name, { retentionMs: program.random.pick([0, 4 * hourMs]) });
+  }
+
   async create(program: Program, name: string, settings: LogSettings): Promise<boolean> {
     const { ledger, world } = this.#scene;
     const what = `creation of ${name} ${JSON.stringify(settings)}`;
-    const { answer, beganAt } = await program.call(what, program.client.createLog(name, settings));
+    const call = program.begin(what, program.client.createLog(name, settings));
+    const mayBeFor = (log: TrueLog): boolean =>
+      log.name === name && log.id === (call.answer?.value.id ?? log.id);
+    this.#settings.calls.push({ values: settings, call, mayBeFor });
+    await call.ended;
+    const { answer, beganAt } = call;
     if (answer === undefined) return false;
     const log = ledger.logs.get(answer.value.id);
     if (log?.name !== name || log.deletedAt < beganAt) {
@@ -114,20 +135,38 @@ class Keeper {
   judge(): void {
     const { ledger, world } = this.#scene;
     for (const log of ledger.logs.values()) {
-      if (log.startOffset > 0 && !log.hasHadRetention) {
-        world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
+      this.#judgeTrims(log);
+      // Kafka's topics have calls of their own.
+      if (world.plan.model?.logNames.includes(log.name) === true) this.#settings.judge(log);
+      if (log.deletedAt === Infinity) continue;
+      const deletions = this.#scene.deletions
+        .filter(({ name, call }) => name === topicOf(log.name) && mayActAt(call, log.deletedAt))
+        .map(({ call }) => call);
+      if (deletions.length === 0) {
+        const what = `${String(log)} went at step ${log.deletedAt}`;
+        world.violate("unasked", `no call explains that ${what}`);
       }
-      const isAsked = this.#scene.deletions.some(
-        ({ name, call }) => name === topicOf(log.name) && mayActAt(call, log.deletedAt),
-      );
-      if (log.deletedAt === Infinity || isAsked) continue;
-      world.violate(
-        "unasked",
-        `no call explains that ${String(log)} went at step ${log.deletedAt}`,
-      );
+      this.#settings.judgeDeletion(log, deletions);
     }
     const { logsMax } = world.plan.options;
     if (ledger.peaks.logs <= logsMax) return;
     world.violate("limit", `there were ${ledger.peaks.logs} logs, but the limit is ${logsMax}`);
+  }
+
+  /** Retention by age deletes no record before its time. */
+  #judgeTrims(log: TrueLog): void {
+    const { world } = this.#scene;
+    if (log.startOffset === 0 || log.hasHadSizeLimit) return;
+    const keptMs = Math.min(...log.settings.map(({ retentionMs }) => retentionMs || Infinity));
+    if (keptMs === Infinity)
+      world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
+    if (!world.wallClocks.areTrusted) return;
+    for (const { startOffset, wallMs } of log.trims) {
+      const { timestampMs = 0, wallMs: appendedMs = 0 } = log.records[startOffset - 1] ?? {};
+      const ageMs = wallMs - Math.min(timestampMs, appendedMs);
+      if (ageMs >= keptMs - world.wallClocks.slackMs) continue;
+      const what = `lost a record after ${ageMs} ms, but keeps them for ${keptMs} ms`;
+      world.violate("unasked", `${String(log)} ${what}`);
+    }
   }
 }

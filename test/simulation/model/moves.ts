@@ -5,7 +5,7 @@
  */
 import { topicOf } from "../../../src/common/api/log-description.js";
 import type { World } from "../world.js";
-import { isRefused, mayActAt } from "./call.js";
+import { isOutdated, isRefused, mayActAt } from "./call.js";
 import type { Call } from "./call.js";
 import type { Handle } from "./handle.js";
 import type { CursorState, Filter, Ledger, TrueCursor, TrueRecord } from "./ledger.js";
@@ -49,17 +49,20 @@ export class Moves {
       const moves = this.all.filter((move) => move.name === name && move.handle.mayUse(log));
       for (const [nth, state] of states.entries()) {
         const before = states[nth - 1];
-        if (before === undefined ? isCreated(state, moves) : isMoved(cursor, before, state, moves))
-          continue;
-        if (followsStart(states.slice(0, nth), state, moves)) continue;
-        this.#violate(
-          cursor,
-          `went from ${before?.offset ?? "nowhere"} to ${state.offset}`,
-          state.at,
-        );
+        const isExplainedBy = (some: readonly Move[]): boolean =>
+          before === undefined ? isCreated(state, some) : isMoved(cursor, before, state, some);
+        const timely = moves.filter((move) => !isLate(cursor, move, moves, state.at));
+        if (isExplainedBy(timely) || followsStart(states.slice(0, nth), state, moves)) continue;
+        const what = `went from ${before?.offset ?? "nowhere"} to ${state.offset}`;
+        if (!isExplainedBy(moves)) this.#violate(cursor, what, state.at);
+        const change = `the cursor ${name} of ${String(log)} ${what} at step ${state.at}`;
+        this.#world.violate("late-request", `${change}: a call undid a later one`);
       }
       const isAsked = moves.some(
-        ({ type, call }) => type === "delete" && mayActAt(call, deletedAt),
+        (move) =>
+          move.type === "delete" &&
+          mayActAt(move.call, deletedAt) &&
+          !isLate(cursor, move, moves, deletedAt),
       );
       if (deletedAt < log.deletedAt && !isAsked) this.#violate(cursor, "was deleted", deletedAt);
     }
@@ -69,6 +72,17 @@ export class Moves {
     const change = `the cursor ${name} of ${String(log)} ${what} at step ${at}`;
     return this.#world.violate("unasked", `no call explains that ${change}`);
   }
+}
+
+/** Returns true if an operator's call would undo a later one. Two moves forward don't clash. */
+function isLate({ log }: TrueCursor, move: Move, moves: readonly Move[], at: number): boolean {
+  const isOrder = ({ type }: Move): boolean => type === "set" || type === "delete";
+  const isForward = (each: Move): boolean => each.type === "set" && !each.reset;
+  const clashes = (later: Move): boolean =>
+    isOrder(later) && later.handle.log === log && !(isForward(move) && isForward(later));
+  return (
+    isOrder(move) && moves.some((later) => clashes(later) && isOutdated(move.call, later.call, at))
+  );
 }
 
 function isCreated({ offset, startOffset, at }: CursorState, moves: readonly Move[]): boolean {
@@ -120,8 +134,8 @@ function isMoved(
   for (const from of reached) for (const move of acting) reached.add(endOf(move, from) ?? from);
   // The client may send a commit twice, and a copy can arrive after the answer.
   for (const move of moves) {
-    const isLate = move.type === "commit" && move.call.endedAt < after.at && !isRefused(move.call);
-    if (isLate) reached.add(endOf(move, before.offset) ?? before.offset);
+    const isCopy = move.type === "commit" && move.call.endedAt < after.at && !isRefused(move.call);
+    if (isCopy) reached.add(endOf(move, before.offset) ?? before.offset);
   }
   return [...reached].some((end) => end <= after.offset && after.offset <= wantedFrom(end));
 }

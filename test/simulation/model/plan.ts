@@ -3,6 +3,7 @@
  * that are so small that a short run reaches them.
  */
 import type { NodeLimits } from "../../../src/agent/node-core.js";
+import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
@@ -21,6 +22,8 @@ export interface ModelPlan {
   readonly cursorNames: readonly string[];
   /** Share of the changes of a log that make it trim its records. */
   readonly retentionRate: number;
+  /** What such a change may set. */
+  readonly retentions: readonly LogSettings[];
   /** Share of the calls of `client.log` with the option `create`. */
   readonly createRate: number;
   /** Share of the loops with a cursor that claim it. */
@@ -28,9 +31,8 @@ export interface ModelPlan {
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
-  /** Only in the seeds from `firstQueueSeed` to `firstKafkaSeed`. */
+  /** From `firstQueueSeed` on, a seed has either queues or Kafka. */
   readonly queues?: QueuePlan;
-  /** Undefined in seeds below `firstKafkaSeed`. */
   readonly kafka?: KafkaPlan;
 }
 
@@ -96,6 +98,7 @@ function planPrograms(random: SeededRandom): ModelPlan {
     logNames: random.pick([["a"], ["a"], ["a", "default"], ["a", "b"], ["a", "b", "default"]]),
     cursorNames: random.pick([["all"], ["some"], ["all", "some"]]),
     retentionRate: random.pick([0, 0.6, 1]),
+    retentions: [{ retentionBytes: 200 }, { retentionMs: 100 }, { retentionMs: 600 }],
     createRate: random.pick([0, 0, 0.1]),
     exclusiveRate: random.pick([0, 0.3, 0.7]),
     restartsQuorum: random.chance(0.4),

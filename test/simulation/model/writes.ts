@@ -13,6 +13,8 @@ import type { World } from "../world.js";
 /** One append as the program means it. Its values are unique in the run. */
 export interface Write extends Pick<AppendOptions, "expectedOffset" | "ifUnchanged"> {
   readonly handle: Handle;
+  /** When the program made it, by a wall clock that is right. */
+  readonly madeMs: number;
   readonly records: readonly { readonly value: string; readonly key?: string }[];
   /** The id that the program gave to the producer. Only such an append can be repeated. */
   readonly producer?: string;
@@ -46,7 +48,7 @@ export class Writes {
       this.#valueCount += 1;
       return { value: `v${this.#valueCount}`, ...(key === undefined ? {} : { key }) };
     });
-    const write = { ...terms, handle, records, calls: [] };
+    const write = { ...terms, handle, records, madeMs: this.#ledger.wallMs, calls: [] };
     this.all.push(write);
     return write;
   }
@@ -82,6 +84,7 @@ export class Writes {
 
   judge(): void {
     for (const write of this.all) this.check(write);
+    if (this.#world.wallClocks.areTrusted) for (const write of this.all) this.#checkTime(write);
     const sent = new Set(this.all.flatMap(({ records }) => records.map(({ value }) => value)));
     for (const value of this.#otherValues) sent.add(value);
     const stranger = [...this.#ledger.byValue.keys()].find((value) => !sent.has(value));
@@ -106,6 +109,15 @@ export class Writes {
     );
     if (denial === undefined) return;
     this.#violate("rejected-applied", write, `got ${denial.error?.code ?? ""} for its repeat`);
+  }
+
+  /** Delays and retention count from a record's timestamp, so it must be the right time. */
+  #checkTime(write: Write): void {
+    for (const { timestampMs, wallMs } of this.copiesOf(write)) {
+      const errorMs = timestampMs - Math.min(Math.max(timestampMs, write.madeMs), wallMs);
+      if (Math.abs(errorMs) <= this.#world.wallClocks.slackMs) continue;
+      this.#violate("times", write, `has a timestamp that is off by ${errorMs} ms`);
+    }
   }
 
   #checkPlace(write: Write, { log, offset }: TrueRecord): void {
@@ -152,7 +164,7 @@ export class Writes {
 }
 
 /** Describes an append for the trace and for failures. */
-export function nameOf({ handle, records, calls: _, ...terms }: Write): string {
+export function nameOf({ handle, records, calls: _, madeMs: _madeMs, ...terms }: Write): string {
   const values = records.map(({ key, value }) => (key === undefined ? value : `${key}=${value}`));
   return `append of ${values.join(" ")} ${JSON.stringify(terms)} through ${String(handle)}`;
 }

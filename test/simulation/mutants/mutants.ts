@@ -5,6 +5,7 @@
  * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
  * planted in the project itself, only in a bundle (see workshop.ts).
  */
+import { badDayMutants } from "./bad-day-mutants.js";
 import { coreMutants } from "./core-mutants.js";
 import { hostMutants } from "./host-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
@@ -22,4 +23,5 @@ export const mutants: readonly Mutant[] = [
   ...modelMutants,
   ...queueMutants,
   ...kafkaMutants,
+  ...badDayMutants,
 ];

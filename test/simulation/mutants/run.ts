@@ -10,7 +10,15 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import { firstKafkaSeed, firstModelSeed, firstQueueSeed, modelSteps, planOf } from "../plan.js";
+import {
+  firstBadDaySeed,
+  firstKafkaSeed,
+  firstModelSeed,
+  firstQueueSeed,
+  modelSteps,
+  planOf,
+} from "../plan.js";
+import { badDayMutants } from "./bad-day-mutants.js";
 import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
@@ -112,6 +120,7 @@ const modelSeeds = [
   [modelMutants, firstModelSeed],
   [queueMutants, firstQueueSeed],
   [kafkaMutants, firstKafkaSeed],
+  [badDayMutants, firstBadDaySeed],
 ] as const;
 
 /** Returns the runs to try for a bug that only the model can find. */

@@ -71,10 +71,7 @@ export class JobHistory {
       const what = `counts ${counted} done, skipped, parked and dead jobs`;
       world.violate("job-count", `${String(queue)} ${what}, but has ${truth}`);
     }
-    if (
-      queue.deletedAt === Infinity ||
-      this.#ordersFor(queue, "delete", queue.deletedAt).length > 0
-    )
+    if (queue.deletedAt === Infinity || this.ordersFor(queue, "delete", queue.deletedAt).length > 0)
       return;
     world.violate(
       "unasked",
@@ -109,7 +106,7 @@ export class JobHistory {
     const { queue, record, before, event, runs } = change;
     const wasDead = isEnd(before);
     const isOrdered = (type: Order["type"]): boolean =>
-      this.#ordersFor(queue, type, event.at).some(
+      this.ordersFor(queue, type, event.at).some(
         ({ offsets, key }) =>
           offsets?.includes(record.offset) !== false && (key ?? record.key) === record.key,
       );
@@ -119,7 +116,11 @@ export class JobHistory {
       case "result":
         return !wasDead && runs.some((run) => this.#runs.hasResult(run));
       case "park":
-        return before === undefined && isEnd(event) === (this.#runs.dueMs(record) === Infinity);
+        if (before !== undefined) return false;
+        if (this.#runs.dueMs(record) < Infinity) return !isEnd(event);
+        return (
+          isEnd(event) && this.#isBetween(event.parked?.atMs, record.timestampMs, event.wallMs)
+        );
       case "fail":
         return !wasDead && this.#isFailure(change);
       case "run":
@@ -127,7 +128,7 @@ export class JobHistory {
       case "drop": {
         if (!wasDead) return isOrdered("cancel");
         const dropMs = (before?.parked?.atMs ?? 0) + queue.settingsAt(event.at).deadMs;
-        return isOrdered("dropDead") || event.wallMs >= dropMs || !this.#runs.areClocksRight;
+        return isOrdered("dropDead") || this.#isBetween(event.wallMs, dropMs, Infinity);
       }
       case "skip":
         return queue.log.hasHadSizeLimit;
@@ -135,33 +136,46 @@ export class JobHistory {
   }
 
   /** A lease may expire at any time, but not while its handler believes that it holds. */
-  #isFailure({ queue, before, event, runs }: Change): boolean {
-    const { parked, at } = event;
-    const { areClocksRight } = this.#runs;
+  #isFailure({ queue, record, before, event, runs }: Change): boolean {
+    const { parked, at, wallMs } = event;
+    const { haveRightSpeed } = this.#scene.world.wallClocks;
     if (parked === undefined) return false;
-    if (areClocksRight && runs.some(({ heldUntil }) => heldUntil > at)) return false;
+    if (haveRightSpeed && runs.some(({ heldUntil }) => heldUntil > at)) return false;
     const attempt = (before?.parked?.attempts ?? 0) + 1;
     const tries = runs.filter((run) => run.attempt === attempt);
     if (parked.attempts === attempt - 1) {
       return tries.some(
         ({ ending }) =>
-          ending?.type === "retry" && (parked.atMs >= ending.dueMs || !areClocksRight),
+          ending?.type === "retry" &&
+          this.#isBetween(parked.atMs, ending.dueMs, wallMs + ending.delayMs),
       );
     }
     if (parked.attempts !== attempt) return false;
     const { attempts, backoffMs, backoffMsMax } = queue.settingsAt(at);
     const isLast = attempt >= attempts;
-    if (parked.state === "dead")
-      return isLast || tries.some(({ ending }) => ending?.type === "give-up");
+    if (parked.state === "dead") {
+      const mayDie = isLast || tries.some(({ ending }) => ending?.type === "give-up");
+      return mayDie && this.#isBetween(parked.atMs, record.wallMs, wallMs);
+    }
     // A job whose only lease has expired may never have started.
     if (isLast && !(attempt === 1 && parked.error?.includes("lease has expired"))) return false;
     const pauseMs = Math.min(backoffMs * 2 ** (attempt - 1), backoffMsMax);
     // A job that is in the way may be parked between its failure and that failure's entry.
     const sinceMs = before?.cause === "park" ? before.parked?.atMs : before?.wallMs;
-    return parked.atMs >= (sinceMs ?? 0) + pauseMs || !areClocksRight;
+    return this.#isBetween(
+      parked.atMs,
+      (sinceMs ?? record.wallMs) + pauseMs,
+      wallMs + backoffMsMax,
+    );
   }
 
-  #ordersFor(queue: TrueQueue, type: Order["type"], at: number): Order[] {
+  /** Returns true if a time lies in this range, or if nothing about time is promised. */
+  #isBetween(ms: number | undefined, fromMs: number, toMs: number): boolean {
+    const { areTrusted, slackMs } = this.#scene.world.wallClocks;
+    return !areTrusted || (ms !== undefined && fromMs - slackMs <= ms && ms <= toMs + slackMs);
+  }
+
+  ordersFor(queue: TrueQueue, type: Order["type"], at: number): Order[] {
     return this.orders.filter(
       (order) =>
         order.type === type &&

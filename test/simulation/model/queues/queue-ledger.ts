@@ -99,6 +99,11 @@ export class QueueLedger {
     return [...this.all.values()].filter(({ isLive }) => isLive);
   }
 
+  /** In all queues. */
+  get parkedCount(): number {
+    return this.live().reduce((sum, queue) => sum + queue.parked().length, 0);
+  }
+
   /** Watches all tables of queues in this process. @returns A function that ends the watch. */
   watch(): () => void {
     const tables = QueueTable.prototype;

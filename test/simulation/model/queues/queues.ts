@@ -3,14 +3,16 @@
  * each start of a handler, and job-history.ts each change of a job. After the faults, all jobs must
  * get done.
  */
-import type { QueueStatus } from "../../../../src/common/api/queues.js";
+import type { QueueSettings, QueueStatus } from "../../../../src/common/api/queues.js";
 import { delayHeaders } from "../../../../src/common/api/queues.js";
 import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
+import { Settings } from "../settings.js";
 import { JobHistory } from "./job-history.js";
 import type { Order } from "./job-history.js";
 import type { QueuePlan } from "./plan.js";
+import { Progress } from "./progress.js";
 import type { TrueQueue } from "./queue-ledger.js";
 import { Runs } from "./runs.js";
 import type { Delay } from "./runs.js";
@@ -18,6 +20,8 @@ import { Worker } from "./workers.js";
 import type { WorkerParts } from "./workers.js";
 
 const keys = ["a1", "a1", "a2", "b", "c"];
+/** The keys of a bad day. The first is the busy one, and has the same CRC-32 as the second. */
+const [busyKey, twinKey] = ["plumless", "buckeroo"];
 /** A delay that no run outlasts. */
 const farMs = 3_600_000;
 
@@ -36,13 +40,17 @@ export function queues(scene: Scene): Feature {
       set: { weight: 5, run: async (program) => office.set(program) },
       status: { weight: 4, run: async (program) => office.status(program, office.any(program)) },
       select: { weight: 12, run: async (program) => office.select(program) },
+      ...(scene.world.plan.badDay && {
+        list: { weight: 6, run: async (program) => office.list(program, office.any(program)) },
+        setToo: { weight: 8, run: async (program) => office.set(program) },
+      }),
       delete: {
         weight: 0.8,
         run: async (program) => office.order(program, office.any(program), "delete"),
       },
     },
     probe: async (program) => office.probe(program),
-    judge: () => office.history.judge(),
+    judge: () => office.judge(),
   };
 }
 
@@ -50,18 +58,42 @@ export function queues(scene: Scene): Feature {
 type Place = Pick<WorkerParts, "handle" | "queue">;
 
 class Office {
-  readonly history: JobHistory;
+  readonly #history: JobHistory;
+  readonly #settings: Settings<TrueQueue>;
   readonly #scene: Scene;
   readonly #plan: QueuePlan;
   readonly #runs: Runs;
   /** The workers of the probe. */
-  readonly #finishers = new Map<TrueQueue, Worker>();
+  readonly #finishers = new Map<
+    TrueQueue,
+    { readonly worker: Worker; readonly progress: Progress }
+  >();
 
   constructor(scene: Scene, plan: QueuePlan) {
     this.#scene = scene;
     this.#plan = plan;
     this.#runs = new Runs(scene);
-    this.history = new JobHistory(scene, this.#runs);
+    this.#history = new JobHistory(scene, this.#runs);
+    this.#settings = new Settings(scene.world);
+  }
+
+  judge(): void {
+    this.#history.judge();
+    for (const queue of this.#scene.ledger.queues.all.values()) {
+      this.#settings.judge(queue);
+      if (queue.deletedAt === Infinity) continue;
+      const deletions = this.#history.ordersFor(queue, "delete", queue.deletedAt);
+      this.#settings.judgeDeletion(
+        queue,
+        deletions.map(({ call }) => call),
+      );
+    }
+  }
+
+  #anyKey({ random }: Program): string {
+    const { badDay } = this.#scene.world.plan;
+    if (badDay === undefined) return random.pick(keys);
+    return random.chance(badDay.busyRate) ? busyKey : random.pick([twinKey, twinKey, "a1", "b"]);
   }
 
   any(program: Program): Place {
@@ -81,7 +113,7 @@ class Office {
     const length = random.pick([1, 1, 2, 4]);
     const write = writes.make(
       handle,
-      Array.from({ length }, () => (random.chance(0.85) ? random.pick(keys) : undefined)),
+      Array.from({ length }, () => (random.chance(0.85) ? this.#anyKey(program) : undefined)),
     );
     if (!random.chance(this.#plan.delayRate)) {
       await writes.send(program, write);
@@ -104,9 +136,9 @@ class Office {
     }
   }
 
-  #start(program: Program, place: Place, isDiligent = false): Worker {
+  #start(program: Program, place: Place, isDiligent = false, slowKey?: string): Worker {
     const parts = { scene: this.#scene, runs: this.#runs, plan: this.#plan };
-    return new Worker({ ...parts, ...place, program, isDiligent });
+    return new Worker({ ...parts, ...place, program, isDiligent, slowKey });
   }
 
   async work(program: Program): Promise<void> {
@@ -125,20 +157,42 @@ class Office {
 
   async set(program: Program): Promise<void> {
     const { random } = program;
-    const { handle, queue } = this.any(program);
-    const call = async (what: string, work: Promise<unknown>): Promise<unknown> =>
-      program.call(`${what} of ${queue.name} through ${String(handle)}`, work);
+    const place = this.any(program);
     if (random.chance(0.5)) {
-      await call("pause", queue.pause());
+      await this.#change(program, place, { paused: true });
       await program.pause(random.between(0, 600));
-      await call("resumption", queue.resume());
+      await this.#change(program, place, { paused: false });
       return;
     }
     const leaseMs = random.pick([150, this.#plan.settings.leaseMs, 1500]);
     const settings = this.#plan.reorders
       ? { order: random.pick(["key", "none"] as const) }
       : { leaseMs };
-    await call(`change to ${JSON.stringify(settings)}`, queue.set(settings));
+    await this.#change(program, place, settings);
+  }
+
+  async #change(program: Program, place: Place, values: Partial<QueueSettings>): Promise<void> {
+    const { handle, queue } = place;
+    const what = `change to ${JSON.stringify(values)} of ${queue.name} through ${String(handle)}`;
+    const call = program.begin(what, queue.set(values));
+    const mayBeFor = ({ id, name, log }: TrueQueue): boolean =>
+      name === queue.name && handle.mayUse(log) && id === (call.answer?.value.id ?? id);
+    this.#settings.calls.push({ values, call, mayBeFor });
+    await call.ended;
+  }
+
+  /** Looking at jobs must not change their order. */
+  async list(program: Program, { handle, queue }: Place): Promise<void> {
+    const state = program.random.pick(["dead", "delayed", "delayed"] as const);
+    const offsetsOf = async (): Promise<number[]> => {
+      const offsets = [];
+      for await (const { offset } of queue[state]()) offsets.push(offset);
+      return offsets;
+    };
+    await program.call(
+      `list of ${state} jobs of ${queue.name} through ${String(handle)}`,
+      offsetsOf(),
+    );
   }
 
   /** Changes dead or delayed jobs. */
@@ -147,7 +201,11 @@ class Office {
     const place = this.any(program);
     const parked = this.#scene.ledger.queues.live().flatMap((queue) => queue.parked());
     const offsets = parked.filter(() => random.chance(0.5)).map(({ offset }) => offset);
-    const selection = random.pick([{}, { offsets: [0, ...offsets] }, { key: random.pick(keys) }]);
+    const selection = random.pick([
+      {},
+      { offsets: [0, ...offsets] },
+      { key: this.#anyKey(program) },
+    ]);
     const type = random.pick(["retryDead", "retryDead", "dropDead", "runNow", "cancel"] as const);
     await this.order(program, place, type, selection);
   }
@@ -161,7 +219,7 @@ class Office {
     const what = `${type} ${JSON.stringify(selection)} of ${queue.name} through ${String(handle)}`;
     const work: Promise<unknown> = type === "delete" ? queue.delete() : queue[type](selection);
     const call = program.begin(what, work);
-    this.history.orders.push({ type, handle, name: queue.name, call, ...selection });
+    this.#history.orders.push({ type, handle, name: queue.name, call, ...selection });
     await call.ended;
   }
 
@@ -205,16 +263,12 @@ class Office {
     const placeOf = ({ log, name }: TrueQueue): Place =>
       this.#place(program.handle(log.name), name);
     const busy = live.filter((queue) => queue.unfinished().length > 0);
-    for (const queue of busy) {
-      // A worker ends at once if its program only knew an earlier log of this name.
-      if (this.#finishers.get(queue)?.hasFailed === false) continue;
-      this.#finishers.set(queue, this.#start(program, placeOf(queue), true));
-    }
+    for (const queue of busy) this.#finish(program, queue, placeOf(queue));
     if (busy.length > 0) {
       await Promise.all(live.map(async (queue) => this.#clear(program, queue, placeOf(queue))));
       return false;
     }
-    await Promise.all([...this.#finishers.values()].map(async (worker) => worker.close(0)));
+    await Promise.all([...this.#finishers.values()].map(async ({ worker }) => worker.close(0)));
     this.#finishers.clear();
     const shown = await Promise.all(
       live.map(async (queue) => this.status(program, placeOf(queue))),
@@ -222,19 +276,34 @@ class Office {
     return shown.every(Boolean);
   }
 
+  /** On a bad day, a job of the busy key runs until the jobs of all other keys are done. */
+  #finish(program: Program, queue: TrueQueue, place: Place): void {
+    const known = this.#finishers.get(queue);
+    // A worker ends at once if its program only knew an earlier log of this name.
+    if (known?.worker.hasFailed === false) {
+      if (!known.progress.look(known.worker.slowKey)) known.worker.goOn();
+      return;
+    }
+    const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order === "key";
+    const worker = this.#start(program, place, true, isSlow ? busyKey : undefined);
+    this.#finishers.set(queue, { worker, progress: new Progress(this.#scene, this.#runs, queue) });
+  }
+
   /** Removes only what may rightly hold up a queue: a pause, a far due time, too many dead jobs. */
   async #clear(program: Program, queue: TrueQueue, place: Place): Promise<void> {
     const { ledger, world } = this.#scene;
     if (queue.settings.at(-1)?.paused === true)
-      await program.call("resumption", place.queue.resume());
-    const parkedCount = ledger.queues.live().flatMap((each) => each.parked()).length;
-    const isFull = parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity);
+      await this.#change(program, place, { paused: false });
+    const isFull = ledger.queues.parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity);
     if (isFull && queue.parked().some(({ state }) => state === "dead")) {
       await this.order(program, place, "dropDead");
     }
-    const isFar = ({ state, atMs }: { state: string; atMs: number }): boolean =>
-      (state === "delayed" || state === "retry") &&
-      (atMs > ledger.wallMs + 5000 || !this.#runs.areClocksRight);
+    const isFar = ({ state, offset }: { state: string; offset: number }): boolean => {
+      const record = queue.log.records[offset];
+      if (!world.wallClocks.areTrusted) return state === "delayed" || state === "retry";
+      if (state !== "delayed" || record === undefined) return false;
+      return this.#runs.dueMs(record, record.wallMs) > ledger.wallMs + 5000;
+    };
     const offsets = queue
       .parked()
       .filter(isFar)

@@ -10,7 +10,7 @@ import type { TrueQueue } from "./queue-ledger.js";
 
 export type Ending =
   | { readonly type: "return" | "throw" | "give-up" }
-  | { readonly type: "retry"; readonly dueMs: number };
+  | { readonly type: "retry"; readonly delayMs: number; readonly dueMs: number };
 
 export interface Run {
   readonly worker: { readonly name: string; readonly beganAt: number; isDead: boolean };
@@ -38,17 +38,16 @@ export class Runs {
     this.#scene = scene;
   }
 
-  /** Leases and due times rest on the leader's clocks, so they promise nothing if those are off. */
-  get areClocksRight(): boolean {
-    return !this.#scene.world.injected.has("clock");
-  }
-
-  /** When a record's job is due, as its producer meant it; 0 without a delay. */
-  dueMs({ value, timestampMs }: TrueRecord): number {
+  /**
+   * When a record's job is due, as its producer meant it; 0 without a delay.
+   *
+   * @param fromMs When a delay begins.
+   */
+  dueMs({ value, timestampMs }: TrueRecord, fromMs = timestampMs): number {
     const delay = this.delays.get(value);
     if (delay === undefined) return 0;
     if (delay === "unreadable") return Infinity;
-    return "delayMs" in delay ? timestampMs + delay.delayMs : delay.runAtMs;
+    return "delayMs" in delay ? fromMs + delay.delayMs : delay.runAtMs;
   }
 
   begin(run: Run): void {
@@ -61,10 +60,12 @@ export class Runs {
       ...queue.settings.filter(({ at }) => at >= worker.beganAt),
     ];
     if (paused.every((settings) => settings.paused)) this.#violate("job-state", run, "in a pause");
-    if (this.areClocksRight) {
+    const { haveRightSpeed, areTrusted } = this.#scene.world.wallClocks;
+    if (haveRightSpeed) {
       this.#checkState(run);
       this.#checkAlone(run);
     }
+    if (areTrusted) this.#checkDue(run);
     this.all.push(run);
   }
 
@@ -72,7 +73,7 @@ export class Runs {
   overtaken(queue: TrueQueue, record: TrueRecord, at: number): number | undefined {
     const hasEnded = ({ offset }: TrueRecord): boolean =>
       queue.eventsOf(offset).some((event) => event.at <= at && isEnd(event));
-    if (!isOrdered(queue) || record.key === undefined || this.delays.has(record.value)) return;
+    if (!isOrdered(queue) || record.key === undefined) return;
     return queue.log.records
       .slice(queue.from, record.offset)
       .find(
@@ -87,11 +88,18 @@ export class Runs {
     if (isEnd(last)) this.#violate("job-state", run, `although it ended at step ${last?.at ?? 0}`);
     const failures = last?.parked?.attempts ?? 0;
     if (attempt !== failures + 1) this.#violate("job-state", run, `after ${failures} failures`);
+  }
+
+  #checkDue(run: Run): void {
+    const { queue, record } = run;
+    const { ledger, world } = this.#scene;
+    const events = queue.eventsOf(record.offset).filter(({ cause }) => cause !== "skip");
+    const last = events.at(-1);
     const isHurried = events.some(({ cause }) => cause === "run");
     const retryMs = last?.cause === "fail" ? (last.parked?.atMs ?? 0) : 0;
-    const earlyMs =
-      Math.max(isHurried ? 0 : this.dueMs(record), retryMs) - this.#scene.ledger.wallMs;
-    if (earlyMs > 0) this.#violate("job-early", run, `${earlyMs} ms before it is due`);
+    const earlyMs = Math.max(isHurried ? 0 : this.dueMs(record), retryMs) - ledger.wallMs;
+    if (earlyMs > world.wallClocks.slackMs)
+      this.#violate("job-early", run, `${earlyMs} ms before it is due`);
   }
 
   #checkAlone(run: Run): void {

@@ -22,6 +22,8 @@ export interface WorkerParts {
   readonly queue: ReturnType<Handle["api"]["queue"]>;
   /** True: every job is done at once. */
   readonly isDiligent: boolean;
+  /** A diligent worker holds on to a job with this key, until `goOn` is called. */
+  readonly slowKey?: string | undefined;
 }
 
 export class Worker {
@@ -29,6 +31,9 @@ export class Worker {
   readonly beganAt: number;
   isDead = false;
   hasFailed = false;
+  /** The key whose jobs don't end now. */
+  slowKey: string | undefined;
+  readonly #waiting: (() => void)[] = [];
   readonly #parts: WorkerParts;
   readonly #concurrency: number;
   readonly #running = new Set<Run>();
@@ -38,6 +43,7 @@ export class Worker {
     const { scene, program, queue, isDiligent } = parts;
     const { random } = program;
     this.#parts = parts;
+    this.slowKey = parts.slowKey;
     this.beganAt = scene.ledger.now;
     this.name = `${program.name}'s worker of step ${this.beganAt}`;
     this.#concurrency = isDiligent ? 100 : random.pick([1, 2, 4, 20]);
@@ -56,6 +62,11 @@ export class Worker {
 
   async close(graceMs: number): Promise<void> {
     await this.#parts.program.call(`close of ${this.name}`, this.#api.close({ graceMs }));
+  }
+
+  goOn(): void {
+    this.slowKey = undefined;
+    for (const end of this.#waiting.splice(0)) end();
   }
 
   /** Ends the worker's process. */
@@ -83,6 +94,8 @@ export class Worker {
     };
     job.signal.addEventListener("abort", abort);
     if (job.signal.aborted) abort();
+    if (job.key !== undefined && job.key === this.slowKey)
+      await new Promise<void>((resolve) => void this.#waiting.push(resolve));
     const ending = this.#parts.isDiligent
       ? { type: "return" as const }
       : await this.#work(job, run);
@@ -91,8 +104,7 @@ export class Worker {
     this.#note(`ends job ${job.offset}: ${ending.type}`);
     if (ending.type === "throw") throw new Failure();
     if (ending.type === "give-up") throw new GiveUp("The job can't be done.");
-    if (ending.type === "retry")
-      throw new RetryAfter(ending.dueMs - this.#parts.scene.ledger.wallMs);
+    if (ending.type === "retry") throw new RetryAfter(ending.delayMs);
   }
 
   #begin(job: Job): Run {
@@ -128,8 +140,8 @@ export class Worker {
     else if (random.chance(0.5)) await program.pause(random.exponential(20));
     if (random.chance(plan.failureRate)) {
       const type = random.pick(["throw", "throw", "throw", "retry", "retry", "give-up"] as const);
-      const dueMs = scene.ledger.wallMs + random.pick([0, 50, 400]);
-      return type === "retry" ? { type, dueMs } : { type };
+      const delayMs = random.pick([0, 50, 400]);
+      return type === "retry" ? { type, delayMs, dueMs: scene.ledger.wallMs + delayMs } : { type };
     }
     if (!random.chance(plan.resultRate)) return { type: "return" };
     run.result = scene.writes.make(program.anyHandle(), anyKeys(program).slice(0, 1));

@@ -1,0 +1,92 @@
+/**
+ * Checks that a free worker gets a job that may start, and not much later than it is due. It
+ * watches a queue while a quorum is healthy and a worker with enough slots is there.
+ */
+import type { Scene } from "../feature.js";
+import type { TrueRecord } from "../ledger.js";
+import type { TrueQueue } from "./queue-ledger.js";
+import type { Runs } from "./runs.js";
+
+/**
+ * Enough for an election, for the leases of dead workers, and for a client to give up on broken
+ * nodes. It is less than the time after which an idle worker asks again, so a leader that forgets
+ * to wake a worker is found out.
+ */
+const lateMsMax = 15_000;
+
+export class Progress {
+  readonly #scene: Scene;
+  readonly #runs: Runs;
+  readonly #queue: TrueQueue;
+  /** The jobs that may start, and since when. */
+  #sinceMs = new Map<TrueRecord, number>();
+
+  constructor(scene: Scene, runs: Runs, queue: TrueQueue) {
+    this.#scene = scene;
+    this.#runs = runs;
+    this.#queue = queue;
+  }
+
+  /**
+   * Call this regularly.
+   *
+   * @param heldKey The key of a job that the worker holds on to.
+   * @returns True if there is a job that may start, now or when it is due.
+   */
+  look(heldKey: string | undefined): boolean {
+    const { ledger, world } = this.#scene;
+    const queue = this.#queue;
+    const next = this.#next().filter(({ key }) => key === undefined || key !== heldKey);
+    const due = this.#mayRest() ? [] : next.filter((record) => this.#isDue(record));
+    const before = this.#sinceMs;
+    this.#sinceMs = new Map(due.map((record) => [record, before.get(record) ?? ledger.wallMs]));
+    for (const [{ offset, key = "none" }, sinceMs] of this.#sinceMs) {
+      if (ledger.wallMs - sinceMs <= lateMsMax) continue;
+      const job = `job ${offset} (key ${key}) of ${String(queue)}`;
+      const held = heldKey === undefined ? "" : `, while a job of ${heldKey} runs`;
+      world.violate("job-late", `a free worker hasn't got ${job} for ${lateMsMax} ms${held}`);
+    }
+    return next.length > 0 && !this.#mayRest();
+  }
+
+  /** The unfinished jobs that wait for no other job of their key. */
+  #next(): TrueRecord[] {
+    const queue = this.#queue;
+    const jobs = queue.unfinished().flatMap((offset) => queue.log.records[offset] ?? []);
+    if (queue.settings.at(-1)?.order === "none") return jobs;
+    const isRetry = ({ offset }: TrueRecord): boolean =>
+      queue.eventsOf(offset).at(-1)?.parked?.state === "retry";
+    // Without trusted clocks, any job may be due.
+    const isInLine = (job: TrueRecord): boolean =>
+      !this.#scene.world.wallClocks.areTrusted || this.#isDue(job);
+    const waitsFor = (job: TrueRecord, other: TrueRecord): boolean =>
+      isRetry(other) === isRetry(job)
+        ? other.offset < job.offset && (isRetry(other) || isInLine(other))
+        : isRetry(other);
+    return jobs.filter(
+      (job) =>
+        job.key === undefined ||
+        !jobs.some((other) => other.key === job.key && waitsFor(job, other)),
+    );
+  }
+
+  /** By what its producer has asked for. job-history.ts checks the times of retries. */
+  #isDue(record: TrueRecord): boolean {
+    const { ledger, world } = this.#scene;
+    const { parked, cause } = this.#queue.eventsOf(record.offset).at(-1) ?? {};
+    if (!world.wallClocks.areTrusted)
+      return parked === undefined && !this.#runs.delays.has(record.value);
+    if (cause === "run") return true;
+    const dueMs = parked?.state === "retry" ? parked.atMs : this.#runs.dueMs(record, record.wallMs);
+    return dueMs <= ledger.wallMs;
+  }
+
+  /** A queue may stand still in a pause, and at the cluster's limit of parked jobs. */
+  #mayRest(): boolean {
+    const { ledger, world } = this.#scene;
+    return (
+      this.#queue.settings.at(-1)?.paused === true ||
+      ledger.queues.parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity)
+    );
+  }
+}
