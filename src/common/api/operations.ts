@@ -199,7 +199,7 @@ function theQueue({ log, name }: queue.InQueue): string {
   return `queue ${log}/${name}`;
 }
 
-/** Each selection is a subject, so that a program's calls about many keys don't hold each other up. */
+/** Each selection is a subject, so that calls about different keys don't hold each other up. */
 function theJobs({ log, name, key, offsets }: queue.JobSelection): string {
   return `jobs ${JSON.stringify([log, name, key, offsets])}`;
 }

@@ -115,8 +115,9 @@ export class Queue<Item> {
       return isUsed ? [] : `${name} is ${stored}, not ${given}`;
     });
     if (differences.length === 0) return;
-    const what = `The queue ${JSON.stringify(this.name)} keeps settings that differ from the options`;
-    const detail = `${what}: ${differences.join("; ")}. The worker goes on. To change them, call set().`;
+    const what = `The settings of the queue ${JSON.stringify(this.name)} differ from its options`;
+    const remedy = "The worker goes on with the stored ones. To change them, call set().";
+    const detail = `${what}: ${differences.join("; ")}. ${remedy}`;
     const error = new ProglogError("invalid-request", detail, { outcome: null });
     callSafely(() => onError(error), printWorkerError);
   }

@@ -37,6 +37,7 @@ const needs: Readonly<Record<string, Right>> = {
   "post /logs/{name}/cursors/{cursor}/claim": "write",
   "delete /logs/{name}/cursors/{cursor}/claim": "write",
   "get /cursors": "read",
+  "get /ticket": "read",
   "get /queues": "read",
   "get /logs/{name}/queues": "read",
   "get /logs/{name}/queues/{queue}": "read",
