@@ -17,7 +17,7 @@ import { credentialsWith } from "../wire/credentials.js";
 import { Calls } from "./core/calls.js";
 import type { Attend, CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
-import { KeysCheck } from "./core/keys-check.js";
+import { KeysCheck } from "./grpc/keys-check.js";
 import { defaultLogName, LogLookup } from "./core/log-lookup.js";
 import { Logs } from "./core/logs.js";
 import type {

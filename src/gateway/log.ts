@@ -8,7 +8,7 @@
  * A gateway must never repeat a write that may have been applied. It must never show a client
  * `not-leader`, because the client may not be able to reach the leader.
  */
-import { KeysCheck, passBeforeAppend } from "../client/core/keys-check.js";
+import { KeysCheck, passBeforeAppend } from "../client/grpc/keys-check.js";
 import type { From } from "../client/core/options/read-options.js";
 import { WaitLimit } from "../client/core/wait-limit.js";
 import { LogReads } from "../client/grpc/consume/log-reads.js";

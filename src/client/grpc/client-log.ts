@@ -10,7 +10,7 @@ import type { LogRecord } from "../../common/record.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
-import type { KeysCheck } from "../core/keys-check.js";
+import type { KeysCheck } from "./keys-check.js";
 import type { KeyStream } from "../core/keys/key-stream.js";
 import { LogBase } from "../core/log-base.js";
 import type { AttendLoop, Range } from "../core/log-base.js";

@@ -1,7 +1,7 @@
 /** How a client finds out whether the default log keeps an index by key. */
 import { expect, test } from "vitest";
 
-import { KeysCheck, passBeforeAppend } from "../../../../src/client/core/keys-check.js";
+import { KeysCheck, passBeforeAppend } from "../../../../src/client/grpc/keys-check.js";
 import type { LogReads } from "../../../../src/client/grpc/consume/log-reads.js";
 import { nodeOf } from "../answers.js";
 import type { NodeAnswers } from "../answers.js";

@@ -7,11 +7,11 @@
  * keys. Named logs need no check, because a node that supports named logs also supports keys.
  */
 import { ProglogError } from "../../common/errors.js";
-import { endOf } from "../grpc/consume/log-reads.js";
-import type { LogReads } from "../grpc/consume/log-reads.js";
-import type { CallLimits, ClientChannels, NodeCalls } from "../grpc/node-calls.js";
-import { hasCode, notApplied } from "./errors.js";
-import type { Deadline } from "./retries.js";
+import { endOf } from "./consume/log-reads.js";
+import type { LogReads } from "./consume/log-reads.js";
+import type { CallLimits, ClientChannels, NodeCalls } from "./node-calls.js";
+import { hasCode, notApplied } from "../core/errors.js";
+import type { Deadline } from "../core/retries.js";
 
 export class KeysCheck {
   readonly #reads: LogReads;
