@@ -21,7 +21,24 @@ export interface QueueSettings {
   /** With `key`, the jobs of one key run one after the other. */
   readonly order: "key" | "none";
   readonly paused: boolean;
+  /** Maximum number of jobs that all workers together run at once; 0 is no limit. */
+  readonly activeMax?: number;
+  /** Maximum number of attempts that start in any period of `startsPerMs`; 0 is no limit. */
+  readonly startsMax?: number;
+  readonly startsPerMs?: number;
+  /** With `newest`, a job is dropped if the log has a later record with its key. Needs `keys`. */
+  readonly only?: "all" | "newest";
 }
+
+/** The defaults of the settings that need disk format 4. A queue stores them only if they're set. */
+export const newerQueueDefaults: Required<
+  Pick<QueueSettings, "activeMax" | "startsMax" | "startsPerMs" | "only">
+> = {
+  activeMax: 0,
+  startsMax: 0,
+  startsPerMs: 1000,
+  only: "all",
+};
 
 export const queueDefaults: QueueSettings = {
   attempts: 5,
@@ -40,6 +57,9 @@ export const queueRanges = {
   backoffMsMax: { minimum: 0, maximum: dayMs },
   leaseMs: { minimum: 100, maximum: 3_600_000 },
   deadMs: { minimum: 1, maximum: 36_500 * dayMs },
+  activeMax: { minimum: 0, maximum: 1_000_000 },
+  startsMax: { minimum: 0, maximum: 1_000_000_000 },
+  startsPerMs: { minimum: 1, maximum: dayMs },
   /** Also the range of `retryMs`. */
   delayMs: { minimum: 0, maximum: 366 * dayMs },
   max: { minimum: 0, maximum: 1000 },
@@ -179,6 +199,10 @@ export interface Taken<Item = JobRecord> {
   readonly leaseMs: number;
   readonly waitedMs: number;
   readonly turn: string;
+  /** The worker's leases whose jobs were cancelled. It should stop them, and then release them. */
+  readonly cancelled?: readonly string[] | undefined;
+  /** True if the queue has `activeMax` or `startsMax`, so the worker shouldn't take jobs ahead. */
+  readonly isLimited?: boolean | undefined;
 }
 
 /** A failed attempt. */
@@ -206,13 +230,40 @@ export interface SettleRequest extends InQueue {
 export interface Settled {
   /** The leases that had already ended. Nothing was changed for them. */
   readonly lost: readonly string[];
+  /** Those of `lost` whose jobs were cancelled. */
+  readonly cancelled?: readonly string[] | undefined;
   /** The renewed leases last at least this long after the call was sent. */
   readonly leaseMs: number;
 }
 
-/** Selects dead or delayed jobs: all of them, or those with these offsets and this key. */
+/** A finished job was done, cancelled, dropped or skipped. The queue doesn't remember which. */
+export type JobStateName = "waiting" | "active" | "delayed" | "dead" | "finished";
+
+/** Asks for the state of a job. */
+export interface FindJobRequest extends InQueue {
+  readonly offset: number;
+  /** How long to wait for the job to be finished or dead. */
+  readonly waitMs?: number | undefined;
+}
+
+/** The state of one job. */
+export interface JobStatus {
+  readonly offset: number;
+  readonly state: JobStateName;
+  /** The attempts that have failed, and the one that runs. 0 for a finished job. */
+  readonly attempt: number;
+  /** The last error; null if it hasn't failed, or is finished. */
+  readonly error: string | null;
+  /** When it died, or when it is or was due, in milliseconds since 1970. Missing if it's finished. */
+  readonly atMs?: number;
+  /** Only for an active job: the name of its worker. */
+  readonly worker?: string;
+}
+
+/** Selects the jobs in a state: all of them, or those with these offsets and this key. */
 export interface JobSelection extends InQueue {
-  readonly state: "dead" | "delayed";
+  /** `any` is every job that isn't finished. */
+  readonly state: Exclude<JobStateName, "finished"> | "any";
   readonly offsets?: readonly number[] | undefined;
   readonly key?: string | undefined;
 }
@@ -223,12 +274,14 @@ export interface ListJobsRequest extends JobSelection {
   readonly limit?: number | undefined;
 }
 
-/** A dead or delayed job. */
+/** A job that isn't finished. */
 export interface ListedJob<Item = JobRecord> {
   readonly record: Item;
-  /** The number of attempts that have failed. */
+  /** The attempts that have failed, and the one that runs. */
   readonly attempt: number;
-  /** When it died, or when it is due, in milliseconds since 1970. */
+  /** Only for an active job: the name of its worker. */
+  readonly worker?: string | undefined;
+  /** When it died, or when it is or was due, in milliseconds since 1970. */
   readonly atMs: number;
   /** The last error; null if it hasn't failed. */
   readonly error: string | null;
@@ -241,7 +294,7 @@ export interface JobsPage<Item = JobRecord> {
   readonly next: number | null;
 }
 
-/** `run` makes the jobs due now; dead ones get all attempts again. `drop` finishes them. */
+/** `run` makes dead or delayed jobs due now; dead ones get all attempts again. `drop` finishes jobs. */
 export interface ChangeJobsRequest extends JobSelection {
   readonly action: "run" | "drop";
 }

@@ -30,6 +30,10 @@ export type QueueChange =
       | { readonly type: "join"; readonly worker: string; readonly name: string }
       | { readonly type: "leave"; readonly worker: string }
       | { readonly type: "done"; readonly offsets: readonly number[] }
+      /** Finishes jobs in any state, without counting them as done (format 4). */
+      | { readonly type: "cancel"; readonly offsets: readonly number[] }
+      /** Sets `reserved` (format 4). */
+      | { readonly type: "reserve"; readonly count: number }
       /** Parks jobs that are open. */
       | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
       /** Parks each job whose attempt with this number is still to be settled. */
@@ -64,10 +68,11 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   settings: QueueSettings;
   done: number;
   skipped: number;
+  reserved?: number | undefined;
   readonly jobs: JobPages;
   readonly workers: Map<string, WorkerRow>;
   /** Called after a job has changed, and without an offset after the queue has. */
-  onChange?: ((offset?: number) => void) | undefined;
+  onChange?: ((offset?: number, isCancelled?: boolean) => void) | undefined;
 }
 
 /** Where a log starts and ends; undefined if there is no such log. */
@@ -126,8 +131,9 @@ export class QueueTable {
   capture(): Pick<Rows, "queues" | "workers" | "jobPages"> {
     const all = this.all();
     return {
-      queues: all.map(({ queue, log, name, settings, jobs, done, skipped }) => {
-        return { queue, log, name, settings, floor: jobs.floor, done, skipped };
+      queues: all.map(({ queue, log, name, settings, jobs, done, skipped, reserved = 0 }) => {
+        const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
+        return reserved > 0 ? { ...row, reserved } : row;
       }),
       workers: all.flatMap(({ workers }) =>
         [...workers.values()].sort((one, other) => (one.worker < other.worker ? -1 : 1)),
@@ -185,6 +191,14 @@ export class QueueTable {
           change.offsets,
           (offset) => !isFinished(queue, offset) && this.#done(queue, offset),
         );
+      case "cancel":
+        return each(change.offsets, (offset) => {
+          const isUnfinished = jobs.isOpen(offset) || jobs.parked(offset) !== undefined;
+          return isUnfinished && this.#set(queue, offset, undefined, true);
+        });
+      case "reserve":
+        queue.reserved = change.count;
+        return 1;
       case "park":
         return each(
           change.jobs,
@@ -205,14 +219,14 @@ export class QueueTable {
     }
   }
 
-  #set(queue: Queue, offset: number, job: ParkedJob | undefined): true {
+  #set(queue: Queue, offset: number, job: ParkedJob | undefined, isCancelled = false): true {
     const error =
       this.parkedCount > longErrorsMax ? job?.error?.slice(0, shortErrorLength) : undefined;
     this.#count(queue, -1);
     // A slice would keep the whole text in memory, so it's copied.
     queue.jobs.set(offset, job && error ? { ...job, error: Buffer.from(error).toString() } : job);
     this.#count(queue, 1);
-    queue.onChange?.(offset);
+    queue.onChange?.(offset, isCancelled);
     return true;
   }
 

@@ -124,10 +124,20 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     // Even a new log may have different settings from the requested ones, because somebody else may
     // have created it at the same time.
     if (!this.#has(name, settings)) {
+      if (settings.keys === false) this.#checkKeysUnused(log.id);
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
     }
     const changed = this.#describe(name);
     return { log: changed?.id === log.id ? changed : log, isNew };
+  }
+
+  /** @throws ProglogError `unsafe-change` if a queue needs the log's index by key. */
+  #checkKeysUnused(log: number): void {
+    const queues = this.#parts.replica.queues.all();
+    const user = queues.find((queue) => queue.log === log && queue.settings.only === "newest");
+    if (user === undefined) return;
+    const detail = `Queue ${user.name} needs keys. Change its setting only to all, or delete it.`;
+    throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
   /** A further partition is created and changed only with its topic. */

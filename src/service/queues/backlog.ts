@@ -23,11 +23,12 @@ import type { Gap, KeyedJob, LinesParts } from "./lines.js";
 import { Lines } from "./lines.js";
 import type { ParkingParts } from "./parking.js";
 import { changeJobsMax, Parking } from "./parking.js";
-import { Tasks } from "./tasks.js";
+import type { Tasks } from "./tasks.js";
 import { Timetable } from "./timetable.js";
 
 export interface BacklogParts extends ParkingParts, Pick<LinesParts, "room"> {
   readonly clock: Clock;
+  readonly tasks: Tasks;
   /** True if a worker holds the job. */
   readonly isHeld: (offset: number) => boolean;
   /** Called when jobs may have become ready. */
@@ -48,7 +49,7 @@ export class Backlog {
   readonly #parts: BacklogParts;
   readonly #parking: Parking;
   readonly #timetable: Timetable;
-  readonly #tasks: Tasks<"parked" | "open" | "gap" | "due" | "retries" | "stragglers" | "turn">;
+  readonly #tasks: Tasks;
   /** Resolves when all parked jobs are known. */
   readonly #loaded: Promise<void>;
   #isLoaded = false;
@@ -73,7 +74,7 @@ export class Backlog {
     this.#parts = parts;
     this.#parking = new Parking(parts);
     this.#timetable = new Timetable(queue, replica.nowMs());
-    this.#tasks = new Tasks(parts.clock, parts.onChange);
+    this.#tasks = parts.tasks;
     this.#freeFrom = replica.logs.stateOf(queue.log).endOffset;
     this.lines = new Lines({
       room,
@@ -89,12 +90,6 @@ export class Backlog {
     await Promise.resolve();
     for await (const jobs of this.parkedFrom(0)) for (const { offset } of jobs) this.follow(offset);
     this.#isLoaded = true;
-  }
-
-  /** Stops all work, and frees the room of the lines. */
-  close(): void {
-    this.#tasks.close();
-    this.lines.clear();
   }
 
   /** The parked jobs, a page at a time. It lets other work run in between. */
@@ -205,6 +200,14 @@ export class Backlog {
     return change({ type, queue: queue.queue, isDead, offsets }, offsets.length).finally(free);
   }
 
+  /** Finishes jobs in any state. They don't start meanwhile. @returns How many weren't finished. */
+  async cancel(offsets: readonly number[]): Promise<number> {
+    const { queue, change } = this.#parts;
+    if (offsets.length === 0) return 0;
+    const free = this.keep(offsets);
+    return change({ type: "cancel", queue: queue.queue, offsets }, offsets.length).finally(free);
+  }
+
   /** Keeps jobs from starting, until the returned function is called. */
   keep(offsets: readonly number[]): () => void {
     const count = (offset: number): number => this.#changing.get(offset) ?? 0;
@@ -222,11 +225,6 @@ export class Backlog {
   async scan(): Promise<void> {
     await this.#loaded;
     await this.#parking.scan(this.#freeFrom === undefined ? this.#next : 0);
-  }
-
-  /** Resolves when a read ends that may find a job; undefined if none is under way. */
-  get reading(): Promise<void> | undefined {
-    return this.#tasks.any;
   }
 
   /** The job to start next. If it has to be read first, starts that and returns undefined. */

@@ -3,7 +3,12 @@
  * throws a ProglogError `invalid-request` that names the field.
  */
 import type * as api from "../../common/api/queues.js";
-import { checkHolder, checkRange, queueDefaults } from "../../common/api/queues.js";
+import {
+  checkHolder,
+  checkRange,
+  newerQueueDefaults,
+  queueDefaults,
+} from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { isCount } from "../../storage/checkpoint/rows.js";
 
@@ -20,8 +25,13 @@ export function checkPut(request: api.PutQueueRequest): Partial<api.QueueSetting
   );
   const given = Object.entries(settings).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
-    check(Object.hasOwn(queueDefaults, name), `A queue has no setting ${JSON.stringify(name)}.`);
+    check(
+      Object.hasOwn(queueDefaults, name) || Object.hasOwn(newerQueueDefaults, name),
+      `A queue has no setting ${JSON.stringify(name)}.`,
+    );
     if (name === "order") check(value === "key" || value === "none", "order must be key or none.");
+    else if (name === "only")
+      check(value === "all" || value === "newest", "only must be all or newest.");
     else if (name === "paused") check(typeof value === "boolean", "paused must be true or false.");
     else checkRange(name as api.RangeName, value as number);
   }
@@ -43,6 +53,13 @@ export function checkSettle(request: api.SettleRequest): void {
   const count = done.length + failed.length + renew.length + release.length;
   checkRange("items", count, "The number of leases");
   for (const { retryMs } of failed) checkRange("delayMs", retryMs, "retryMs");
+}
+
+export function checkChange({ action, state }: api.ChangeJobsRequest): void {
+  check(
+    action === "drop" || state === "dead" || state === "delayed",
+    "Only dead and delayed jobs can be run.",
+  );
 }
 
 export function checkSelection({ offsets = [] }: api.JobSelection): void {

@@ -22,15 +22,18 @@ import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { jobError } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import type { WaitLimits } from "../waiting.js";
 import { waitForCall } from "../waiting.js";
 import type { BacklogParts } from "./backlog.js";
 import { Backlog } from "./backlog.js";
 import { Holders, idleMsMax } from "./holders.js";
 import { noKey } from "./job-keys.js";
-import type { JobReader } from "./job-reader.js";
 import { answerBytesMax } from "./job-records.js";
 import type { Lease, Worker } from "./leases.js";
+import { Newest } from "./newest.js";
 import { changeJobsMax } from "./parking.js";
+import { Tasks } from "./tasks.js";
+import { Throttle } from "./throttle.js";
 
 export interface DispatcherParts extends Pick<
   BacklogParts,
@@ -66,6 +69,8 @@ const pausing = { waitMs: 1000, lookMs: 10 };
  * so that their workers call again. That is repeated after `againMs`.
  */
 const newCall = { ms: 250, count: 16, againMs: 100 };
+/** Maximum number of jobs that a queue gives out in one turn of the event loop. */
+const pumpJobsMax = 5000;
 /** The pause after an entry has failed. */
 const retryMs = 1000;
 /** The time may be corrected, so a due time is checked at least this often. */
@@ -75,8 +80,12 @@ export class Dispatcher {
   readonly queue: Queue;
   readonly backlog: Backlog;
   readonly holders: Holders;
-  readonly reader: JobReader;
-  readonly #parts: DispatcherParts;
+  readonly parts: DispatcherParts;
+  readonly #tasks: Tasks;
+  readonly #throttle: Throttle;
+  readonly #newest: Newest;
+  /** The calls that wait for a change, by the offset of their job. */
+  readonly #watchers = new Map<number | undefined, Set<() => void>>();
   /** In the order of their calls. */
   readonly #waiting = new Map<Worker, Waiting>();
   readonly #unsubscribe: () => void;
@@ -92,27 +101,28 @@ export class Dispatcher {
 
   constructor(parts: DispatcherParts, queue: Queue, onClose: () => void) {
     this.#onClose = onClose;
-    this.#parts = parts;
-    this.reader = parts.reader;
+    this.parts = parts;
     this.queue = queue;
     this.#seen = { settings: queue.settings, skipped: queue.skipped };
-    const shared = { ...parts, queue, change: this.#change.bind(this) };
-    this.backlog = new Backlog({
-      ...shared,
-      isHeld: (offset) => this.holders.leases.has(offset),
-      onChange: () => this.#pumpSoon(),
-    });
+    const onChange = (): void => this.#pumpSoon();
+    const isHeld = (offset: number): boolean => this.holders.leases.has(offset);
+    this.#tasks = new Tasks(parts.clock, onChange);
+    const shared = { ...parts, queue, isHeld, tasks: this.#tasks, change: this.#change.bind(this) };
+    this.backlog = new Backlog({ ...shared, onChange });
     this.holders = new Holders({
       ...shared,
       onLease: (lease, change) => this.#leaseChanged(lease, change),
       onKnown: () => {
         this.backlog.freeAll();
+        this.#tell(undefined);
         this.#pumpSoon();
       },
     });
+    this.#throttle = new Throttle({ ...shared, holders: this.holders });
+    this.#newest = new Newest({ ...shared, backlog: this.backlog });
     this.#reorder();
-    queue.onChange = (offset) =>
-      offset === undefined ? this.#queueChanged() : this.#jobChanged(offset);
+    queue.onChange = (offset, isCancelled = false) =>
+      offset === undefined ? this.#queueChanged() : this.#jobChanged(offset, isCancelled);
     this.#unsubscribe = parts.replica.onApplied(() => this.#logChanged(), queue.log);
     if (this.holders.areKnown) this.backlog.freeAll();
     else this.#lookAt(parts.clock.now());
@@ -122,7 +132,9 @@ export class Dispatcher {
   close(error: ProglogError): void {
     this.#ended ??= error;
     this.queue.onChange = undefined;
-    this.backlog.close();
+    this.#tasks.close();
+    this.backlog.lines.clear();
+    for (const offset of this.#watchers.keys()) this.#tell(offset);
     this.#unsubscribe();
     this.#onClose();
     this.#timer?.cancel();
@@ -135,33 +147,64 @@ export class Dispatcher {
 
   async #change(change: QueueChange, weight: number): Promise<number> {
     this.#checkOpen();
-    const { queue, count } = await this.#parts.replica.change("queues", change, weight);
+    const { queue, count } = await this.parts.replica.change("queues", change, weight);
     if (queue === undefined) throw jobError("unknown-queue");
     return count;
   }
 
-  async #confirm(): Promise<void> {
-    await this.#parts.confirmLead();
+  /** Confirms that this node still leads in the dispatcher's term. @throws ProglogError */
+  async confirm(): Promise<void> {
+    await this.parts.confirmLead();
     this.#checkOpen();
+  }
+
+  /**
+   * Waits until a condition holds, or the time is over.
+   *
+   * @param offset The job that the condition is about; undefined if it's about `holders.areKnown`.
+   * @throws ProglogError if the term or the queue ends; the signal's reason.
+   */
+  async until(offset: number | undefined, holds: () => boolean, limits: WaitLimits): Promise<void> {
+    const subscribe = (end: () => void): (() => void) => {
+      const look = (): void => void ((this.#ended !== undefined || holds()) && end());
+      const watchers = this.#watchers.get(offset) ?? new Set();
+      this.#watchers.set(offset, watchers.add(look));
+      return () =>
+        void (watchers.delete(look) && watchers.size === 0 && this.#watchers.delete(offset));
+    };
+    this.#checkOpen();
+    if (!holds() && limits.timeoutMs !== 0) await waitForCall(this.parts.clock, subscribe, limits);
+    limits.signal?.throwIfAborted();
+    this.#checkOpen();
+  }
+
+  #tell(offset: number | undefined): void {
+    for (const look of this.#watchers.get(offset) ?? []) look();
   }
 
   #logChanged(): void {
     // While timestamps are ahead, a delay counts from when the job is read. So that can't wait.
-    if (this.#parts.replica.timestampsAheadMs > 0) this.backlog.scan().catch(() => undefined);
+    if (this.parts.replica.timestampsAheadMs > 0) this.backlog.scan().catch(() => undefined);
     this.#pumpSoon();
   }
 
-  #jobChanged(offset: number): void {
+  #jobChanged(offset: number, isCancelled: boolean): void {
     const lease = this.holders.leases.get(offset);
     this.backlog.follow(offset, lease?.key);
-    // An append has finished the job. Other entries end their leases themselves.
-    if (lease !== undefined && this.queue.jobs.parked(offset) === undefined)
+    if (lease !== undefined && isCancelled) {
+      lease.over = "cancelled";
+      const call = this.#waiting.get(lease.worker);
+      if (call?.isListing === true) call.end();
+    } else if (lease !== undefined && this.queue.jobs.parked(offset) === undefined) {
+      // An append has finished the job. Other entries end their leases themselves.
       this.holders.end(lease);
+    }
+    if (this.#watchers.size > 0) this.#tell(offset);
     this.#pumpSoon();
   }
 
   #queueChanged(): void {
-    const { replica, logger } = this.#parts;
+    const { replica, logger } = this.parts;
     const { queue, log, name, settings, skipped } = this.queue;
     if (replica.queues.get(queue) === undefined) {
       this.close(jobError("unknown-queue"));
@@ -171,11 +214,12 @@ export class Dispatcher {
     this.#seen = { settings, skipped };
     if (skipped > before.skipped) {
       this.backlog.trimmed(replica.logs.stateOf(log).startOffset);
+      for (const offset of this.#watchers.keys()) this.#tell(offset);
       const count = skipped - before.skipped;
       logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");
     }
     if (settings.order !== before.settings.order) this.#reorder();
-    if (settings.leaseMs < before.settings.leaseMs) this.#lookAt(this.#parts.clock.now());
+    if (settings.leaseMs < before.settings.leaseMs) this.#lookAt(this.parts.clock.now());
     this.#pumpSoon();
   }
 
@@ -187,7 +231,7 @@ export class Dispatcher {
     const { lines } = this.backlog;
     if (key !== undefined) lines.hold(key, change);
     else if (hash !== noKey) lines.holdHash(hash, change);
-    this.#lookAt(change > 0 ? untilMs : this.#parts.clock.now() + idleMsMax);
+    this.#lookAt(change > 0 ? untilMs : this.parts.clock.now() + idleMsMax);
     if (change > 0) return;
     lines.offer(offset);
     this.#pumpSoon();
@@ -204,19 +248,26 @@ export class Dispatcher {
 
   #pump(): void {
     if (this.#waiting.size > 0 && !this.queue.settings.paused) this.#giveOut();
+    this.#lookAt(this.#throttle.tidy());
     const dueMs = this.backlog.wake();
-    if (dueMs < Infinity) this.#lookAt(this.#parts.clock.now() + Math.min(dueMs, lookMsMax));
+    if (dueMs < Infinity) this.#lookAt(this.parts.clock.now() + Math.min(dueMs, lookMsMax));
   }
 
   /** Gives the jobs that may start to the waiting calls, one to each in turn. */
   #giveOut(): void {
-    const nowMs = this.#parts.clock.now();
+    const nowMs = this.parts.clock.now();
     const wanting = [...this.#waiting].filter(([, { max }]) => max > 0);
     /** The calls that are too old for the job that is next. */
     let old: Waiting[] = [];
     let count = 0;
+    let countMax = Math.min(
+      pumpJobsMax,
+      wanting.reduce((sum, [, { max }]) => sum + max, 0),
+    );
+    if (countMax > 0 && this.#throttle.isOn)
+      countMax = this.backlog.first === undefined ? 0 : this.#throttle.allow(countMax);
     for (const [worker, call] of wanting) {
-      const job = count < 5 * changeJobsMax ? this.backlog.first : undefined;
+      const job = count < countMax ? this.#newest.first(countMax - count) : undefined;
       if (job === undefined) break;
       const { attempts = 0, error } = this.queue.jobs.parked(job.offset) ?? {};
       const isLast = attempts + 1 >= this.queue.settings.attempts;
@@ -234,16 +285,17 @@ export class Dispatcher {
       call.leases.push(lease);
       if (call.leases.length < call.max) wanting.push([worker, call]);
     }
-    if (old.length > 0 && this.backlog.first === undefined) old = [];
+    if (this.#throttle.isOn) this.#throttle.started(count);
+    if (old.length > 0 && (count === countMax || this.backlog.first === undefined)) old = [];
     if (old.length > 0) this.#lookAt(nowMs + newCall.againMs);
     for (const { end } of old.slice(-newCall.count)) end();
     for (const { leases, end } of this.#waiting.values()) if (leases.length > 0) end();
-    if (count >= 5 * changeJobsMax) this.#lookAt(nowMs);
+    if (count === pumpJobsMax) this.#lookAt(nowMs);
   }
 
   /** Waits until the workers have started or given back the jobs that they have taken. */
   async whenStarted(): Promise<void> {
-    const { clock } = this.#parts;
+    const { clock } = this.parts;
     const untilMs = clock.now() + pausing.waitMs;
     while (this.#ended === undefined && this.holders.mayWait && clock.now() < untilMs)
       await sleep(clock, pausing.lookMs);
@@ -251,7 +303,7 @@ export class Dispatcher {
 
   #lookAt(atMs: number): void {
     if (atMs >= this.#lookAtMs || this.#ended !== undefined) return;
-    const { clock } = this.#parts;
+    const { clock } = this.parts;
     this.#timer?.cancel();
     this.#lookAtMs = atMs;
     this.#timer = clock.setTimer(Math.max(1, Math.ceil(atMs - clock.now())), () => {
@@ -266,7 +318,7 @@ export class Dispatcher {
 
   /** @throws ProglogError; the signal's reason. */
   async take(request: api.TakeRequest, signal: AbortSignal | undefined): Promise<api.Taken> {
-    const { clock, replica } = this.#parts;
+    const { clock, replica } = this.parts;
     const startMs = clock.now();
     const worker = this.holders.heard(request.worker);
     await this.holders.join(worker, request.workerName ?? request.worker);
@@ -285,14 +337,19 @@ export class Dispatcher {
       // A thousand workers may get their jobs at the same moment.
       const later = leases.length > 0 ? replica.keys.readTurns.take(callWork) : undefined;
       if (later !== undefined) await later;
-      const [read] = await Promise.all([
-        this.#jobsOf(leases),
-        leases.length > 0 && this.#confirm(),
-      ]);
+      const [read] = await Promise.all([this.#jobsOf(leases), leases.length > 0 && this.confirm()]);
       this.#checkOpen();
       signal?.throwIfAborted();
-      jobs = read.filter(({ lease }) => this.holders.held(worker, lease) !== undefined);
-      return { jobs, leaseMs, waitedMs: Math.floor(grantedMs - startMs), turn };
+      jobs = read.filter(({ lease: text }) => {
+        const lease = this.holders.held(worker, text);
+        return lease !== undefined && lease.over === undefined;
+      });
+      const cancelled = this.holders.tellCancelled(worker);
+      const news = {
+        ...(cancelled.length > 0 && { cancelled }),
+        ...(this.#throttle.isOn && { isLimited: true }),
+      };
+      return { jobs, leaseMs, waitedMs: Math.floor(grantedMs - startMs), turn, ...news };
     } finally {
       const given = new Set(jobs.map(({ record }) => record.offset));
       for (const lease of leases) if (!given.has(lease.offset)) this.holders.release(lease);
@@ -304,11 +361,13 @@ export class Dispatcher {
     request: api.TakeRequest,
     signal?: AbortSignal,
   ): Promise<Waiting | undefined> {
-    const { clock } = this.#parts;
+    const { clock } = this.parts;
     const { max, waitMs = 0, holding } = request;
     if (!this.holders.has(worker)) return undefined;
     if (holding !== undefined) this.holders.report(worker, holding);
     const isListing = request.turn !== undefined;
+    for (const { over } of isListing ? worker.leases.values() : [])
+      if (over === "cancelled") return undefined;
     let call: Waiting | undefined;
     const subscribe = (listener: () => void): (() => void) => {
       this.#waiting.get(worker)?.end();
@@ -329,9 +388,9 @@ export class Dispatcher {
 
   /** Resolves when no read is under way. */
   async #whenRead(): Promise<void> {
-    while (this.backlog.reading !== undefined) {
-      await this.backlog.reading;
-      await new Promise<void>((resolve) => this.#parts.clock.defer(resolve));
+    while (this.#tasks.any !== undefined) {
+      await this.#tasks.any;
+      await new Promise<void>((resolve) => this.parts.clock.defer(resolve));
     }
   }
 
@@ -342,7 +401,7 @@ export class Dispatcher {
     const offsets = [...byOffset.keys()].sort((one, other) => one - other);
     const jobs: api.LeasedJob[] = [];
     let bytes = 0;
-    for await (const records of this.reader.records(this.queue.log, offsets)) {
+    for await (const records of this.parts.reader.records(this.queue.log, offsets)) {
       for (const record of records) {
         const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
         jobs.push({ record, attempt, lease: text });
@@ -356,16 +415,25 @@ export class Dispatcher {
   /** @throws ProglogError */
   async settle(request: api.SettleRequest): Promise<api.Settled> {
     const { done = [], failed = [], renew = [], release = [] } = request;
-    const { clock } = this.#parts;
+    const { clock } = this.parts;
     const worker = this.holders.find(request.worker);
     const leaseMs = this.holders.leaseMsOf(worker);
     const lost: string[] = [];
+    const cancelled: string[] = [];
     const earlier: Promise<unknown>[] = [];
     const seen = new Set<string>();
+    const renewed = new Set(renew);
     /** The lease, if it can still be settled. */
     const open = (text: string): Lease[] => {
       if (seen.size === seen.add(text).size) return [];
       const lease = this.holders.held(worker, text);
+      if (lease?.over !== undefined && lease.settling === undefined) {
+        lost.push(text);
+        if (lease.over !== "finished") cancelled.push(text);
+        // A worker that renews the lease still runs the handler.
+        if (!renewed.has(text)) this.holders.release(lease);
+        return [];
+      }
       if (lease === undefined) lost.push(text);
       else if (lease.settling !== undefined) earlier.push(lease.settling);
       return lease === undefined || lease.settling !== undefined ? [] : [lease];
@@ -389,11 +457,11 @@ export class Dispatcher {
       this.#waiting.get(worker)?.end();
       entries.push(this.holders.leave(worker));
     }
-    if (lost.length + renew.length + release.length > 0) entries.push(this.#confirm());
+    if (lost.length + renew.length + release.length > 0) entries.push(this.confirm());
     // An entry may be applied although the confirmation has failed.
     const ends = await Promise.allSettled([...entries, ...earlier]);
     for (const end of ends) if (end.status === "rejected") throw unsettled(end.reason);
-    return { lost, leaseMs };
+    return { lost, leaseMs, ...(cancelled.length > 0 && { cancelled }) };
   }
 
   /** Ends leases with entries. If an entry fails, its leases go on. */
@@ -410,7 +478,7 @@ export class Dispatcher {
         },
         (error: unknown) => {
           for (const lease of some) lease.settling = undefined;
-          this.#lookAt(this.#parts.clock.now() + retryMs);
+          this.#lookAt(this.parts.clock.now() + retryMs);
           throw error;
         },
       );
@@ -431,7 +499,7 @@ export class Dispatcher {
 
   /** What a job becomes after a failed attempt. */
   #failed({ offset, attempt, hash, mayWait }: Lease, failure: Failure): ParkedJob {
-    const { replica, random } = this.#parts;
+    const { replica, random } = this.parts;
     const { attempts, backoffMs, backoffMsMax } = this.queue.settings;
     const nowMs = replica.nowMs();
     const error = cutToBytes(failure.error ?? "The attempt has failed.", jobErrorBytesMax);

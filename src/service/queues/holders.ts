@@ -155,7 +155,8 @@ export class Holders {
     // A lease of an earlier term may be longer than the queue's setting is now.
     const untilMs = Math.max(clock.now() + leaseMs, this.#awaited.get(worker.id) ?? 0);
     const text = leaseText(name);
-    const lease = { queue, offset, attempt, hash, key, term, serial, text, worker, untilMs };
+    const over = key === undefined && this.#isFinished(offset) ? ("finished" as const) : undefined;
+    const lease = { queue, offset, attempt, hash, key, term, serial, text, worker, untilMs, over };
     this.leases.set(offset, lease);
     worker.leases.set(text, lease);
     onLease(lease, 1);
@@ -195,11 +196,27 @@ export class Holders {
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
     const { startOffset, endOffset } = replica.logs.stateOf(queue.log);
-    // A job that was skipped while it ran holds up its key until it ends.
-    return (
-      name.offset < startOffset ||
-      (name.offset < endOffset && replica.queues.faultOf(name) === undefined)
-    );
+    // A job that was skipped or cancelled while it ran holds up its key until it ends.
+    if (name.offset < startOffset || this.#isFinished(name.offset)) return true;
+    return name.offset < endOffset && replica.queues.faultOf(name) === undefined;
+  }
+
+  /** True for a job that is finished, and wasn't skipped. */
+  #isFinished(offset: number): boolean {
+    const { replica, queue } = this.#parts;
+    const isKept = offset >= replica.logs.stateOf(queue.log).startOffset;
+    return isKept && !queue.jobs.isOpen(offset) && queue.jobs.parked(offset) === undefined;
+  }
+
+  /** The leases of a worker whose jobs were cancelled. Notes that the worker is told. */
+  tellCancelled(worker: Worker): string[] {
+    const texts: string[] = [];
+    for (const lease of worker.leases.values()) {
+      if (lease.over !== "cancelled" && lease.over !== "told") continue;
+      lease.over = "told";
+      texts.push(lease.text);
+    }
+    return texts;
   }
 
   /** Ends a lease without an entry, unless an entry is about to end it. */

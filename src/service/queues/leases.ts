@@ -43,6 +43,11 @@ export interface Lease extends LeaseName {
   untilMs: number;
   /** True if other jobs stood before this one in its answer, until the worker lists it. */
   mayWait?: boolean;
+  /**
+   * Set if the job is finished while its handler may still run. The lease then only holds up the
+   * key. It's `cancelled` until an answer has told the worker, and `told` after that.
+   */
+  over?: "finished" | "cancelled" | "told" | undefined;
   /** Resolves when the entry that ends the lease is applied, if there is such an entry. */
   settling?: Promise<unknown> | undefined;
 }

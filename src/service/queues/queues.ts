@@ -6,29 +6,28 @@
  * soon gets a dispatcher of that term. Otherwise, no queue has one.
  */
 import type * as api from "../../common/api/queues.js";
-import { checkRange, queueDefaults } from "../../common/api/queues.js";
+import { checkRange, newerQueueDefaults, queueDefaults } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
-import { recordBytes } from "../../common/record.js";
 import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
 import { jobError, refusalError, stopping, unknownLog } from "../../replica/refusals.js";
-import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import { noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { checkName } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
+import { requireKeys } from "../records/key-guard.js";
 import { waitFor, waitForCall } from "../waiting.js";
-import { checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
+import { checkChange, checkPut, checkSelection, checkSettle, checkTake } from "./checks.js";
 import type { DispatcherParts } from "./dispatcher.js";
 import { Dispatcher } from "./dispatcher.js";
 import { countJobs } from "./counts.js";
+import { afterChange, changeJobs, findJob, listJobs } from "./job-calls.js";
 import { JobIndex } from "./job-index.js";
-import { hashOf, keyIdOf } from "./job-keys.js";
 import { JobReader } from "./job-reader.js";
-import { answerBytesMax } from "./job-records.js";
+import { jobOf } from "./job-records.js";
 import { parseLease } from "./leases.js";
 import type { QueueLimits } from "./parking.js";
-import { changeJobsMax } from "./parking.js";
 
 export interface QueuesParts extends Pick<
   DispatcherParts,
@@ -152,7 +151,7 @@ export class Queues {
       if (first > endOffset)
         throw new ProglogError("invalid-request", "from is beyond the end of the log.");
       await replica.formats.raise();
-      const settings = { ...queueDefaults, ...given };
+      const settings = { ...queueDefaults, ...(await this.#storable(log, given)) };
       const change = { type: "create", log, name, settings, from: first } as const;
       const made = await replica.change("queues", change);
       if (made.queue === undefined)
@@ -164,7 +163,8 @@ export class Queues {
       throw isNew ? afterChange(cause) : cause;
     });
     if (isChange) {
-      const change = { type: "set", queue: dispatcher.queue.queue, settings: given } as const;
+      const settings = await this.#storable(log, given);
+      const change = { type: "set", queue: dispatcher.queue.queue, settings } as const;
       const { queue } = await replica.change("queues", change);
       if (queue === undefined) throw jobError("unknown-queue");
       if (given.paused === true) await dispatcher.whenStarted();
@@ -258,13 +258,21 @@ export class Queues {
     await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
   }
 
-  async #status({ queue, holders, reader }: Dispatcher, log: string): Promise<api.QueueStatus> {
-    const counts = await countJobs({ replica: this.#parts.replica, reader }, queue, holders.leases);
+  async #status({ queue, holders, parts }: Dispatcher, log: string): Promise<api.QueueStatus> {
+    const counts = await countJobs(parts, queue, holders.leases);
     const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
       name,
       active: holders.countOf(worker),
     }));
-    return { log, name: queue.name, id: queue.queue, ...queue.settings, ...counts, workers };
+    return {
+      log,
+      name: queue.name,
+      id: queue.queue,
+      ...newerQueueDefaults,
+      ...queue.settings,
+      ...counts,
+      workers,
+    };
   }
 
   async take(request: api.TakeRequest, signal?: AbortSignal): Promise<api.Taken> {
@@ -294,26 +302,21 @@ export class Queues {
     await waitForCall(clock, subscribe, { timeoutMs: electionWaitMs, signal });
   }
 
+  /** @throws ProglogError, as a read does if the log has no such offset; the signal's reason. */
+  async findJob(request: api.FindJobRequest, signal?: AbortSignal): Promise<api.JobStatus> {
+    const { replica, logs } = this.#parts;
+    const { offset, waitMs = 0 } = request;
+    checkRange("waitMs", waitMs);
+    const dispatcher = await this.#find(request);
+    const untried = jobOf(await logs.records(dispatcher.queue.log).read(offset), replica.nowMs());
+    return findJob(dispatcher, untried, { waitMs, signal });
+  }
+
   async listJobs(request: api.ListJobsRequest): Promise<api.JobsPage> {
-    const { from = 0, limit = 100 } = request;
+    const { from = 0, limit } = request;
     checkRange("limit", limit);
     checkSelection({ ...request, offsets: [from] });
-    const dispatcher = await this.#selecting(request);
-    const jobs: api.ListedJob[] = [];
-    let bytes = 0;
-    for await (const some of this.#select(dispatcher, request, from)) {
-      const byOffset = new Map(some.map((job) => [job.offset, job]));
-      const offsets = [...byOffset.keys()];
-      for await (const records of dispatcher.reader.records(dispatcher.queue.log, offsets)) {
-        for (const record of records) {
-          if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
-          const { attempts = 0, atMs = 0, error = null } = byOffset.get(record.offset) ?? {};
-          jobs.push({ record, attempt: attempts, atMs, error });
-          bytes += recordBytes(record);
-        }
-      }
-    }
-    return { jobs, next: null };
+    return listJobs(await this.#selecting(request), request);
   }
 
   /**
@@ -324,21 +327,32 @@ export class Queues {
     request: api.ChangeJobsRequest,
     endOffset = Infinity,
   ): Promise<{ readonly count: number }> {
+    checkChange(request);
     const dispatcher = await this.#selecting(request);
-    const isDead = request.state === "dead";
-    let count = 0;
-    try {
-      for await (const some of this.#select(dispatcher, request, 0)) {
-        // A job may have changed while its key was read.
-        const nowMs = this.#parts.replica.nowMs();
-        const jobs = some.filter((job) => isIn(dispatcher, request, job, nowMs));
-        const offsets = jobs.map(({ offset }) => offset).filter((offset) => offset < endOffset);
-        count += await dispatcher.backlog.changeParked(request.action, isDead, offsets);
-      }
-    } catch (error) {
-      throw count > 0 ? afterChange(error) : error;
-    }
-    return { count };
+    if (request.state !== "dead" && request.state !== "delayed") await this.#requireFormat4();
+    return { count: await changeJobs(dispatcher, request, endOffset) };
+  }
+
+  /** @throws ProglogError `unsafe-change` while a member runs an older release. */
+  async #requireFormat4(): Promise<void> {
+    const { formats } = this.#parts.replica;
+    await formats.raise();
+    formats.require(formatWithGroups);
+  }
+
+  /** The settings to store. @throws ProglogError if the log or the cluster can't keep them. */
+  async #storable(
+    log: number,
+    given: Partial<api.QueueSettings>,
+  ): Promise<Partial<api.QueueSettings>> {
+    const { replica } = this.#parts;
+    const all = Object.entries(given);
+    const defaultOf = (name: string): unknown => Reflect.get(newerQueueDefaults, name);
+    if (given.only === "newest") requireKeys(replica, log);
+    if (all.some(([name, value]) => value !== (defaultOf(name) ?? value)))
+      await this.#requireFormat4();
+    if (replica.formats.applied >= formatWithGroups) return given;
+    return Object.fromEntries(all.filter(([name]) => defaultOf(name) === undefined));
   }
 
   /** The queue, once it knows all of its delayed and dead jobs. */
@@ -347,6 +361,7 @@ export class Queues {
     await this.#lead();
     await this.#parts.logs.confirmLead();
     const dispatcher = await this.#find(selection);
+    if (selection.state === "any" || selection.state === "active") return dispatcher;
     await dispatcher.backlog.scan().catch((cause: unknown) => {
       const { code, message } = ProglogError.from(cause);
       throw code === "outcome-unknown"
@@ -356,36 +371,6 @@ export class Queues {
     return dispatcher;
   }
 
-  /** The selected jobs by offset, in groups that fit into a change. */
-  async *#select(
-    dispatcher: Dispatcher,
-    selection: api.JobSelection,
-    from: number,
-  ): AsyncGenerator<ParkedJob[], void> {
-    const { key } = selection;
-    const hash = hashOf(keyIdOf(key === undefined ? {} : { key }));
-    const offsets = selection.offsets && new Set(selection.offsets);
-    const withKey = async (jobs: ParkedJob[]): Promise<ParkedJob[]> => {
-      if (key === undefined) return jobs;
-      const found = new Set<number>();
-      const wanted = jobs.map(({ offset }) => offset);
-      for await (const records of dispatcher.reader.records(dispatcher.queue.log, wanted)) {
-        for (const record of records) if (record.key === key) found.add(record.offset);
-      }
-      return jobs.filter(({ offset }) => found.has(offset));
-    };
-    const group: ParkedJob[] = [];
-    for await (const page of dispatcher.backlog.parkedFrom(from)) {
-      const named = page.filter(
-        (job) => (key === undefined || job.hash === hash) && offsets?.has(job.offset) !== false,
-      );
-      const nowMs = this.#parts.replica.nowMs();
-      group.push(...named.filter((job) => isIn(dispatcher, selection, job, nowMs)));
-      if (group.length >= changeJobsMax) yield await withKey(group.splice(0, changeJobsMax));
-    }
-    yield await withKey(group);
-  }
-
   /** What an append's entry needs to finish a job, or why it can't. The answer may be outdated. */
   stepOf({ log, queue: name, lease }: api.JobFinish): JobStep | ProglogError {
     const { queues, logTable } = this.#parts.replica;
@@ -393,6 +378,8 @@ export class Queues {
     if (dispatcher === undefined) return jobError("unknown-queue");
     const step = parseLease(lease);
     if (step?.queue !== dispatcher.queue.queue) return jobError("lease-lost");
+    if ((dispatcher.holders.leases.get(step.offset)?.over ?? "finished") !== "finished")
+      return new ProglogError("job-finished", "The job was cancelled, so nothing was appended.");
     const fault =
       queues.faultOf(step) ?? (dispatcher.holders.isInForce(lease) ? undefined : "lease-lost");
     return fault === undefined ? step : jobError(fault);
@@ -417,30 +404,6 @@ export class Queues {
       look();
     };
   }
-}
-
-function isIn(
-  dispatcher: Dispatcher,
-  { state }: api.JobSelection,
-  job: ParkedJob,
-  nowMs: number,
-): boolean {
-  const { queue, holders } = dispatcher;
-  const now = queue.jobs.parked(job.offset);
-  // A job is delayed only once, and the table keeps no object for it.
-  if (job.state === "delayed" ? now?.state !== "delayed" : now !== job) return false;
-  return state === "dead"
-    ? job.state === "dead"
-    : job.state !== "dead" &&
-        job.state !== "waiting" &&
-        job.atMs > nowMs &&
-        !holders.leases.has(job.offset);
-}
-
-/** The error of a call that has already changed something. */
-function afterChange(cause: unknown): ProglogError {
-  const detail = `A part of the change was made. ${ProglogError.from(cause).message}`;
-  return new ProglogError("outcome-unknown", detail, { cause });
 }
 
 function tooMany(): ProglogError {

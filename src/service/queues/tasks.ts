@@ -8,7 +8,11 @@ import type { Clock } from "../../common/clock.js";
 
 const pauseMs = 1000;
 
-export class Tasks<Name extends string> {
+/** The reads of backlog.ts, the checks of newest.ts, and the entries of throttle.ts. */
+type Name =
+  "parked" | "open" | "gap" | "due" | "retries" | "stragglers" | "turn" | "newest" | "starts";
+
+export class Tasks {
   isClosed = false;
   readonly #clock: Clock;
   readonly #onEnd: () => void;

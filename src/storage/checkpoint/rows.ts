@@ -78,6 +78,8 @@ export interface QueueRow {
   readonly floor: number;
   readonly done: number;
   readonly skipped: number;
+  /** Format 4, if it isn't 0: no more jobs than this have started in the last `startsPerMs`. */
+  readonly reserved?: number | undefined;
 }
 
 /** A worker that may hold jobs of a queue. */
@@ -206,6 +208,7 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     key: ({ queue }) => digits(queue),
     isRow: (row) =>
       isText(row.name) &&
+      isCount(row.reserved ?? 0) &&
       [row.queue, row.log, row.floor, row.done, row.skipped, row.settings?.leaseMs].every(isCount),
   },
   workers: {

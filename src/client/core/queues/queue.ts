@@ -318,7 +318,14 @@ function selectionOf(filter: JobFilter): Pick<JobSelection, "offsets" | "key"> {
 /** The options of `queue()` reach no node if the queue exists, so the client checks them. */
 function checkSettings(options: QueueOptions, more: readonly string[]): void {
   refuseUnknownOptions(options, [...settingNames, ...more]);
-  const { from = "earliest", order = "key", paused = false, create = true, ...numbers } = options;
+  const {
+    from = "earliest",
+    order = "key",
+    paused = false,
+    create = true,
+    only: _,
+    ...numbers
+  } = options;
   if (from !== "earliest" && from !== "latest" && !(Number.isSafeInteger(from) && from >= 0)) {
     throw invalid('Option from must be "earliest", "latest" or an offset.');
   }

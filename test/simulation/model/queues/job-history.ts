@@ -130,6 +130,8 @@ export class JobHistory {
         const dropMs = (before?.parked?.atMs ?? 0) + queue.settingsAt(event.at).deadMs;
         return isOrdered("dropDead") || this.#isBetween(event.wallMs, dropMs, Infinity);
       }
+      case "cancel":
+        return isOrdered("cancel");
       case "skip":
         return queue.log.hasHadSizeLimit;
     }

@@ -9,7 +9,7 @@ import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
 import type { Moment, TrueLog } from "../ledger.js";
 
 /** `result` is an append with `after`, and `skip` is a trim. */
-export type Cause = "done" | "result" | "park" | "fail" | "run" | "drop" | "skip";
+export type Cause = "done" | "result" | "park" | "fail" | "run" | "drop" | "cancel" | "skip";
 
 export interface JobEvent extends Moment {
   readonly cause: Cause;

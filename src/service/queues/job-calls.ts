@@ -1,0 +1,90 @@
+/** The calls that look at jobs or change them, on a leader that has found the queue. */
+import type * as api from "../../common/api/queues.js";
+import { ProglogError } from "../../common/errors.js";
+import { recordBytes } from "../../common/record.js";
+import type { ParkedJob } from "../../storage/checkpoint/rows.js";
+import type { Dispatcher } from "./dispatcher.js";
+import { answerBytesMax, jobOf } from "./job-records.js";
+import { describeJob, hasEnded, inState, selectJobs } from "./job-states.js";
+
+/** How long a call waits for workers to tell a new leader which jobs they run. */
+const knownWaitMs = 2000;
+
+async function whenKnown(dispatcher: Dispatcher, signal?: AbortSignal): Promise<void> {
+  const isKnown = (): boolean => dispatcher.holders.areKnown;
+  await dispatcher.until(undefined, isKnown, { timeoutMs: knownWaitMs, signal });
+}
+
+/** @param untried What the job's record says about it. @throws ProglogError; the signal's reason. */
+export async function findJob(
+  dispatcher: Dispatcher,
+  untried: ParkedJob,
+  { waitMs, signal }: { readonly waitMs: number; readonly signal?: AbortSignal | undefined },
+): Promise<api.JobStatus> {
+  const { offset } = untried;
+  const isUnreadDead = (): boolean =>
+    untried.state === "dead" && dispatcher.queue.jobs.isOpen(offset);
+  const isOver = (): boolean => isUnreadDead() || hasEnded(dispatcher, offset);
+  await dispatcher.until(offset, isOver, { timeoutMs: waitMs, signal });
+  if (!isOver() && waitMs < knownWaitMs) await whenKnown(dispatcher, signal);
+  await dispatcher.confirm();
+  return describeJob(dispatcher, untried);
+}
+
+export async function listJobs(
+  dispatcher: Dispatcher,
+  request: api.ListJobsRequest,
+): Promise<api.JobsPage> {
+  const { queue, parts } = dispatcher;
+  const { from = 0, limit = 100, state } = request;
+  if (state !== "dead" && state !== "delayed") await whenKnown(dispatcher);
+  const jobs: api.ListedJob[] = [];
+  let bytes = 0;
+  for await (const offsets of selectJobs(dispatcher, request, { from, to: endOf(dispatcher) })) {
+    for await (const records of parts.reader.records(queue.log, offsets)) {
+      for (const record of records) {
+        if (jobs.length === limit || bytes > answerBytesMax) return { jobs, next: record.offset };
+        const job = describeJob(dispatcher, jobOf(record, parts.replica.nowMs()));
+        if (job.state === "finished" || (state !== "any" && job.state !== state)) continue;
+        const { attempt, atMs = 0, error, worker } = job;
+        jobs.push({ record, attempt, atMs, error, ...(worker !== undefined && { worker }) });
+        bytes += recordBytes(record);
+      }
+    }
+  }
+  return { jobs, next: null };
+}
+
+/** @param to Jobs from here on stay as they are. @returns The number of jobs that were changed. */
+export async function changeJobs(
+  dispatcher: Dispatcher,
+  request: api.ChangeJobsRequest,
+  to: number,
+): Promise<number> {
+  const { backlog } = dispatcher;
+  const { state, action } = request;
+  const range = { from: 0, to: Math.min(to, endOf(dispatcher)) };
+  if (state === "waiting" || state === "active") await whenKnown(dispatcher);
+  let count = 0;
+  try {
+    for await (const selected of selectJobs(dispatcher, request, range)) {
+      const offsets = inState(dispatcher, request, selected);
+      count += await (state === "dead" || state === "delayed"
+        ? backlog.changeParked(action, state === "dead", offsets)
+        : backlog.cancel(offsets));
+    }
+  } catch (error) {
+    throw count > 0 ? afterChange(error) : error;
+  }
+  return count;
+}
+
+function endOf({ queue, parts: { replica } }: Dispatcher): number {
+  return replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log).endOffset : 0;
+}
+
+/** The error of a call that has already changed something. */
+export function afterChange(cause: unknown): ProglogError {
+  const detail = `A part of the change was made. ${ProglogError.from(cause).message}`;
+  return new ProglogError("outcome-unknown", detail, { cause });
+}

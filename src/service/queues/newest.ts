@@ -1,0 +1,121 @@
+/**
+ * For a queue with `only: "newest"`: drops a job before its first attempt if the log has a later
+ * record with its key.
+ *
+ * Invariant: the log's index by key decides, with the whole key. So a key's newest job is never
+ * dropped, and neither is a job that a worker holds or has tried.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { rawKeyOf } from "../../common/record.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+import { keepsKeys } from "../records/key-guard.js";
+import type { Backlog, BacklogParts } from "./backlog.js";
+import { noKey } from "./job-keys.js";
+import type { KeyedJob } from "./lines.js";
+import { changeJobsMax } from "./parking.js";
+
+export interface NewestParts extends Pick<
+  BacklogParts,
+  "replica" | "reader" | "clock" | "queue" | "tasks" | "isHeld"
+> {
+  readonly backlog: Backlog;
+}
+
+/** While the log grows, a check counts for this long. Otherwise, no job might ever start. */
+const checkedMs = 20;
+
+export class Newest {
+  readonly #parts: NewestParts;
+  /** The jobs that the last check has found to be the newest of their keys. */
+  #checked = { offsets: new Set<number>(), endOffset: 0, untilMs: 0 };
+  /** The jobs below this offset have been checked at least once. */
+  #sweptTo = 0;
+
+  constructor(parts: NewestParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Like `Backlog.first`, but only returns a job that needs no check.
+   *
+   * @param wanted How many jobs to check together, if that is necessary.
+   */
+  first(wanted: number): KeyedJob | undefined {
+    const { backlog, tasks } = this.#parts;
+    const first = backlog.first;
+    if (first === undefined || !this.#needsCheck(first)) return first;
+    if (tasks.has("newest")) return undefined;
+    const offsets: number[] = [];
+    const frees: (() => void)[] = [];
+    for (let job: KeyedJob | undefined = first; job !== undefined; job = backlog.first) {
+      frees.push(backlog.keep([job.offset]));
+      if (offsets.push(job.offset) >= Math.min(wanted, changeJobsMax)) break;
+    }
+    offsets.sort((one, other) => one - other);
+    tasks.start("newest", async () =>
+      this.#check(offsets).finally(() => {
+        for (const free of frees) free();
+      }),
+    );
+    return undefined;
+  }
+
+  #needsCheck({ offset, key }: KeyedJob): boolean {
+    const { replica, queue, clock } = this.#parts;
+    if (queue.settings.only !== "newest" || key === noKey || !this.#isUntried(offset)) return false;
+    const { offsets, endOffset, untilMs } = this.#checked;
+    const isFresh =
+      clock.now() <= untilMs || endOffset === replica.logs.stateOf(queue.log).endOffset;
+    return !(isFresh && offsets.has(offset)) && keepsKeys(replica, queue.log);
+  }
+
+  #isUntried(offset: number): boolean {
+    const { jobs } = this.#parts.queue;
+    const state = jobs.parked(offset)?.state;
+    return jobs.isOpen(offset) || state === "waiting" || state === "delayed";
+  }
+
+  async #check(offsets: readonly number[]): Promise<void> {
+    const { replica, queue, clock } = this.#parts;
+    const { endOffset } = replica.logs.stateOf(queue.log);
+    const replaced = await this.#dropReplaced(offsets);
+    const last = replaced.at(-1);
+    // A backlog of replaced jobs would otherwise take an entry for every few of them.
+    if (last !== undefined && last >= this.#sweptTo) {
+      this.#sweptTo = Math.min(endOffset, last + changeJobsMax);
+      const later = Array.from({ length: this.#sweptTo - last }, (_, at) => last + at);
+      await this.#dropReplaced(later.filter((offset) => this.#isUntried(offset)));
+    }
+    const newest = new Set(offsets);
+    for (const offset of replaced) newest.delete(offset);
+    this.#checked = { offsets: newest, endOffset, untilMs: clock.now() + checkedMs };
+  }
+
+  /** @param offsets Rising. @returns Those of jobs that a later record has replaced. */
+  async #dropReplaced(offsets: readonly number[]): Promise<number[]> {
+    const { replica, reader, queue, backlog, isHeld } = this.#parts;
+    const index = await replica.keys.open(queue.log);
+    if (index.to < replica.logs.stateOf(queue.log).endOffset) await index.follow();
+    const replaced: number[] = [];
+    for await (const records of reader.records(queue.log, offsets)) {
+      for (const { offset, key, keyBytes } of records) {
+        const rawKey =
+          key === undefined ? keyBytes && Buffer.from(keyBytes).toString("latin1") : rawKeyOf(key);
+        if (rawKey !== undefined && (await lastOffsetOf(index, rawKey)) > offset)
+          replaced.push(offset);
+      }
+    }
+    // Jobs may have started, and the setting may have changed, while the index was read.
+    const untried = replaced.filter((offset) => this.#isUntried(offset) && !isHeld(offset));
+    if (queue.settings.only === "newest") await backlog.cancel(untried);
+    return replaced;
+  }
+}
+
+/** -1 if the key has no records. @throws DiskError, ProglogError */
+async function lastOffsetOf(index: KeyIndex, rawKey: string): Promise<number> {
+  if (index.lastOffset(rawKey) === undefined) await index.learnLast(rawKey);
+  const last = index.lastOffset(rawKey);
+  if (last === undefined) throw new ProglogError("unavailable", "The index by key is incomplete.");
+  return last ?? -1;
+}
