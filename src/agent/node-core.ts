@@ -51,6 +51,7 @@ import { Queues } from "../service/queues/queues.js";
 import { GaplessAppends } from "../service/records/gapless-appends.js";
 import { LogWaits } from "../service/records/log-waits.js";
 import type { ReplicatedLog } from "../service/records/replicated-log.js";
+import { Schedules } from "../service/schedules/schedules.js";
 import { Tickets } from "../service/tickets.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
@@ -169,6 +170,7 @@ export class NodeCore {
   readonly gapless: GaplessAppends;
   readonly cursors: Cursors;
   readonly queues: Queues;
+  readonly schedules: Schedules;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
   readonly cluster: Cluster;
@@ -226,6 +228,8 @@ export class NodeCore {
     this.gapless = new GaplessAppends(replica, this.logs, parts.clock);
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
+    const recordBytesMax = parts.options.maxRecordBytes;
+    this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax });
     this.cursors = new Cursors({
       ...parts,
       replica,
@@ -488,6 +492,7 @@ export class NodeCore {
     this.#autopilot.stop();
     this.cursors.close();
     this.queues.close();
+    this.schedules.close();
     this.#watch.stop();
     this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
   }

@@ -21,7 +21,7 @@
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
  *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
- *              6 the producer may skip sequences (format 4)
+ *              6 the producer may skip sequences (format 4), 7 schedule
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -30,6 +30,7 @@
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
  *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
+ *      …       if bit 7 (format 4): u64 number of a schedule, u64 its planned time, u64 its next one
  *      …  u64  if bit 3 (format 3): a position from before the append's first try
  *      …  u64  if bit 5 (format 4): the digest of its records
  *      …  u64  if bit 1: the producer's sequence
@@ -54,6 +55,7 @@ import type { FrameHeader, FrameKind } from "../storage/frame.js";
 import type { CursorStep } from "./cursor-table.js";
 import type { ProducerSequence } from "./producers.js";
 import type { JobStep } from "./queues/queue-table.js";
+import type { ScheduleStep } from "./schedule-table.js";
 
 const placeBytes = 20;
 /** Size of a part block. */
@@ -66,8 +68,16 @@ const hasSince = 8;
 const hasJob = 16;
 const hasDigest = 32;
 const maySkip = 64;
+const hasSchedule = 128;
 const knownFlags =
-  hasExpectedOffset | hasProducer | hasCursor | hasSince | hasJob | hasDigest | maySkip;
+  hasExpectedOffset |
+  hasProducer |
+  hasCursor |
+  hasSince |
+  hasJob |
+  hasDigest |
+  maySkip |
+  hasSchedule;
 const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
@@ -92,16 +102,27 @@ export interface Append {
   readonly cursor?: CursorStep | undefined;
   /** A job to finish together with the append. If it can't be finished, nothing is appended. */
   readonly job?: JobStep | undefined;
+  /** The run of a schedule that this append is. If it has run already, nothing is appended. */
+  readonly schedule?: ScheduleStep | undefined;
 }
 
 /** Size of an append's condition block. 0 without conditions. */
-export function conditionBytesOf({ expectedOffset, producer, cursor, job }: Append): number {
-  if ((expectedOffset ?? producer ?? cursor ?? job) === undefined) return 0;
+export function conditionBytesOf({
+  expectedOffset,
+  producer,
+  cursor,
+  job,
+  schedule,
+}: Append): number {
+  if ((expectedOffset ?? producer ?? cursor ?? job ?? schedule) === undefined) return 0;
   const producerBytes = producer === undefined ? 0 : numberBytes + Buffer.byteLength(producer.id);
   const offsetBytes = expectedOffset === undefined ? 0 : numberBytes;
   const sinceBytes = producer?.since === undefined ? 0 : numberBytes;
   const digestBytes = producer?.digest === undefined ? 0 : numberBytes;
-  const stepBytes = (cursor === undefined ? 0 : cursorBytes) + (job === undefined ? 0 : jobBytes);
+  const stepBytes =
+    (cursor === undefined ? 0 : cursorBytes) +
+    (job === undefined ? 0 : jobBytes) +
+    (schedule === undefined ? 0 : 3 * numberBytes);
   return placeBytes + offsetBytes + stepBytes + sinceBytes + digestBytes + producerBytes;
 }
 
@@ -115,6 +136,7 @@ export interface Condition {
   readonly producer: ProducerSequence | undefined;
   readonly cursor: CursorStep | undefined;
   readonly job: JobStep | undefined;
+  readonly schedule?: ScheduleStep | undefined;
 }
 
 /**
@@ -271,11 +293,12 @@ function writeCondition(
 ): number {
   const bytes = conditionBytesOf(append);
   if (bytes === 0) return at;
-  const { expectedOffset, producer, cursor, job, records, count } = append;
+  const { expectedOffset, producer, cursor, job, schedule, records, count } = append;
   const flags =
     (expectedOffset === undefined ? 0 : hasExpectedOffset) |
     (cursor === undefined ? 0 : hasCursor) |
     (job === undefined ? 0 : hasJob) |
+    (schedule === undefined ? 0 : hasSchedule) |
     producerFlags(producer);
   target.writeUInt16BE(bytes, at);
   target.writeUInt16BE(flags, at + 2);
@@ -297,6 +320,10 @@ function writeCondition(
     next = target.writeUInt32BE(job.queue, next);
     next = target.writeBigUInt64BE(BigInt(job.offset), next);
     next = target.writeUInt32BE(job.attempt, next);
+  }
+  if (schedule !== undefined) {
+    for (const number of [schedule.schedule, schedule.fromMs, schedule.toMs])
+      next = target.writeBigUInt64BE(BigInt(number), next);
   }
   if (producer !== undefined) {
     for (const number of [producer.since, producer.digest, producer.sequence]) {
@@ -347,6 +374,10 @@ function decodeCondition(block: Buffer): Condition {
       : { cursor: u32(), from: number(), to: number(), epoch: u32() };
   const job =
     (flags & hasJob) === 0 ? undefined : { queue: u32(), offset: number(), attempt: u32() };
+  const schedule =
+    (flags & hasSchedule) === 0
+      ? undefined
+      : { schedule: number(), fromMs: number(), toMs: number() };
   const since = (flags & hasSince) === 0 ? undefined : number();
   const gapless =
     (flags & hasDigest) === 0 ? undefined : { digest: number(), maySkip: (flags & maySkip) !== 0 };
@@ -361,6 +392,7 @@ function decodeCondition(block: Buffer): Condition {
     expectedOffset,
     cursor,
     job,
+    schedule,
     producer: sequence === undefined ? undefined : { id, sequence, since, ...gapless },
   };
 }

@@ -41,6 +41,7 @@ import type {
 } from "./producers.js";
 import { QueueTable } from "./queues/queue-table.js";
 import type { JobFault } from "./queues/queue-table.js";
+import { ScheduleTable } from "./schedule-table.js";
 import { tableEntries, tableOf } from "./table.js";
 import type { Table, Tables } from "./table.js";
 
@@ -75,6 +76,8 @@ export interface Dropped {
     /** Its cursor is at another offset, or may not be moved with this epoch. */
     | { readonly type: "cursor"; readonly answer: CursorAnswer }
     | { readonly type: "job"; readonly fault: JobFault }
+    /** Its schedule has run for this time already, or was changed. */
+    | { readonly type: "schedule" }
     | Repeat;
 }
 
@@ -127,6 +130,7 @@ export class StateMachine {
   readonly #cursors: CursorTable;
   readonly #queues: QueueTable;
   readonly #groups: GroupTable;
+  readonly #schedules: ScheduleTable;
   readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
@@ -165,7 +169,17 @@ export class StateMachine {
     );
     this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, boundsOf);
     this.#groups = new GroupTable(checkpoint, checkpoint.floors?.generation ?? 0);
-    this.#tables = { cursors: this.#cursors, queues: this.#queues, groups: this.#groups };
+    this.#schedules = new ScheduleTable(
+      checkpoint.schedules,
+      checkpoint.floors?.schedule ?? 0,
+      (log) => logs.has(log),
+    );
+    this.#tables = {
+      cursors: this.#cursors,
+      queues: this.#queues,
+      groups: this.#groups,
+      schedules: this.#schedules,
+    };
     this.#cursors.lookedMs = checkpoint.floors?.lookedMs;
     this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#format = formatOf(checkpoint);
@@ -219,6 +233,10 @@ export class StateMachine {
     "all" | "get" | "find" | "faultOf" | "firstKept" | "size" | "parkedCount" | "pageCount"
   > {
     return this.#queues;
+  }
+
+  get schedules(): Omit<ScheduleTable, "apply" | "run" | "dropLog"> {
+    return this.#schedules;
   }
 
   get groups(): Pick<GroupTable, "all" | "generationFloor"> {
@@ -314,6 +332,7 @@ export class StateMachine {
       position: this.#producers.floor,
       queue: this.#queues.lastQueue,
       ...(generation > 0 && { generation }),
+      ...(this.#schedules.lastSchedule > 0 && { schedule: this.#schedules.lastSchedule }),
       ...(lookedMs !== undefined && { lookedMs }),
     };
   }
@@ -503,7 +522,7 @@ export class StateMachine {
     condition: Condition,
     { offset, position }: { readonly offset: number; readonly position: number | undefined },
   ): Dropped["why"] | undefined {
-    const { expectedOffset, count, cursor, job } = condition;
+    const { expectedOffset, count, cursor, job, schedule } = condition;
     const producer = condition.producer && producerIn(log, condition.producer);
     // A retry gets the same answer as the first time, even if its condition is no longer met.
     const terms = { position: position ?? offset, isVoid: count === 0 };
@@ -519,6 +538,8 @@ export class StateMachine {
     if (fault !== undefined) return { type: "cursor", answer: fault };
     const jobFault = job === undefined ? undefined : this.#queues.faultOf(job);
     if (jobFault !== undefined) return { type: "job", fault: jobFault };
+    if (schedule !== undefined && !this.#schedules.canRun(schedule)) return { type: "schedule" };
+    if (schedule !== undefined) this.#schedules.run(schedule, offset);
     if (job !== undefined) this.#queues.step(job);
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {

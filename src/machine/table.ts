@@ -16,12 +16,14 @@ import type { FrameKind } from "../storage/frame.js";
 import type { CursorAnswer, CursorChange } from "./cursor-table.js";
 import type { GroupChange } from "./group-table.js";
 import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
+import type { ScheduleAnswer, ScheduleChange } from "./schedule-table.js";
 
 /** The changes that each table takes, and its answer to each. */
 interface Shapes {
   readonly cursors: [CursorChange, CursorAnswer];
   readonly queues: [QueueChange, QueueAnswer];
   readonly groups: [GroupChange, GroupRow];
+  readonly schedules: [ScheduleChange, ScheduleAnswer];
 }
 
 export type TableName = keyof Shapes;
@@ -46,6 +48,7 @@ export const tableEntries: Readonly<
   cursors: { kind: frameKinds.cursors, format: formatWithLogs },
   queues: { kind: frameKinds.queues, format: formatWithQueues },
   groups: { kind: frameKinds.groups, format: formatWithGroups },
+  schedules: { kind: frameKinds.schedules, format: formatWithGroups },
 };
 
 /** The table that entries of this kind change. */

@@ -421,6 +421,8 @@ function answerOf(pending: Pending, { why }: Dropped): Appended | ProglogError {
       return cursorError(why.answer);
     case "job":
       return jobError(why.fault);
+    case "schedule":
+      return new ProglogError("unavailable", "The schedule has run already, or was changed.");
     default:
       return repeatAnswer(why);
   }

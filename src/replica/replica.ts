@@ -179,6 +179,11 @@ export class Replica {
     return this.#loop.applier.machine.queues;
   }
 
+  /** The schedules of all logs. */
+  get schedules(): StateMachine["schedules"] {
+    return this.#loop.applier.machine.schedules;
+  }
+
   /** The members of Kafka's consumer groups. */
   get groups(): StateMachine["groups"] {
     return this.#loop.applier.machine.groups;

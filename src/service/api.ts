@@ -23,6 +23,7 @@ import type { JobFinish } from "../common/api/queues.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Tags } from "../common/tags.js";
 import type { ProducerSequence } from "../machine/producers.js";
+import type { ScheduleStep } from "../machine/schedule-table.js";
 import type { Span } from "../observability/tracing.js";
 import type { Member } from "../raft/message.js";
 import type { Introduction } from "../replica/transport.js";
@@ -58,6 +59,8 @@ export interface AppendRequest {
   readonly cursor?: CursorMove | undefined;
   /** A job to finish together with the append: both happen, or neither. */
   readonly job?: JobFinish | undefined;
+  /** The run of a schedule that this append is. Only the leader sets this, and never relays it. */
+  readonly schedule?: ScheduleStep | undefined;
   /**
    * Append only if there are no newer records with these keys. Needs a log that keeps an index by
    * key.

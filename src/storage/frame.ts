@@ -72,6 +72,8 @@ export const frameKinds = {
   queues: 10,
   /** Entry: replaces consumer groups and their members. */
   groups: 11,
+  /** Entry: changes schedules. */
+  schedules: 12,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */

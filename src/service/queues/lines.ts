@@ -9,7 +9,7 @@
  *
  * Nobody tells a line that one of its jobs is finished. It drops such jobs when they come first.
  */
-import { Heap } from "./heap.js";
+import { Heap } from "../../common/heap.js";
 import type { KeyId } from "./job-keys.js";
 import { hashOf, noKey } from "./job-keys.js";
 

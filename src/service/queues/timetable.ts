@@ -10,7 +10,7 @@
 import { pageOf } from "../../machine/queues/job-pages.js";
 import type { Queue } from "../../machine/queues/queue-table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import { Heap } from "./heap.js";
+import { Heap } from "../../common/heap.js";
 
 /** Maximum number of pages and retries that become due in one turn of the event loop. */
 const wakeCountMax = 5000;

@@ -133,7 +133,7 @@ export class ReplicatedLog implements LogService {
       return this.#produceElsewhere({ ...request, log, logName: this.#meantName }, options);
     }
     if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
-    const { records, expectedOffset, producer, cursor: move, ifUnchanged } = request;
+    const { records, expectedOffset, producer, cursor: move, ifUnchanged, schedule } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#clock.now();
     // A repeat gets the answer of its first try, whatever has changed since.
@@ -149,7 +149,7 @@ export class ReplicatedLog implements LogService {
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
     return new Promise((resolve, reject) => {
-      const append = { log, records, count, expectedOffset, producer, cursor, job };
+      const append = { log, records, count, expectedOffset, producer, cursor, job, schedule };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
       const free = job && this.#jobs?.().keep(job);
       const done: AppendDone = (result, times) => {

@@ -171,8 +171,15 @@ function isHead(head: Head): boolean {
   );
 }
 
-function areFloors({ epoch, position, queue, generation = 0, lookedMs = 0 }: Floors): boolean {
-  return [epoch, position, queue, generation, lookedMs].every(isCount);
+function areFloors({
+  epoch,
+  position,
+  queue,
+  generation = 0,
+  schedule = 0,
+  lookedMs = 0,
+}: Floors): boolean {
+  return [epoch, position, queue, generation, schedule, lookedMs].every(isCount);
 }
 
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {

@@ -70,6 +70,8 @@ export interface Floors {
   readonly queue: number;
   /** Every new consumer group starts with a higher generation than this. Missing if it's 0. */
   readonly generation?: number;
+  /** Every new schedule gets a higher number than this. Missing if it's 0. */
+  readonly schedule?: number;
   /** Format 4: when a leader last looked for groups' cursors that have expired. */
   readonly lookedMs?: number;
 }

@@ -5,6 +5,7 @@
  * Invariant: a row is never changed in place.
  */
 import type { QueueSettings } from "../../common/api/queues.js";
+import type { ScheduleRule } from "../../common/api/schedules.js";
 
 /** A cursor (machine/cursor-table.ts). */
 export interface CursorRow {
@@ -150,6 +151,20 @@ export interface GroupMemberRow {
   readonly assignment: string;
 }
 
+/** A schedule (machine/schedule-table.ts, format 4). */
+export interface ScheduleRow {
+  /** Its number, which is never used again. */
+  readonly schedule: number;
+  readonly log: number;
+  readonly name: string;
+  readonly rule: ScheduleRule;
+  /** Encoded, in base64, and without the header of the planned time. */
+  readonly record: string;
+  readonly nextMs: number;
+  /** The planned time and the offset of its last record. */
+  readonly last?: { readonly atMs: number; readonly offset: number } | undefined;
+}
+
 export interface Rows {
   /** In any order, because the state machine sorts them. */
   readonly producers: readonly ProducerRow[];
@@ -161,6 +176,8 @@ export interface Rows {
   readonly jobPages: readonly JobPageRow[];
   readonly groups: readonly GroupRow[];
   readonly groupMembers: readonly GroupMemberRow[];
+  /** By rising number. */
+  readonly schedules: readonly ScheduleRow[];
 }
 
 export const noRows: Rows = {
@@ -171,6 +188,7 @@ export const noRows: Rows = {
   jobPages: [],
   groups: [],
   groupMembers: [],
+  schedules: [],
 };
 
 export interface RowCodec<Row = object> {
@@ -227,6 +245,14 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       closed?.length === 8 &&
       parked?.every((job) => isCount(job.offset) && isCount(job.atMs) && isText(job.state)) ===
         true,
+  },
+  schedules: {
+    prefix: "schedule/",
+    key: ({ schedule }) => digits(schedule, 20),
+    isRow: ({ rule, last, ...row }) =>
+      [row.name, row.record, rule?.cron ?? "", rule?.timeZone ?? ""].every(isText) &&
+      [row.schedule, row.log, row.nextMs, last?.atMs ?? 0, last?.offset ?? 0].every(isCount) &&
+      (rule?.cron !== undefined || (isCount(rule?.everyMs) && rule.everyMs > 0)),
   },
   groups: {
     prefix: "group/",

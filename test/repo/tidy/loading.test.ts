@@ -41,6 +41,7 @@ test("a node doesn't load what only some callers need", async () => {
   expect(await packagesOf("src/agent/node.ts")).toEqual([
     "@bufbuild/protobuf/wire",
     "@grpc/grpc-js",
+    "croner",
     "level",
     "prom-client",
     "yaml",

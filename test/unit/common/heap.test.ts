@@ -1,8 +1,8 @@
 /** The heap gives its current items in order, and doesn't keep outdated ones forever. */
 import { expect, test } from "vitest";
 
-import { Heap } from "../../../../src/service/queues/heap.js";
-import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { Heap } from "../../../src/common/heap.js";
+import { SeededRandom } from "../../../src/testing/seeded-random.js";
 
 test("gives the current items in order", () => {
   const random = new SeededRandom(1);

@@ -1,0 +1,181 @@
+/**
+ * Schedules: which record each one appends, and when its next run is planned (ADR-0045). Only the
+ * leader works out times, because nodes can have different data about time zones.
+ *
+ * Invariants: a run's record and the step to the next planned time happen together, or not at all.
+ * The planned times of a schedule's records rise. A schedule gets a new number whenever it's
+ * replaced, so a run that was proposed before that adds nothing.
+ */
+import type { Rows, ScheduleRow } from "../storage/checkpoint/rows.js";
+
+/** These limits decide what an entry does, so changing one requires a new disk format. */
+export const scheduleCountMax = 100_000;
+/** Of the records of all schedules together. */
+export const scheduleBytesMax = 96 * 1024 * 1024;
+
+/** Moves a schedule from one planned time to another. */
+export interface ScheduleStep {
+  readonly schedule: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** What a caller says about a schedule. */
+export type Declared = Pick<ScheduleRow, "log" | "name" | "rule" | "record">;
+
+export type ScheduleChange =
+  /** `nextMs` counts only if the schedule is new, or its rule is. */
+  | (Declared & { readonly type: "put"; readonly nextMs: number })
+  | { readonly type: "delete"; readonly log: number; readonly name: string }
+  /** A step without a record, after the time has been corrected. */
+  | (ScheduleStep & { readonly type: "move" });
+
+export interface ScheduleAnswer {
+  /** The schedule before the change; undefined if there was none. */
+  readonly before: ScheduleRow | undefined;
+  /** undefined after a deletion, if the log is gone, or if the cluster has no room. */
+  readonly row: ScheduleRow | undefined;
+}
+
+export class ScheduleTable {
+  /** Every new schedule gets a higher number than this. */
+  lastSchedule: number;
+  /** Called with each row that is new or has changed. */
+  onChange: ((row: ScheduleRow) => void) | undefined;
+  /** By rising number. */
+  readonly #rows = new Map<number, ScheduleRow>();
+  /** The numbers by log, then by name. */
+  readonly #named = new Map<number, Map<string, number>>();
+  /** By log: its names in order, if somebody has asked for them since they last changed. */
+  readonly #sorted = new Map<number, readonly string[]>();
+  readonly #hasLog: (log: number) => boolean;
+  #bytes = 0;
+
+  constructor(
+    rows: readonly ScheduleRow[],
+    lastSchedule: number,
+    hasLog: (log: number) => boolean,
+  ) {
+    this.lastSchedule = lastSchedule;
+    this.#hasLog = hasLog;
+    for (const row of rows) this.#add(row);
+  }
+
+  get size(): number {
+    return this.#rows.size;
+  }
+
+  get(schedule: number): ScheduleRow | undefined {
+    return this.#rows.get(schedule);
+  }
+
+  find(log: number, name: string): ScheduleRow | undefined {
+    return this.#rows.get(this.#named.get(log)?.get(name) ?? 0);
+  }
+
+  /** All rows. It may be used over many turns, and then also yields the rows that are added. */
+  rows(): Iterable<ScheduleRow> {
+    return this.#rows.values();
+  }
+
+  /** The names of a log's schedules, in order. */
+  namesOf(log: number): readonly string[] {
+    const names = this.#sorted.get(log) ?? [...(this.#named.get(log)?.keys() ?? [])].sort();
+    if (names.length > 0) this.#sorted.set(log, names);
+    return names;
+  }
+
+  capture(): Pick<Rows, "schedules"> {
+    return { schedules: [...this.#rows.values()] };
+  }
+
+  apply(change: ScheduleChange): ScheduleAnswer {
+    if (change.type === "move") {
+      const before = this.get(change.schedule);
+      const isRight = before?.nextMs === change.fromMs && change.toMs > (before.last?.atMs ?? -1);
+      if (isRight) this.#replace({ ...before, nextMs: change.toMs });
+      return { before, row: this.get(change.schedule) };
+    }
+    const before = this.find(change.log, change.name);
+    if (change.type === "put") return { before, row: this.#put(change, before) };
+    if (before !== undefined) this.#remove(before);
+    return { before, row: undefined };
+  }
+
+  #put(
+    change: Declared & { readonly nextMs: number },
+    before?: ScheduleRow,
+  ): ScheduleRow | undefined {
+    const { log, name, rule, record } = change;
+    if (before !== undefined && isSame(before, change)) return before;
+    const count = this.#rows.size + Number(before === undefined);
+    const bytes = this.#bytes + bytesOf(change) - (before === undefined ? 0 : bytesOf(before));
+    if (!this.#hasLog(log) || count > scheduleCountMax || bytes > scheduleBytesMax)
+      return undefined;
+    if (before !== undefined) this.#remove(before);
+    const nextMs =
+      before !== undefined && isSameRule(before, change) ? before.nextMs : change.nextMs;
+    this.lastSchedule += 1;
+    const last = before?.last && { last: before.last };
+    const row = { schedule: this.lastSchedule, log, name, rule, record, nextMs, ...last };
+    this.#add(row);
+    this.onChange?.(row);
+    return row;
+  }
+
+  /** True if the schedule is at the step's first time, and hasn't run for that time. */
+  canRun({ schedule, fromMs }: ScheduleStep): boolean {
+    const row = this.get(schedule);
+    return row?.nextMs === fromMs && fromMs > (row.last?.atMs ?? -1);
+  }
+
+  /** Notes a run, whose record has this offset. Call this only if `canRun` is true. */
+  run({ schedule, fromMs, toMs }: ScheduleStep, offset: number): void {
+    const row = this.get(schedule);
+    if (row !== undefined) this.#replace({ ...row, nextMs: toMs, last: { atMs: fromMs, offset } });
+  }
+
+  dropLog(log: number): void {
+    for (const schedule of this.#named.get(log)?.values() ?? []) {
+      const row = this.get(schedule);
+      if (row !== undefined) this.#remove(row);
+    }
+  }
+
+  #replace(row: ScheduleRow): void {
+    this.#rows.set(row.schedule, row);
+    this.onChange?.(row);
+  }
+
+  #add(row: ScheduleRow): void {
+    const names = this.#named.get(row.log) ?? new Map<string, number>();
+    this.#named.set(row.log, names.set(row.name, row.schedule));
+    this.#rows.set(row.schedule, row);
+    this.#sorted.delete(row.log);
+    this.#bytes += bytesOf(row);
+  }
+
+  #remove(row: ScheduleRow): void {
+    const names = this.#named.get(row.log);
+    names?.delete(row.name);
+    if (names?.size === 0) this.#named.delete(row.log);
+    this.#rows.delete(row.schedule);
+    this.#sorted.delete(row.log);
+    this.#bytes -= bytesOf(row);
+  }
+}
+
+/** True if declaring the schedule this way changes nothing. */
+export function isSame(row: ScheduleRow, declared: Declared): boolean {
+  return isSameRule(row, declared) && row.record === declared.record;
+}
+
+function isSameRule({ rule: one }: Declared, { rule: other }: Declared): boolean {
+  return (
+    one.cron === other.cron && one.timeZone === other.timeZone && one.everyMs === other.everyMs
+  );
+}
+
+function bytesOf({ record }: Declared): number {
+  return Math.floor((record.length * 3) / 4);
+}

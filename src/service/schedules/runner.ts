@@ -1,0 +1,197 @@
+/**
+ * Appends the records of schedules when they are due, for one term of a leader.
+ *
+ * A run is an ordinary append with a condition: the schedule is still at this planned time. So it
+ * can be repeated after any error, by this leader or the next. The step goes to the first planned
+ * time in the future, so one run replaces all that an outage has missed.
+ */
+import { scheduledAtHeader } from "../../common/api/schedules.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { Heap } from "../../common/heap.js";
+import { decodeRecord, encodeRecords } from "../../common/record.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import type { Rules } from "./rules.js";
+
+export interface RunnerParts {
+  readonly replica: Replica;
+  readonly logs: Pick<ReplicatedLogs, "records">;
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "warn">;
+  readonly rules: Rules;
+  /** Called when a run's record is in the log, with how long after its planned time that was. */
+  readonly onRun?: ((lateMs: number) => void) | undefined;
+}
+
+/** Maximum number of runs that are under way, or wait to be repeated. */
+const openMax = 1000;
+/** The cost of a run, in the units of `Turns`. */
+const runWork = 5;
+const retryMs = 1000;
+/** The time may be corrected, above all just after an election. So the runner looks this often. */
+const lookMs = { least: 1000, most: 60_000 };
+/** Leaders' times may differ by less than this, without moving any schedule back. */
+const toleranceMs = 5000;
+
+export class Runner {
+  /** The error of the last run, if it has failed. */
+  failure: string | undefined;
+  readonly #parts: RunnerParts;
+  readonly #signal: AbortSignal;
+  readonly #startMs: number;
+  /** The schedules that aren't running, by their next time. */
+  readonly #coming: Heap<ScheduleRow>;
+  /** The runs that are under way, or wait to be repeated. */
+  readonly #open = new Set<ScheduleRow>();
+  /** The cluster's time minus the monotonic time, at the last look. */
+  #offsetMs = Infinity;
+  #isLooking = false;
+  #timer: Timer | undefined;
+  /** The planned time for which the timer is set. */
+  #awaitedMs = Infinity;
+  /** Ends the pass of `#moveBack` that is under way. */
+  #moving: AbortController | undefined;
+
+  /** @param signal Aborts when the term ends. */
+  constructor(parts: RunnerParts, signal: AbortSignal) {
+    const { schedules } = parts.replica;
+    this.#parts = parts;
+    this.#signal = signal;
+    this.#startMs = parts.clock.now();
+    this.#coming = new Heap(
+      ({ nextMs }) => nextMs,
+      (row) => this.#isCurrent(row),
+    );
+    for (const row of schedules.rows()) this.#coming.push(row);
+    schedules.onChange = (row) => this.#plan(row);
+    signal.addEventListener("abort", () => {
+      schedules.onChange = undefined;
+      this.#timer?.cancel();
+      this.#moving?.abort();
+    });
+    this.#lookAfter(0);
+  }
+
+  /** The schedule that has been due for longest; undefined if none is due. */
+  get oldestDue(): ScheduleRow | undefined {
+    let oldest = this.#coming.peek();
+    for (const row of this.#open)
+      if (row.nextMs < (oldest?.nextMs ?? Infinity) && this.#isCurrent(row)) oldest = row;
+    return oldest !== undefined && oldest.nextMs <= this.#parts.replica.nowMs()
+      ? oldest
+      : undefined;
+  }
+
+  #isCurrent(row: ScheduleRow): boolean {
+    return this.#parts.replica.schedules.get(row.schedule) === row;
+  }
+
+  #plan(row: ScheduleRow): void {
+    this.#coming.push(row);
+    if (row.nextMs < this.#awaitedMs) this.#lookAfter(0);
+  }
+
+  #lookAfter(delayMs: number, awaitedMs = -Infinity): void {
+    if (this.#isLooking || this.#signal.aborted) return;
+    this.#timer?.cancel();
+    this.#awaitedMs = awaitedMs;
+    this.#timer = this.#parts.clock.setTimer(delayMs, () => void this.#look());
+  }
+
+  /** Starts the runs that are due, and sets the timer for the next one. */
+  async #look(): Promise<void> {
+    const { replica, clock, rules } = this.#parts;
+    const offsetMs = replica.nowMs() - clock.now();
+    if (offsetMs < this.#offsetMs - toleranceMs) void this.#moveBack();
+    this.#offsetMs = offsetMs;
+    this.#isLooking = true;
+    for (let row = this.#coming.peek(); row !== undefined; row = this.#coming.peek()) {
+      const nowMs = replica.nowMs();
+      if (row.nextMs > nowMs || this.#open.size >= openMax) break;
+      this.#coming.pop();
+      this.#open.add(row);
+      const turn = replica.keys.readTurns.take(runWork + rules.workOf(row.rule, nowMs));
+      if (turn !== undefined) await turn;
+      if (this.#signal.aborted) return;
+      void this.#run(row);
+    }
+    this.#isLooking = false;
+    const nextMs = this.#coming.peek()?.nextMs;
+    // Without a timer, the end of a run or a new schedule leads to the next look.
+    this.#awaitedMs = Infinity;
+    if (nextMs === undefined || this.#open.size >= openMax) return;
+    const mostMs = Math.min(Math.max(lookMs.least, clock.now() - this.#startMs), lookMs.most);
+    this.#lookAfter(Math.max(1, Math.min(nextMs - replica.nowMs(), mostMs)), nextMs);
+  }
+
+  async #run(row: ScheduleRow): Promise<void> {
+    const { replica, logs, clock, rules, onRun } = this.#parts;
+    const end = (): void => {
+      this.#open.delete(row);
+      if (this.#isCurrent(row)) this.#plan(row);
+      else if (this.#awaitedMs === Infinity) this.#lookAfter(0);
+    };
+    try {
+      const { schedule, rule, nextMs: fromMs, last } = row;
+      const afterMs = Math.max(fromMs, replica.nowMs(), last?.atMs ?? 0);
+      const step = { schedule, fromMs, toMs: rules.next(rule, afterMs, fromMs) };
+      if (replica.schedules.canRun(step)) {
+        await logs
+          .records(row.log)
+          .produce({ records: recordOf(row), schedule: step, forwarded: true });
+        onRun?.(Math.max(0, replica.nowMs() - fromMs));
+      } else await replica.change("schedules", { type: "move", ...step });
+      this.failure = undefined;
+      end();
+    } catch (error) {
+      if (this.#isCurrent(row)) this.#noteFailure(row, error);
+      clock.setTimer(this.#isCurrent(row) ? retryMs : 0, end);
+    }
+  }
+
+  /** Warns once, until a run succeeds again. */
+  #noteFailure({ log, name }: ScheduleRow, cause: unknown): void {
+    const { replica, logger } = this.#parts;
+    const error = ProglogError.from(cause).message;
+    if (this.failure === undefined && !this.#signal.aborted)
+      logger.warn({ log: replica.logTable.nameOf(log), schedule: name, error }, "schedule-failed");
+    this.failure = error;
+  }
+
+  /**
+   * A time that was ahead has left schedules waiting for a date that is too late. This moves them
+   * back, but never to a time that has run.
+   */
+  async #moveBack(): Promise<void> {
+    const { replica, rules } = this.#parts;
+    this.#moving?.abort();
+    const { signal } = (this.#moving = new AbortController());
+    let moves: Promise<unknown>[] = [];
+    for (const { schedule, rule, nextMs: fromMs, last } of replica.schedules.rows()) {
+      const afterMs = Math.max(replica.nowMs() + toleranceMs, last?.atMs ?? 0);
+      const turn = replica.keys.readTurns.take(rules.workOf(rule, afterMs));
+      if (turn !== undefined) await turn;
+      if (signal.aborted) return;
+      const move = async (): Promise<void> => {
+        const toMs = fromMs <= afterMs ? fromMs : rules.next(rule, afterMs, fromMs);
+        if (toMs < fromMs)
+          await replica.change("schedules", { type: "move", schedule, fromMs, toMs });
+      };
+      // After an error, the next look starts another pass.
+      moves.push(move().catch(() => (this.#offsetMs = Infinity)));
+      if (moves.length < openMax) continue;
+      await Promise.all(moves);
+      moves = [];
+    }
+  }
+}
+
+/** The schedule's record for its next time, encoded. */
+function recordOf({ record, nextMs }: ScheduleRow): Buffer {
+  const content = decodeRecord(Buffer.from(record, "base64"), 0);
+  const headers = { ...content.headers, [scheduledAtHeader]: new Date(nextMs).toISOString() };
+  return encodeRecords([{ ...content, headers }]);
+}

@@ -1,0 +1,171 @@
+/**
+ * The service for schedules, on top of this node's replica (ADR-0045). The leader changes and runs
+ * them. Any node lists them.
+ */
+import { checkRange } from "../../common/api/queues.js";
+import type * as api from "../../common/api/schedules.js";
+import { scheduledAtHeader } from "../../common/api/schedules.js";
+import { ProglogError } from "../../common/errors.js";
+import { decodeRecord, encodeRecords, recordBytes } from "../../common/record.js";
+import { isSame, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
+import { unknownLog } from "../../replica/refusals.js";
+import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
+import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
+import { leaderHint, noLeaderError, notApplied } from "../leader.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { checkName } from "../logs/replicated-logs.js";
+import { Rules } from "./rules.js";
+import type { RunnerParts } from "./runner.js";
+import { Runner } from "./runner.js";
+
+export interface SchedulesParts extends Omit<RunnerParts, "rules"> {
+  readonly logs: ReplicatedLogs;
+  /** The node's limit for a record. */
+  readonly recordBytesMax: number;
+}
+
+/** The schedule whose run has been due for longest. */
+export interface LateSchedule {
+  readonly log: string;
+  readonly name: string;
+  readonly lateMs: number;
+  /** Why the last run of any schedule has failed, if it has. */
+  readonly error: string | undefined;
+}
+
+/** Maximum size of a schedule's value, key and headers together. */
+const recordBytesMax = 4096;
+
+export class Schedules {
+  readonly #parts: SchedulesParts;
+  readonly #rules = new Rules();
+  readonly #unsubscribe: () => void;
+  #runner: Runner | undefined;
+
+  constructor(parts: SchedulesParts) {
+    this.#parts = parts;
+    this.#unsubscribe = parts.replica.whileLeading((_, signal) => {
+      this.#runner = new Runner({ ...parts, rules: this.#rules }, signal);
+      signal.addEventListener("abort", () => (this.#runner = undefined));
+    });
+  }
+
+  close(): void {
+    this.#unsubscribe();
+  }
+
+  /** undefined unless this node leads, and a run is due. */
+  get latest(): LateSchedule | undefined {
+    const { replica } = this.#parts;
+    const row = this.#runner?.oldestDue;
+    if (row === undefined) return undefined;
+    const log = replica.logTable.nameOf(row.log) ?? "";
+    return {
+      log,
+      name: row.name,
+      lateMs: replica.nowMs() - row.nextMs,
+      error: this.#runner?.failure,
+    };
+  }
+
+  /** @throws ProglogError; `unsafe-change` while a member runs an older release. */
+  async put(request: api.PutScheduleRequest): Promise<api.PutSchedule> {
+    const { replica } = this.#parts;
+    const { name } = request;
+    checkName(name, "schedule");
+    const record = this.#recordOf(request);
+    await replica.keys.readTurns.take(2 + this.#rules.workOf(request, replica.nowMs()));
+    const rule = this.#rules.check(request, replica.nowMs());
+    const log = await this.#lead(request);
+    const known = replica.schedules.find(log, name);
+    // Every process may declare its schedules at its start, so that takes no entry.
+    if (known !== undefined && isSame(known, { log, name, rule, record }))
+      return { schedule: describe(request.log, known), isNew: false };
+    await replica.formats.raise();
+    const afterMs = Math.max(replica.nowMs(), known?.last?.atMs ?? 0);
+    const change = { log, name, rule, record, nextMs: this.#rules.next(rule, afterMs, afterMs) };
+    const weight = 1 + Math.floor(record.length / 256);
+    const { before, row } = await replica.change("schedules", { type: "put", ...change }, weight);
+    if (row === undefined)
+      throw replica.logs.has(log) ? noRoom() : unknownLog("The log was deleted.");
+    return { schedule: describe(request.log, row), isNew: before === undefined };
+  }
+
+  /** The record as a row has it. @throws ProglogError `record-too-large`, `invalid-request` */
+  #recordOf({
+    name,
+    value,
+    json = false,
+    key = name,
+    headers = {},
+  }: api.PutScheduleRequest): string {
+    // The order of the headers mustn't make two declarations differ.
+    const names = Object.keys(headers)
+      .filter((header) => header !== scheduledAtHeader)
+      .sort();
+    const sorted = new Map(names.map((header) => [header, headers[header] ?? ""]));
+    const content = { value, json, key, headers: sorted };
+    const bytesMax = Math.min(recordBytesMax, this.#parts.recordBytesMax);
+    const bytes =
+      recordBytes(content) - recordBytes({ value: Buffer.alloc(0), key: "", headers: {} });
+    if (bytes <= bytesMax) return encodeRecords([content]).toString("base64");
+    const detail = `The schedule's message, key and headers have ${bytes} bytes; the limit is ${bytesMax}.`;
+    throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
+  }
+
+  /** @returns False if there was no such schedule. @throws ProglogError */
+  async delete(request: api.InSchedule): Promise<boolean> {
+    const { replica } = this.#parts;
+    const { name } = request;
+    checkName(name, "schedule");
+    const log = await this.#lead(request);
+    if (replica.formats.applied < formatWithGroups || !replica.schedules.find(log, name))
+      return false;
+    return (await replica.change("schedules", { type: "delete", log, name })).before !== undefined;
+  }
+
+  /** Confirms that this node leads, and finds the log. @throws ProglogError */
+  async #lead({ log, logId }: api.InSchedule): Promise<number> {
+    const { replica, logs } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    await logs.catchUp();
+    await logs.confirmLead();
+    return (await logs.find(log, logId).catch(notApplied)).id;
+  }
+
+  /** @throws ProglogError */
+  async list(request: api.SchedulesRequest): Promise<api.SchedulesPage> {
+    const { replica, logs } = this.#parts;
+    const { after = "", limit = 1000 } = request;
+    checkRange("limit", limit);
+    // Without a leader, nothing runs, and operators still want to see the schedules.
+    if (leaderHint(replica) !== undefined) await logs.confirm();
+    const { id: log } = await logs.find(request.log, request.logId);
+    await replica.keys.readTurns.take(Math.min(limit, replica.schedules.size) / 2);
+    const names = replica.schedules.namesOf(log);
+    const first = names.findLastIndex((name) => name <= after) + 1;
+    const page = names.slice(first, first + limit);
+    const rows = page.flatMap((name) => replica.schedules.find(log, name) ?? []);
+    const next = first + limit < names.length ? (page.at(-1) ?? null) : null;
+    return { schedules: rows.map((row) => describe(request.log, row)), next };
+  }
+}
+
+function describe(log: string, { name, rule, record, nextMs, last }: ScheduleRow): api.Schedule {
+  const { key = name } = decodeRecord(Buffer.from(record, "base64"), 0);
+  return {
+    log,
+    name,
+    ...rule,
+    key,
+    nextMs,
+    lastMs: last?.atMs ?? null,
+    lastOffset: last?.offset ?? null,
+  };
+}
+
+function noRoom(): ProglogError {
+  const limits = `${scheduleCountMax} schedules, whose records may have ${scheduleBytesMax / 2 ** 20} MiB in all`;
+  const detail = `The cluster has reached its limit of ${limits}. Delete some first.`;
+  return new ProglogError("overloaded", detail, { retryable: false });
+}
