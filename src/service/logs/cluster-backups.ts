@@ -17,6 +17,7 @@ import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
 import { formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import type { QueueRow } from "../../storage/checkpoint/rows.js";
 import { DamageError } from "../../storage/damage.js";
 
 /** Maximum number of backups that a node sends at the same time. */
@@ -111,8 +112,17 @@ export class ClusterBackups {
 /**
  * The state as the command of release 0.3.0 can read it, so that its nightly backups go on after an
  * upgrade. Only the members of groups are left out, which a restore drops anyway.
+ *
+ * @throws ProglogError `unsafe-change` if the cluster has something that 0.3.0 would lose.
  */
 function inFormat3({ format: _, ...state }: Checkpoint): Checkpoint {
+  const isNewer = ({ settings: { activeMax = 0, startsMax = 0, only } }: QueueRow): boolean =>
+    activeMax + startsMax > 0 || only === "newest";
+  if (state.schedules.length > 0 || state.queues.some(isNewer)) {
+    const detail =
+      "The cluster has schedules or settings of queues that this command doesn't know.";
+    throw new ProglogError("unsafe-change", `${detail} Upgrade the command.`, { retryable: false });
+  }
   return { ...state, groups: [], groupMembers: [] };
 }
 

@@ -19,6 +19,7 @@ const checkpoint: Checkpoint = {
   segmentBytes: 4096,
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
   ...{ cursors: [], queues: [], workers: [], jobPages: [], groups: [], groupMembers: [] },
+  schedules: [],
   clusterId: "c1",
   segments: [{ log: 0, baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
 };
