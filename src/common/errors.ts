@@ -90,6 +90,7 @@ export const errorTable = {
   "cursor-moved": row(409, 9, false, "not_applied", "The cursor is at another offset"),
   "cursor-taken": row(409, 9, false, "not_applied", "Somebody else has claimed the cursor"),
   "unknown-queue": row(404, 5, false, "not_applied", "There is no such queue"),
+  "unknown-schedule": row(404, 5, false, "not_applied", "There is no such schedule"),
   "job-finished": row(409, 9, false, "not_applied", "The job is already finished"),
   "lease-lost": row(409, 9, false, "not_applied", "The job's lease has ended"),
   "keys-not-kept": row(409, 9, false, "not_applied", "The log keeps no index by key"),

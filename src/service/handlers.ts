@@ -29,6 +29,7 @@ import { listVisible } from "./logs/visible-logs.js";
 import type { PeerCalls } from "./peer-calls.js";
 import type { Queues } from "./queues/queues.js";
 import { namedProducer, relayedProducer } from "./records/producer.js";
+import type { Schedules } from "./schedules/schedules.js";
 import type { Tickets } from "./tickets.js";
 
 /** What a server knows about a call besides its request. The caller has the necessary right. */
@@ -53,6 +54,7 @@ export interface NodeServices extends LogSources {
   readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf">;
   readonly cursors: CursorsService;
   readonly queues: Queues;
+  readonly schedules: Schedules;
   readonly tickets: Tickets;
   readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
@@ -133,6 +135,10 @@ const handlers: Handlers<NodeServices> = {
   listJobs: async ({ queues }, request) => queues.listJobs(request),
   changeJobs: async ({ queues, tickets }, request) =>
     queues.changeJobs(request, tickets.endOffsetOf(request)),
+  findJob: async ({ queues }, request, { signal }) => queues.findJob(request, signal),
+  putSchedule: async ({ schedules }, request) => schedules.put(request),
+  listSchedules: async ({ schedules }, request) => schedules.list(request),
+  deleteSchedule: async ({ schedules }, request) => schedules.delete(request),
   async outcome(services, request, { scope, isForwarded: forwarded = false }) {
     const records = recordsOf(services, request, scope);
     const { id, sequence } = request.producer;

@@ -28,6 +28,7 @@ import {
   settingsToWire,
 } from "./logs.js";
 import * as queues from "./queues.js";
+import * as schedules from "./schedules.js";
 import { offsetFrom } from "./records.js";
 
 /**
@@ -222,14 +223,25 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       (wire) => ({ ...queues.unnamed(wire), holding: wire.holding?.items }),
     ],
     [
-      (taken) => ({ ...taken, jobs: taken.jobs.map(queues.jobToWire) }),
+      (taken) => ({
+        ...taken,
+        jobs: taken.jobs.map(queues.jobToWire),
+        cancelled: [...(taken.cancelled ?? [])],
+      }),
       (wire) => ({ ...wire, jobs: wire.jobs.map(queues.jobFromWire) }),
     ],
   ),
   settleJobs: bind(
     log.settleJobs,
     [queues.settleToWire, queues.settleFromWire],
-    [({ lost, leaseMs }) => ({ lost: [...lost], leaseMs }), same],
+    [
+      ({ lost, leaseMs, cancelled = [] }) => ({
+        lost: [...lost],
+        leaseMs,
+        cancelled: [...cancelled],
+      }),
+      same,
+    ],
   ),
   listJobs: bind(
     log.listJobs,
@@ -267,6 +279,40 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     [same, same],
   ),
+  findJob: bind(
+    log.getJob,
+    [
+      (asked) => ({ ...queues.named(asked), offset: BigInt(asked.offset) }),
+      (wire) => ({ ...queues.unnamed(wire), offset: offsetFrom(wire.offset, "offset") }),
+    ],
+    [queues.statusToWire, queues.statusFromWire],
+  ),
+  putSchedule: bind(
+    log.putSchedule,
+    [schedules.putToWire, schedules.putFromWire],
+    [
+      ({ schedule, isNew }) => ({ schedule: schedules.scheduleToWire(schedule), created: isNew }),
+      ({ schedule, created }) => ({
+        schedule: schedules.scheduleFromWire(schedule),
+        isNew: created,
+      }),
+    ],
+  ),
+  listSchedules: bind(
+    log.listSchedules,
+    [same, same],
+    [
+      (page) => ({
+        schedules: page.schedules.map(schedules.scheduleToWire),
+        next: page.next ?? undefined,
+      }),
+      (page) => ({
+        schedules: page.schedules.map(schedules.scheduleFromWire),
+        next: page.next ?? null,
+      }),
+    ],
+  ),
+  deleteSchedule: bind(log.deleteSchedule, [same, same], nothing),
   outcome: bind(
     log.getOutcome,
     [

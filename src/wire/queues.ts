@@ -68,7 +68,7 @@ export function putToWire(request: api.PutQueueRequest): gen.PutQueueRequest {
 }
 
 export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
-  const { order, deadMs, ...settings } = wire.settings ?? {};
+  const { order, only, deadMs, ...settings } = wire.settings ?? {};
   const from = wire.from?.value ?? "earliest";
   return {
     ...unnamed(wire),
@@ -76,6 +76,7 @@ export function putFromWire(wire: gen.PutQueueRequest): api.PutQueueRequest {
       ...settings,
       deadMs: longFromWire(deadMs, "dead_ms"),
       order: order === undefined ? order : oneOf(order, "order", "key", "none"),
+      only: only === undefined ? only : oneOf(only, "only", "all", "newest"),
     },
     from:
       typeof from === "bigint"
@@ -127,10 +128,30 @@ export function selectionToWire<Request extends api.JobSelection>(
 export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
   const { state, offsets, key } = present(wire.selection, "selection");
   const selection = {
-    state: oneOf(state, "state", "dead", "delayed"),
+    state: oneOf(state, "state", "dead", "delayed", "waiting", "active", "any"),
     offsets: offsets?.items.map((offset) => offsetFrom(offset, "offsets")),
   };
   return { ...present(wire.queue, "queue"), ...selection, key };
+}
+
+export function statusToWire(job: api.JobStatus): gen.GetJobResponse {
+  return { ...job, atMs: longToWire(job.atMs), error: job.error ?? undefined };
+}
+
+export function statusFromWire({
+  offset,
+  attempt,
+  atMs,
+  error,
+  worker,
+  ...wire
+}: gen.GetJobResponse): api.JobStatus {
+  const state = oneOf(wire.state, "state", "waiting", "active", "delayed", "dead", "finished");
+  const known = {
+    ...(atMs !== undefined && { atMs: Number(atMs) }),
+    ...(worker !== undefined && { worker }),
+  };
+  return { offset, state, attempt, error: error ?? null, ...known };
 }
 
 export function jobToWire<Job extends { readonly record: api.JobRecord }>(

@@ -5,6 +5,7 @@
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";
 import type { InQueue, QueueStatus } from "../../common/api/queues.js";
+import type { Schedule } from "../../common/api/schedules.js";
 import type { ClientName } from "../core/calls.js";
 import { invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
@@ -28,7 +29,7 @@ interface Binding<N extends ClientName> {
 
 /** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
 export function newerNamesOf([, path]: Sent): readonly string[] {
-  return /^\/logs\/[^/]+\/queues/.test(path) ? [] : ["logId", "from", "leaseMs"];
+  return /^\/logs\/[^/]+\/(queues|schedules)/.test(path) ? [] : ["logId", "from", "leaseMs"];
 }
 
 const cursorRoutes = {
@@ -43,6 +44,9 @@ const memberPath = (id: string): string => `/cluster/members/${segment(id)}`;
 const cursorPath = (log: string, name: string): string =>
   `${logPath(log)}/cursors/${segment(name)}`;
 
+const schedulePath = (log: string, name: string): string =>
+  `${logPath(log)}/schedules/${segment(name)}`;
+
 /** A call whose other fields are sent as they are. */
 function toQueue(method: string, suffix: string, { log, name, ...fields }: InQueue): Sent {
   return [method, `${logPath(log)}/queues/${segment(name)}${suffix}`, fields];
@@ -51,8 +55,8 @@ function toQueue(method: string, suffix: string, { log, name, ...fields }: InQue
 /** The jobs of an answer. Each `record` is an `HttpRecord`, unlike in the table of operations. */
 function jobsIn(json: object): never[] {
   return listIn(json, "jobs").map((job: Readonly<Record<string, unknown>>) => {
-    const { attempt, lease, error, diedAt, dueAt = diedAt } = job;
-    const rest = typeof dueAt === "string" ? { error, atMs: Date.parse(dueAt) } : { lease };
+    const { attempt, lease, error, worker, diedAt, dueAt = diedAt } = job;
+    const rest = typeof dueAt === "string" ? { error, worker, atMs: Date.parse(dueAt) } : { lease };
     // The table's type of a job has gRPC's record. Only this transport's `itemOf` reads it.
     return { record: recordOf(job), attempt, ...rest } as never;
   });
@@ -125,8 +129,25 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   changeJobs: {
     send: ({ state, action, ...request }) =>
       action === "drop"
-        ? toQueue("DELETE", `/${state}`, request)
+        ? toQueue("DELETE", state === "any" ? "/jobs" : `/${state}`, request)
         : toQueue("POST", state === "dead" ? "/dead/retry" : "/delayed/run", request),
+  },
+  findJob: { send: ({ offset, ...request }) => toQueue("GET", `/jobs/${offset}`, request) },
+  putSchedule: {
+    send: ({ log, name, value, json, ...fields }) => {
+      // The JSON text of the message must reach the log as it is, so it isn't parsed.
+      const message = btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(""));
+      return ["PUT", schedulePath(log, name), { ...fields, message, encoding: "base64", json }];
+    },
+    take: (json, { status }) => {
+      if (!("nextMs" in json)) throw notOfNode();
+      return { schedule: json as Schedule, isNew: status === 201 };
+    },
+  },
+  listSchedules: { send: ({ log, ...page }) => ["GET", `${logPath(log)}/schedules`, page] },
+  deleteSchedule: {
+    send: ({ log, name, logId }) => ["DELETE", schedulePath(log, name), { logId }],
+    take: nothing,
   },
   explain: { send: () => ["GET", "/cluster/explain"] },
   addMember: { send: (member) => ["POST", "/cluster/members", member] },

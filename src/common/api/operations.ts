@@ -19,6 +19,7 @@ import type {
   PutLog,
 } from "./log-description.js";
 import type * as queue from "./queues.js";
+import type * as schedule from "./schedules.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
 interface InLog {
@@ -93,6 +94,10 @@ interface Shapes {
   settleJobs: [queue.SettleRequest, queue.Settled];
   listJobs: [queue.ListJobsRequest, queue.JobsPage];
   changeJobs: [queue.ChangeJobsRequest & Ticketed, { readonly count: number }];
+  findJob: [queue.FindJobRequest, queue.JobStatus];
+  putSchedule: [schedule.PutScheduleRequest & Ticketed, schedule.PutSchedule];
+  listSchedules: [schedule.SchedulesRequest, schedule.SchedulesPage];
+  deleteSchedule: [schedule.InSchedule & Ticketed, undefined];
   outcome: [OutcomeRequest, AppendOutcome];
   status: [View, ClusterStatus];
   explain: [View, Explanation];
@@ -179,6 +184,10 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     subject: theJobs,
     ticketLog: ({ log }) => log,
   },
+  findJob: { ...leaderRead, waitMs: ({ waitMs = 0 }) => waitMs },
+  putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule },
+  listSchedules: read,
+  deleteSchedule: { ...write, repeat: "safe", subject: theSchedule },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,
@@ -197,6 +206,10 @@ function theLog({ log }: InLog): string {
 
 function theQueue({ log, name }: queue.InQueue): string {
   return `queue ${log}/${name}`;
+}
+
+function theSchedule({ log, name }: schedule.InSchedule): string {
+  return `schedule ${log}/${name}`;
 }
 
 /** Each selection is a subject, so that calls about different keys don't hold each other up. */

@@ -39,6 +39,10 @@ export const queueSettings = {
   deadMs: { type: "integer", ...queueRanges.deadMs },
   order: { type: "string", enum: ["key", "none"] },
   paused: { type: "boolean" },
+  activeMax: { type: "integer", ...queueRanges.activeMax },
+  startsMax: { type: "integer", ...queueRanges.startsMax },
+  startsPerMs: { type: "integer", ...queueRanges.startsPerMs },
+  only: { type: "string", enum: ["all", "newest"] },
 } as const;
 
 /** The schema of an object that has all of these fields. */
@@ -335,6 +339,30 @@ export const schemas = {
   Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },
   DeadJob: { allOf: [schema("Record"), objectOf({ ...failures, diedAt: timestamp })] },
   DelayedJob: { allOf: [schema("Record"), objectOf({ ...failures, dueAt: timestamp })] },
+  WaitingJob: { allOf: [schema("Record"), objectOf({ ...failures, dueAt: timestamp })] },
+  ActiveJob: {
+    allOf: [schema("Record"), objectOf({ ...failures, dueAt: timestamp, worker: text })],
+  },
+  JobStatus: {
+    type: "object",
+    required: ["offset", "state", "attempt", "error"],
+    properties: {
+      ...{ offset: integer, ...failures },
+      state: { enum: ["waiting", "active", "delayed", "dead", "finished"] },
+      atMs: { ...integer, description: "When it died, or when it is or was due" },
+      worker: { ...text, description: "Only for an active job" },
+    },
+  },
+  Schedule: {
+    type: "object",
+    required: ["log", "name", "key", "nextMs", "lastMs", "lastOffset"],
+    properties: {
+      ...{ log: text, name: text, cron: text, timeZone: text, everyMs: integer, key: text },
+      nextMs: { ...integer, description: "The next planned time, in milliseconds since 1970" },
+      lastMs: { type: ["integer", "null"], description: "The planned time of the last record" },
+      lastOffset: { type: ["integer", "null"] },
+    },
+  },
   Logs: {
     type: "object",
     required: ["logs", "next"],

@@ -18,6 +18,7 @@ import {
   refuseUnknownFields,
   scanJsonObject,
 } from "../request/json-body.js";
+import type { JsonVisitor } from "../request/json-scan.js";
 import { Query } from "../request/query.js";
 import { refuseOtherOrigin } from "../request/same-origin.js";
 import type { Route } from "./route-table.js";
@@ -29,6 +30,13 @@ type Schema =
   | { readonly type: "string"; readonly enum?: readonly string[] }
   | { readonly type: "array"; readonly items: Schema; readonly maxItems: number }
   | { readonly type: "object"; readonly required: readonly string[]; readonly properties: Schemas }
+  | {
+      readonly type: "object";
+      readonly additionalProperties: Schema;
+      readonly properties?: undefined;
+    }
+  /** Any JSON value. A route gets its text, so that large numbers keep their digits. */
+  | { readonly type?: undefined; readonly description: string; readonly oneOf?: undefined }
   | { readonly type?: undefined; readonly oneOf: readonly [text: Schema, other: Schema] };
 interface Schemas {
   readonly [name: string]: Schema;
@@ -44,7 +52,9 @@ type ValueOf<S> = S extends { enum: readonly (infer Word)[] }
         ? ValuesOf<Fields, Required>
         : S extends { oneOf: readonly (infer One)[] }
           ? ValueOf<One>
-          : never;
+          : S extends { additionalProperties: infer Item }
+            ? Readonly<Record<string, ValueOf<Item>>>
+            : Buffer;
 type ValuesOf<Fields, Required> = {
   readonly [F in keyof Fields]: ValueOf<Fields[F]> | (F extends Required ? never : undefined);
 };
@@ -159,13 +169,33 @@ async function readFields(exchange: Exchange, schemas: Schemas, bytesMax: number
   const body = await readBody(exchange, bytesMax);
   try {
     if (body.bytes.length === 0) return {};
-    const text = await exchange.host.turns.run(scanJsonObject(body.bytes), exchange.signal);
+    const texts: Values = {};
+    const scanning = scanJsonObject(body.bytes, keepingTexts(schemas, texts));
+    const text = await exchange.host.turns.run(scanning, exchange.signal);
     const fields = JSON.parse(text.toString()) as Values;
     checkFields(fields, schemas);
-    return fields;
+    return { ...fields, ...texts };
   } finally {
     body.release();
   }
+}
+
+/** Copies the text of each field that may be any JSON value. */
+function keepingTexts(schemas: Schemas, texts: Values): JsonVisitor | undefined {
+  const names = Object.entries(schemas).flatMap(([name, schema]) =>
+    schema.type === undefined && schema.oneOf === undefined ? name : [],
+  );
+  let current = "";
+  const visitor: JsonVisitor = {
+    name(depth, compact, start, end) {
+      if (depth === 1) current = JSON.parse(compact.toString("utf8", start, end)) as string;
+    },
+    value(depth, compact, start, end) {
+      if (depth === 1 && names.includes(current))
+        texts[current] = Buffer.from(compact.subarray(start, end));
+    },
+  };
+  return names.length === 0 ? undefined : visitor;
 }
 
 function checkFields(fields: Values, schemas: Schemas): void {
@@ -192,11 +222,19 @@ function checkField(name: string, value: unknown, schema: Schema): void {
       for (const item of value) checkField(name, item, schema.items);
       return;
     case "object":
+      if (schema.properties === undefined) {
+        if (typeof value !== "object" || value === null || Array.isArray(value))
+          throw wrong("an object");
+        for (const item of Object.entries(value).flat())
+          checkField(name, item, schema.additionalProperties);
+        return;
+      }
       if (!schema.required.every((field) => Object.hasOwn(Object(value) as object, field)))
         throw wrong(`given as objects with ${schema.required.join(" and ")}`);
       checkFields(value as Values, schema.properties);
       return;
     case undefined:
+      if (schema.oneOf === undefined) return;
       checkField(name, value, schema.oneOf[typeof value === "string" ? 0 : 1]);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * /logs/{name}/queues: work queues, their workers, and their dead and delayed jobs. In an answer, a
+ * /logs/{name}/queues: work queues, their workers, and their jobs. In a list, a
  * job is a record with further fields.
  */
 import type { JobRecord } from "../../common/api/queues.js";
@@ -20,6 +20,7 @@ import {
   text,
 } from "../openapi/description.js";
 import { delayMs, objectOf, queueSettings } from "../openapi/schemas.js";
+import { invalid } from "../request/json-body.js";
 import {
   isLarge,
   joinInSteps,
@@ -136,7 +137,12 @@ const remove = jsonRoute({
 });
 
 const jobList = { type: "array", items: schema("Job") };
-const taken = objectOf({ jobs: jobList, leaseMs: integer, waitedMs: integer, turn: text });
+const cancelled = { ...leases, description: "Stop these jobs, and then release their leases" };
+const takenFields = { jobs: jobList, leaseMs: integer, waitedMs: integer, turn: text };
+const taken = {
+  ...objectOf(takenFields),
+  properties: { ...takenFields, cancelled, isLimited: flag },
+};
 
 const take = jsonRoute({
   method: "POST",
@@ -164,7 +170,8 @@ const take = jsonRoute({
   },
 });
 
-const settled = objectOf({ lost: leases, leaseMs: integer });
+const settledFields = { lost: leases, leaseMs: integer };
+const settled = { ...objectOf(settledFields), properties: { ...settledFields, cancelled } };
 
 const settle = jsonRoute({
   method: "POST",
@@ -198,13 +205,15 @@ const settle = jsonRoute({
 });
 
 const states = {
-  dead: { title: "Dead", time: "diedAt", run: "retry" },
-  delayed: { title: "Delayed", time: "dueAt", run: "run" },
+  dead: { title: "Dead", time: "diedAt" },
+  delayed: { title: "Delayed", time: "dueAt" },
+  waiting: { title: "Waiting", time: "dueAt" },
+  active: { title: "Active", time: "dueAt" },
 } as const;
 
-function routesOf(state: keyof typeof states): Route[] {
-  const { title, time, run } = states[state];
-  const listJobs = jsonRoute({
+function listRoute(state: keyof typeof states): Route {
+  const { title, time } = states[state];
+  return jsonRoute({
     method: "GET",
     path: `${path}/${state}`,
     operation: "listJobs",
@@ -224,28 +233,58 @@ function routesOf(state: keyof typeof states): Route[] {
       return [200, await withJobs(exchange, shown, { next })];
     },
   });
-  const change = (action: "run" | "drop", method: "POST" | "DELETE", verb: string): Route =>
-    jsonRoute({
-      method,
-      path: `${path}/${state}${action === "run" ? `/${verb}` : ""}`,
-      operation: "changeJobs",
-      operationId: `${verb}${title}Jobs`,
-      summary: `${action === "run" ? "Run" : "Drop"} all ${state} jobs, or the selected ones`,
-      parameters: [...selectionParameters, ticketParameter],
-      body: { properties: selection },
-      responses: { 200: answerOf("The number of changed jobs", objectOf({ count: integer })) },
-      ...withLists,
-      async answer(exchange, given, log = "", name = "") {
-        return [200, await exchange.call("changeJobs", { ...given, log, name, state, action })];
-      },
-    });
-  return [listJobs, change("run", "POST", run), change("drop", "DELETE", "drop")];
 }
+
+/** @param verb Ends the path if it runs jobs. */
+function changeRoute(state: keyof typeof states | "any", verb: "retry" | "run" | "drop"): Route {
+  const action = verb === "drop" ? verb : "run";
+  const place = `${path}/${state === "any" ? "jobs" : state}`;
+  const which = state === "any" ? "unfinished" : state;
+  return jsonRoute({
+    method: action === "run" ? "POST" : "DELETE",
+    path: action === "run" ? `${place}/${verb}` : place,
+    operation: "changeJobs",
+    operationId: `${verb}${state === "any" ? "" : states[state].title}Jobs`,
+    summary: `${action === "run" ? "Run" : "Drop"} all ${which} jobs, or the selected ones`,
+    parameters: [...selectionParameters, ticketParameter],
+    body: { properties: selection },
+    responses: { 200: answerOf("The number of changed jobs", objectOf({ count: integer })) },
+    ...withLists,
+    async answer(exchange, given, log = "", name = "") {
+      return [200, await exchange.call("changeJobs", { ...given, log, name, state, action })];
+    },
+  });
+}
+
+const waitMs = { type: "integer", ...queueRanges.waitMs } as const;
+
+const showJob = jsonRoute({
+  method: "GET",
+  path: `${path}/jobs/{offset}`,
+  operation: "findJob",
+  operationId: "showJob",
+  summary: "Show the state of a job",
+  parameters: [
+    ...idParameters,
+    query("waitMs", "Wait this long for the job to be finished or dead", waitMs),
+  ],
+  responses: { 200: answerOf("The job's state", schema("JobStatus")) },
+  problems: [...problems, "offset-out-of-range", "offset-trimmed", "data-damaged", "unsafe-change"],
+  async answer(exchange, given, log = "", name = "", digits = "") {
+    const offset = /^\d+$/.test(digits) ? Number(digits) : Number.NaN;
+    if (!Number.isSafeInteger(offset))
+      throw invalid("The offset must be an integer from 0 to 2^53-1.", "offset");
+    return [200, await exchange.call("findJob", { ...given, log, name, offset })];
+  },
+});
 
 export const queueRoutes: readonly Route[] = [
   ...[list, listAll, put, show, remove, take, settle],
-  ...routesOf("dead"),
-  ...routesOf("delayed"),
+  ...[listRoute("dead"), changeRoute("dead", "retry"), changeRoute("dead", "drop")],
+  ...[listRoute("delayed"), changeRoute("delayed", "run"), changeRoute("delayed", "drop")],
+  ...[listRoute("waiting"), changeRoute("waiting", "drop")],
+  ...[listRoute("active"), changeRoute("active", "drop")],
+  ...[showJob, changeRoute("any", "drop")],
 ];
 
 type Jobs = readonly { readonly record: JobRecord }[];

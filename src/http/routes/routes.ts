@@ -15,6 +15,7 @@ import { outcomeRoutes } from "./outcome-routes.js";
 import { queueRoutes } from "./queue-routes.js";
 import { readRoutes } from "./read-routes.js";
 import type { Route } from "./route-table.js";
+import { scheduleRoutes } from "./schedule-routes.js";
 import { ticketRoute } from "./ticket-routes.js";
 
 const self: Route = {
@@ -37,6 +38,7 @@ export const routes: readonly Route[] = [
   ...logRoutes,
   ...cursorRoutes,
   ...queueRoutes,
+  ...scheduleRoutes,
   ticketRoute,
   ...clusterRoutes,
   ...healthRoutes,

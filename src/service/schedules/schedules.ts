@@ -9,7 +9,6 @@ import { ProglogError } from "../../common/errors.js";
 import { decodeRecord, encodeRecords, recordBytes } from "../../common/record.js";
 import { isSame, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
 import { unknownLog } from "../../replica/refusals.js";
-import { formatWithGroups } from "../../storage/checkpoint/checkpoint.js";
 import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -99,6 +98,8 @@ export class Schedules {
     key = name,
     headers = {},
   }: api.PutScheduleRequest): string {
+    if (json && !isJson(value))
+      throw new ProglogError("invalid-request", "The message isn't JSON.");
     // The order of the headers mustn't make two declarations differ.
     const names = Object.keys(headers)
       .filter((header) => header !== scheduledAtHeader)
@@ -113,15 +114,16 @@ export class Schedules {
     throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
   }
 
-  /** @returns False if there was no such schedule. @throws ProglogError */
-  async delete(request: api.InSchedule): Promise<boolean> {
+  /** @throws ProglogError `unknown-schedule`, among others. */
+  async delete(request: api.InSchedule): Promise<undefined> {
     const { replica } = this.#parts;
     const { name } = request;
     checkName(name, "schedule");
     const log = await this.#lead(request);
-    if (replica.formats.applied < formatWithGroups || !replica.schedules.find(log, name))
-      return false;
-    return (await replica.change("schedules", { type: "delete", log, name })).before !== undefined;
+    const isKnown = replica.schedules.find(log, name) !== undefined;
+    if (isKnown && (await replica.change("schedules", { type: "delete", log, name })).before)
+      return;
+    throw new ProglogError("unknown-schedule", "The log has no schedule with this name.");
   }
 
   /** Confirms that this node leads, and finds the log. @throws ProglogError */
@@ -148,6 +150,17 @@ export class Schedules {
     const rows = page.flatMap((name) => replica.schedules.find(log, name) ?? []);
     const next = first + limit < names.length ? (page.at(-1) ?? null) : null;
     return { schedules: rows.map((row) => describe(request.log, row)), next };
+  }
+}
+
+function isJson(value: Uint8Array): boolean {
+  try {
+    // A value that is too large is refused for that reason.
+    if (value.length <= recordBytesMax)
+      JSON.parse(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(value));
+    return true;
+  } catch {
+    return false;
   }
 }
 

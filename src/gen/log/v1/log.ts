@@ -739,7 +739,17 @@ export interface QueueSettings {
     | undefined;
   /** "key" or "none". */
   order?: string | undefined;
-  paused?: boolean | undefined;
+  paused?:
+    | boolean
+    | undefined;
+  /** Releases before 0.4.0 ignore the following settings. */
+  activeMax?: number | undefined;
+  startsMax?: number | undefined;
+  startsPerMs?:
+    | number
+    | undefined;
+  /** "all" or "newest". */
+  only?: string | undefined;
 }
 
 export interface Queue {
@@ -867,6 +877,10 @@ export interface TakeJobsResponse {
   leaseMs: number;
   waitedMs: number;
   turn: string;
+  /** The worker's leases whose jobs were cancelled. It should stop them, and then release them. */
+  cancelled: string[];
+  /** True if the queue has limits for all workers, so the worker shouldn't take jobs ahead. */
+  isLimited?: boolean | undefined;
 }
 
 export interface LeasedJob {
@@ -909,11 +923,13 @@ export interface SettleJobsResponse {
   lost: string[];
   /** Renewed leases last at least this long after the call was sent. */
   leaseMs: number;
+  /** Those of `lost` whose jobs were cancelled. */
+  cancelled: string[];
 }
 
 /** All jobs in a state, or those with these offsets and this key. */
 export interface JobSelection {
-  /** "dead" or "delayed". */
+  /** "dead" or "delayed". From release 0.4.0 on, also "waiting", "active" or "any". */
   state: string;
   offsets: Offsets | undefined;
   key?: string | undefined;
@@ -942,11 +958,15 @@ export interface ListedJob {
   record:
     | Record
     | undefined;
-  /** Number of attempts that have failed. */
+  /** The attempts that have failed, and the one that runs. */
   attempt: number;
-  /** When it died, or when it is due, in milliseconds since 1970. */
+  /** When it died, or when it is or was due, in milliseconds since 1970. */
   atMs: number;
-  error?: string | undefined;
+  error?:
+    | string
+    | undefined;
+  /** Only for an active job: the name of its worker. */
+  worker?: string | undefined;
 }
 
 export interface ChangeJobsRequest {
@@ -963,6 +983,98 @@ export interface ChangeJobsRequest {
 export interface ChangeJobsResponse {
   /** Number of jobs that were changed. */
   count: number;
+}
+
+export interface GetJobRequest {
+  queue: QueueName | undefined;
+  offset: bigint;
+  /** How long to wait for the job to be finished or dead, up to 60000. */
+  waitMs?: number | undefined;
+}
+
+export interface GetJobResponse {
+  offset: number;
+  /** "waiting", "active", "delayed", "dead" or "finished". */
+  state: string;
+  /** The other fields are as in ListedJob. A finished job has none of them. */
+  attempt: number;
+  atMs?: bigint | undefined;
+  error?: string | undefined;
+  worker?: string | undefined;
+}
+
+/** docs/reference/http.md describes the fields. */
+export interface Schedule {
+  log: string;
+  name: string;
+  cron?: string | undefined;
+  timeZone?: string | undefined;
+  everyMs?: bigint | undefined;
+  key: string;
+  nextMs: number;
+  lastMs?: bigint | undefined;
+  lastOffset?: bigint | undefined;
+}
+
+export interface PutScheduleRequest {
+  log: string;
+  /** The log's id. If another log has the name now, the call is refused. */
+  logId?: number | undefined;
+  name: string;
+  /** Give either cron, perhaps with time_zone, or every_ms. */
+  cron?: string | undefined;
+  timeZone?: string | undefined;
+  everyMs?:
+    | bigint
+    | undefined;
+  /** The record that each run appends, as in Record. Its key is the schedule's name by default. */
+  value: Buffer;
+  json: boolean;
+  key?: string | undefined;
+  headers: { [key: string]: string };
+  /** From TakeTicket. */
+  ticket?: string | undefined;
+}
+
+export interface PutScheduleRequest_HeadersEntry {
+  key: string;
+  value: string;
+}
+
+export interface PutScheduleResponse {
+  schedule: Schedule | undefined;
+  created: boolean;
+}
+
+export interface ListSchedulesRequest {
+  log: string;
+  logId?:
+    | number
+    | undefined;
+  /** The `next` of the page before. */
+  after?:
+    | string
+    | undefined;
+  /** 1 to 1000, the default. */
+  limit?: number | undefined;
+}
+
+export interface ListSchedulesResponse {
+  /** By name. */
+  schedules: Schedule[];
+  /** Missing on the last page. */
+  next?: string | undefined;
+}
+
+export interface DeleteScheduleRequest {
+  log: string;
+  logId?: number | undefined;
+  name: string;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
+}
+
+export interface DeleteScheduleResponse {
 }
 
 function createBaseTakeTicketRequest(): TakeTicketRequest {
@@ -5126,6 +5238,10 @@ function createBaseQueueSettings(): QueueSettings {
     deadMs: undefined,
     order: undefined,
     paused: undefined,
+    activeMax: undefined,
+    startsMax: undefined,
+    startsPerMs: undefined,
+    only: undefined,
   };
 }
 
@@ -5154,6 +5270,18 @@ export const QueueSettings: MessageFns<QueueSettings> = {
     }
     if (message.paused !== undefined) {
       writer.uint32(56).bool(message.paused);
+    }
+    if (message.activeMax !== undefined) {
+      writer.uint32(64).uint32(message.activeMax);
+    }
+    if (message.startsMax !== undefined) {
+      writer.uint32(72).uint32(message.startsMax);
+    }
+    if (message.startsPerMs !== undefined) {
+      writer.uint32(80).uint32(message.startsPerMs);
+    }
+    if (message.only !== undefined) {
+      writer.uint32(90).string(message.only);
     }
     return writer;
   },
@@ -5225,6 +5353,38 @@ export const QueueSettings: MessageFns<QueueSettings> = {
             }
 
             message.paused = reader.bool();
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.activeMax = reader.uint32();
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.startsMax = reader.uint32();
+            continue;
+          }
+          case 10: {
+            if (tag !== 80) {
+              break;
+            }
+
+            message.startsPerMs = reader.uint32();
+            continue;
+          }
+          case 11: {
+            if (tag !== 90) {
+              break;
+            }
+
+            message.only = reader.string();
             continue;
           }
         }
@@ -6113,7 +6273,7 @@ export const TakeJobsRequest: MessageFns<TakeJobsRequest> = {
 };
 
 function createBaseTakeJobsResponse(): TakeJobsResponse {
-  return { jobs: [], leaseMs: 0, waitedMs: 0, turn: "" };
+  return { jobs: [], leaseMs: 0, waitedMs: 0, turn: "", cancelled: [], isLimited: undefined };
 }
 
 export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
@@ -6129,6 +6289,12 @@ export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
     }
     if (message.turn !== "") {
       writer.uint32(34).string(message.turn);
+    }
+    for (const v of message.cancelled) {
+      writer.uint32(42).string(v!);
+    }
+    if (message.isLimited !== undefined) {
+      writer.uint32(48).bool(message.isLimited);
     }
     return writer;
   },
@@ -6176,6 +6342,22 @@ export const TakeJobsResponse: MessageFns<TakeJobsResponse> = {
             }
 
             message.turn = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.cancelled.push(reader.string());
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isLimited = reader.bool();
             continue;
           }
         }
@@ -6454,7 +6636,7 @@ export const JobFailure: MessageFns<JobFailure> = {
 };
 
 function createBaseSettleJobsResponse(): SettleJobsResponse {
-  return { lost: [], leaseMs: 0 };
+  return { lost: [], leaseMs: 0, cancelled: [] };
 }
 
 export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
@@ -6464,6 +6646,9 @@ export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
     }
     if (message.leaseMs !== 0) {
       writer.uint32(16).uint32(message.leaseMs);
+    }
+    for (const v of message.cancelled) {
+      writer.uint32(26).string(v!);
     }
     return writer;
   },
@@ -6495,6 +6680,14 @@ export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
             }
 
             message.leaseMs = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.cancelled.push(reader.string());
             continue;
           }
         }
@@ -6721,7 +6914,7 @@ export const ListJobsResponse: MessageFns<ListJobsResponse> = {
 };
 
 function createBaseListedJob(): ListedJob {
-  return { record: undefined, attempt: 0, atMs: 0, error: undefined };
+  return { record: undefined, attempt: 0, atMs: 0, error: undefined, worker: undefined };
 }
 
 export const ListedJob: MessageFns<ListedJob> = {
@@ -6740,6 +6933,9 @@ export const ListedJob: MessageFns<ListedJob> = {
     }
     if (message.error !== undefined) {
       writer.uint32(34).string(message.error);
+    }
+    if (message.worker !== undefined) {
+      writer.uint32(42).string(message.worker);
     }
     return writer;
   },
@@ -6787,6 +6983,14 @@ export const ListedJob: MessageFns<ListedJob> = {
             }
 
             message.error = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.worker = reader.string();
             continue;
           }
         }
@@ -6917,6 +7121,878 @@ export const ChangeJobsResponse: MessageFns<ChangeJobsResponse> = {
             message.count = longToNumber(reader.uint64());
             continue;
           }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetJobRequest(): GetJobRequest {
+  return { queue: undefined, offset: 0n, waitMs: undefined };
+}
+
+export const GetJobRequest: MessageFns<GetJobRequest> = {
+  encode(message: GetJobRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.queue !== undefined) {
+      QueueName.encode(message.queue, writer.uint32(10).fork()).join();
+    }
+    if (message.offset !== 0n) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.offset);
+    }
+    if (message.waitMs !== undefined) {
+      writer.uint32(24).uint32(message.waitMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetJobRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetJobRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.queue = QueueName.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.waitMs = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetJobResponse(): GetJobResponse {
+  return { offset: 0, state: "", attempt: 0, atMs: undefined, error: undefined, worker: undefined };
+}
+
+export const GetJobResponse: MessageFns<GetJobResponse> = {
+  encode(message: GetJobResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.offset)) !== BigInt(message.offset)) {
+        throw new globalThis.Error("value provided for field BigInt(message.offset) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.offset));
+    }
+    if (message.state !== "") {
+      writer.uint32(18).string(message.state);
+    }
+    if (message.attempt !== 0) {
+      writer.uint32(24).uint32(message.attempt);
+    }
+    if (message.atMs !== undefined) {
+      if (BigInt.asUintN(64, message.atMs) !== message.atMs) {
+        throw new globalThis.Error("value provided for field message.atMs of type uint64 too large");
+      }
+      writer.uint32(32).uint64(message.atMs);
+    }
+    if (message.error !== undefined) {
+      writer.uint32(42).string(message.error);
+    }
+    if (message.worker !== undefined) {
+      writer.uint32(50).string(message.worker);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetJobResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetJobResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.state = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.attempt = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.atMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.error = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.worker = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseSchedule(): Schedule {
+  return {
+    log: "",
+    name: "",
+    cron: undefined,
+    timeZone: undefined,
+    everyMs: undefined,
+    key: "",
+    nextMs: 0,
+    lastMs: undefined,
+    lastOffset: undefined,
+  };
+}
+
+export const Schedule: MessageFns<Schedule> = {
+  encode(message: Schedule, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.name !== "") {
+      writer.uint32(18).string(message.name);
+    }
+    if (message.cron !== undefined) {
+      writer.uint32(26).string(message.cron);
+    }
+    if (message.timeZone !== undefined) {
+      writer.uint32(34).string(message.timeZone);
+    }
+    if (message.everyMs !== undefined) {
+      if (BigInt.asUintN(64, message.everyMs) !== message.everyMs) {
+        throw new globalThis.Error("value provided for field message.everyMs of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.everyMs);
+    }
+    if (message.key !== "") {
+      writer.uint32(50).string(message.key);
+    }
+    if (message.nextMs !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.nextMs)) !== BigInt(message.nextMs)) {
+        throw new globalThis.Error("value provided for field BigInt(message.nextMs) of type uint64 too large");
+      }
+      writer.uint32(56).uint64(BigInt(message.nextMs));
+    }
+    if (message.lastMs !== undefined) {
+      if (BigInt.asUintN(64, message.lastMs) !== message.lastMs) {
+        throw new globalThis.Error("value provided for field message.lastMs of type uint64 too large");
+      }
+      writer.uint32(64).uint64(message.lastMs);
+    }
+    if (message.lastOffset !== undefined) {
+      if (BigInt.asUintN(64, message.lastOffset) !== message.lastOffset) {
+        throw new globalThis.Error("value provided for field message.lastOffset of type uint64 too large");
+      }
+      writer.uint32(72).uint64(message.lastOffset);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Schedule {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseSchedule();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.cron = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.timeZone = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.everyMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 6: {
+            if (tag !== 50) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.nextMs = longToNumber(reader.uint64());
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.lastMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.lastOffset = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBasePutScheduleRequest(): PutScheduleRequest {
+  return {
+    log: "",
+    logId: undefined,
+    name: "",
+    cron: undefined,
+    timeZone: undefined,
+    everyMs: undefined,
+    value: Buffer.alloc(0),
+    json: false,
+    key: undefined,
+    headers: {},
+    ticket: undefined,
+  };
+}
+
+export const PutScheduleRequest: MessageFns<PutScheduleRequest> = {
+  encode(message: PutScheduleRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.name !== "") {
+      writer.uint32(26).string(message.name);
+    }
+    if (message.cron !== undefined) {
+      writer.uint32(34).string(message.cron);
+    }
+    if (message.timeZone !== undefined) {
+      writer.uint32(42).string(message.timeZone);
+    }
+    if (message.everyMs !== undefined) {
+      if (BigInt.asUintN(64, message.everyMs) !== message.everyMs) {
+        throw new globalThis.Error("value provided for field message.everyMs of type uint64 too large");
+      }
+      writer.uint32(48).uint64(message.everyMs);
+    }
+    if (message.value.length !== 0) {
+      writer.uint32(58).bytes(message.value);
+    }
+    if (message.json !== false) {
+      writer.uint32(64).bool(message.json);
+    }
+    if (message.key !== undefined) {
+      writer.uint32(74).string(message.key);
+    }
+    globalThis.Object.entries(message.headers).forEach(([key, value]: [string, string]) => {
+      PutScheduleRequest_HeadersEntry.encode({ key: key as any, value }, writer.uint32(82).fork()).join();
+    });
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): PutScheduleRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBasePutScheduleRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.cron = reader.string();
+            continue;
+          }
+          case 5: {
+            if (tag !== 42) {
+              break;
+            }
+
+            message.timeZone = reader.string();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.everyMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 7: {
+            if (tag !== 58) {
+              break;
+            }
+
+            message.value = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.json = reader.bool();
+            continue;
+          }
+          case 9: {
+            if (tag !== 74) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 10: {
+            if (tag !== 82) {
+              break;
+            }
+
+            const entry10 = PutScheduleRequest_HeadersEntry.decode(reader, reader.uint32());
+            if (entry10.value !== undefined) {
+              message.headers[entry10.key] = entry10.value;
+            }
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBasePutScheduleRequest_HeadersEntry(): PutScheduleRequest_HeadersEntry {
+  return { key: "", value: "" };
+}
+
+export const PutScheduleRequest_HeadersEntry: MessageFns<PutScheduleRequest_HeadersEntry> = {
+  encode(message: PutScheduleRequest_HeadersEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== "") {
+      writer.uint32(18).string(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): PutScheduleRequest_HeadersEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBasePutScheduleRequest_HeadersEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.value = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBasePutScheduleResponse(): PutScheduleResponse {
+  return { schedule: undefined, created: false };
+}
+
+export const PutScheduleResponse: MessageFns<PutScheduleResponse> = {
+  encode(message: PutScheduleResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.schedule !== undefined) {
+      Schedule.encode(message.schedule, writer.uint32(10).fork()).join();
+    }
+    if (message.created !== false) {
+      writer.uint32(16).bool(message.created);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): PutScheduleResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBasePutScheduleResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.schedule = Schedule.decode(reader, reader.uint32());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.created = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListSchedulesRequest(): ListSchedulesRequest {
+  return { log: "", logId: undefined, after: undefined, limit: undefined };
+}
+
+export const ListSchedulesRequest: MessageFns<ListSchedulesRequest> = {
+  encode(message: ListSchedulesRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.after !== undefined) {
+      writer.uint32(26).string(message.after);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(32).uint32(message.limit);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListSchedulesRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListSchedulesRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.after = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListSchedulesResponse(): ListSchedulesResponse {
+  return { schedules: [], next: undefined };
+}
+
+export const ListSchedulesResponse: MessageFns<ListSchedulesResponse> = {
+  encode(message: ListSchedulesResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.schedules) {
+      Schedule.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      writer.uint32(18).string(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListSchedulesResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListSchedulesResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.schedules.push(Schedule.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.next = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseDeleteScheduleRequest(): DeleteScheduleRequest {
+  return { log: "", logId: undefined, name: "", ticket: undefined };
+}
+
+export const DeleteScheduleRequest: MessageFns<DeleteScheduleRequest> = {
+  encode(message: DeleteScheduleRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.name !== "") {
+      writer.uint32(26).string(message.name);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteScheduleRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseDeleteScheduleRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.name = reader.string();
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseDeleteScheduleResponse(): DeleteScheduleResponse {
+  return {};
+}
+
+export const DeleteScheduleResponse: MessageFns<DeleteScheduleResponse> = {
+  encode(_: DeleteScheduleResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteScheduleResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseDeleteScheduleResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -7185,6 +8261,49 @@ export const LogService = {
     responseSerialize: (value: ChangeJobsResponse): Buffer => Buffer.from(ChangeJobsResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ChangeJobsResponse => ChangeJobsResponse.decode(value),
   },
+  /** Returns the state of a job. This and the methods for schedules are new in release 0.4.0. */
+  getJob: {
+    path: "/log.v1.Log/GetJob" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetJobRequest): Buffer => Buffer.from(GetJobRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetJobRequest => GetJobRequest.decode(value),
+    responseSerialize: (value: GetJobResponse): Buffer => Buffer.from(GetJobResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetJobResponse => GetJobResponse.decode(value),
+  },
+  /** Creates or replaces a schedule. If its rule stays the same, so does its next run. */
+  putSchedule: {
+    path: "/log.v1.Log/PutSchedule" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: PutScheduleRequest): Buffer => Buffer.from(PutScheduleRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): PutScheduleRequest => PutScheduleRequest.decode(value),
+    responseSerialize: (value: PutScheduleResponse): Buffer => Buffer.from(PutScheduleResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): PutScheduleResponse => PutScheduleResponse.decode(value),
+  },
+  /** Lists the schedules of a log, a page at a time. */
+  listSchedules: {
+    path: "/log.v1.Log/ListSchedules" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListSchedulesRequest): Buffer => Buffer.from(ListSchedulesRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ListSchedulesRequest => ListSchedulesRequest.decode(value),
+    responseSerialize: (value: ListSchedulesResponse): Buffer =>
+      Buffer.from(ListSchedulesResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ListSchedulesResponse => ListSchedulesResponse.decode(value),
+  },
+  /** Deletes a schedule, but not its records. */
+  deleteSchedule: {
+    path: "/log.v1.Log/DeleteSchedule" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: DeleteScheduleRequest): Buffer =>
+      Buffer.from(DeleteScheduleRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): DeleteScheduleRequest => DeleteScheduleRequest.decode(value),
+    responseSerialize: (value: DeleteScheduleResponse): Buffer =>
+      Buffer.from(DeleteScheduleResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): DeleteScheduleResponse => DeleteScheduleResponse.decode(value),
+  },
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been
    * made. Releases before 0.4.0 don't have this method, and ignore tickets.
@@ -7255,6 +8374,14 @@ export interface LogServer extends UntypedServiceImplementation {
   listJobs: handleUnaryCall<ListJobsRequest, ListJobsResponse>;
   /** Runs or drops dead or delayed jobs. */
   changeJobs: handleUnaryCall<ChangeJobsRequest, ChangeJobsResponse>;
+  /** Returns the state of a job. This and the methods for schedules are new in release 0.4.0. */
+  getJob: handleUnaryCall<GetJobRequest, GetJobResponse>;
+  /** Creates or replaces a schedule. If its rule stays the same, so does its next run. */
+  putSchedule: handleUnaryCall<PutScheduleRequest, PutScheduleResponse>;
+  /** Lists the schedules of a log, a page at a time. */
+  listSchedules: handleUnaryCall<ListSchedulesRequest, ListSchedulesResponse>;
+  /** Deletes a schedule, but not its records. */
+  deleteSchedule: handleUnaryCall<DeleteScheduleRequest, DeleteScheduleResponse>;
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been
    * made. Releases before 0.4.0 don't have this method, and ignore tickets.
@@ -7619,6 +8746,70 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ChangeJobsResponse) => void,
+  ): ClientUnaryCall;
+  /** Returns the state of a job. This and the methods for schedules are new in release 0.4.0. */
+  getJob(
+    request: GetJobRequest,
+    callback: (error: ServiceError | null, response: GetJobResponse) => void,
+  ): ClientUnaryCall;
+  getJob(
+    request: GetJobRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetJobResponse) => void,
+  ): ClientUnaryCall;
+  getJob(
+    request: GetJobRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetJobResponse) => void,
+  ): ClientUnaryCall;
+  /** Creates or replaces a schedule. If its rule stays the same, so does its next run. */
+  putSchedule(
+    request: PutScheduleRequest,
+    callback: (error: ServiceError | null, response: PutScheduleResponse) => void,
+  ): ClientUnaryCall;
+  putSchedule(
+    request: PutScheduleRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: PutScheduleResponse) => void,
+  ): ClientUnaryCall;
+  putSchedule(
+    request: PutScheduleRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: PutScheduleResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists the schedules of a log, a page at a time. */
+  listSchedules(
+    request: ListSchedulesRequest,
+    callback: (error: ServiceError | null, response: ListSchedulesResponse) => void,
+  ): ClientUnaryCall;
+  listSchedules(
+    request: ListSchedulesRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListSchedulesResponse) => void,
+  ): ClientUnaryCall;
+  listSchedules(
+    request: ListSchedulesRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListSchedulesResponse) => void,
+  ): ClientUnaryCall;
+  /** Deletes a schedule, but not its records. */
+  deleteSchedule(
+    request: DeleteScheduleRequest,
+    callback: (error: ServiceError | null, response: DeleteScheduleResponse) => void,
+  ): ClientUnaryCall;
+  deleteSchedule(
+    request: DeleteScheduleRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: DeleteScheduleResponse) => void,
+  ): ClientUnaryCall;
+  deleteSchedule(
+    request: DeleteScheduleRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: DeleteScheduleResponse) => void,
   ): ClientUnaryCall;
   /**
    * Returns a ticket. A change that has it is refused once a later change of the same thing has been

@@ -96,7 +96,8 @@ test("a schedule ends with its deletion, or with its log's", async () => {
   await put({ name: "other", everyMs: hourMs });
   await cluster.advance(250);
   const remove = async () => run(core().schedules.delete({ log, name: "poll" }));
-  expect([await remove(), await remove()]).toEqual([true, false]);
+  await remove();
+  await expect(remove()).rejects.toMatchObject({ code: "unknown-schedule" });
   await cluster.advance(1000);
   expect(await planned()).toHaveLength(2);
   await run(core().logs.delete(log));

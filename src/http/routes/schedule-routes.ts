@@ -1,0 +1,100 @@
+/** /logs/{name}/schedules: the records that the cluster appends at planned times. */
+import { everyMsRange } from "../../common/api/schedules.js";
+import type { ErrorCode } from "../../common/errors.js";
+import { json, listing, logId, pageOf, query, schema, text } from "../openapi/description.js";
+import { invalid, isText } from "../request/json-body.js";
+import { jsonRoute } from "./json-route.js";
+import type { Route } from "./route-table.js";
+import { ticketParameter } from "./ticket-routes.js";
+
+const path = "/logs/{name}/schedules/{schedule}";
+const logIdParameter = query("logId", logId.description, logId);
+const problems: readonly ErrorCode[] = [
+  ...(["unknown-log", "not-leader", "no-leader", "no-quorum", "cannot-confirm"] as const),
+  ...(["unavailable", "outcome-unknown", "disk-full", "unsafe-change"] as const),
+  ...(["record-too-large", "unsupported-media-type"] as const),
+];
+const answer = { description: "The schedule", content: json(schema("Schedule")) };
+
+const list = jsonRoute({
+  method: "GET",
+  path: "/logs/{name}/schedules",
+  operation: "listSchedules",
+  operationId: "listSchedules",
+  summary: "List the schedules of a log",
+  parameters: [...listing, logIdParameter],
+  responses: pageOf("schedules", "Schedule"),
+  problems,
+  async answer(exchange, page, log = "") {
+    return [200, await exchange.call("listSchedules", { ...page, log })];
+  },
+});
+
+const put = jsonRoute({
+  method: "PUT",
+  path,
+  operation: "putSchedule",
+  operationId: "putSchedule",
+  summary: "Create or replace a schedule. The same rule keeps its next run",
+  parameters: [ticketParameter],
+  body: {
+    required: ["message"],
+    properties: {
+      logId,
+      cron: text,
+      timeZone: text,
+      everyMs: { type: "integer", ...everyMsRange },
+      message: { description: "Any JSON value; it is read back as it was posted" },
+      json: { type: "boolean", description: "Store a string as JSON, not as text" },
+      encoding: {
+        type: "string",
+        enum: ["base64"],
+        description: "The message is bytes; with `json`, those of JSON text",
+      },
+      key: text,
+      headers: { type: "object", additionalProperties: text },
+    },
+  },
+  responses: { 200: answer, 201: { ...answer, description: "The new schedule" } },
+  problems,
+  async answer(exchange, { message, json: isJson, encoding, ...given }, log = "", name = "") {
+    const request = { ...given, ...contentOf(message, { isJson, encoding }), log, name };
+    const { schedule, isNew } = await exchange.call("putSchedule", request);
+    return [isNew ? 201 : 200, schedule];
+  },
+});
+
+const remove = jsonRoute({
+  method: "DELETE",
+  path,
+  operation: "deleteSchedule",
+  operationId: "deleteSchedule",
+  summary: "Delete a schedule, but not its records",
+  parameters: [logIdParameter, ticketParameter],
+  responses: { 204: { description: "Deleted" } },
+  problems: [...problems, "unknown-schedule"],
+  async answer(exchange, given, log = "", name = "") {
+    await exchange.call("deleteSchedule", { ...given, log, name });
+    return [204];
+  },
+});
+
+export const scheduleRoutes: readonly Route[] = [list, put, remove];
+
+/** What a message stores, by the same rules as in an append. @param message Its JSON text. */
+function contentOf(
+  message: Buffer,
+  {
+    isJson,
+    encoding,
+  }: { readonly isJson: boolean | undefined; readonly encoding: string | undefined },
+): { readonly value: Buffer; readonly json: boolean } {
+  const parsed: unknown = JSON.parse(message.toString());
+  if (encoding !== undefined) {
+    const value = Buffer.from(String(parsed), "base64");
+    if (value.toString("base64") === parsed) return { value, json: isJson === true };
+    throw invalid("With an encoding, the message must be a string in base64.", "message");
+  }
+  const isPlain = isJson !== true && isText(parsed);
+  return { value: isPlain ? Buffer.from(parsed) : message, json: !isPlain };
+}
