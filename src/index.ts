@@ -32,10 +32,19 @@ export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
-export type { QueueSettings, QueueStatus } from "./common/api/queues.js";
+export type { JobStateName, JobStatus, QueueSettings, QueueStatus } from "./common/api/queues.js";
+export type { Schedule, ScheduleRule } from "./common/api/schedules.js";
+export type { ScheduleOptions, ScheduleValue } from "./client/core/schedules.js";
 export { GiveUp, RetryAfter } from "./client/core/queues/job.js";
 export type { AnyJob, Job } from "./client/core/queues/job.js";
-export type { JobFilter, ParkedJob, Queue, QueueOptions } from "./client/core/queues/queue.js";
+export type {
+  CancelFilter,
+  JobFilter,
+  JobOptions,
+  ParkedJob,
+  Queue,
+  QueueOptions,
+} from "./client/core/queues/queue.js";
 export type { QueueWorker, WorkOptions } from "./client/core/queues/worker.js";
 export type { StandardSchema } from "./client/core/typed/values.js";
 export type {

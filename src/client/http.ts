@@ -76,10 +76,19 @@ export type {
 export type { Table, TableOptions } from "./core/keys/table.js";
 export type { RecordInput } from "./core/options/record-input.js";
 export type { TypedInput, WithData } from "./core/typed/typed-log.js";
-export type { QueueSettings, QueueStatus } from "../common/api/queues.js";
+export type { JobStateName, JobStatus, QueueSettings, QueueStatus } from "../common/api/queues.js";
+export type { Schedule, ScheduleRule } from "../common/api/schedules.js";
+export type { ScheduleOptions, ScheduleValue } from "./core/schedules.js";
 export { GiveUp, RetryAfter } from "./core/queues/job.js";
 export type { AnyJob, Job } from "./core/queues/job.js";
-export type { JobFilter, ParkedJob, Queue, QueueOptions } from "./core/queues/queue.js";
+export type {
+  CancelFilter,
+  JobFilter,
+  JobOptions,
+  ParkedJob,
+  Queue,
+  QueueOptions,
+} from "./core/queues/queue.js";
 export type { QueueWorker, WorkOptions } from "./core/queues/worker.js";
 export type { StandardSchema } from "./core/typed/values.js";
 export type { JsonOptions, SchemaOptions } from "./core/logs.js";

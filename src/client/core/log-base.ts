@@ -1,5 +1,5 @@
 /**
- * What a log offers in both clients: reads, loops, the streams of keys, and cursors. Each client
+ * What a log offers in both clients: reads, loops, keys, queues, schedules and cursors. Each client
  * adds its own appends, and a `RecordTransport` that gets the records.
  *
  * Invariant: each request names the log, or the cursor, by its id. So even a request that arrives
@@ -8,6 +8,7 @@
 import type { KeyMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { present } from "../../common/assert.js";
 import { Bookmark } from "./bookmark.js";
 import type { CallOptions, Calls } from "./calls.js";
@@ -34,6 +35,8 @@ import { Queue, queuesOf } from "./queues/queue.js";
 import type { QueueOptions } from "./queues/queue.js";
 import type { JobRecords } from "./queues/worker.js";
 import type { Deadline } from "./retries.js";
+import { deleteSchedule, listSchedules, putSchedule, untypedValueOf } from "./schedules.js";
+import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
 import { WaitLimit } from "./wait-limit.js";
 
 /** Options of `setCursor`. */
@@ -108,8 +111,17 @@ interface OwnTerms extends Pick<Range, "bookmark"> {
   readonly last?: number | undefined;
 }
 
-/** A log, without its appends. `CursorItem` is a record from a loop with a cursor. */
-export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms extends KeyTerms> {
+/**
+ * A log, without its appends. `CursorItem` is a record from a loop with a cursor, and `Planned` the
+ * value of a schedule.
+ */
+export class LogBase<
+  Item extends Keyed,
+  CursorItem extends Item,
+  Value,
+  Terms extends KeyTerms,
+  Planned = ScheduleValue,
+> {
   readonly #log: LogLookup;
   readonly #calls: Calls;
   readonly #transport: RecordTransport<Item, Value, Terms>;
@@ -311,6 +323,40 @@ export class LogBase<Item extends Keyed, CursorItem extends Item, Value, Terms e
     return this.#log.watch(
       this.#calls.run(options, [], async (one) => queuesOf(this.#calls, one, this.#log)),
     );
+  }
+
+  /**
+   * Makes the cluster append a value at planned times. It replaces a schedule of this name. If the
+   * rule stays the same, so does the next run, so every process may call this at its start.
+   *
+   * @throws ProglogError `invalid-request` that names the field; `record-too-large` above 4 KiB;
+   *   `unsafe-change` while a server runs an older release; the errors of `cursors()`.
+   */
+  async schedule(
+    name: string,
+    rule: ScheduleRule,
+    data: Planned,
+    options: ScheduleOptions = {},
+  ): Promise<Schedule> {
+    const { untyped, inputOf } = this.#transport;
+    // In a typed view, `Planned` is `Value`.
+    const value = untyped === undefined ? untypedValueOf(data) : inputOf(data as never).value;
+    return putSchedule(this.#log, { name, rule, value }, options);
+  }
+
+  /** Lists the schedules of the log, by name. @throws the errors of `cursors()`. */
+  async schedules(options: CallOptions = {}): Promise<Schedule[]> {
+    return listSchedules(this.#log, options);
+  }
+
+  /**
+   * Deletes a schedule. Its records stay in the log.
+   *
+   * @returns False if there was none.
+   * @throws the errors of `cursors()`.
+   */
+  async unschedule(name: string, options: CallOptions = {}): Promise<boolean> {
+    return deleteSchedule(this.#log, name, options);
   }
 
   /**

@@ -8,12 +8,13 @@ import { jobErrorOf } from "../../../common/api/job-error.js";
 import type {
   InQueue,
   JobSelection,
+  JobStatus,
   PutQueueRequest,
   QueueSettings,
   QueuesPage,
   QueueStatus,
 } from "../../../common/api/queues.js";
-import { checkRange, queueDefaults } from "../../../common/api/queues.js";
+import { checkRange, newerQueueDefaults, queueDefaults } from "../../../common/api/queues.js";
 import { callSafely, printError } from "../../../common/callbacks.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkInteger } from "../options/append-options.js";
@@ -21,9 +22,11 @@ import type { CallOptions, Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid } from "../errors.js";
 import { checkKey } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { checkOffset } from "../options/read-options.js";
 import type { LogLookup } from "../log-lookup.js";
 import type { Deadline } from "../retries.js";
 import type { Job } from "./job.js";
+import { waitForJob } from "./job-wait.js";
 import { Worker } from "./worker.js";
 import type { JobRecords, QueueWorker, WorkOptions } from "./worker.js";
 
@@ -41,22 +44,40 @@ export interface QueueOptions extends Settings, Pick<PutQueueRequest, "from"> {
  */
 export interface JobFilter extends CallOptions, Pick<JobSelection, "offsets" | "key"> {}
 
-/** A dead or delayed job. In a typed log, it has no `data` if its value doesn't fit. */
+/** Selects the jobs to cancel. */
+export interface CancelFilter extends JobFilter {
+  /** Default: `delayed`. `any` is every job that isn't finished, even a dead one. */
+  readonly state?: (typeof cancelStates)[number] | undefined;
+}
+
+/** Options of `queue.job()`. */
+export interface JobOptions extends CallOptions {
+  /** How long to wait for the job to be finished or dead; default 0. `timeoutMs` comes on top. */
+  readonly waitMs?: number | undefined;
+}
+
+/** A job in a list. In a typed log, it has no `data` if its value doesn't fit. */
 export type ParkedJob<Item> = Omit<Item, "data"> &
   Partial<Pick<Item, keyof Item & "data">> & {
-    /** The number of attempts that have failed. */
+    /** The number of attempts that have failed, and the one that runs. */
     readonly attempt: number;
-    /** When it died, or when it is due, in milliseconds since 1970. */
+    /** When it died, or when it is or was due, in milliseconds since 1970. */
     readonly atMs: number;
     /** The message of the last error; null if it hasn't failed. */
     readonly error: string | null;
     /** That error's name and code, its causes and the top of its stack, each on a line. */
     readonly errorDetails?: string;
+    /** Only for an active job: the name of its worker. */
+    readonly worker?: string;
   };
 
 type State = JobSelection["state"];
 
-const settingNames = Object.keys(queueDefaults) as (keyof QueueSettings)[];
+const cancelStates = ["delayed", "waiting", "active", "any"] as const;
+const settingNames = Object.keys({
+  ...queueDefaults,
+  ...newerQueueDefaults,
+}) as (keyof QueueSettings)[];
 
 /**
  * Shares the records of a log among workers, as jobs. `log.queue(name)` returns one.
@@ -160,6 +181,39 @@ export class Queue<Item> {
     await this.#log.watch(calls.change(options, [], remove));
   }
 
+  /**
+   * Returns the state of the job at an offset. With `waitMs`, it answers as soon as the job is
+   * finished or dead, or else with the state at the end of the wait.
+   *
+   * @throws ProglogError `offset-out-of-range` or `offset-trimmed`, as a read does.
+   */
+  async job(
+    offset: number,
+    options: JobOptions = {},
+  ): Promise<JobStatus & { readonly errorDetails?: string }> {
+    checkOffset(offset);
+    const { calls } = this.#log;
+    const find = async (limits: Deadline): Promise<JobStatus> => {
+      const { waitMs = 0 } = options;
+      if (typeof waitMs !== "number" || !(waitMs >= 0)) {
+        throw invalid("Option waitMs must be a number from 0 up.");
+      }
+      return waitForJob(calls, { ...(await this.#place(limits)), offset, waitMs }, limits);
+    };
+    const status = await this.#log.watch(calls.run(options, ["waitMs"], find));
+    return { ...status, ...jobErrorOf(status.error) };
+  }
+
+  /** Lists the jobs that are due and haven't started, by offset. */
+  waiting(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+    return this.#list("waiting", filter);
+  }
+
+  /** Lists the jobs that workers hold, by offset. */
+  active(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
+    return this.#list("active", filter);
+  }
+
   /** Lists the dead jobs, by offset. */
   dead(filter: JobFilter = {}): AsyncGenerator<ParkedJob<Item>, void, undefined> {
     return this.#list("dead", filter);
@@ -185,9 +239,19 @@ export class Queue<Item> {
     return this.#changeJobs("delayed", "run", filterOf(filter, arguments.length));
   }
 
-  /** Finishes delayed jobs without running them. @returns How many. */
-  async cancel(filter?: JobFilter): Promise<number> {
-    return this.#changeJobs("delayed", "drop", filterOf(filter, arguments.length));
+  /**
+   * Finishes jobs without running them: delayed ones, or those in `state`. An active job's signal
+   * aborts, and its `after` appends nothing.
+   *
+   * @returns How many.
+   */
+  async cancel(filter?: CancelFilter): Promise<number> {
+    const given: CancelFilter = filterOf(filter, arguments.length);
+    const { state = "delayed" } = given;
+    if (!cancelStates.includes(state)) {
+      throw invalid('Option state must be "delayed", "waiting", "active" or "any".');
+    }
+    return this.#changeJobs(state, "drop", given, ["state"]);
   }
 
   async *#list(state: State, filter: JobFilter): AsyncGenerator<ParkedJob<Item>, void, undefined> {
@@ -199,10 +263,10 @@ export class Queue<Item> {
       const ask = async (limits: Deadline) =>
         calls.ask("listJobs", { ...(await this.#place(limits)), ...selection, from }, limits);
       const page = await this.#log.watch(calls.run(filter, ["offsets", "key"], ask));
-      for (const { record, attempt, atMs, error } of page.jobs) {
+      for (const { record, attempt, atMs, error, worker } of page.jobs) {
         const job = Object.assign(
           this.#records.itemOf(record),
-          { attempt, atMs },
+          { attempt, atMs, ...(worker !== undefined && { worker }) },
           jobErrorOf(error),
         );
         try {
@@ -217,9 +281,14 @@ export class Queue<Item> {
     }
   }
 
-  async #changeJobs(state: State, action: "run" | "drop", filter: JobFilter): Promise<number> {
-    const selection = { state, action, ...selectionOf(filter) };
-    return this.#change(filter, ["offsets", "key"], async (place, limits) => {
+  async #changeJobs(
+    state: State,
+    action: "run" | "drop",
+    filter: JobFilter,
+    more: readonly string[] = [],
+  ): Promise<number> {
+    const selection = { state, action, ...selectionOf(filter, more) };
+    return this.#change(filter, ["offsets", "key", ...more], async (place, limits) => {
       if (selection.offsets?.length === 0) return 0;
       return (await this.#log.calls.ask("changeJobs", { ...place, ...selection }, limits)).count;
     });
@@ -237,7 +306,7 @@ export class Queue<Item> {
 
   /** Remembers the settings in an answer, and returns it. */
   #noted(queue: QueueStatus): QueueStatus {
-    this.#stored = queue;
+    this.#stored = { ...newerQueueDefaults, ...queue };
     return queue;
   }
 
@@ -304,8 +373,11 @@ function filterOf(filter: JobFilter | undefined, argumentCount: number): JobFilt
   return filter;
 }
 
-function selectionOf(filter: JobFilter): Pick<JobSelection, "offsets" | "key"> {
-  refuseUnknownOptions(filter, ["offsets", "key", "signal", "timeoutMs"]);
+function selectionOf(
+  filter: JobFilter,
+  more: readonly string[] = [],
+): Pick<JobSelection, "offsets" | "key"> {
+  refuseUnknownOptions(filter, ["offsets", "key", ...more, "signal", "timeoutMs"]);
   const { offsets, key } = filter;
   const list: unknown = offsets === undefined ? [] : offsets;
   // Over HTTP, they must fit into a URL.
@@ -323,13 +395,14 @@ function checkSettings(options: QueueOptions, more: readonly string[]): void {
     order = "key",
     paused = false,
     create = true,
-    only: _,
+    only = "all",
     ...numbers
   } = options;
   if (from !== "earliest" && from !== "latest" && !(Number.isSafeInteger(from) && from >= 0)) {
     throw invalid('Option from must be "earliest", "latest" or an offset.');
   }
   if (!["key", "none"].includes(order)) throw invalid('Option order must be "key" or "none".');
+  if (!["all", "newest"].includes(only)) throw invalid('Option only must be "all" or "newest".');
   if (typeof paused !== "boolean") throw invalid("Option paused must be true or false.");
   if (typeof create !== "boolean") throw invalid("Option create must be true or false.");
   for (const [name, value] of Object.entries(numbers)) {

@@ -48,7 +48,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   WithData<K["item"], Output>,
   WithData<K["item"] & K["cursorItem"], Output>,
   Input,
-  K["streamTerms"]
+  K["streamTerms"],
+  Input
 > {
   readonly #plain: PlainLog<K>;
   readonly #values: Values<Input, Output>;
