@@ -4,13 +4,13 @@
  *
  * Every failure is a ProglogError. Every wait ends, by its own deadline or by its signal.
  */
+import type { Conditions } from "../common/api/append-terms.js";
 import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
-import type { KeyCondition, KeyMatch } from "../common/api/keys.js";
+import type { KeyMatch } from "../common/api/keys.js";
 import type {
   AppendOutcome,
   CursorDescription,
-  CursorMove,
   CursorRequest,
   LogDescription,
   LogSettings,
@@ -19,7 +19,6 @@ import type {
   PutLog,
 } from "../common/api/log-description.js";
 import type { CursorsPage, Listing } from "../common/api/operations.js";
-import type { JobFinish } from "../common/api/queues.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { Tags } from "../common/tags.js";
 import type { ProducerSequence } from "../machine/producers.js";
@@ -39,7 +38,7 @@ import type { Explanation } from "./explain/types.js";
 export type WriteConcern = "majority" | "all" | number;
 
 /** Records to append together: all of them, with consecutive offsets, or none. */
-export interface AppendRequest {
+export interface AppendRequest extends Conditions {
   /** Number of the log; undefined for the default log. Set by the service of a named log. */
   readonly log?: number | undefined;
   /** The name by which the caller knows that log. Set together with `log`. */
@@ -48,24 +47,13 @@ export interface AppendRequest {
   readonly records: Buffer;
   /** True if the records may have details. Only a leader with disk format 3 takes them. */
   readonly hasDetails?: boolean;
-  /** Append only if the first record would get exactly this offset. */
-  readonly expectedOffset?: number;
   /** Makes a retry safe: appends with the same producer and sequence are applied at most once. */
   readonly producer?: ProducerSequence;
   /** How long to wait for the answer; undefined means the node's default. */
   readonly timeoutMs?: number;
   readonly writeConcern?: WriteConcern;
-  /** A cursor to move together with the append: both happen, or neither. */
-  readonly cursor?: CursorMove | undefined;
-  /** A job to finish together with the append: both happen, or neither. */
-  readonly job?: JobFinish | undefined;
   /** The run of a schedule that this append is. Only the leader sets this, and never relays it. */
   readonly schedule?: ScheduleStep | undefined;
-  /**
-   * Append only if there are no newer records with these keys. Needs a log that keeps an index by
-   * key.
-   */
-  readonly ifUnchanged?: readonly KeyCondition[] | undefined;
   /** True if another node relayed this request. Such a request is never relayed again. */
   readonly forwarded?: boolean;
   /** The caller's span; undefined if the append isn't traced. */

@@ -12,6 +12,7 @@
  * could match another producer's id.
  */
 import { togetherMax } from "../common/api/append-terms.js";
+import type { Conditions } from "../common/api/append-terms.js";
 import type { GappedBatch } from "../common/api/gapped-batch.js";
 import type { KeyCondition } from "../common/api/keys.js";
 import type { CursorMove } from "../common/api/log-description.js";
@@ -37,11 +38,10 @@ import type { Uint64 } from "./protobuf.js";
 export type BatchId = Uint64;
 
 /** `log.v1.ProduceBatchRequest`. */
-export interface BatchRequest {
+export interface BatchRequest extends Conditions {
   readonly id: BatchId;
   readonly records: Buffer;
   readonly count: number;
-  readonly expectedOffset?: number;
   /** 0 stands for the node's default. */
   readonly timeoutMs: number;
   readonly producerId?: string;
@@ -62,10 +62,6 @@ export interface BatchRequest {
   readonly log?: number | undefined;
   /** The name by which the caller knows that log. */
   readonly logName?: string | undefined;
-  /** A cursor to move together with the append. */
-  readonly cursor?: CursorMove | undefined;
-  readonly job?: JobFinish | undefined;
-  readonly ifUnchanged?: readonly KeyCondition[] | undefined;
   /** The traces that the batch belongs to; undefined if there are none. */
   readonly traceparents?: readonly string[] | undefined;
 }

@@ -6,15 +6,47 @@
  * others aren't. An append with a producer may already be in the log. An append with a write
  * concern may wait a long time for its answer.
  */
+import type { KeyCondition } from "./keys.js";
+import type { CursorMove } from "./log-description.js";
 import type { JobFinish } from "./queues.js";
 
-export interface AppendTerms {
+/**
+ * What must be true for an append to be applied. Only parsers, codecs and the code that decides look
+ * at a single condition. Everything else passes them on with `conditionsIn`.
+ */
+export interface Conditions {
+  /** The offset that the first record must get. */
   readonly expectedOffset?: number | undefined;
+  /** There must be no newer records with these keys. Needs a log that keeps an index by key. */
+  readonly ifUnchanged?: readonly KeyCondition[] | undefined;
+  /** A cursor to move together with the append: both happen, or neither. */
+  readonly cursor?: CursorMove | undefined;
+  /** A job to finish together with the append: both happen, or neither. */
+  readonly job?: JobFinish | undefined;
+}
+
+/** The conditions of an append, without its other fields; undefined if it has none. */
+export function conditionsIn(append: Conditions): Conditions | undefined {
+  if (!isConditional(append)) return undefined;
+  const { expectedOffset, ifUnchanged, cursor, job } = append;
+  return {
+    ...(expectedOffset !== undefined && { expectedOffset }),
+    ...(ifUnchanged && { ifUnchanged }),
+    ...(cursor && { cursor }),
+    ...(job && { job }),
+  };
+}
+
+/** A client may ask before it knows the values of the conditions. */
+type AnyConditions = { readonly [Name in keyof Conditions]: unknown };
+
+function isConditional({ expectedOffset, ifUnchanged, cursor, job }: AnyConditions): boolean {
+  return (expectedOffset ?? ifUnchanged ?? cursor ?? job) !== undefined;
+}
+
+export interface AppendTerms extends AnyConditions {
   readonly producer?: object | undefined;
   readonly writeConcern?: number | string | undefined;
-  readonly cursor?: object | undefined;
-  readonly job?: object | undefined;
-  readonly ifUnchanged?: readonly object[] | undefined;
   readonly timeoutMs?: number | undefined;
   /** Number of the log; undefined for the default log. */
   readonly log?: number | undefined;
@@ -25,10 +57,9 @@ export interface AppendTerms {
 export const togetherMax = { count: 4096, bytes: 1024 * 1024 };
 
 export function travelsAlone(append: AppendTerms): boolean {
-  const { expectedOffset, producer, writeConcern, cursor, job, ifUnchanged } = append;
-  const conditions = [expectedOffset, cursor, job, ifUnchanged];
-  const isConditional = conditions.some((condition) => condition !== undefined);
-  return isConditional || producer !== undefined || writeConcern !== undefined;
+  return (
+    isConditional(append) || append.producer !== undefined || append.writeConcern !== undefined
+  );
 }
 
 /** True if an append may be joined to one that comes before it. */
@@ -60,11 +91,8 @@ export function inMessages<Item>(
 }
 
 /** The parts of an append, besides its records, that a caller can make large. */
-export interface AppendTexts {
+export interface AppendTexts extends Conditions {
   readonly logName?: string | undefined;
-  readonly cursor?: { readonly log: string; readonly name: string } | undefined;
-  readonly job?: JobFinish | undefined;
-  readonly ifUnchanged?: readonly { readonly key: string }[] | undefined;
 }
 
 /** Maximum bytes of a condition in a message, without its key. */

@@ -4,6 +4,8 @@
  * Invariant: the size of the encoded records is checked before they are built. They can be far
  * larger than the body, because each record of a batch gets a copy of the batch's headers.
  */
+import { conditionsIn } from "../../common/api/append-terms.js";
+import type { Conditions } from "../../common/api/append-terms.js";
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
@@ -87,10 +89,7 @@ const nothing = Buffer.alloc(0);
 const stepWorkMin = 50;
 
 /** The options that decide whether an append is applied, and when it is answered. */
-type Conditions = Pick<
-  AppendRequest,
-  "expectedOffset" | "producer" | "timeoutMs" | "writeConcern" | "cursor" | "job" | "ifUnchanged"
->;
+type Terms = Pick<AppendRequest, keyof Conditions | "producer" | "timeoutMs" | "writeConcern">;
 
 /** True for application/json and its relatives, such as application/cloudevents+json. */
 export function isJsonType(contentType: string | undefined): boolean {
@@ -198,10 +197,10 @@ export function parseRawAppend(
   return { request, isBatch: false, mayCreate: query.boolean("create") ?? false };
 }
 
-function queryConditions(query: Query, idempotencyKey: string | undefined): Conditions {
+function queryConditions(query: Query, idempotencyKey: string | undefined): Terms {
   const [cursor, ifUnchanged] = [query.text("cursor"), query.text("ifUnchanged")];
   const job = query.text("job");
-  return conditionsOf({
+  return termsOf({
     expectedOffset: query.integer("expectedOffset", integer),
     producer: producerOfQuery(query, idempotencyKey),
     timeoutMs: query.integer("timeoutMs", timeoutRange),
@@ -286,9 +285,9 @@ function jsonEnvelope(fields: Readonly<Record<string, unknown>>, delay: Delay): 
 function jsonConditions(
   fields: Readonly<Record<string, unknown>>,
   idempotencyKey: string | undefined,
-): Conditions {
+): Terms {
   const { expectedOffset, timeoutMs, w, writeConcern } = fields;
-  return conditionsOf({
+  return termsOf({
     expectedOffset: integerField("expectedOffset", expectedOffset, integer),
     producer: producerOfFields(fields, idempotencyKey),
     timeoutMs: integerField("timeoutMs", timeoutMs, timeoutRange),
@@ -380,20 +379,14 @@ function concernOf(short: unknown, long: unknown): WriteConcern | undefined {
   return value;
 }
 
-/** Removes the conditions that are undefined. */
-function conditionsOf(given: {
-  readonly [Name in keyof Conditions]: Conditions[Name] | undefined;
-}): Conditions {
-  const { expectedOffset, producer, timeoutMs, writeConcern, cursor, job, ifUnchanged } = given;
-  const conditions: { -readonly [Name in keyof Conditions]: Conditions[Name] } = {};
-  if (expectedOffset !== undefined) conditions.expectedOffset = expectedOffset;
-  if (producer !== undefined) conditions.producer = producer;
-  if (timeoutMs !== undefined) conditions.timeoutMs = timeoutMs;
-  if (writeConcern !== undefined) conditions.writeConcern = writeConcern;
-  if (cursor !== undefined) conditions.cursor = cursor;
-  if (job !== undefined) conditions.job = job;
-  if (ifUnchanged !== undefined) conditions.ifUnchanged = ifUnchanged;
-  return conditions;
+/** Removes the terms that are undefined. */
+function termsOf(given: { readonly [Name in keyof Terms]: Terms[Name] | undefined }): Terms {
+  const { producer, timeoutMs, writeConcern } = given;
+  const terms: { -readonly [Name in keyof Terms]: Terms[Name] } = conditionsIn(given) ?? {};
+  if (producer !== undefined) terms.producer = producer;
+  if (timeoutMs !== undefined) terms.timeoutMs = timeoutMs;
+  if (writeConcern !== undefined) terms.writeConcern = writeConcern;
+  return terms;
 }
 
 /**

@@ -3,6 +3,7 @@
  *
  * wire/records.ts converts the records in them.
  */
+import { conditionsIn } from "../../common/api/append-terms.js";
 import { ProglogError } from "../../common/errors.js";
 import {
   checkEncodable,
@@ -139,16 +140,13 @@ export function concernFrom({ copies, allCopies = false }: CopyFields): {
  * @throws ProglogError `invalid-request`.
  */
 export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): AppendRequest {
-  const { records, expectedOffset, timeoutMs, cursor, job, ifUnchanged } = request;
+  const { records, timeoutMs } = request;
   const producer = producerFrom(request, isForwarded ? relayedProducer : namedProducer);
   return {
     records,
-    ...(expectedOffset === undefined ? {} : { expectedOffset }),
+    ...conditionsIn(request),
     ...(producer === undefined ? {} : { producer }),
     ...(timeoutMs === 0 ? {} : { timeoutMs }),
-    ...(cursor === undefined ? {} : { cursor }),
-    ...(job === undefined ? {} : { job }),
-    ...(ifUnchanged === undefined ? {} : { ifUnchanged }),
     ...concernFrom(request),
     ...(isForwarded ? { forwarded: true } : {}),
   };

@@ -16,7 +16,7 @@
  */
 import { BatchStream } from "../../client/grpc/consume/batch-stream.js";
 import type { NodeCalls } from "../../client/grpc/node-calls.js";
-import { canJoin, textBytesOf, togetherMax } from "../../common/api/append-terms.js";
+import { canJoin, conditionsIn, textBytesOf, togetherMax } from "../../common/api/append-terms.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { countRecords } from "../../common/record.js";
@@ -203,8 +203,7 @@ export class RelayStream {
     const [first] = appends;
     if (first === undefined || this.#isClosed) return;
     const id = this.#nextId++;
-    const { expectedOffset, timeoutMs, producer, writeConcern, log } = first.request;
-    const { logName, cursor, job, ifUnchanged } = first.request;
+    const { timeoutMs, producer, writeConcern, log, logName } = first.request;
     const records =
       appends.length === 1
         ? first.request.records
@@ -214,16 +213,13 @@ export class RelayStream {
       id,
       records,
       count,
-      ...(expectedOffset === undefined ? {} : { expectedOffset }),
+      ...conditionsIn(first.request),
       timeoutMs: timeoutMs ?? 0,
       ...(producer === undefined ? {} : { producerId: producer.id, sequence: producer.sequence }),
       since: producer?.since,
       ...copyFields(writeConcern),
       log,
       logName,
-      cursor,
-      job,
-      ifUnchanged,
       traceparents: tracesOf(appends),
     };
     const waitMs = (timeoutMs ?? this.#parts.limits.relayTimeoutMs) + answerMarginMs;

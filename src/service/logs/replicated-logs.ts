@@ -23,7 +23,7 @@ import type {
 import { confirmLead, noLeaderError, notApplied } from "../leader.js";
 import { KeyGuard } from "../records/key-guard.js";
 import { ReplicatedLog } from "../records/replicated-log.js";
-import type { ReplicatedLogParts } from "../records/replicated-log.js";
+import type { ReplicatedLogParts } from "../records/log-handle.js";
 
 const namePattern = /^[A-Za-z0-9._-]{1,249}$/;
 

@@ -47,10 +47,10 @@ export const modelMutants: readonly Mutant[] = [
       "const repeat = producer === undefined || this.#replica.mayForgetUnapplied ? undefined :",
     also: [
       {
-        file: "src/service/records/replicated-log.ts",
-        find: "if (producer === undefined || this.#isOther) return undefined;",
+        file: "src/service/records/log-appends.ts",
+        find: "if (producer === undefined || this.#log.isOther) return undefined;",
         replace:
-          "if (producer === undefined || this.#isOther || this.#replica.mayForgetUnapplied) return undefined;",
+          "if (producer === undefined || this.#log.isOther || this.#replica.mayForgetUnapplied) return undefined;",
       },
     ],
   },

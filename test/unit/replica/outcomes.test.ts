@@ -8,7 +8,7 @@ import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import { ReplicatedLog } from "../../../src/service/records/replicated-log.js";
-import type { ReplicatedLogParts } from "../../../src/service/records/replicated-log.js";
+import type { ReplicatedLogParts } from "../../../src/service/records/log-handle.js";
 import type { Replica } from "../../../src/replica/replica.js";
 import { ReplicaNet, append, seededRandom, texts, until } from "./replica-net.js";
 

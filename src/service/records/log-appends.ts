@@ -1,0 +1,245 @@
+/**
+ * The appends to a log. The leader checks and proposes them. Another node relays them, or names the
+ * leader.
+ *
+ * Invariant: a leader confirms that it still leads before it refuses an append without an entry.
+ */
+import { ProglogError } from "../../common/errors.js";
+import { formatWithDetails } from "../../common/older-records.js";
+import { countRecords } from "../../common/record.js";
+import type { CursorStep } from "../../machine/cursor-table.js";
+import type { ProducerSequence } from "../../machine/producers.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
+import { repeatAnswer } from "../../replica/proposals.js";
+import type { AppendDone, Appended } from "../../replica/proposals.js";
+import { cursorError, jobError, unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type {
+  AppendAnswer,
+  AppendOutcome,
+  AppendReceipt,
+  AppendRequest,
+  CommittedAppend,
+  CursorMove,
+  ProduceOptions,
+} from "../api.js";
+import { confirmLead, leaderHint, noLeaderError, notLeaderError } from "../leader.js";
+import { checkConditions, keepsKeys, KeyGuard, keysNotKept } from "./key-guard.js";
+import { decidedOutcome, knownOutcome, proposeVoid } from "./outcome.js";
+import { addStages, appendAttributes } from "./record-span.js";
+import { checkRepeated } from "./repeated-append.js";
+import { checkConcern, copiesOf, exceedsMembers, whenCopied } from "./write-concern.js";
+import { invalid, isOffset } from "./log-handle.js";
+import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
+
+/**
+ * Extra bytes for the length fields of a record's key and headers. They don't count towards
+ * `recordBytesMax`.
+ */
+const framingBytesMax = 4096;
+/** Maximum timeout of an append. A waiting append uses memory even if its client has gone. */
+const timeoutMsMax = 600_000;
+export class LogAppends {
+  readonly #parts: ReplicatedLogParts;
+  readonly #replica: Replica;
+  readonly #log: LogHandle;
+  readonly #guard: KeyGuard;
+
+  constructor(parts: ReplicatedLogParts, log: LogHandle) {
+    this.#parts = parts;
+    this.#replica = parts.replica;
+    this.#log = log;
+    this.#guard = parts.guard ?? new KeyGuard(parts.replica, parts.clock);
+  }
+
+  async produce(request: CommittedAppend, options?: ProduceOptions): Promise<AppendReceipt>;
+  async produce(request: AppendRequest, options?: ProduceOptions): Promise<AppendAnswer>;
+  async produce(request: AppendRequest, options: ProduceOptions = {}): Promise<AppendAnswer> {
+    const count = this.#check(request);
+    const log = this.#log.id;
+    request.span?.set(appendAttributes(this.#log.name, count));
+    if (!this.#replica.isLeader) {
+      return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
+    }
+    if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
+    const { records, expectedOffset, producer, cursor: move, ifUnchanged, schedule } = request;
+    const timeoutMs = this.#timeoutMs(request);
+    const startMs = this.#parts.clock.now();
+    // A repeat gets the answer of its first try, whatever has changed since.
+    let repeat = this.#repeatOf(request);
+    if (repeat === undefined && this.#isDoubtful(request)) {
+      await this.#settle(request, options);
+      repeat = this.#repeatOf(request);
+      const refusal = repeat === undefined ? this.#refusalOf(request) : undefined;
+      if (refusal !== undefined) throw refusal;
+    }
+    const cursor = move === undefined ? undefined : this.#stepOf(move);
+    const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
+    if (job instanceof ProglogError) throw job;
+    const copies = copiesOf(this.#replica, request, log);
+    return new Promise((resolve, reject) => {
+      const append = { log, records, count, expectedOffset, producer, cursor, job, schedule };
+      const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
+      const free = job && this.#parts.jobs?.().keep(job);
+      const done: AppendDone = (result, times) => {
+        free?.(result instanceof ProglogError && result.outcome === "unknown");
+        const nowMs = this.#parts.clock.now();
+        const seconds = (nowMs - startMs) / 1000;
+        if (request.span !== undefined) addStages(request.span, startMs, times, nowMs);
+        if (result instanceof ProglogError) {
+          this.#parts.onAppend?.(seconds, result.code, 0);
+          reject(result);
+          return;
+        }
+        this.#parts.onAppend?.(seconds, "applied", count);
+        const isPlain = copies === "majority" || copies === "leader";
+        if (isPlain && result.isDuplicate !== true) {
+          resolve(result);
+          return;
+        }
+        const limits = { deadline: startMs + timeoutMs, signal: options.signal };
+        checkRepeated(
+          { read: async (...range) => this.#log.records.read(...range) },
+          append,
+          result,
+        )
+          .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
+          .then(resolve, reject);
+      };
+      if (repeat !== undefined) {
+        done(repeat);
+        return;
+      }
+      const propose = (whenDone: AppendDone): void => {
+        this.#replica.propose(append, timeoutMs, whenDone, onDurable);
+      };
+      // The setting may have changed since the check above. The guard then refuses the conditions.
+      if (ifUnchanged === undefined && !keepsKeys(this.#replica, log)) {
+        propose(done);
+        return;
+      }
+      const guarded = { log, records, ifUnchanged, deadline: startMs + timeoutMs };
+      this.#guard
+        .propose({ ...guarded, producer, signal: options.signal }, done, propose)
+        .catch((error: unknown) => {
+          done(ProglogError.from(error));
+        });
+    });
+  }
+
+  /** The answer to an append that isn't new, as far as the applied entries show. */
+  #repeatOf({ producer }: AppendRequest): Appended | ProglogError | undefined {
+    if (producer === undefined || this.#log.isOther) return undefined;
+    const repeat = this.#replica.repeatOf(producer, this.#log.id);
+    return repeat === undefined ? undefined : repeatAnswer(repeat);
+  }
+
+  #isDoubtful(request: AppendRequest): boolean {
+    return this.#refusalOf(request) !== undefined || exceedsMembers(this.#replica, request);
+  }
+
+  /** Why the applied entries rule out this append. They may be outdated. */
+  #refusalOf(request: AppendRequest): ProglogError | undefined {
+    const { ifUnchanged, cursor } = request;
+    if (this.#log.isGone) return unknownLog("The log was deleted, or never existed.");
+    if (ifUnchanged !== undefined && !keepsKeys(this.#replica, this.#log.id)) return keysNotKept();
+    const job = this.#jobStepOf(request);
+    if (job instanceof ProglogError) return job;
+    const isUnknown = cursor !== undefined && this.#stepOf(cursor) === undefined;
+    return isUnknown ? cursorError({ row: undefined, fault: "unknown" }) : undefined;
+  }
+
+  #jobStepOf({ job }: AppendRequest): JobStep | ProglogError | undefined {
+    return job && (this.#parts.jobs?.().stepOf(job) ?? jobError("unknown-queue"));
+  }
+
+  /** undefined if this node doesn't know the cursor. */
+  #stepOf({ log, name, id, from, to, epoch = 0 }: CursorMove): CursorStep | undefined {
+    const { logTable, cursors } = this.#replica;
+    const row = cursors.find(logTable.find(log) ?? -1, name);
+    const isMeant = row !== undefined && (id ?? row.cursor) === row.cursor;
+    return isMeant ? { cursor: row.cursor, from, to, epoch } : undefined;
+  }
+
+  /**
+   * Brings this leader up to date before it refuses an append without an entry.
+   *
+   * @throws ProglogError whose outcome is `not_applied`.
+   */
+  async #settle(request: AppendRequest, { signal }: ProduceOptions): Promise<void> {
+    const replica = this.#replica;
+    await confirmLead(replica, this.#log.confirm(signal));
+    // A first try may have passed the checks, and still wait for its commit. That can't save it if
+    // its log is gone.
+    if (request.producer === undefined || this.#log.isGone) return;
+    const waited = await proposeVoid(replica, { log: this.#log.id }, this.#timeoutMs(request));
+    if (!(waited instanceof ProglogError)) return;
+    if (waited.outcome !== "unknown") throw waited;
+    throw new ProglogError("unavailable", "The leader can't commit entries now. Retry.");
+  }
+
+  #check(request: AppendRequest): number {
+    const { records, expectedOffset, timeoutMs, cursor, ifUnchanged } = request;
+    const { appendBytesMax, recordBytesMax } = this.#parts.options;
+    if (records.length > appendBytesMax) {
+      const limit = String(appendBytesMax);
+      const detail = `The append has ${String(records.length)} bytes; the limit is ${limit}.`;
+      throw new ProglogError("record-too-large", detail, { fields: { bytesMax: appendBytesMax } });
+    }
+    const count = countRecords(records, recordBytesMax + framingBytesMax, request.hasDetails);
+    if (count === 0) throw invalid("An append needs at least one record.");
+    if (expectedOffset !== undefined && !isOffset(expectedOffset)) {
+      throw invalid("expectedOffset must be an integer from 0 to 2^53-1.");
+    }
+    if (timeoutMs !== undefined && !(timeoutMs > 0)) throw invalid("timeoutMs must be above 0.");
+    if (cursor !== undefined) checkMove(cursor);
+    if (ifUnchanged !== undefined) checkConditions(ifUnchanged);
+    if (!isOffset(request.producer?.since ?? 0)) {
+      throw invalid("since must be an integer from 0 to 2^53-1.");
+    }
+    checkConcern(request);
+    return count;
+  }
+
+  #timeoutMs({ timeoutMs = this.#parts.options.requestTimeoutMs }: AppendRequest): number {
+    return Math.min(timeoutMs, timeoutMsMax);
+  }
+
+  async #produceElsewhere(
+    request: AppendRequest,
+    { relay = false, signal }: ProduceOptions,
+  ): Promise<AppendAnswer> {
+    const leader = leaderHint(this.#replica);
+    if (leader === undefined) throw noLeaderError(this.#replica);
+    const mayRelay = relay || this.#parts.options.forwardsWrites;
+    if (!mayRelay || request.forwarded === true || request.hasDetails === true)
+      throw notLeaderError(leader);
+    const timeoutMs = this.#timeoutMs(request);
+    return this.#parts.peers.produce(leader, { ...request, timeoutMs, forwarded: true }, signal);
+  }
+
+  async outcome(
+    producer: ProducerSequence,
+    options: { readonly forwarded?: boolean } = {},
+  ): Promise<AppendOutcome> {
+    const log = this.#log.id;
+    await this.#log.find({});
+    const known = knownOutcome(this.#replica, producer, log);
+    if (known !== undefined) return known;
+    if (this.#replica.isLeader) {
+      const { requestTimeoutMs: timeoutMs } = this.#parts.options;
+      return decidedOutcome(this.#replica, producer, { timeoutMs, log });
+    }
+    const leader = leaderHint(this.#replica);
+    if (leader === undefined || options.forwarded === true) throw noLeaderError(this.#replica);
+    const request = { log, logName: this.#log.meantName, producer };
+    return this.#parts.peers.call(leader.rpcAddr, "outcome", request, { isForwarded: true });
+  }
+}
+
+/** Refuses values that don't fit an entry and would crash the leader. @throws ProglogError */
+function checkMove({ from, to, epoch = 0 }: CursorMove): void {
+  const isEpoch = Number.isInteger(epoch) && epoch >= 0 && epoch < 2 ** 32;
+  if (isOffset(from) && isOffset(to) && from <= to && isEpoch) return;
+  throw invalid("A cursor moves from an offset to one that isn't below it, with a valid epoch.");
+}

@@ -1,0 +1,137 @@
+/**
+ * The log that a caller means, as this node knows it. Appends and reads share this. The log may be
+ * too new for this node, or deleted, so the handle asks the leader before it denies one.
+ */
+import type { JobFinish } from "../../common/api/queues.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import type { JobStep } from "../../machine/queues/queue-table.js";
+import type { Span } from "../../observability/tracing.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { CommitLog } from "../../storage/commit-log/commit-log.js";
+import { DamageError } from "../../storage/damage.js";
+import type { ReadOptions } from "../api.js";
+import type { PeerCalls } from "../peer-calls.js";
+import { waitFor } from "../waiting.js";
+import type { KeyGuard } from "./key-guard.js";
+import { readAttributes } from "./record-span.js";
+
+export interface ReplicatedLogOptions {
+  /** Maximum bytes of one record's value, key and headers. */
+  readonly recordBytesMax: number;
+  /** Maximum bytes of all records of one append. */
+  readonly appendBytesMax: number;
+  /** How long to wait for an append or a confirmation, unless the request says otherwise. */
+  readonly requestTimeoutMs: number;
+  /** True if a node that doesn't lead relays appends. */
+  readonly forwardsWrites: boolean;
+}
+
+export interface ReplicatedLogParts {
+  readonly replica: Replica;
+  readonly peers: PeerCalls;
+  readonly clock: Clock;
+  readonly nodeName: string;
+  readonly options: ReplicatedLogOptions;
+  /** Shared by all logs of a node. */
+  readonly guard?: KeyGuard;
+  /** The queues, whose jobs an append can finish. */
+  readonly jobs?: () => {
+    stepOf(job: JobFinish): JobStep | ProglogError;
+    keep(step: JobStep): (isOpen: boolean) => void;
+  };
+  /** Called when a read finds damaged data. */
+  readonly onDamage: (error: DamageError) => void;
+  /** Called on the leader when an append ends, with "applied" or the error's code. */
+  readonly onAppend?: (seconds: number, outcome: string, count: number) => void;
+}
+
+export class LogHandle {
+  /** The number of the log. */
+  readonly id: number;
+  /** The name by which the caller knows the log, if the caller has said so. */
+  readonly meantName: string | undefined;
+  readonly #parts: ReplicatedLogParts;
+  readonly #replica: Replica;
+
+  constructor(parts: ReplicatedLogParts, id: number, meantName: string | undefined) {
+    this.id = id;
+    this.meantName = meantName;
+    this.#parts = parts;
+    this.#replica = parts.replica;
+  }
+
+  /** The name of the log, if this node knows it. */
+  get name(): string | undefined {
+    return this.#replica.logTable.nameOf(this.id);
+  }
+
+  get end(): number {
+    return this.records.endOffset;
+  }
+
+  /** True if the log was deleted, or isn't here yet. */
+  get isGone(): boolean {
+    return !this.#replica.logs.has(this.id) || this.isOther;
+  }
+
+  /** True if the caller has the number from another cluster, in which it meant another log. */
+  get isOther(): boolean {
+    return this.meantName !== undefined && this.meantName !== (this.name ?? this.meantName);
+  }
+
+  /**
+   * Makes sure that the log exists. If this node doesn't know the log, the log may be new. So even
+   * a local read then asks the leader.
+   *
+   * @throws ProglogError `unknown-log`; `cannot-confirm` if no leader can say whether it exists.
+   */
+  async find({ signal, span }: ReadOptions): Promise<void> {
+    span?.set(readAttributes(this.name));
+    if (!this.isGone) return;
+    await this.confirm(signal, span);
+    this.refuseUnknown();
+  }
+
+  /** @throws ProglogError `unknown-log`; `cannot-confirm` while a snapshot is being installed. */
+  refuseUnknown(): void {
+    if (!this.isGone) return;
+    // A snapshot replaces the records of all logs first, and then the table of logs.
+    const isInstalling = this.name !== undefined && !this.isOther;
+    if (!isInstalling) throw unknownLog("The log was deleted, or never existed.");
+    throw new ProglogError("cannot-confirm", "This node is installing a snapshot. Retry.");
+  }
+
+  /** @throws ProglogError as `refuseUnknown` does. */
+  get records(): CommitLog {
+    this.refuseUnknown();
+    return this.#replica.logs.at(this.id);
+  }
+
+  /** Waits until this node has everything that was acknowledged before the call. */
+  async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
+    const confirming = span?.start("confirmed");
+    if (signal?.aborted !== true) {
+      const timeoutMs = this.#parts.options.requestTimeoutMs;
+      const end = await waitFor(this.#parts.clock, this.#replica.confirm(), { timeoutMs, signal });
+      if (end === "done") {
+        confirming?.end();
+        return;
+      }
+    }
+    confirming?.end("cannot-confirm");
+    throw new ProglogError(
+      "cannot-confirm",
+      "The leader didn't confirm the end of the log in time.",
+    );
+  }
+}
+
+export function isOffset(value: number): boolean {
+  return Number.isSafeInteger(value) && value >= 0;
+}
+
+export function invalid(detail: string): ProglogError {
+  return new ProglogError("invalid-request", detail);
+}

@@ -1,0 +1,381 @@
+/**
+ * The reads of a log, on any node.
+ *
+ * A record that this node has (a hit) is returned at once, because committed records never change.
+ * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
+ * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
+ */
+import { endOffsetOf } from "../../common/api/gapped-batch.js";
+import type { KeyMatch } from "../../common/api/keys.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { batchWork, decodeRecord, nextRecordPosition } from "../../common/record.js";
+import type { LogRecord, RecordBatch } from "../../common/record.js";
+import type { Span } from "../../observability/tracing.js";
+import type { Replica } from "../../replica/replica.js";
+import { isTrimmedError, offsetTrimmed } from "../../storage/commit-log/trimmed.js";
+import { DamageError } from "../../storage/damage.js";
+import type { KeyIndex } from "../../storage/keys/key-index.js";
+import type { ListPage, ListRequest, RangeStart, ReadOptions, StreamRequest } from "../api.js";
+import { waitForCall } from "../waiting.js";
+import { keepsKeys, requireKeys } from "./key-guard.js";
+import { MatchReader, progressTo } from "./match-reader.js";
+import { startOfNewest } from "./newest-of-key.js";
+import { PageFill } from "./page-fill.js";
+import { invalid, isOffset } from "./log-handle.js";
+import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
+
+const streamReadBytes = 256 * 1024;
+/** A record that is more work than this, in the units of `Turns`, waits for its turn. */
+const quickWorkMax = 32;
+/** How often a stream reports its progress while nothing matches. */
+const progressMs = 1000;
+
+export class LogReads {
+  readonly #parts: ReplicatedLogParts;
+  readonly #replica: Replica;
+  readonly #log: LogHandle;
+
+  constructor(parts: ReplicatedLogParts, log: LogHandle) {
+    this.#parts = parts;
+    this.#replica = parts.replica;
+    this.#log = log;
+  }
+
+  async read(
+    offset: number,
+    options: ReadOptions & { readonly waitMs?: number } = {},
+  ): Promise<LogRecord> {
+    if (!isOffset(offset)) throw invalid("An offset must be an integer from 0 to 2^53-1.");
+    const { waitMs, signal, span } = options;
+    await this.#log.find(options);
+    if (waitMs !== undefined && waitMs > 0) await this.#waitForOffset(offset, waitMs, signal);
+    if (offset >= this.#log.end && options.consistency !== "local") {
+      await this.confirm(signal, span);
+    }
+    if (offset >= this.#log.end) throw outOfRange(offset, this.#log.end);
+    this.#checkStart(offset);
+    const reading = span?.start("read");
+    const [batch] = await this.#readBatches(offset, 1);
+    reading?.end();
+    if (batch === undefined) throw outOfRange(offset, this.#log.end);
+    const records = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
+    const work = batchWork({ count: 1, records });
+    if (work > quickWorkMax) await this.#replica.keys.readTurns.take(work);
+    return { offset, timestampMs: batch.timestampMs, ...decodeRecord(records, 0) };
+  }
+
+  #checkStart(offset: number): void {
+    const { startOffset } = this.#log.records;
+    if (offset < startOffset) throw offsetTrimmed(offset, startOffset);
+  }
+
+  async #waitForOffset(
+    offset: number,
+    waitMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
+    if (offset < this.#log.end) return;
+    // Thousands of reads may wait for offsets that are far away, so a new entry must cost each of
+    // them only a comparison.
+    const subscribe = (listener: () => void): (() => void) =>
+      this.#replica.onApplied(() => {
+        if (this.#log.isGone || offset < this.#log.end) listener();
+      }, this.#log.id);
+    await waitForCall(this.#parts.clock, subscribe, { timeoutMs: waitMs, signal });
+  }
+
+  async #waitForRecords(limits: Parameters<typeof waitForCall>[2]): ReturnType<typeof waitForCall> {
+    const subscribe = (listener: () => void): (() => void) =>
+      this.#replica.onApplied(listener, this.#log.id);
+    return waitForCall(this.#parts.clock, subscribe, limits);
+  }
+
+  /** Waits until this node has everything that was acknowledged before the call. */
+  async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
+    return this.#log.confirm(signal, span);
+  }
+
+  async #readBatches(offset: number, bytesMax: number): Promise<RecordBatch[]> {
+    try {
+      return await this.#log.records.read(offset, bytesMax);
+    } catch (error) {
+      // The log may have been deleted during the read.
+      this.#log.refuseUnknown();
+      // The damage may be in later records. So read only the first batch: if it is intact, it is
+      // served, and the damage isn't reported yet.
+      if (error instanceof DamageError && bytesMax > 1) return this.#readBatches(offset, 1);
+      throw this.#reported(error, `The data at offset ${String(offset)}`);
+    }
+  }
+
+  /** Reports damage, and returns the error for the caller. */
+  #reported(error: unknown, what: string): unknown {
+    if (!(error instanceof DamageError)) return error;
+    this.#parts.onDamage(error);
+    const detail = `${what} is damaged on this node. Ask another node.`;
+    return new ProglogError("data-damaged", detail, { cause: error });
+  }
+
+  /** Like `#readBatches`, but undefined if the records have been trimmed in the meantime. */
+  async #readUnlessTrimmed(offset: number, bytesMax: number): Promise<RecordBatch[] | undefined> {
+    try {
+      return await this.#readBatches(offset, bytesMax);
+    } catch (error) {
+      if (isTrimmedError(error)) return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Where a read starts again if a trim happened before the read returned its first record.
+   *
+   * @throws ProglogError `offset-trimmed` if the request named an offset that is gone.
+   */
+  #startAgain(from: RangeStart, offset: number): number {
+    if (from.kind === "offset") this.#checkStart(offset);
+    return this.#log.records.startOffset;
+  }
+
+  async list(request: ListRequest): Promise<ListPage> {
+    if (request.match !== undefined) return this.#listMatching(request);
+    const { signal, span } = request;
+    await this.#log.find(request);
+    const isConfirmed = request.consistency !== "local";
+    let hasConfirmed = false;
+    if (isConfirmed && isFromEnd(request.from)) {
+      await this.confirm(signal, span);
+      hasConfirmed = true;
+    }
+    let next = await this.#startOf(request.from);
+    // Records may have been trimmed since.
+    if (next < this.#log.records.startOffset) next = this.#startAgain(request.from, next);
+    const page = new PageFill(request);
+    for (;;) {
+      signal?.throwIfAborted();
+      if (next >= this.#log.end && isConfirmed && !hasConfirmed) {
+        await this.confirm(signal, span);
+        hasConfirmed = true;
+      }
+      if (next >= this.#log.end || page.isFull) break;
+      const readBytes = Math.min(page.bytesLeft, streamReadBytes);
+      const batches = await this.#readUnlessTrimmed(next, readBytes);
+      if (batches === undefined) {
+        // The request for the next page reports that records were trimmed.
+        if (page.records.length > 0) break;
+        next = this.#startAgain(request.from, next);
+        continue;
+      }
+      await this.#replica.keys.readTurns.run(page.add(batches));
+      next = page.next ?? next;
+    }
+    return this.#page(page.records, next);
+  }
+
+  async #listMatching(request: ListRequest): Promise<ListPage> {
+    const page = new PageFill(request);
+    for await (const batch of this.stream({ ...request, follow: false })) {
+      await this.#replica.keys.readTurns.run(page.add([batch]));
+      if (page.isFull) break;
+    }
+    return this.#page(page.records, page.next ?? (await this.#startOf(request.from)));
+  }
+
+  #page(records: readonly LogRecord[], next: number): ListPage {
+    const { startOffset, endOffset } = this.#log.records;
+    return { records, next, startOffset, endOffset };
+  }
+
+  async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
+    const { follow, signal, match } = request;
+    await this.#log.find(request);
+    if (match !== undefined && !keepsKeys(this.#replica, this.#log.id)) {
+      // This node may not have applied the setting yet.
+      if (request.consistency !== "local") await this.confirm(signal);
+      requireKeys(this.#replica, this.#log.id);
+    }
+    const read = match === undefined ? undefined : this.#matchReader(match);
+    const ending = this.#endOf(request);
+    let endOffset = Infinity;
+    const untilEndKnown = async (): Promise<void> => {
+      try {
+        endOffset = await ending;
+      } catch (error) {
+        if (signal?.aborted !== true) throw error;
+      }
+    };
+    // If the start doesn't depend on the end, records are served at once, even if nobody can
+    // confirm the end.
+    if (startsFromEnd(request)) await untilEndKnown();
+    else untilEndKnown().catch(() => undefined);
+    let offset = await this.#startOf(request.from);
+    if (offset < this.#log.records.startOffset) offset = this.#startAgain(request.from, offset);
+    if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset);
+    let hasBegun = false;
+    const progress = new Progress(this.#parts.clock);
+    const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
+    while (!isOver()) {
+      if (offset >= this.#log.end) {
+        if (follow) yield* this.#waitAtEnd(offset, progress, signal);
+        else await untilEndKnown();
+        continue;
+      }
+      const batches =
+        read === undefined
+          ? await this.#readUnlessTrimmed(offset, streamReadBytes)
+          : await read.next(offset, streamReadBytes);
+      if (batches === undefined) {
+        if (hasBegun || request.from.kind === "latest") this.#checkStart(offset);
+        offset = this.#startAgain(request.from, offset);
+        continue;
+      }
+      for (const batch of batches) {
+        if (isOver()) return;
+        hasBegun = true;
+        offset = endOffsetOf(batch);
+        if (batch.count === 0 && progress.putsOff(offset)) continue;
+        yield batch;
+        progress.report(offset);
+      }
+    }
+    const isAborted = follow && signal?.aborted === true;
+    if (match !== undefined && !progress.isAt(offset) && !isAborted) yield progressTo(offset);
+  }
+
+  /**
+   * Waits for new records. If progress was put off, this reports it once it's due. A reader that
+   * doesn't know how far it has got would fail after a trim of records that it has passed.
+   */
+  async *#waitAtEnd(
+    offset: number,
+    progress: Progress,
+    signal: AbortSignal | undefined,
+  ): AsyncGenerator<RecordBatch, void, undefined> {
+    const limits = progress.isOwed ? { timeoutMs: progress.leftMs, signal } : { signal };
+    if ((await this.#waitForRecords(limits)) !== "timeout") return;
+    yield progressTo(offset);
+    progress.report(offset);
+  }
+
+  /** With `last`, moves the start of a read to the newest records of the key. */
+  async #skipOlder(match: KeyMatch, from: number, end: number): Promise<number> {
+    if (!("key" in match) || match.last === undefined) return from;
+    const parts = { index: await this.#openIndex(), turns: this.#replica.keys.readTurns };
+    const range = { from, to: Math.min(end, this.#log.end) };
+    return startOfNewest(parts, { ...match, last: match.last }, range).catch((error: unknown) => {
+      throw this.#reported(error, "The log");
+    });
+  }
+
+  #matchReader(match: KeyMatch): MatchReader {
+    return new MatchReader({
+      match,
+      index: async () => this.#openIndex(),
+      turns: this.#replica.keys.readTurns,
+      read: async (offset, bytesMax) => this.#readUnlessTrimmed(offset, bytesMax),
+    });
+  }
+
+  async #openIndex(): Promise<KeyIndex> {
+    try {
+      return await this.#replica.keys.open(this.#log.id);
+    } catch (error) {
+      // When the index is opened, it's compared with the log, whose records may be damaged.
+      throw this.#reported(error, "The log");
+    }
+  }
+
+  /**
+   * Where a stream ends: never if it follows the log, otherwise after every record that was
+   * acknowledged before the request. A local read ends where this node's log does.
+   */
+  async #endOf(request: StreamRequest): Promise<number> {
+    const { follow, consistency, signal } = request;
+    const isConfirmed = consistency !== "local" && (!follow || startsFromEnd(request));
+    if (isConfirmed) await this.confirm(signal);
+    return follow ? Infinity : this.#log.end;
+  }
+
+  async #startOf(from: RangeStart): Promise<number> {
+    const commitLog = this.#log.records;
+    switch (from.kind) {
+      case "offset":
+        if (!isOffset(from.offset)) throw invalid("An offset must be an integer from 0 to 2^53-1.");
+        return from.offset;
+      case "earliest":
+        return commitLog.startOffset;
+      case "latest":
+        return commitLog.endOffset;
+      case "before-end":
+        return Math.max(commitLog.startOffset, commitLog.endOffset - from.count);
+      case "timestamp": {
+        const offset = await commitLog.offsetAt(from.timestampMs).catch((error: unknown) => {
+          throw this.#reported(error, "The data around that time");
+        });
+        return Math.max(offset, commitLog.startOffset);
+      }
+    }
+  }
+
+  bounds(): { readonly startOffset: number; readonly endOffset: number } {
+    if (this.#log.isGone) return { startOffset: 0, endOffset: 0 };
+    const { startOffset, endOffset } = this.#log.records;
+    return { startOffset, endOffset };
+  }
+
+  position(): { readonly nodeName: string; readonly term: number; readonly endOffset: number } {
+    const endOffset = this.#log.isGone ? 0 : this.#log.end;
+    return { nodeName: this.#parts.nodeName, term: this.#replica.term, endOffset };
+  }
+}
+
+/** True if the first record of a read depends on where the log ends. */
+function startsFromEnd({ from, match }: StreamRequest): boolean {
+  return isFromEnd(from) || (match !== undefined && "last" in match);
+}
+
+/** Says when a stream without matching records should report its progress. */
+class Progress {
+  readonly #clock: Clock;
+  #reportedMs: number;
+  #offset: number | undefined;
+  /** True if the stream is further than it has reported. */
+  isOwed = false;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#reportedMs = clock.now();
+  }
+
+  /** Time until the next report is due. */
+  get leftMs(): number {
+    return Math.max(0, this.#reportedMs + progressMs - this.#clock.now());
+  }
+
+  /** True if it's too early to report this offset. */
+  putsOff(offset: number): boolean {
+    this.isOwed = !this.isAt(offset);
+    return this.leftMs > 0;
+  }
+
+  report(offset: number): void {
+    this.isOwed = false;
+    this.#reportedMs = this.#clock.now();
+    this.#offset = offset;
+  }
+
+  isAt(offset: number): boolean {
+    return this.#offset === offset;
+  }
+}
+
+/** True if the start depends on where the log ends. */
+function isFromEnd(from: RangeStart): boolean {
+  return from.kind === "latest" || from.kind === "before-end" || from.kind === "timestamp";
+}
+
+function outOfRange(offset: number, endOffset: number): ProglogError {
+  const end = `the log ends before offset ${String(endOffset)}`;
+  const detail = `There is no record at offset ${String(offset)}: ${end}.`;
+  return new ProglogError("offset-out-of-range", detail, { fields: { endOffset } });
+}
