@@ -5,7 +5,13 @@
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { World } from "./world.js";
 
-const settingCalls = new Set(["putLog", "putQueue", "changeCursor"]);
+const settingCalls = new Set([
+  "putLog",
+  "putQueue",
+  "changeCursor",
+  "putSchedule",
+  "deleteSchedule",
+]);
 
 export class LateRequests {
   /** When the last request that is held up will arrive. */

@@ -15,7 +15,8 @@ import type { BadDay } from "./bad-day.js";
 import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
-import { withQueues } from "./model/queues/plan.js";
+import { withControls, withQueues } from "./model/queues/plan.js";
+import { withSchedules } from "./model/schedules/plan.js";
 
 /** From this seed on, runs damage disks (see damages.ts). */
 export const firstDamageSeed = 1_000_000;
@@ -37,6 +38,9 @@ export const firstBadDaySeed = 6_000_000;
 
 /** From this seed on, it has Kafka's clients on a bad day. */
 export const firstBadKafkaSeed = 7_000_000;
+
+/** From this seed on, a bad day has queues again, with their limits and with schedules. */
+export const firstScheduleSeed = 8_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
 export const modelSteps = 7000;
@@ -179,10 +183,23 @@ function planOfKind(seed: number, nodeCount?: number): Plan {
   if (seed < firstModelSeed) return logPlan(whole);
   const usual = modelPlan(whole, nodeCount);
   const model = seed < firstBadDaySeed ? usual : withBadDay(usual);
-  const hasKafka = seed >= (seed < firstBadDaySeed ? firstKafkaSeed : firstBadKafkaSeed);
+  const hasKafka =
+    seed < firstScheduleSeed &&
+    seed >= (seed < firstBadDaySeed ? firstKafkaSeed : firstBadKafkaSeed);
   const extend = hasKafka ? withKafka : withQueues;
   const mixed = seed < firstQueueSeed ? model : extend(model);
-  return random.chance(0.1) ? damagePlan(mixed) : mixed;
+  const full = seed < firstScheduleSeed ? mixed : schedulePlan(mixed, usual);
+  return random.chance(0.1) ? damagePlan(full) : full;
+}
+
+/** Limits and schedules are most at risk when the leader changes, so that happens more often. */
+function schedulePlan(plan: Plan, usual: Plan): Plan {
+  const random = new SeededRandom(plan.seed, "changes of leaders");
+  // Some of their promises hold even if clocks run at the wrong speed.
+  const { faults: given } = random.chance(0.4) ? usual : plan;
+  const more = (["transfers", "kills"] as const).filter(() => random.chance(0.7));
+  const faults = new Set([...given, ...more]);
+  return withSchedules(withControls({ ...plan, faults, faultMeanMs: random.pick([250, 500]) }));
 }
 
 function logPlan(plan: Plan): Plan {

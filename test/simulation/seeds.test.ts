@@ -16,6 +16,7 @@ import {
   firstLogSeed,
   firstModelSeed,
   firstQueueSeed,
+  firstScheduleSeed,
   modelSteps,
   planOf,
 } from "./plan.js";
@@ -75,6 +76,7 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
     ...range(firstKafkaSeed, 10).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstBadDaySeed, 10).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstBadKafkaSeed, 2).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstScheduleSeed, 3).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];

@@ -16,7 +16,10 @@ import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import type { Simulation } from "../../../src/testing/simulation.js";
+import { GrantLedger } from "./queues/grant-ledger.js";
 import { QueueLedger } from "./queues/queue-ledger.js";
+import type { QueueLedgerParts } from "./queues/queue-ledger.js";
+import { ScheduleLedger } from "./schedules/schedule-ledger.js";
 
 /** Which records a reader wants. Without either field, it wants all. */
 export interface Filter {
@@ -126,11 +129,14 @@ export class Ledger {
   readonly cursorWatchers: CursorWatcher[] = [];
   /** Of the entry that a node is applying. */
   term = 0;
-  readonly queues = new QueueLedger({
+  readonly #parts: QueueLedgerParts = {
     moment: () =>
       this.#isFirst ? { index: this.#index + 1, at: this.now, wallMs: this.wallMs } : undefined,
     logOf: (id) => this.#logOf(id),
-  });
+  };
+  readonly queues = new QueueLedger(this.#parts);
+  readonly schedules = new ScheduleLedger(this.#parts);
+  readonly grants: GrantLedger;
   /** The records with each value. */
   readonly byValue = new Map<string, TrueRecord[]>();
   /** The highest numbers of named logs and of cursors that existed at the same time. */
@@ -142,12 +148,15 @@ export class Ledger {
   readonly #simulation: Simulation;
   readonly #clock: SimulatedProcess;
   #index = 0;
+  /** The newest term with an applied entry, and when its first one was applied. */
+  #newest = { term: 0, sinceMs: 0 };
   /** True while a node is the first to apply an entry. */
   #isFirst = false;
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
     this.#clock = new SimulatedProcess(simulation);
+    this.grants = new GrantLedger(simulation);
   }
 
   /** The time of a wall clock that is right. */
@@ -200,6 +209,7 @@ export class Ledger {
     };
     const begin = ({ index, term }: { index: number; term: number }): void => {
       this.term = term;
+      if (term > this.#newest.term) this.#newest = { term, sinceMs: this.wallMs };
       this.#isFirst = index > this.#index;
       added = this.#isFirst ? [] : undefined;
     };
@@ -207,7 +217,12 @@ export class Ledger {
       if (added !== undefined) this.#note(machine.capture(), added);
       this.#isFirst = false;
     };
-    const ends = [this.#watchClaims(), this.queues.watch()];
+    const ends = [
+      this.#watchClaims(),
+      this.queues.watch(),
+      this.grants.watch(),
+      this.schedules.watch(),
+    ];
     machines.apply = function (input) {
       begin(input);
       const applied = apply.call(this, input);
@@ -243,7 +258,8 @@ export class Ledger {
     const moment = { index: this.#index, at: this.now };
     if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
-    for (const [id, { offset, key, value, timestampMs }] of added) {
+    for (const [id, content] of added) {
+      const { offset, key, value, timestampMs } = content;
       const log = this.#logOf(id);
       const { startOffset } = log;
       const record = {
@@ -257,6 +273,7 @@ export class Ledger {
         startOffset,
       };
       log.records[offset] = record;
+      this.schedules.noteRecord(record, content, this.#newest.sinceMs);
       this.byValue.set(record.value, [...(this.byValue.get(record.value) ?? []), record]);
     }
     this.#noteCursors(state.cursors, moment);

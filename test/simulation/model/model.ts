@@ -20,6 +20,7 @@ import { Program } from "./program.js";
 import { queues } from "./queues/queues.js";
 import { reads } from "./reads.js";
 import { results } from "./results.js";
+import { schedules } from "./schedules/schedules.js";
 import { Writes } from "./writes.js";
 
 /** A new feature joins the model here. */
@@ -32,6 +33,8 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   keys,
   cursors,
   results,
+  // Its probe ends the schedules, whose jobs would keep the queues busy.
+  schedules,
   queues,
 };
 

@@ -8,6 +8,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
+import type { SchedulePlan } from "./schedules/plan.js";
 
 export interface ModelPlan {
   /** The hosts of the programs. */
@@ -34,6 +35,8 @@ export interface ModelPlan {
   /** From `firstQueueSeed` on, a seed has either queues or Kafka. */
   readonly queues?: QueuePlan;
   readonly kafka?: KafkaPlan;
+  /** Undefined in seeds below `firstScheduleSeed`. */
+  readonly schedules?: SchedulePlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

@@ -30,7 +30,9 @@ export class Reading {
   got(record: ConsumedRecord): void {
     const { offset, key } = record;
     const value = record.text();
-    const held = this.#scene.ledger.byValue.get(value)?.find((copy) => copy.offset === offset);
+    const copies = this.#scene.ledger.byValue.get(value)?.filter((copy) => copy.offset === offset);
+    // Schedules of two logs can append the same value.
+    const held = copies?.findLast(({ log }) => this.#handle.mayUse(log)) ?? copies?.[0];
     if (held === undefined || held.key !== key) {
       this.#violate("wrong-read", `gets ${value} at ${offset}, which isn't there`);
     }

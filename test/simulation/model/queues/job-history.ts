@@ -1,18 +1,20 @@
 /**
  * Checks at the end of a run that something explains each change of a job: a handler, a lease that
- * has ended, a call of an operator, or retention by size. So no job is lost or done twice.
+ * has ended, a call of an operator, a newer job of its key, or retention by size. So no job is lost
+ * or done twice.
  */
 import { mayActAt } from "../call.js";
 import type { Call } from "../call.js";
 import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueRecord } from "../ledger.js";
+import { judgeGrants } from "./grants.js";
 import { isEnd } from "./queue-ledger.js";
 import type { JobEvent, TrueQueue } from "./queue-ledger.js";
 import { nameOf } from "./runs.js";
 import type { Run, Runs } from "./runs.js";
 
-/** A call that may delete a queue, or change its parked jobs. */
+/** A call that may delete a queue, or change its jobs. */
 export interface Order {
   readonly type: "delete" | "retryDead" | "dropDead" | "runNow" | "cancel";
   readonly handle: Handle;
@@ -20,6 +22,12 @@ export interface Order {
   readonly call: Call;
   readonly offsets?: readonly number[] | undefined;
   readonly key?: string | undefined;
+  /** Of a cancellation. By default, it is for delayed jobs. */
+  readonly state?: "any" | undefined;
+}
+
+export function selects({ offsets, key }: Order, record: TrueRecord): boolean {
+  return offsets?.includes(record.offset) !== false && (key ?? record.key) === record.key;
 }
 
 interface Change {
@@ -46,6 +54,7 @@ export class JobHistory {
     for (const queue of ledger.queues.all.values()) {
       for (const record of queue.log.records.slice(queue.from)) this.#judgeJob(queue, record);
       this.#judgeQueue(queue);
+      judgeGrants(this.#scene, queue);
     }
     for (const run of this.#runs.all) {
       const [copy] = run.result === undefined ? [] : writes.copiesOf(run.result);
@@ -106,10 +115,7 @@ export class JobHistory {
     const { queue, record, before, event, runs } = change;
     const wasDead = isEnd(before);
     const isOrdered = (type: Order["type"]): boolean =>
-      this.ordersFor(queue, type, event.at).some(
-        ({ offsets, key }) =>
-          offsets?.includes(record.offset) !== false && (key ?? record.key) === record.key,
-      );
+      this.ordersFor(queue, type, event.at).some((order) => selects(order, record));
     switch (event.cause) {
       case "done":
         return !wasDead && runs.some(({ ending }) => ending?.type === "return");
@@ -131,10 +137,28 @@ export class JobHistory {
         return isOrdered("dropDead") || this.#isBetween(event.wallMs, dropMs, Infinity);
       }
       case "cancel":
-        return isOrdered("cancel");
+        return this.#isCancelled(change) || this.#isReplaced(change);
       case "skip":
         return queue.log.hasHadSizeLimit;
     }
+  }
+
+  /** Even a request that arrives late spares the jobs that came after its call was over. */
+  #isCancelled({ queue, record, event }: Change): boolean {
+    return this.ordersFor(queue, "cancel", event.at).some(
+      (order) => order.state === "any" && record.at <= order.call.endedAt && selects(order, record),
+    );
+  }
+
+  /** The newest job of a key is never dropped, and neither is one that runs or waits for a retry. */
+  #isReplaced({ queue, record, before, event, runs }: Change): boolean {
+    const { key, offset } = record;
+    const { haveRightSpeed } = this.#scene.world.wallClocks;
+    if (!queue.settings.some(({ only, at }) => only === "newest" && at <= event.at)) return false;
+    if (isEnd(before) || before?.parked?.state === "retry") return false;
+    if (haveRightSpeed && runs.some(({ heldUntil }) => heldUntil > event.at)) return false;
+    const newer = key === undefined ? undefined : queue.log.next({ key }, offset + 1);
+    return newer !== undefined && newer.index < event.index;
   }
 
   /** A lease may expire at any time, but not while its handler believes that it holds. */

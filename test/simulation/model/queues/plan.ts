@@ -15,6 +15,11 @@ export interface QueuePlan {
   readonly slowRate: number;
   readonly failureRate: number;
   readonly resultRate: number;
+  /**
+   * The limits and the values of `only` that operators may set. Only if this is defined do they
+   * look up jobs, and cancel them in any state.
+   */
+  readonly controls?: readonly Partial<QueueSettings>[];
 }
 
 /** Adds queues to a plan of the model. */
@@ -51,4 +56,22 @@ export function withQueues(plan: Plan): Plan {
     model: { ...plan.model, ...waves, queues },
     limits: { ...plan.limits, queues: limits },
   };
+}
+
+/** Adds limits, `only: "newest"` and the calls for single jobs to a plan with queues. */
+export function withControls(plan: Plan): Plan {
+  const { model } = plan;
+  if (model?.queues === undefined) return plan;
+  const random = new SeededRandom(plan.seed, "controls");
+  const anyActive = (): Partial<QueueSettings> => ({ activeMax: random.pick([0, 0, 1, 2, 3]) });
+  const anyStarts = (): Partial<QueueSettings> => ({
+    startsMax: random.pick([0, 0, 2, 4, 12]),
+    startsPerMs: random.pick([200, 1000, 2500]),
+  });
+  const anyOnly = (): Partial<QueueSettings> => ({ only: random.pick(["all", "all", "newest"]) });
+  const settings = { ...model.queues.settings, ...anyActive(), ...anyStarts(), ...anyOnly() };
+  const controls = [anyActive, anyActive, anyStarts, anyStarts, anyOnly, anyOnly].map((any) =>
+    any(),
+  );
+  return { ...plan, model: { ...model, queues: { ...model.queues, settings, controls } } };
 }

@@ -5,14 +5,14 @@
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
-import type { Runs } from "./runs.js";
+import type { Run, Runs } from "./runs.js";
 
 /**
  * Enough for an election, for the leases of dead workers, and for a client to give up on broken
  * nodes. It is less than the time after which an idle worker asks again, so a leader that forgets
  * to wake a worker is found out.
  */
-const lateMsMax = 15_000;
+export const lateMsMax = 15_000;
 
 export class Progress {
   readonly #scene: Scene;
@@ -20,6 +20,7 @@ export class Progress {
   readonly #queue: TrueQueue;
   /** The jobs that may start, and since when. */
   #sinceMs = new Map<TrueRecord, number>();
+  #lastRun: Run | undefined;
 
   constructor(scene: Scene, runs: Runs, queue: TrueQueue) {
     this.#scene = scene;
@@ -38,7 +39,7 @@ export class Progress {
     const queue = this.#queue;
     const next = this.#next().filter(({ key }) => key === undefined || key !== heldKey);
     const due = this.#mayRest() ? [] : next.filter((record) => this.#isDue(record));
-    const before = this.#sinceMs;
+    const before = this.#hasUsedLimit() ? new Map<TrueRecord, number>() : this.#sinceMs;
     this.#sinceMs = new Map(due.map((record) => [record, before.get(record) ?? ledger.wallMs]));
     for (const [{ offset, key = "none" }, sinceMs] of this.#sinceMs) {
       if (ledger.wallMs - sinceMs <= lateMsMax) continue;
@@ -47,6 +48,14 @@ export class Progress {
       world.violate("job-late", `a free worker hasn't got ${job} for ${lateMsMax} ms${held}`);
     }
     return next.length > 0 && !this.#mayRest();
+  }
+
+  /** True if another job has started since the last look, and a limit may make the rest wait. */
+  #hasUsedLimit(): boolean {
+    const { activeMax = 0, startsMax = 0 } = this.#queue.settings.at(-1) ?? {};
+    const before = this.#lastRun;
+    this.#lastRun = this.#runs.all.findLast(({ queue }) => queue === this.#queue);
+    return activeMax + startsMax > 0 && this.#lastRun !== before;
   }
 
   /** The unfinished jobs that wait for no other job of their key. */

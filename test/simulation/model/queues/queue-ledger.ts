@@ -41,6 +41,10 @@ export class TrueQueue {
     this.row = row;
   }
 
+  get createdAt(): number {
+    return this.settings[0]?.at ?? Infinity;
+  }
+
   get isLive(): boolean {
     return Math.min(this.deletedAt, this.log.deletedAt) === Infinity;
   }

@@ -9,6 +9,7 @@ import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
 import { Settings } from "../settings.js";
+import { Answers } from "./answers.js";
 import { JobHistory } from "./job-history.js";
 import type { Order } from "./job-history.js";
 import type { QueuePlan } from "./plan.js";
@@ -24,6 +25,8 @@ const keys = ["a1", "a1", "a2", "b", "c"];
 const [busyKey, twinKey] = ["plumless", "buckeroo"];
 /** A delay that no run outlasts. */
 const farMs = 3_600_000;
+/** After the faults, low limits stay only for this many jobs, because more would take too long. */
+const limitedJobsMax = 6;
 
 export function queues(scene: Scene): Feature {
   const plan = scene.world.plan.model?.queues;
@@ -44,6 +47,11 @@ export function queues(scene: Scene): Feature {
         list: { weight: 6, run: async (program) => office.list(program, office.any(program)) },
         setToo: { weight: 8, run: async (program) => office.set(program) },
       }),
+      ...(plan.controls && {
+        control: { weight: 3, run: async (program) => office.control(program) },
+        cancel: { weight: 10, run: async (program) => office.cancel(program) },
+        lookUp: { weight: 14, run: async (program) => office.lookUp(program) },
+      }),
       delete: {
         weight: 0.8,
         run: async (program) => office.order(program, office.any(program), "delete"),
@@ -59,6 +67,7 @@ type Place = Pick<WorkerParts, "handle" | "queue">;
 
 class Office {
   readonly #history: JobHistory;
+  readonly #answers: Answers;
   readonly #settings: Settings<TrueQueue>;
   readonly #scene: Scene;
   readonly #plan: QueuePlan;
@@ -74,6 +83,7 @@ class Office {
     this.#plan = plan;
     this.#runs = new Runs(scene);
     this.#history = new JobHistory(scene, this.#runs);
+    this.#answers = new Answers(scene, this.#runs);
     this.#settings = new Settings(scene.world);
   }
 
@@ -171,6 +181,38 @@ class Office {
     await this.#change(program, place, settings);
   }
 
+  /** Changes a limit, or which jobs of a key run. */
+  async control(program: Program): Promise<void> {
+    await this.#change(program, this.any(program), program.random.pick(this.#plan.controls ?? []));
+  }
+
+  /** Mostly the offset of a job that runs or is new, because these are about to change. */
+  #anyOffset({ random }: Program, { likelyLog: log }: Handle): number {
+    const endOffset = log?.records.length ?? 0;
+    const runs = this.#runs.all.filter(({ queue }) => queue.log === log).slice(-3);
+    const started = runs.map(({ record }) => record.offset);
+    const recent = Math.max(0, endOffset - random.integer(1, 5));
+    return random.pick([...started, recent, random.integer(0, endOffset)]);
+  }
+
+  async cancel(program: Program): Promise<void> {
+    const { random } = program;
+    const place = this.any(program);
+    const offsets = [1, 2].map(() => this.#anyOffset(program, place.handle));
+    const many = random.chance(0.2) ? {} : { key: this.#anyKey(program) };
+    const selection = random.chance(0.75) ? { offsets } : many;
+    await this.order(program, place, "cancel", { ...selection, state: "any" });
+  }
+
+  async lookUp(program: Program): Promise<void> {
+    const { handle, queue } = this.any(program);
+    const offset = this.#anyOffset(program, handle);
+    const waitMs = program.random.pick([0, 0, 100, 1000]);
+    const what = `job ${offset} of ${queue.name} within ${waitMs} ms through ${String(handle)}`;
+    const call = await program.call(what, queue.job(offset, { waitMs }));
+    this.#answers.checkState({ handle, name: queue.name, call }, offset);
+  }
+
   async #change(program: Program, place: Place, values: Partial<QueueSettings>): Promise<void> {
     const { handle, queue } = place;
     const what = `change to ${JSON.stringify(values)} of ${queue.name} through ${String(handle)}`;
@@ -214,13 +256,15 @@ class Office {
     program: Program,
     { handle, queue }: Place,
     type: Order["type"],
-    selection: Pick<Order, "offsets" | "key"> = {},
+    selection: Pick<Order, "offsets" | "key" | "state"> = {},
   ): Promise<void> {
     const what = `${type} ${JSON.stringify(selection)} of ${queue.name} through ${String(handle)}`;
     const work: Promise<unknown> = type === "delete" ? queue.delete() : queue[type](selection);
     const call = program.begin(what, work);
-    this.#history.orders.push({ type, handle, name: queue.name, call, ...selection });
+    const order = { type, handle, name: queue.name, call, ...selection };
+    this.#history.orders.push(order);
     await call.ended;
+    this.#answers.checkCancelled(order);
   }
 
   /** @returns false if the call fails. */
@@ -246,8 +290,8 @@ class Office {
       [skipped, queue.count(["skip"], beganAt), queue.count(["skip"])],
       [
         waiting + active + delayed + dead + done + skipped,
-        oldCount - queue.count(["drop"]),
-        records.length - queue.count(["drop"], beganAt),
+        oldCount - queue.count(["drop", "cancel"]),
+        records.length - queue.count(["drop", "cancel"], beganAt),
       ],
       [Math.min(waiting, active, delayed, dead), 0, Infinity],
     ] as const;
@@ -281,7 +325,8 @@ class Office {
     const known = this.#finishers.get(queue);
     // A worker ends at once if its program only knew an earlier log of this name.
     if (known?.worker.hasFailed === false) {
-      if (!known.progress.look(known.worker.slowKey)) known.worker.goOn();
+      const mayStart = known.progress.look(known.worker.slowKey);
+      if (!mayStart || queue.settings.at(-1)?.activeMax === 1) known.worker.goOn();
       return;
     }
     const isSlow = this.#scene.world.plan.badDay && queue.settings.at(-1)?.order === "key";
@@ -289,11 +334,21 @@ class Office {
     this.#finishers.set(queue, { worker, progress: new Progress(this.#scene, this.#runs, queue) });
   }
 
-  /** Removes only what may rightly hold up a queue: a pause, a far due time, too many dead jobs. */
+  /**
+   * Removes only what may rightly hold up a queue: a pause, a low limit, a far due time, too many
+   * dead jobs.
+   */
   async #clear(program: Program, queue: TrueQueue, place: Place): Promise<void> {
     const { ledger, world } = this.#scene;
     if (queue.settings.at(-1)?.paused === true)
       await this.#change(program, place, { paused: false });
+    const { activeMax = 0, startsMax = 0 } = queue.settings.at(-1) ?? {};
+    const count = queue.unfinished().length;
+    const low = Object.entries({ activeMax, startsMax }).filter(
+      ([, max]) => max > 0 && 2 * max < count,
+    );
+    if (count > limitedJobsMax && low.length > 0)
+      await this.#change(program, place, Object.fromEntries(low.map(([name]) => [name, count])));
     const isFull = ledger.queues.parkedCount >= (world.plan.limits.queues?.parkedMax ?? Infinity);
     if (isFull && queue.parked().some(({ state }) => state === "dead")) {
       await this.order(program, place, "dropDead");

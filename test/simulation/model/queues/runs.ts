@@ -1,10 +1,11 @@
 /**
  * Each call of a handler, and the checks at its start: the job is due and unfinished, it is the
- * next of its key, and no other handler holds it or its key.
+ * next of its key, and no other handler holds it or its key. The queue has room for it.
  */
 import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import type { Write } from "../writes.js";
+import type { Grant } from "./grant-ledger.js";
 import { isEnd } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
 
@@ -17,6 +18,7 @@ export interface Run {
   readonly queue: TrueQueue;
   readonly record: TrueRecord;
   readonly attempt: number;
+  readonly grant: Grant;
   readonly beganAt: number;
   /** The step at which the handler ended, its signal aborted, or its process died. */
   heldUntil: number;
@@ -64,6 +66,7 @@ export class Runs {
     if (haveRightSpeed) {
       this.#checkState(run);
       this.#checkAlone(run);
+      this.#checkRoom(run);
     }
     if (areTrusted) this.#checkDue(run);
     this.all.push(run);
@@ -83,7 +86,10 @@ export class Runs {
 
   #checkState(run: Run): void {
     const { queue, record, attempt } = run;
-    const events = queue.eventsOf(record.offset).filter(({ cause }) => cause !== "skip");
+    // A job may be skipped or cancelled on its way to the handler.
+    const events = queue
+      .eventsOf(record.offset)
+      .filter(({ cause }) => cause !== "skip" && cause !== "cancel");
     const last = events.at(-1);
     if (isEnd(last)) this.#violate("job-state", run, `although it ended at step ${last?.at ?? 0}`);
     const failures = last?.parked?.attempts ?? 0;
@@ -114,6 +120,20 @@ export class Runs {
         !this.hasResult(each),
     );
     if (other !== undefined) this.#violate("job-overlap", run, `while ${nameOf(other)}`);
+  }
+
+  /** A lease that still holds was in force at each later grant, and counted for that one's limit. */
+  #checkRoom(run: Run): void {
+    const held = [...this.all, run]
+      .filter(
+        (each) => each.heldUntil === Infinity && each.queue === run.queue && !this.hasResult(each),
+      )
+      .sort((one, other) => one.grant.nth - other.grant.nth);
+    for (const [nth, each] of held.entries()) {
+      const { activeMax } = each.grant.limits;
+      if (activeMax > 0 && nth >= activeMax)
+        this.#violate("active-max", each, `beside ${nth} others, but the limit is ${activeMax}`);
+    }
   }
 
   hasResult({ result }: Run): boolean {

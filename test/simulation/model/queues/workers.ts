@@ -123,7 +123,10 @@ export class Worker {
       return world.violate("wrong-read", `${this.name} gets ${job.text()} as job ${offset}`);
     }
     handle.used(queue.log, this.name);
-    const run = { worker: this, queue, record, attempt, beganAt: ledger.now, heldUntil: Infinity };
+    const grant = ledger.grants.all.get(lease);
+    if (grant === undefined) return world.violate("stranger", `no leader has granted ${lease}`);
+    const times = { beganAt: ledger.now, heldUntil: Infinity };
+    const run = { worker: this, queue, record, attempt, grant, ...times };
     runs.begin(run);
     this.#running.add(run);
     scene.tally.reads += 1;

@@ -1,0 +1,90 @@
+/**
+ * The ledger's part for leases. No entry has them, so this watches the leaders. A grant counts only
+ * once an answer has it, because a deposed leader goes on granting until it tries to answer.
+ */
+import { newerQueueDefaults } from "../../../../src/common/api/queues.js";
+import type { Taken } from "../../../../src/common/api/queues.js";
+import { Dispatcher } from "../../../../src/service/queues/dispatcher.js";
+import { Holders } from "../../../../src/service/queues/holders.js";
+import type { Lease } from "../../../../src/service/queues/leases.js";
+import type { Simulation } from "../../../../src/testing/simulation.js";
+
+export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
+  /** Its place among all grants of the run. */
+  readonly nth: number;
+  readonly at: number;
+  /** By the leader's monotonic clock, and by one that has the right speed. */
+  readonly leaderMs: number;
+  readonly trueMs: number;
+  /** The settings that the leader had applied. */
+  readonly limits: typeof newerQueueDefaults;
+  /** The queue's leases at its leader, including this one. */
+  readonly leaseCount: number;
+  /** The step at which the leader answered with it; Infinity if it never did. */
+  answeredAt: number;
+}
+
+export class GrantLedger {
+  /** By the text of the lease, oldest first. */
+  readonly all = new Map<string, Grant>();
+  readonly #simulation: Simulation;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  /** The grants of a queue that were sent to a worker, oldest first. */
+  answered(queue: number): Grant[] {
+    return [...this.all.values()].filter(
+      (grant) => grant.queue === queue && grant.answeredAt < Infinity,
+    );
+  }
+
+  /** Watches all leaders in this process. @returns A function that ends the watch. */
+  watch(): () => void {
+    const take = Reflect.get(Dispatcher.prototype, "take");
+    const grant = Reflect.get(Holders.prototype, "grant");
+    const dispatchers = new WeakMap<Holders, Dispatcher>();
+    const noteGrant = this.#noteGrant.bind(this);
+    const noteAnswer = this.#noteAnswer.bind(this);
+    // An async function would delay the answer, and so change what seeds do.
+    Dispatcher.prototype.take = function (request, signal) {
+      dispatchers.set(this.holders, this);
+      const answer = take.call(this, request, signal);
+      answer.then(noteAnswer, () => undefined);
+      return answer;
+    };
+    Holders.prototype.grant = function (worker, job, attempt) {
+      const lease = grant.call(this, worker, job, attempt);
+      const dispatcher = dispatchers.get(this);
+      if (dispatcher !== undefined) noteGrant(dispatcher, lease);
+      return lease;
+    };
+    return () => {
+      Dispatcher.prototype.take = take;
+      Holders.prototype.grant = grant;
+    };
+  }
+
+  #noteGrant({ queue, holders, parts }: Dispatcher, { text, offset, term }: Lease): void {
+    this.all.set(text, {
+      queue: queue.queue,
+      offset,
+      term,
+      nth: this.all.size,
+      at: this.#simulation.stepCount,
+      leaderMs: parts.clock.now(),
+      trueMs: this.#simulation.nowMs,
+      limits: { ...newerQueueDefaults, ...queue.settings },
+      leaseCount: holders.leases.size,
+      answeredAt: Infinity,
+    });
+  }
+
+  #noteAnswer({ jobs }: Taken): void {
+    for (const { lease } of jobs) {
+      const grant = this.all.get(lease);
+      if (grant !== undefined) grant.answeredAt = this.#simulation.stepCount;
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Checks the leases that leaders have given out: they keep the queue's limits, and none is for a job
+ * that was cancelled or replaced. runs.ts checks `activeMax` again, as the handlers see it.
+ */
+import type { Scene } from "../feature.js";
+import type { Grant } from "./grant-ledger.js";
+import type { TrueQueue } from "./queue-ledger.js";
+
+export function judgeGrants(scene: Scene, queue: TrueQueue): void {
+  const grants = scene.ledger.grants.answered(queue.id);
+  for (const [nth, grant] of grants.entries()) {
+    const { offset, at, term, limits, leaseCount } = grant;
+    const { activeMax, startsMax, startsPerMs } = limits;
+    const violate = (promise: string, what: string): never => {
+      const job = `job ${offset} of ${String(queue)}`;
+      return scene.world.violate(promise, `${job} is leased at step ${at} in term ${term} ${what}`);
+    };
+    if (activeMax > 0 && leaseCount > activeMax)
+      violate("active-max", `as one of ${leaseCount}, but the limit is ${activeMax}`);
+    const first = startsMax > 0 ? grants[nth - startsMax] : undefined;
+    if (first !== undefined && isInPeriod(scene, queue, first, grant))
+      violate("starts-max", `after ${startsMax} others in ${startsPerMs} ms, from ${first.at} on`);
+    const end = queue.eventsOf(offset).find(({ cause }) => cause === "cancel" || cause === "drop");
+    if (end !== undefined && end.at < at)
+      violate("job-cancelled", `although it was cancelled at step ${end.at}`);
+    if (wasReplaced(queue, grant)) violate("job-replaced", "although its key has a newer job");
+  }
+}
+
+/** True if both grants are in one period, and all grants between them had to be counted. */
+function isInPeriod({ world }: Scene, queue: TrueQueue, first: Grant, last: Grant): boolean {
+  const { startsPerMs } = last.limits;
+  const meanwhile = queue.settings.filter(({ at }) => first.at <= at && at <= last.at);
+  const wasCounted = [first.limits, ...meanwhile].every(
+    (limits) => (limits.startsMax ?? 0) > 0 && (limits.startsPerMs ?? 0) >= startsPerMs,
+  );
+  if (!wasCounted) return false;
+  if (first.term === last.term) return last.leaderMs - first.leaderMs < startsPerMs;
+  return world.wallClocks.haveRightSpeed && last.trueMs - first.trueMs < startsPerMs;
+}
+
+/**
+ * True if the first attempt of a job starts although the leader must have seen a newer one. A record
+ * that arrives while the leader looks may be missed, so only two kinds count: those that came with
+ * the job, and those that are older than the queue.
+ */
+function wasReplaced(queue: TrueQueue, { offset, at }: Grant): boolean {
+  const { log, settings, createdAt } = queue;
+  const job = log.records[offset];
+  if (job?.key === undefined || settings.some(({ only }) => only !== "newest")) return false;
+  if (log.settings.some((each) => each.at >= createdAt && !each.keys)) return false;
+  if (queue.eventsOf(offset).some((event) => event.cause === "fail" && event.at <= at))
+    return false;
+  const newer = log.next({ key: job.key }, offset + 1);
+  return newer !== undefined && (newer.index === job.index || newer.at < createdAt);
+}
