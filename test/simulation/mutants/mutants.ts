@@ -13,6 +13,7 @@ import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { queueMutants } from "./queue-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
+import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
 
 export const mutants: readonly Mutant[] = [
@@ -24,4 +25,5 @@ export const mutants: readonly Mutant[] = [
   ...queueMutants,
   ...kafkaMutants,
   ...badDayMutants,
+  ...scheduleMutants,
 ];

@@ -15,6 +15,7 @@ import {
   firstKafkaSeed,
   firstModelSeed,
   firstQueueSeed,
+  firstScheduleSeed,
   modelSteps,
   planOf,
 } from "../plan.js";
@@ -23,6 +24,7 @@ import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
 import { queueMutants } from "./queue-mutants.js";
+import { scheduleMutants } from "./schedule-mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
 import { Workshop } from "./workshop.js";
@@ -121,6 +123,7 @@ const modelSeeds = [
   [queueMutants, firstQueueSeed],
   [kafkaMutants, firstKafkaSeed],
   [badDayMutants, firstBadDaySeed],
+  [scheduleMutants, firstScheduleSeed],
 ] as const;
 
 /** Returns the runs to try for a bug that only the model can find. */
