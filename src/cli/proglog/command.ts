@@ -1,5 +1,5 @@
 /**
- * The types of a `proglog` command.
+ * The types of a `proglog` command, and what commands share.
  *
  * A command checks its flags first. Only then does it get a session with a client.
  */
@@ -8,6 +8,7 @@ import type { Argv } from "yargs";
 import type { Client } from "../../client/client.js";
 import type { SecretOptions } from "../../client/grpc/secrets.js";
 import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { Output } from "./output.js";
 import type { ProglogSurroundings } from "./surroundings.js";
@@ -47,4 +48,10 @@ export interface ProglogCommand {
   readonly addFlags: (yargs: Argv) => Argv;
   /** Reads the flags and returns what to run. @throws UsageError */
   readonly plan: (split: SplitArguments) => RunCommand;
+}
+
+/** For a look before a change. A token may have the right to write, but not the right to list. */
+export function noneIfForbidden(error: unknown): undefined {
+  if (error instanceof ProglogError && error.code === "permission-denied") return undefined;
+  throw error;
 }

@@ -13,6 +13,7 @@ import { queuesCommand } from "./queues.js";
 import { benchCommand } from "./records/bench.js";
 import { consumeCommand } from "./records/consume.js";
 import { produceCommand } from "./records/produce.js";
+import { schedulesCommand } from "./schedules.js";
 import { statusCommand } from "./status.js";
 
 export const proglogCommands: readonly ProglogCommand[] = [
@@ -21,6 +22,7 @@ export const proglogCommands: readonly ProglogCommand[] = [
   logsCommand,
   cursorsCommand,
   queuesCommand,
+  schedulesCommand,
   statusCommand,
   membersCommand,
   transferLeaderCommand,

@@ -8,9 +8,9 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
-import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
+import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logFlag } from "./flags.js";
 import { harmless } from "./queue-lines.js";
@@ -109,12 +109,6 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
     }
     return exitCodes.done;
   };
-}
-
-/** A token may have the right to move a cursor, but not the right to list cursors. */
-function noneIfForbidden(error: unknown): undefined {
-  if (error instanceof ProglogError && error.code === "permission-denied") return undefined;
-  throw error;
 }
 
 function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {

@@ -21,6 +21,7 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   "unknown-log": "Run proglog logs to see them.",
   "unknown-cursor": "Run proglog cursors to see them.",
   "unknown-queue": "Run proglog queues to see them, and name the log with --log.",
+  "unknown-schedule": "Run proglog schedules to see them, and name the log with --log.",
   "cursor-taken": "consume --exclusive waits until the cursor is free.",
   "disk-full": "Free some space on the nodes' disks.",
   overloaded: "Try again later, or send less at once.",

@@ -146,6 +146,19 @@ export function isOn(split: SplitArguments, flag: string): boolean {
   return Array.isArray(given) ? given.at(-1) === true : given === true;
 }
 
+/** @throws UsageError if the value isn't one of the words. */
+export function choiceOf<const Word extends string>(
+  split: SplitArguments,
+  flag: string,
+  words: readonly Word[],
+): Word | undefined {
+  const given = textOf(split, flag);
+  const word = words.find((known) => known === given);
+  if (word === given) return word;
+  const range = `${words.slice(0, -1).join(", ")} or ${words.at(-1) ?? ""}`;
+  throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${range}.`);
+}
+
 /** @throws UsageError if the value isn't an integer in the range. */
 export function integerOf(
   split: SplitArguments,

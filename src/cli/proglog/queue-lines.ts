@@ -5,8 +5,8 @@
 import { formatDuration } from "../../agent/options/duration.js";
 import type { JobError } from "../../common/api/job-error.js";
 import { errorSummary } from "../../common/api/job-error.js";
-import type { ListedJob, QueueStatus } from "../../common/api/queues.js";
-import { jobStates } from "../../common/api/queues.js";
+import type { JobStateName, JobStatus, ListedJob, QueueStatus } from "../../common/api/queues.js";
+import { jobStates, newerQueueDefaults } from "../../common/api/queues.js";
 import { recordJson, timestampText } from "../../http/response/representation.js";
 import { counted } from "../../service/explain/types.js";
 import { logRecordOf } from "./records/consume.js";
@@ -39,6 +39,7 @@ export function queueLines(queues: readonly QueueStatus[]): string[] {
 
 /** The settings have the names of their flags. */
 export function statusLines(queue: QueueStatus): string[] {
+  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
   return tableLines([
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
     ["paused", queue.paused ? "yes" : "no"],
@@ -50,29 +51,48 @@ export function statusLines(queue: QueueStatus): string[] {
     ["lease", formatDuration(queue.leaseMs)],
     ["keep-dead", formatDuration(queue.deadMs)],
     ["order", queue.order],
+    ["only", only],
+    ["active-max", activeMax === 0 ? "no limit" : String(activeMax)],
+    ["starts-max", startsMax === 0 ? "no limit" : String(startsMax)],
+    ["starts-per", formatDuration(startsPerMs)],
     ...(queue.workers.length === 0 ? [["workers", "none"]] : []),
     ...queue.workers.map(({ name, active }) => ["worker", `${name}, ${active} active`]),
+  ]);
+}
+
+/** What `queues job` prints. */
+export function jobStatusLines(job: JobStatus & JobError): string[] {
+  const { offset, state, attempt, atMs, worker, error } = job;
+  return tableLines([
+    ["job", String(offset)],
+    ["state", state],
+    ...(attempt === 0 ? [] : [["attempt", String(attempt)]]),
+    ...(atMs === undefined ? [] : [[state === "dead" ? "died" : "due", timestampText(atMs)]]),
+    ...(worker === undefined ? [] : [["worker", worker]]),
+    ...(error === null ? [] : [["error", errorSummary(job)]]),
   ]);
 }
 
 type Job = Parameters<typeof logRecordOf>[0] & Omit<ListedJob, "record"> & JobError;
 
 /** A line for each job, because there can be too many jobs for a table. */
-export function jobLine(job: Job, isDelayed: boolean): string {
-  const { offset, key, attempt, atMs, error } = job;
+export function jobLine(job: Job, state: JobStateName): string {
+  const { offset, key, attempt, atMs, error, worker } = job;
+  const tries = state === "active" ? `attempt ${attempt}` : `after ${counted(attempt, "attempt")}`;
   return [
     offset,
-    `${isDelayed ? "due" : "died"} ${timestampText(atMs)}`,
+    `${state === "dead" ? "died" : "due"} ${timestampText(atMs)}`,
     ...(key === undefined ? [] : [`key ${JSON.stringify(key)}`]),
-    ...(attempt === 0 ? [] : [`after ${counted(attempt, "attempt")}`]),
+    ...(attempt === 0 ? [] : [tries]),
+    ...(worker === undefined ? [] : [`worker ${JSON.stringify(worker)}`]),
     ...(error === null ? [] : [errorSummary(job)]),
   ].join("  ");
 }
 
 /** The record as `consume --json` prints it, with the fields of the job. */
 export function jobJson(job: Job): string {
-  const { attempt, atMs, error, errorDetails } = job;
-  const fields = JSON.stringify({ attempt, atMs, error, errorDetails });
+  const { attempt, atMs, error, errorDetails, worker } = job;
+  const fields = JSON.stringify({ attempt, atMs, error, errorDetails, worker });
   // A line break in a JSON value is only white space, and mustn't become an escape.
   const record = recordJson(logRecordOf(job)).replace(/[\t\n\r]/g, " ");
   return `${record.slice(0, -1)},${fields.slice(1)}`;

@@ -1,5 +1,5 @@
 /**
- * `proglog queues`: shows and changes work queues, and their dead and delayed jobs.
+ * `proglog queues`: shows and changes work queues, and their jobs.
  *
  * Only `set` creates a queue, so a mistyped name never does.
  */
@@ -7,15 +7,31 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { ClientLog } from "../../client/grpc/client-log.js";
-import type { QueueSettings } from "../../common/api/queues.js";
-import { queueRanges } from "../../common/api/queues.js";
+import type { QueueSettings, RangeName } from "../../common/api/queues.js";
+import { newerQueueDefaults, queueRanges } from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { counted } from "../../service/explain/types.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, Session } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
-import { durationOf, integerOf, isOn, logFlag, textFlag, textOf, textsOf } from "./flags.js";
-import { harmless, jobJson, jobLine, queueLines, statusLines } from "./queue-lines.js";
+import {
+  choiceOf,
+  durationOf,
+  integerOf,
+  isOn,
+  logFlag,
+  textFlag,
+  textOf,
+  textsOf,
+} from "./flags.js";
+import {
+  harmless,
+  jobJson,
+  jobLine,
+  jobStatusLines,
+  queueLines,
+  statusLines,
+} from "./queue-lines.js";
 
 const settingFlags = {
   attempts: { ...textFlag, describe: "set: how often a job is tried" },
@@ -24,6 +40,10 @@ const settingFlags = {
   lease: { ...textFlag, describe: "set: how long a silent worker keeps a job" },
   "keep-dead": { ...textFlag, describe: "set: how long dead jobs are kept: 14d" },
   order: { ...textFlag, describe: "set: key or none" },
+  only: { ...textFlag, describe: "set: all, or newest job of a key" },
+  "active-max": { ...textFlag, describe: "set: jobs at once; 0 is no limit" },
+  "starts-max": { ...textFlag, describe: "set: starts in a period; 0 is no limit" },
+  "starts-per": { ...textFlag, describe: "set: the period of --starts-max: 1s" },
   from: { ...textFlag, describe: "set, if new: earliest, latest or an offset" },
 } as const;
 
@@ -32,7 +52,11 @@ const jobFlags = {
   key: { ...textFlag, describe: "Select the jobs of this key" },
   all: { boolean: true, describe: "retry, drop: all jobs; list: all logs" },
   delayed: { boolean: true, describe: "retry, drop: delayed jobs, not dead ones" },
+  state: { ...textFlag, describe: "drop: dead, delayed, waiting, active or any" },
+  wait: { ...textFlag, describe: "job: wait this long for its end: 30s" },
 } as const;
+
+const listedStates = ["waiting", "active", "delayed", "dead"] as const;
 
 /** Each action with the flags that it takes. */
 const actions = {
@@ -42,28 +66,34 @@ const actions = {
   delete: [],
   pause: [],
   resume: [],
+  job: ["wait"],
+  waiting: ["offset", "key"],
+  active: ["offset", "key"],
   dead: ["offset", "key"],
   delayed: ["offset", "key"],
-  retry: Object.keys(jobFlags),
-  drop: Object.keys(jobFlags),
+  retry: ["offset", "key", "all", "delayed"],
+  drop: ["offset", "key", "all", "delayed", "state"],
 };
 type Action = keyof typeof actions;
 
 export const queuesCommand: ProglogCommand = {
-  usage: "queues [action] [name]",
+  usage: "queues [action] [name] [job]",
   summary: "Show or change work queues",
   examples: [
     ["proglog queues", "the queues of all logs"],
     ["proglog queues set senders --attempts 8", "create or change a queue"],
+    ["proglog queues job senders 7 --wait 30s", "wait for the job at offset 7"],
     ["proglog queues dead senders --log mails", "dead jobs, with their errors"],
     ["proglog queues retry senders --key ann", "try her dead jobs again"],
     ["proglog queues drop senders --delayed --all", "cancel all delayed jobs"],
+    ["proglog queues drop q --state any --key ann", "cancel all her jobs"],
   ],
   actions: Object.keys(actions),
   addFlags: (yargs: Argv) =>
     yargs
       .positional("action", { type: "string", describe: Object.keys(actions).join(", ") })
       .positional("name", { type: "string", describe: "Name of the queue" })
+      .positional("job", { type: "string", describe: "job: its offset" })
       .options({ log: logFlag, ...settingFlags, ...jobFlags })
       .option("json", { boolean: true, describe: "Print JSON; for jobs, a line for each" }),
   plan: (split) => {
@@ -89,7 +119,7 @@ function planOf(split: SplitArguments) {
     throw new UsageError(`Unknown action ${JSON.stringify(word)} for queues; use ${range}.`);
   }
   const taken: readonly string[] = actions[action];
-  const stray = [...actions.set, ...actions.drop].find(
+  const stray = Object.keys({ ...settingFlags, ...jobFlags }).find(
     (one) => one in split && !taken.includes(one),
   );
   if (stray !== undefined) throw new UsageError(`queues ${action} doesn't take --${stray}.`);
@@ -109,6 +139,9 @@ function planOf(split: SplitArguments) {
   if (taken.includes("delayed") && isSelected === isOn(split, "all")) {
     throw new UsageError(`queues ${action} needs either --all, or --offset or --key.`);
   }
+  if ("state" in split && "delayed" in split) {
+    throw new UsageError("Use either --state or --delayed.");
+  }
   const from = textOf(split, "from");
   return {
     action,
@@ -119,10 +152,26 @@ function planOf(split: SplitArguments) {
       from === undefined || from === "earliest" || from === "latest"
         ? from
         : offsetOf("from", from),
-    isDelayed: action === "delayed" || isOn(split, "delayed"),
+    job: jobOf(split, action),
+    waitMs: durationOf(split, "wait", queueRanges.delayMs),
+    state:
+      listedStates.find((state) => state === action) ??
+      choiceOf(split, "state", [...listedStates, "any"]) ??
+      (isOn(split, "delayed") ? "delayed" : "dead"),
     hasLog: "log" in split,
     isAll: isOn(split, "all"),
   } as const;
+}
+
+/** The offset of the job to look up. @throws UsageError */
+function jobOf({ job }: SplitArguments, action: Action): number | undefined {
+  if (action !== "job") {
+    if (job === undefined) return undefined;
+    throw new UsageError(`queues ${action} takes nothing after the queue's name.`);
+  }
+  const offset = typeof job === "string" && /^\d{1,16}$/.test(job) ? Number(job) : NaN;
+  if (Number.isSafeInteger(offset)) return offset;
+  throw new UsageError("queues job needs a queue's name, and then the offset of the job.");
 }
 
 function offsetOf(flag: string, text: string): number {
@@ -131,14 +180,15 @@ function offsetOf(flag: string, text: string): number {
 
 /** Only the settings that are given. @throws UsageError */
 function settingsOf(split: SplitArguments): Partial<QueueSettings> {
-  const { minimum: min, maximum: max } = queueRanges.attempts;
-  const order = textOf(split, "order");
-  if (order !== undefined && order !== "key" && order !== "none") {
-    throw new UsageError(`--order can't be ${JSON.stringify(order)}; it takes key or none.`);
-  }
+  const countOf = (flag: string, range: RangeName): number | undefined =>
+    integerOf(split, flag, { min: queueRanges[range].minimum, max: queueRanges[range].maximum });
   const settings = {
-    order,
-    attempts: integerOf(split, "attempts", { min, max }),
+    order: choiceOf(split, "order", ["key", "none"]),
+    only: choiceOf(split, "only", ["all", "newest"]),
+    attempts: countOf("attempts", "attempts"),
+    activeMax: countOf("active-max", "activeMax"),
+    startsMax: countOf("starts-max", "startsMax"),
+    startsPerMs: durationOf(split, "starts-per", queueRanges.startsPerMs),
     backoffMs: durationOf(split, "backoff", queueRanges.backoffMs),
     backoffMsMax: durationOf(split, "backoff-max", queueRanges.backoffMsMax),
     leaseMs: durationOf(split, "lease", queueRanges.leaseMs),
@@ -173,6 +223,10 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
     await queue.delete(limits);
     return print(JSON.stringify({ deleted: name }), [`deleted ${name}`]);
   }
+  if (plan.job !== undefined) {
+    const status = await queue.job(plan.job, { ...limits, waitMs: plan.waitMs });
+    return print(JSON.stringify(status), jobStatusLines(status));
+  }
   if (actions[action].length > 0 && action !== "set") return runOnJobs(plan, queue, session, print);
   const wanted = action === "set" ? settings : { paused: action === "pause" };
   const after = await queue.set(wanted, limits);
@@ -182,35 +236,37 @@ async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   }
   await print(JSON.stringify(after), statusLines(after));
   if (from !== undefined) surroundings.complain(`--from is ignored, because ${name} exists.`);
-  if (Object.entries(wanted).every(([setting, value]) => Reflect.get(before, setting) === value)) {
+  const old = { ...newerQueueDefaults, ...before };
+  if (Object.entries(wanted).every(([setting, value]) => Reflect.get(old, setting) === value)) {
     surroundings.complain(`Nothing changed: ${name} was already so.`);
   }
 }
 
 async function runOnJobs(
-  { action, selection, isDelayed }: Plan,
+  { action, selection, state }: Plan,
   queue: ReturnType<ClientLog["queue"]>,
   { timeoutMs, stopping: signal, output, surroundings }: Session,
   print: Print,
 ): Promise<void> {
   const filter = { ...selection, timeoutMs, signal };
-  const state = isDelayed ? "delayed" : "dead";
-  if (action === "retry" || action === "drop") {
-    const changes = isDelayed
-      ? ({ retry: "runNow", drop: "cancel" } as const)
-      : ({ retry: "retryDead", drop: "dropDead" } as const);
-    const count = await queue[changes[action]](filter);
-    const what = `${action === "drop" ? "dropped" : "requeued"} ${counted(count, `${state} job`)}`;
+  if (action === "retry" || action === "drop" || state === "any") {
+    const drop = async (): Promise<number> =>
+      state === "dead" ? queue.dropDead(filter) : queue.cancel({ ...filter, state });
+    const retry = state === "dead" ? "retryDead" : "runNow";
+    const count = await (action === "drop" ? drop() : queue[retry](filter));
+    const noun = `${state === "any" ? "unfinished" : state} job`;
+    const what = `${action === "drop" ? "dropped" : "requeued"} ${counted(count, noun)}`;
     await print(JSON.stringify({ count }), [what]);
-    const other = isDelayed ? "" : " For delayed jobs, add --delayed.";
-    if (count === 0) surroundings.complain(`Nothing changed: no ${state} job matches.${other}`);
+    const other = action === "drop" ? "other jobs, add --state" : "delayed jobs, add --delayed";
+    const hint = state === "dead" ? ` For ${other}.` : "";
+    if (count === 0) surroundings.complain(`Nothing changed: no ${noun} matches.${hint}`);
     return;
   }
   let count = 0;
   for await (const job of queue[state](filter)) {
     if (output.gone.aborted) return;
     count += 1;
-    await print(jobJson(job), [jobLine(job, isDelayed)]);
+    await print(jobJson(job), [jobLine(job, state)]);
   }
   if (count === 0) surroundings.complain(`There are no such ${state} jobs.`);
 }

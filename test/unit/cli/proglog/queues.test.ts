@@ -1,4 +1,4 @@
-/** `proglog queues` and `produce --delay` on a simulated cluster. */
+/** `proglog queues`, `schedules` and `produce --delay` on a simulated cluster. */
 import { PassThrough } from "node:stream";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -85,13 +85,105 @@ test("dead jobs are shown as text, retried and dropped", async () => {
   expect(await json("queues show q")).toMatchObject({ waiting: 1, dead: 0 });
 });
 
-test.each(["resume q", "set q --attempts 5", "retry q --all", "drop q --delayed --key k"])(
-  "queues %s says that nothing changed",
-  async (line) => {
-    const complaints = [expect.stringContaining("Nothing changed")];
-    expect(await run(`queues ${line}`)).toMatchObject({ code: exitCodes.done, complaints });
-  },
-);
+test("limits are set, shown and lifted", async () => {
+  await run("logs set default --keys");
+  const flags = "--active-max 5 --starts-max 100 --starts-per 1m --only newest";
+  const settings = { activeMax: 5, startsMax: 100, startsPerMs: 60_000, only: "newest" };
+  expect(await json(`queues set q ${flags}`)).toMatchObject(settings);
+  expect((await run("queues set q --active-max 0")).printed).toMatch(
+    /^only +newest\nactive-max +no limit\nstarts-max +100\nstarts-per +1m$/m,
+  );
+});
+
+test("waiting and active jobs are listed, looked up and cancelled", async () => {
+  await run("produce --key ann a b");
+  await run("produce --key bob c");
+  await run("produce --key ann --delay 5d d");
+  await run("queues set q --active-max 1");
+  let signal: AbortSignal | undefined;
+  const hold = async (job: { signal: AbortSignal }): Promise<unknown> => {
+    ({ signal } = job);
+    return new Promise((resolve) => job.signal.addEventListener("abort", resolve));
+  };
+  const queue = cluster.client().queue("q");
+  const worker = queue.work(hold, { name: "w\u202e", onError: () => undefined });
+  await cluster.until(() => signal !== undefined);
+  await run("queues pause q");
+  expect((await run("queues active q")).printed).toMatch(
+    /^0 {2}due \S+Z {2}key "ann" {2}attempt 1 {2}worker "w\\u202e"\n$/,
+  );
+  expect(await json("queues active q")).toMatchObject({ offset: 0, worker: "w\u202e" });
+  expect((await run("queues waiting q")).printed).toMatch(/^1 .*\n2 .*\n$/);
+  expect((await run("queues job q 0")).printed).toMatch(/^state +active\nattempt +1\ndue /m);
+  // The wait is longer than --timeout.
+  expect(await json("queues job q 2 --wait 30s")).toMatchObject({ offset: 2, state: "waiting" });
+  expect((await run("queues job q 9")).complaints.join()).toContain("(offset-out-of-range)");
+
+  expect((await run("queues drop q --state any --key ")).printed).not.toMatch(/dropped [1-9]/);
+  const ending = json("queues job q 2 --wait 1h");
+  expect(await json("queues drop q --state waiting --key bob")).toEqual({ count: 1 });
+  expect(await ending).toMatchObject({ state: "finished" });
+  const { printed } = await run("queues drop q --state any --key ann");
+  expect(printed).toBe("dropped 3 unfinished jobs\n");
+  await cluster.until(() => signal?.aborted === true);
+  await worker.close();
+});
+
+test("schedules are set, listed and deleted", async () => {
+  const cron = "--cron @daily --time-zone Europe/Berlin";
+  const created = await run(`schedules set daily x ${cron}`);
+  expect(created.printed).toMatch(/^created daily, which next runs at \S+T2[23]:00:00\S*Z\n$/);
+  expect((await run(`schedules set daily y ${cron}`)).printed).toMatch(/^daily next runs at /);
+  const poll = 'schedules set poll {"n":1} --value-json --every 1m --key k --header a=1';
+  expect(await json(poll)).toMatchObject({ everyMs: 60_000, lastOffset: null, created: true });
+  await cluster.advance(90_000);
+  expect(await json("consume")).toMatchObject({ message: { n: 1 }, key: "k", headers: { a: "1" } });
+  const { printed } = await run("schedules");
+  expect(printed).toMatch(/^daily +@daily in Europe\/Berlin +daily +\S+Z +- +-$/m);
+  expect(printed).toMatch(/^poll +every 1m +k +\S+Z +\S+Z +0$/m);
+  expect(await json("schedules delete poll")).toEqual({ deleted: "poll" });
+  expect((await run("schedules delete poll")).complaints.join()).toContain("(unknown-schedule)");
+  expect(await json("schedules")).toMatchObject([{ name: "daily" }]);
+});
+
+test.each([
+  ["schedules set s x --cron often", "--cron"],
+  ["schedules set s x --cron @daily --time-zone Mars/Base", "--time-zone"],
+  ["schedules set s x --cron @daily --time-zone ", "--time-zone"],
+  ["schedules set s x --every 1s --time-zone UTC", "--time-zone"],
+  ["schedules set s x --every 10ms", "--every"],
+  ["schedules set s x --every 1s --cron @daily", "--every"],
+  ["schedules set s x", "--cron"],
+  ["schedules set s --every 1s", "value"],
+  ["schedules set s x --every 1s --value-json", "--value-json"],
+  ["schedules delete", "name"],
+  ["schedules delete s --key k", "--key"],
+  ["queues drop q --all --state ", "--state"],
+  ["queues drop q --state any", "--all"],
+  ["queues drop q --state any --offset ", "--offset"],
+  ["queues drop q 7 --state any --all", "after the queue's name"],
+  ["queues drop q --state any --delayed --all", "--delayed"],
+  ["queues retry q --state any --all", "--state"],
+  ["queues job q", "offset"],
+  ["queues job q 0 --wait 5", "--wait"],
+  ["queues set q --active-max 1.5", "--active-max"],
+  ["queues set q --starts-per 0", "--starts-per"],
+  ["queues set q --only last", "--only"],
+])("%s is refused, and the error says %s", async (line, words) => {
+  const complaints = [expect.stringContaining(words)];
+  expect(await run(line)).toEqual({ code: exitCodes.usage, complaints, printed: "" });
+});
+
+test.each([
+  "resume q",
+  "set q --active-max 0",
+  "set q --attempts 5",
+  "retry q --all",
+  "drop q --delayed --key k",
+])("queues %s says that nothing changed", async (line) => {
+  const complaints = [expect.stringContaining("Nothing changed")];
+  expect(await run(`queues ${line}`)).toMatchObject({ code: exitCodes.done, complaints });
+});
 
 test.each(["show", "pause", "dead", "delete"])("queues %s creates no queue", async (action) => {
   expect((await run(`queues ${action} typo`)).complaints.join()).toContain("(unknown-queue)");
