@@ -34,6 +34,7 @@ import type { Consistency, ConsumeOptions, From, ReadOptions } from "./options/r
 import { Queue, queuesOf } from "./queues/queue.js";
 import type { QueueOptions } from "./queues/queue.js";
 import type { JobRecords } from "./queues/worker.js";
+import { RangeEnd } from "./range-end.js";
 import type { Deadline } from "./retries.js";
 import { deleteSchedule, listSchedules, putSchedule, untypedValueOf } from "./schedules.js";
 import type { ScheduleOptions, ScheduleValue } from "./schedules.js";
@@ -109,6 +110,8 @@ interface Delivery<Item> extends OwnTerms {
 interface OwnTerms extends Pick<Range, "bookmark"> {
   /** Only with `key`: as in `KeyMatch`. */
   readonly last?: number | undefined;
+  /** Hears that no further record before this offset matches. */
+  readonly onProgress?: ((offset: number) => void) | undefined;
 }
 
 /**
@@ -241,7 +244,7 @@ export class LogBase<
 
   async *#records(
     options: ConsumeOptions,
-    { left, ready, loop, last, bookmark }: Delivery<Item>,
+    { left, ready, loop, last, bookmark, onProgress }: Delivery<Item>,
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
@@ -255,9 +258,20 @@ export class LogBase<
     const range = { from, follow, match, consistency, signal, deadlineMs, limit, bookmark };
     try {
       await this.#log.find(range, consistency, "loop");
-      for await (const items of this.#transport.records(range, loop)) {
-        if (typeof items === "number") loop?.leaveOut(items);
-        else yield* (ready.items = items);
+      const end = options.to === undefined ? undefined : new RangeEnd(options.to);
+      if (typeof options.to === "number") {
+        const isKnown = typeof from === "number" && from >= 0;
+        end?.pass(isKnown ? from : await this.#transport.offsetOf(from, consistency, range));
+      }
+      for await (const items of end?.isReached === true
+        ? []
+        : this.#transport.records(range, loop)) {
+        if (typeof items === "number") {
+          const offset = end?.pass(items) ?? items;
+          loop?.leaveOut(offset);
+          onProgress?.(offset);
+        } else yield* (ready.items = end?.cut(items) ?? items);
+        if (end?.isReached === true) return;
         signal.throwIfAborted();
       }
     } catch (error) {
@@ -300,7 +314,8 @@ export class LogBase<
     return Table.open<Item>(
       {
         endOffset: async (limits) => this.#ask(limits, end, "loop"),
-        consume: (range) => untyped.#loop(range, { bookmark }),
+        consume: (range, onProgress) => untyped.#loop(range, { bookmark, onProgress }),
+        run: async (limits, steps) => this.#calls.run(limits, [], steps),
         clock: this.#calls.parts.clock,
         rowOf: (record) => transport.rowOf(record),
       },

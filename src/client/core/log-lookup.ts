@@ -5,6 +5,7 @@
  * log gets its name, nothing that was meant for the old log reaches the new one. Requests carry the
  * name too, because a new cluster at the same addresses may give the id to another log.
  */
+import type { LogSettings } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Calls } from "./calls.js";
@@ -18,8 +19,8 @@ export const defaultLogName = "default";
 export class LogLookup {
   readonly name: string;
   readonly calls: Calls;
-  /** True: the first append or loop creates the log if it doesn't exist. */
-  mayCreate = false;
+  /** If defined, the first append or loop creates a missing log with these settings. */
+  newSettings: LogSettings | undefined;
   #id: number | undefined;
   /** True once the leader has confirmed that the log exists. */
   #isConfirmed = false;
@@ -114,8 +115,9 @@ export class LogLookup {
           if (wasFound || !hasCode(error, "unknown-log")) throw error;
           // Another call may have created the log since this one asked.
           if (this.#id !== undefined) return this.#id;
-          if (!this.mayCreate || use === undefined) throw error;
-          return (await calls.ask("putLog", { log: name, settings: {} }, limits)).log.id;
+          const { newSettings: settings } = this;
+          if (settings === undefined || use === undefined) throw error;
+          return (await calls.ask("putLog", { log: name, settings }, limits)).log.id;
         });
       // Another call may have found the log first.
       this.#id ??= found;

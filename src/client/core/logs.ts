@@ -22,10 +22,10 @@ import type { StandardSchema } from "./typed/values.js";
 /** Options of `client.log()`. */
 export interface LogOptions {
   /**
-   * True: the first append or loop creates the log if it doesn't exist. The caller then needs the
-   * right `admin`. Default false.
+   * True, or the settings of a new log: the first append or loop creates the log if it doesn't
+   * exist. The caller then needs the right `admin`. A log that exists keeps its settings.
    */
-  readonly create?: boolean | undefined;
+  readonly create?: boolean | LogSettings | undefined;
 }
 
 /** Options of `client.log()` for values that a schema checks. */
@@ -74,6 +74,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     checkName(name);
     const { schema, json = false } = options as OpenOptions & { readonly json?: unknown };
     if (typeof json !== "boolean") throw invalid("Option json must be true or false.");
+    const settings = newSettingsOf(options.create);
     const values = schema !== undefined || json ? new Values(schema) : undefined;
     let known = this.#open.get(name);
     if (known === undefined) {
@@ -84,7 +85,8 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
         if (this.#open.get(name)?.lookup === lookup) this.#open.delete(name);
       });
     }
-    if (options.create === true) known.lookup.mayCreate = true;
+    if (settings !== undefined)
+      known.lookup.newSettings = { ...known.lookup.newSettings, ...settings };
     return values === undefined ? known.log : new TypedView(known.log, values);
   }
 
@@ -153,4 +155,12 @@ function checkSettings(settings: LogSettings): void {
     if (value === undefined || (Number.isSafeInteger(value) && Number(value) >= 0)) continue;
     throw invalid(`Option ${name} must be an integer from 0 up.`);
   }
+}
+
+/** What the option `create` asks for; undefined if the log must exist. @throws ProglogError */
+function newSettingsOf(create: LogOptions["create"] | null): LogSettings | undefined {
+  if (typeof create !== "object" || create === null) return create === true ? {} : undefined;
+  refuseUnknownOptions(create, [...retentionNames, "keys"]);
+  checkSettings(create);
+  return Object.fromEntries(Object.entries(create).filter(([, value]) => value !== undefined));
 }

@@ -6,10 +6,14 @@
  */
 import { callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
 import type { Clock } from "../../../common/clock.js";
+import { ProglogError } from "../../../common/errors.js";
 import type { CallOptions } from "../calls.js";
 import { invalid, isClosing } from "../errors.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
+import { onAbort } from "../on-abort.js";
+import { checkOffset } from "../options/read-options.js";
 import type { ConsumeOptions } from "../options/read-options.js";
+import type { Deadline } from "../retries.js";
 
 /** Options of `table`. `signal` and `timeoutMs` limit only the first read of the log. */
 export interface TableOptions extends CallOptions {
@@ -32,7 +36,13 @@ export interface Keyed {
 export interface TableParts<Row> {
   /** Creates the log if that is allowed, and says where it ends. */
   readonly endOffset: (options: CallOptions) => Promise<number>;
-  readonly consume: (options: ConsumeOptions) => AsyncGenerator<Keyed, void, undefined>;
+  /** @param onProgress Hears that no further record before an offset has the table's prefix. */
+  readonly consume: (
+    options: ConsumeOptions,
+    onProgress?: (offset: number) => void,
+  ) => AsyncGenerator<Keyed, void, undefined>;
+  /** Runs a call that the program awaits. */
+  readonly run: (options: CallOptions, steps: (limits: Deadline) => Promise<void>) => Promise<void>;
   /**
    * Returns a function that gives the record to the program, or undefined if the record removes its
    * key. The function throws if the value is invalid.
@@ -58,6 +68,11 @@ export class Table<Row> {
   readonly #closing = new AbortController();
   #onError: TableOptions["onError"];
   #following: Promise<void> | undefined;
+  /** The table has applied every record below this offset. */
+  #next = 0;
+  #hasEnded = false;
+  /** The calls of `waitFor`. Each is called when the table gets further, or ends. */
+  readonly #waiting = new Set<() => void>();
   #failure: { readonly error: unknown } | undefined;
 
   private constructor(parts: TableParts<Row>) {
@@ -75,6 +90,7 @@ export class Table<Row> {
       table.#take(record);
       from = Math.max(from, record.offset + 1);
     }
+    table.#next = from;
     table.#onError = onError;
     table.#following = table.#follow({ keyPrefix, from, follow: true });
     return table;
@@ -111,6 +127,43 @@ export class Table<Row> {
     return this.#listeners.add(listener);
   }
 
+  /**
+   * Resolves once the table has applied the record at this offset, such as that of a receipt.
+   *
+   * @throws ProglogError `unavailable` after `timeoutMs`, or if the table is closed first; the error
+   *   that has stopped the table; the signal's reason.
+   */
+  async waitFor(offset: number, options: CallOptions = {}): Promise<void> {
+    checkOffset(offset);
+    const { clock, run } = this.#parts;
+    await run(options, async ({ signal, deadlineMs }) => {
+      await new Promise<void>((resolve) => {
+        const end = (): void => {
+          this.#waiting.delete(look);
+          timer.cancel();
+          forget();
+          resolve();
+        };
+        const look = (): void => void ((offset < this.#next || this.#hasEnded) && end());
+        const timer = clock.setTimer(deadlineMs - clock.now(), end);
+        const forget = onAbort(signal, end);
+        this.#waiting.add(look);
+        look();
+      });
+      signal.throwIfAborted();
+    });
+    if (this.#failure !== undefined) throw this.#failure.error;
+    if (offset < this.#next) return;
+    const why = this.#hasEnded ? "The table is closed" : "The time is over";
+    const detail = `${why}, and the table hasn't reached offset ${offset}.`;
+    throw new ProglogError("unavailable", detail, { outcome: null });
+  }
+
+  #reach(next: number): void {
+    this.#next = Math.max(this.#next, next);
+    if (this.#waiting.size > 0) for (const look of this.#waiting) look();
+  }
+
   /** Stops following the log. The table keeps its records. Closing the client does the same. */
   async close(): Promise<void> {
     this.#closing.abort();
@@ -127,9 +180,12 @@ export class Table<Row> {
     const { clock } = this.#parts;
     let busyMs = 0;
     try {
-      for await (const record of this.#parts.consume({ ...range, signal })) {
+      for await (const record of this.#parts.consume({ ...range, signal }, (next) =>
+        this.#reach(next),
+      )) {
         const startMs = clock.now();
         this.#take(record);
+        this.#reach(record.offset + 1);
         busyMs += clock.now() - startMs;
         if (busyMs < busyMsMax) continue;
         busyMs = 0;
@@ -139,6 +195,9 @@ export class Table<Row> {
       if (signal.aborted || isClosing(error)) return;
       this.#failure = { error };
       this.#report(error);
+    } finally {
+      this.#hasEnded = true;
+      this.#reach(0);
     }
   }
 

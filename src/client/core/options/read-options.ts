@@ -41,6 +41,8 @@ export interface ConsumeOptions extends KeyOptions {
    * a `Date` for the first record at or after that time.
    */
   readonly from?: From | undefined;
+  /** The loop ends before this offset, or before the first record at or after this time. */
+  readonly to?: number | Date | undefined;
   /** True: wait for new records at the end of the log. Default false: stop there. */
   readonly follow?: boolean | undefined;
   /**
@@ -85,6 +87,7 @@ const readNames = ["consistency", "signal", "timeoutMs"];
 const needs = { start: "cursor", exclusive: "cursor", holder: "exclusive", leaseMs: "exclusive" };
 const consumeNames = [
   "from",
+  "to",
   "follow",
   "limit",
   "cursor",
@@ -135,6 +138,9 @@ export function checkConsume(options: object): void {
   if (typeof (given["holder"] ?? "") !== "string") throw invalid("Option holder must be a string.");
   checkFrom("from", from);
   checkFrom("start", start);
+  const { to = 0 } = given;
+  if (!isWithin(to, 0, Infinity) && !(to instanceof Date && !Number.isNaN(to.getTime())))
+    throw invalid("Option to must be an offset or a Date.");
 }
 
 function isWithin(given: unknown, least: number, most: number): boolean {

@@ -71,7 +71,8 @@ test("listeners that block for each of many records let the event loop turn", as
     }
   }
   const endOffset = async (): Promise<number> => Promise.resolve(0);
-  const table = await Table.open({ clock, consume, endOffset, rowOf: () => () => "row" }, {});
+  const run = async (): Promise<void> => Promise.resolve();
+  const table = await Table.open({ clock, consume, endOffset, run, rowOf: () => () => "row" }, {});
   table.onChange(() => (nowMs += 5));
   start();
   await new Promise((resolve) => setImmediate(resolve));
