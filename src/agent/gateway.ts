@@ -6,6 +6,7 @@
  * `/readyz` says whether it has found the members and the leader.
  */
 import { Channels } from "../client/grpc/channel.js";
+import type { LeaderHint } from "../common/errors.js";
 import { systemClock, systemRandom } from "../common/system.js";
 import { formatTraceparent } from "../common/traceparent.js";
 import { gatewayCall } from "../gateway/call.js";
@@ -65,12 +66,8 @@ export async function startGateway(
   const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
   const { nodeName, requestTimeoutMs, join } = options;
   const ports = { channels, clock, random: systemRandom };
-  const members: GatewayMembers = new GatewayMembers({
-    ...ports,
-    join,
-    logger,
-    onLeaderLost: (former) => void peers.leaveIfSilent(former.rpcAddr),
-  });
+  const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
+  const members: GatewayMembers = new GatewayMembers({ ...ports, join, logger, onLeaderLost });
   const metrics = new GatewayMetrics(() => {
     const { count, answeringCount, hasQuorum, endOffset, leader } = members;
     const certificateExpiresMs = tls?.validity.toMs;

@@ -24,7 +24,7 @@ export type ReadMark = (offset: number) => Promise<Mark>;
 
 /**
  * The least time between an answer of a cluster and an answer of its restored copy, in
- * milliseconds. What a program has read more recently needn't be checked before a write.
+ * milliseconds. A record that was read more recently needn't be checked before a write.
  */
 export const restoreMsMin = 1000;
 /** A reader by key takes a new mark once it has passed this many offsets without a match. */

@@ -8,7 +8,7 @@ import type { Mark } from "../core/bookmark.js";
 import { progressOf, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 
-/** What some lines of a stream have brought. */
+/** The contents of some lines of a stream. */
 export interface Lines {
   /** The records that come next. */
   readonly records: readonly HttpConsumedRecord[];

@@ -22,7 +22,7 @@ export interface LookoutParts {
   readonly onSilent: (server: string) => void;
 }
 
-/** What one round of questions has shown. */
+/** The result of one round of questions. */
 interface Sight {
   readonly isSilent: boolean;
   /** The highest term in the answers. Undefined if no node has answered. */

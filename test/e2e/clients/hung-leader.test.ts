@@ -1,4 +1,4 @@
-/** Callers over HTTP go on soon after the election if the leader hangs, wherever they are connected. */
+/** If the leader hangs, callers over HTTP go on soon after the election, at any server. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
 import { HttpClient } from "../../../src/client/http.js";

@@ -19,7 +19,7 @@ export interface TableOptions extends CallOptions {
    * Gets the error that has stopped the table, that of each new value that is invalid, and those of
    * listeners. Without this option, the errors of listeners are printed.
    */
-  readonly onError?: ((error: unknown) => void) | undefined;
+  readonly onError?: ((error: unknown) => unknown) | undefined;
 }
 
 /** The fields of a record that a table needs. */
@@ -106,7 +106,7 @@ export class Table<Row> {
    *
    * @returns A function that removes the listener.
    */
-  onChange(listener: (key: string, record: Row | undefined) => void): () => void {
+  onChange(listener: (key: string, record: Row | undefined) => unknown): () => void {
     checkFunction(listener, "A listener");
     return this.#listeners.add(listener);
   }
