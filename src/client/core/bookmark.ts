@@ -87,7 +87,7 @@ export class Bookmark {
 }
 
 /**
- * Checks that the log still has a record. One that is trimmed or damaged proves nothing, and passes.
+ * Checks that the log still has a record. A trimmed or damaged one proves nothing, and passes.
  *
  * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
  *   throws, if that is unknown.

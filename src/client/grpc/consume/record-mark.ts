@@ -1,4 +1,8 @@
-/** Makes the marks of a reader over gRPC (core/bookmark.ts). A mark keeps none of a record's bytes. */
+/**
+ * Makes the marks of a reader over gRPC (core/bookmark.ts).
+ *
+ * A mark never keeps a record's bytes, because the program may change or transfer them.
+ */
 import { crc32 } from "node:zlib";
 
 import { deltaOf } from "../../../common/api/gapped-batch.js";
