@@ -29,7 +29,12 @@ test("a reader whose records were trimmed gets an error, and can continue at any
       fields: { startOffset: 3 },
     });
   }
-  expect(await orders.cursor("billing")).toMatchObject({ offset: 1, lag: 3, holder: null });
+  expect(await orders.cursor("billing")).toMatchObject({
+    offset: 1,
+    lag: 1,
+    deleted: 2,
+    holder: null,
+  });
   await orders.setCursor("billing", 3);
   expect((await nextOf(orders.consume({ cursor: "billing" }))).text()).toBe("d");
 });
