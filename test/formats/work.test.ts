@@ -127,9 +127,10 @@ async function expectTopicsInUse({ kafkaAddr }: Addresses): Promise<void> {
     const send = async (epoch: number, sequence: number) =>
       sendPair(kafkaAddr, topic, { epoch, sequence });
     expect(await send(1, 2)).toMatchObject({ code: 0, offset: 2 });
-    expect(await send(1, 6)).toMatchObject({ code: codes.outOfOrderSequenceNumber });
     expect(await send(0, 4)).toMatchObject({ code: codes.invalidProducerEpoch });
     expect(await send(1, 4)).toMatchObject({ code: 0, offset: 4 });
+    // Only a producer's first append after a restore may leave a gap.
+    expect(await send(1, 8)).toMatchObject({ code: codes.outOfOrderSequenceNumber });
   }
 }
 
