@@ -32,7 +32,7 @@ export function printError(where: string, error: unknown): void {
     // eslint-disable-next-line no-console -- nothing else would show the error
     console.error(`proglog: an error in ${where}:`, error);
   } catch {
-    // The error can't be shown, or the program's console throws. There is nobody left to tell.
+    // The error can't be shown, or the program's console throws. Nothing else could show it.
   }
 }
 
