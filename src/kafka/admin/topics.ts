@@ -193,15 +193,20 @@ export function deleteTopicsApi(parts: AdminParts): Api {
   });
 }
 
+/** Names the topic's log to the leader, so that a late call spares a newer topic of that name. */
 async function remove(
   parts: AdminParts,
   call: KafkaCall,
-  log: string,
-  logId?: number,
+  name: string,
+  meant?: number,
 ): Promise<Failure> {
-  return changeTopic(parts, call, log, async () =>
-    parts.services.call("deleteLog", { log, logId }, context),
-  );
+  const { services } = parts;
+  return changeTopic(parts, call, name, async () => {
+    await services.logs.confirm();
+    const logId = meant ?? services.topics.logOf(name, 0);
+    if (logId === undefined) throw unknownTopic();
+    await services.call("deleteLog", { log: name, logId }, context);
+  });
 }
 
 async function deleteById(
@@ -214,7 +219,6 @@ async function deleteById(
   const name = topics.nameOf(id);
   const unknown = new KafkaError(isCurrent ? "unknownTopicId" : "notController");
   if (name === undefined) return { name: null, id, ...failureOf(unknown, "controller") };
-  // The log's id spares a topic that has taken the name in the meantime.
   const failure = await remove(parts, call, name, topics.logOf(name, 0));
   const isGone = failure.errorCode === codes.unknownTopicOrPartition;
   return {
