@@ -1,4 +1,7 @@
-/** Writes the table of APIs and versions in the guide for Kafka's clients, from the node's offer. */
+/**
+ * Makes the table of APIs and versions in the guide for Kafka's clients, from the node's offer.
+ * scripts/gen.ts uses it.
+ */
 import { readFileSync } from "node:fs";
 
 import { format, resolveConfig } from "prettier";

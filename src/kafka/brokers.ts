@@ -30,7 +30,7 @@ export interface BrokerView {
   readonly selfId: number;
   /**
    * Only members that work, because admin tools wait for an answer from each broker. Without a
-   * leader, this node may be the one that is cut off. Then all are listed, so that clients leave it.
+   * leader, this node may be the one that is cut off. Then it lists all, so clients can leave.
    */
   readonly brokers: readonly Broker[];
   readonly leader: Broker | undefined;

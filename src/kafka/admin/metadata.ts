@@ -2,14 +2,14 @@
  * Metadata, which tells clients the brokers, the topics, and whom to ask. Every node answers it.
  * DescribeCluster tells only the brokers, and DescribeLogDirs the sizes.
  *
- * | API             | what its versions add                                                        |
- * | --------------- | ---------------------------------------------------------------------------- |
- * | Metadata        | 1 the controller and racks, 2 the cluster's id, 3 the throttle time,         |
- * |                 | 4 the choice to create topics, 5 offline replicas, 7 the leader epoch,       |
- * |                 | 8 allowed operations, 9 the flexible layout, 10 topic ids, 11 drops the      |
- * |                 | operations on the cluster, 12 topics that are asked for by their ids         |
- * | DescribeCluster | 1 the kind of endpoint                                                       |
- * | DescribeLogDirs | 2 the flexible layout, 3 an error code, 4 the size of the disk               |
+ * | API             | what its versions add                                                      |
+ * | --------------- | -------------------------------------------------------------------------- |
+ * | Metadata        | 1 the controller and racks, 2 the cluster's id, 3 the throttle time,       |
+ * |                 | 4 the choice to create topics, 5 offline replicas, 7 the leader epoch,     |
+ * |                 | 8 allowed operations, 9 the flexible layout, 10 topic ids, 11 drops the    |
+ * |                 | operations on the cluster, 12 topics that are asked for by their ids       |
+ * | DescribeCluster | 1 the kind of endpoint                                                     |
+ * | DescribeLogDirs | 2 the flexible layout, 3 an error code, 4 the size of the disk             |
  *
  * Invariant: a topic is only called unknown once the leader has confirmed that this node knows all
  * topics. Until then it has no leader, which makes clients ask again. A node that hasn't caught up

@@ -108,7 +108,7 @@ export const usualValues: Readonly<Record<string, string>> = Object.fromEntries(
   [...rules].map(([name, [, usual]]) => [name, usual]),
 );
 
-/** What is wrong with a setting, to follow its name; undefined if nothing is. Null is the default. */
+/** What is wrong with a setting, to follow its name in a message. Null stands for the default. */
 export function faultOf(name: string, value: string | null): string | undefined {
   const [rule] = rules.get(name) ?? [];
   if (rule === undefined) return "is unknown";

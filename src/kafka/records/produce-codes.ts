@@ -8,8 +8,8 @@
  * | `NOT_LEADER_OR_FOLLOWER`       | wasn't appended            | looks for the leader first  |
  * | `OUT_OF_ORDER_SEQUENCE_NUMBER` | follows a gap, or is stale | starts a new epoch, or ends |
  *
- * `NOT_ENOUGH_REPLICAS_AFTER_APPEND` (topic-rules.ts) is for a batch that is in the log, but has too
- * few copies. The client sends it again.
+ * `NOT_ENOUGH_REPLICAS_AFTER_APPEND` (topic-rules.ts) is for a batch that is in the log, but has
+ * too few copies. The client sends it again.
  *
  * Invariant: `REQUEST_TIMED_OUT` is only for a batch that was proposed, because librdkafka then
  * expects the next sequence to be accepted.

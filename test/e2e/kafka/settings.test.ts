@@ -42,8 +42,10 @@ async function send(
   const messages = [{ value: Buffer.alloc(bytes), timestamp: String(Date.now() + aheadMs) }];
   return producer.send({ topic, messages, acks, timeout }).then(
     () => "NONE",
-    (error: { type?: string; cause?: { type?: string } }) =>
-      error.type ?? error.cause?.type ?? error,
+    (error: unknown) => {
+      const { type, cause } = error as { type?: string; cause?: { type?: string } };
+      return type ?? cause?.type ?? error;
+    },
   );
 }
 
@@ -72,8 +74,8 @@ test("with acks=all, a record needs as many nodes as min.insync.replicas says", 
   expect(await send("all")).toBe("NONE");
   const [follower = cluster.node(0)] = await cluster.followers();
   await follower.kill9();
-  // The leader may or may not have missed the node yet.
-  expect(await send("all", { timeout: 200 })).toMatch(/^NOT_ENOUGH_REPLICAS/);
+  // The leader may not have missed the node yet. It then appends the batch, but never confirms it.
+  expect(await send("all", { timeout: 200 })).toMatch(/^NOT_ENOUGH_REPLICAS|^REQUEST_TIMED_OUT$/);
   await until(
     "the leader to miss the node",
     async () => (await send("all", { timeout: 200 })) === "NOT_ENOUGH_REPLICAS" || undefined,

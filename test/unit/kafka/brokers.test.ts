@@ -1,4 +1,4 @@
-/** How the members of a cluster look as brokers, and what a node promises before an upgrade ends. */
+/** How the members of a cluster look as brokers, and what a node promises in an upgrade. */
 import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
