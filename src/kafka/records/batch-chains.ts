@@ -8,6 +8,7 @@
  * Invariant: only batches that are under way or have failed are kept, and only the newest of those.
  */
 import { wrapSequence } from "../../machine/kafka-sequences.js";
+import { codes } from "../wire/codes.js";
 import { batchAt } from "./batch-layout.js";
 import type { Partition } from "./partitions.js";
 
@@ -16,15 +17,15 @@ export interface Fate {
   /** The sequence that follows the batch. */
   readonly end: number;
   readonly isWritten: Promise<boolean>;
-  /** True once `isWritten` is known to be false. */
-  hasFailed: boolean;
+  /** The code of its answer; undefined while it's under way. */
+  errorCode: number | undefined;
 }
 
 export interface Link {
   /** Undefined if no batch that ends at this one's sequence is under way or has just failed. */
   readonly before: Fate | undefined;
   /** Must be called once. */
-  readonly settle: (isWritten: boolean) => void;
+  readonly settle: (errorCode: number) => void;
 }
 
 const unlinked: Link = { before: undefined, settle: () => undefined };
@@ -51,7 +52,7 @@ export class BatchChains {
     const fate: Fate = {
       end: (sequence + batch.readInt32BE(batchAt.count)) % wrapSequence,
       isWritten: new Promise((done) => (resolve = done)),
-      hasFailed: false,
+      errorCode: undefined,
     };
     this.#older.delete(key);
     if (this.#newer.size >= generationMax) {
@@ -59,8 +60,9 @@ export class BatchChains {
       this.#newer = new Map();
     }
     this.#newer.set(key, fate);
-    const settle = (isWritten: boolean): void => {
-      fate.hasFailed = !isWritten;
+    const settle = (errorCode: number): void => {
+      const isWritten = errorCode === codes.none;
+      fate.errorCode = errorCode;
       resolve(isWritten);
       if (isWritten && this.#newer.get(key) === fate) this.#newer.delete(key);
     };

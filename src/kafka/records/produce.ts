@@ -142,13 +142,13 @@ class ProduceCall {
         const link = this.#chains.add(this.#call.signal, partition, batch);
         const finish = (outcome: Outcome): void => {
           results[at] = { index, ...outcome };
-          link.settle(outcome.errorCode === codes.none);
+          link.settle(outcome.errorCode);
         };
         try {
           const { proposed } = await this.#propose(partition, batch, link);
           const append = proposed.then(finish);
           // A bug's error is thrown below.
-          append.catch(() => link.settle(false));
+          append.catch(() => link.settle(codes.unknownServerError));
           appends.push(append);
         } catch (error) {
           finish({ ...nowhere, ...batchFailure(error, this.#call.version) });
@@ -160,10 +160,10 @@ class ProduceCall {
     await Promise.all(appends);
     if (this.#request.acks !== 0) return { topics };
     // Only a closed connection tells such a producer to look for the leader again.
-    const hasFailed = topics.some(({ partitions }) =>
+    const hasErrors = topics.some(({ partitions }) =>
       partitions.some((one) => one.errorCode !== 0),
     );
-    return hasFailed ? "close" : "silence";
+    return hasErrors ? "close" : "silence";
   }
 
   #checkRequest(): void {
@@ -238,9 +238,11 @@ class ProduceCall {
     }
     const sequenced = { log, records, count, producer, timeoutMs };
     const order = gapless.orderOf(sequenced);
-    const before = order === "due" ? undefined : link.before;
+    // A refused batch may have got in elsewhere. One that timed out may have overtaken another.
+    const wasRefused = hasFailed(link.before) && link.before?.errorCode !== codes.requestTimedOut;
+    const before = order === "due" && wasRefused ? undefined : link.before;
     if (order === "unchecked") await before?.isWritten;
-    if (before?.hasFailed === true) throw earlierFailed();
+    if (hasFailed(before)) throw earlierFailed();
     const compared = await gapless.compare(sequenced);
     const { rest } = compared;
     const append = async (span?: Span): Promise<AppendReceipt> => gapless.append(compared, span);
@@ -271,6 +273,10 @@ class ProduceCall {
     // Java's client repeats some failed batches unchanged until it learns the start of the log.
     return { ...outcome, startOffset: service.bounds().startOffset };
   }
+}
+
+function hasFailed(fate: Fate | undefined): boolean {
+  return (fate?.errorCode ?? codes.none) !== codes.none;
 }
 
 function earlierFailed(): KafkaError {

@@ -42,7 +42,7 @@ export interface GaplessBatch {
 export interface Compared {
   /** Where its first records already are. */
   readonly held: readonly Appended[];
-  /** Its other records; undefined if there are none. */
+  /** The records that are left, if any. */
   readonly rest: GaplessBatch | undefined;
 }
 

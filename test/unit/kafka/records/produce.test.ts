@@ -1,4 +1,4 @@
-/** What idempotent producers are told, and what the log has afterwards. */
+/** The answers to idempotent producers, and the records that they leave in the log. */
 import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
@@ -175,6 +175,16 @@ test("a failed batch that got in elsewhere doesn't hold up the next one", async 
   await node.send(0, "a");
   node.isLeader = true;
   expect([await node.send(0, "a", other()), await node.send(1, "b")]).toEqual([0, 1]);
+});
+
+test("no batch is acknowledged before the one that timed out has been sent again", async () => {
+  const node = await RecordNode.start();
+  node.diskMs = 200;
+  const both = [node.post(0, "a", { timeoutMs: 1 }), node.post(1, "b")];
+  expect(await node.run(Promise.all(both))).toEqual(["requestTimedOut", "requestTimedOut"]);
+  expect([await node.send(2, "c"), await node.text()]).toEqual([later, "ab"]);
+  const again = "abc".split("").map(async (text, at) => node.post(at, text));
+  expect(await node.run(Promise.all(again))).toEqual([0, 1, 2]);
 });
 
 test("a batch that finds no room in time is told that it wasn't appended", async () => {
