@@ -21,7 +21,7 @@ import type { Caller, Profile } from "./member.js";
 export type GroupState = "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Stable";
 
 /** Names a member. */
-export interface Identity {
+interface Identity {
   readonly memberId: string;
   readonly instanceId?: string | null;
 }
@@ -66,7 +66,7 @@ export interface MemberDescription extends Pick<Profile, "instanceId" | "clientI
   readonly assignment: Buffer;
 }
 
-export interface SyncRequest extends Membership {
+interface SyncRequest extends Membership {
   /** Null if the member doesn't say. */
   readonly protocolType: string | null;
   readonly protocol: string | null;
@@ -74,7 +74,7 @@ export interface SyncRequest extends Membership {
 }
 
 /** The answer to a sync. */
-export interface Synced {
+interface Synced {
   readonly protocolType: string;
   readonly protocol: string;
   readonly assignment: Buffer;

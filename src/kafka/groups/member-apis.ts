@@ -1,5 +1,6 @@
 /**
- * The APIs with which members find the coordinator, join a group, stay in it and leave it.
+ * The APIs with which members find the coordinator, join a group, stay in it and leave it. The
+ * coordinator answers a member only once its group is saved (coordinator.ts).
  */
 import { api } from "../api.js";
 import type { Api, Leadership } from "../api.js";
