@@ -84,7 +84,8 @@ export class Leases<Job extends AnyJob> {
   #lose(held: Held<Job>): void {
     if (!this.all.delete(held)) return;
     const blockedMs = Math.round(this.#lateMs);
-    const why = `The event loop was blocked for at least ${blockedMs} ms: lower concurrency, or raise leaseMs.`;
+    const remedy = "Lower concurrency, or raise leaseMs.";
+    const why = `The event loop was blocked for at least ${blockedMs} ms. ${remedy}`;
     const error = leaseLost(blockedMs > this.leaseMs * renewShare ? why : "");
     if (held.outcome === undefined) held.abort(error);
     this.#parts.onError(error, held.job);

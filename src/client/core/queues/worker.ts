@@ -250,7 +250,7 @@ export class Worker<Job extends AnyJob> implements Required<QueueWorker> {
     if (overrun >= 1) await Promise.race([leases.renew(), sleep(clock, limitMs)]);
   }
 
-  /** Starts jobs in order, and forgets those that can't start before `lastMs`. @returns How many. */
+  /** Starts jobs in order until `lastMs`, and forgets the rest. @returns How many have started. */
   async #startAll(
     { leases, attempts }: Joined<Job>,
     batch: Batch,

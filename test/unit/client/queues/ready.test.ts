@@ -7,8 +7,10 @@ const quiet = { onError: (): void => undefined };
 const nothing = (): void => undefined;
 
 test("a ready worker has created its queue, and gets what another client appends", async () => {
-  const { cluster, log } = await start();
+  const { cluster, client, log } = await start();
   await log.produce("old");
+  cluster.partition([client], cluster.nodes);
+  cluster.clock.setTimer(1000, () => cluster.heal());
   const seen: string[] = [];
   await log.queue("new", { from: "latest" }).work((job) => seen.push(job.text()), { name: "w" })
     .ready;
