@@ -64,7 +64,8 @@ class JsProducer {
     });
     await producer.connect();
     const sendAll = async (size: number): Promise<void> => {
-      for (; !this.isStopped; await briefly(5)) {
+      while (!this.isStopped) {
+        await briefly(5);
         const values = Array.from({ length: size }, () => `js-${this.#count++};`);
         await producer.send({ topic, messages: values.map((value) => ({ value })) }).then(
           () => this.acknowledged.push(...values),
