@@ -23,7 +23,7 @@ export interface Introduction extends Member {
 }
 
 /** A message that may tell the sender's time, in milliseconds since 1970 (watch/clock-watch.ts). */
-export type TimedMessage = Message & { readonly wallMs?: number };
+export type TimedMessage = Message & { readonly wallMs?: number; readonly clusterMs?: number };
 
 export interface Transport {
   /**

@@ -40,7 +40,14 @@ export class ClockWatch {
   /** An outgoing message, with the time if its receiver needs it. */
   timed(message: Message): TimedMessage {
     const { type, to, term } = message;
-    if (type === "voteResponse") return { ...message, wallMs: this.time.ownMs() };
+    if (type === "voteResponse") {
+      const clusterMs = this.time.agreedMs();
+      return {
+        ...message,
+        wallMs: this.time.ownMs(),
+        ...(clusterMs !== undefined && { clusterMs }),
+      };
+    }
     const isAppend = type === "appendRequest" || type === "appendResponse";
     if (!isAppend || this.#told.get(to) === term) return message;
     this.#told.set(to, term);
@@ -49,8 +56,9 @@ export class ClockWatch {
 
   /** Notes the time in an incoming message. @param term This node's term. */
   hear(message: TimedMessage, term: number): void {
-    const { type, from, wallMs } = message;
+    const { type, from, wallMs, clusterMs } = message;
     if (wallMs === undefined || message.term < term) return;
+    if (clusterMs !== undefined) this.time.hearAgreed(clusterMs);
     if (type === "appendRequest") this.time.hearLeader(wallMs);
     else this.time.hearMember(from, wallMs);
   }

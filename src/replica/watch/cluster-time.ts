@@ -58,6 +58,16 @@ export class ClusterTime {
     return Math.round(now + this.#ownOffset(now));
   }
 
+  /** The cluster's time so far, which this node tells a candidate; undefined if it knows none. */
+  agreedMs(): number | undefined {
+    return this.#agreed && Math.round(this.#parts.clock.now() + this.#agreed.offsetMs);
+  }
+
+  /** Notes the `agreedMs` of a voter. A candidate that has just started has none of its own. */
+  hearAgreed(clusterMs: number): void {
+    this.#agreed ??= this.#heard(undefined, clusterMs);
+  }
+
   /** Call this when the members change. */
   setOtherVoters(ids: readonly NodeId[]): void {
     this.#otherVoters = ids;

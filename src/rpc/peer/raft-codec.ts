@@ -11,7 +11,7 @@
  * a well-formed message or throws a ProglogError.
  *
  *     ExchangeRequest: 1 group (always 0), 2 term, one Raft message in its field of the oneof
- *     (`memberFields`), and 12 the time. The fields of a Raft message are varints, numbered from 1
+ *     (`memberFields`), and 12 and 13, times. The fields of a Raft message are varints, numbered from 1
  *     in the order of `valuesOf`. Only an append request has one more: its frames (5, bytes).
  */
 import { assertNever, assertSafe } from "../../common/assert.js";
@@ -38,6 +38,7 @@ type MessageType = Message["type"];
 const groupField = 1;
 const termField = 2;
 const wallField = 12;
+const clusterField = 13;
 const framesField = 5;
 const noFrames = Buffer.alloc(0);
 
@@ -74,6 +75,7 @@ const varintCounts: Readonly<Record<MessageType, number>> = {
 export function encodeMessage(message: TimedMessage): Buffer {
   // A clock may be set to any time.
   const wallMs = Math.max(0, message.wallMs ?? 0);
+  const clusterMs = Math.max(0, message.clusterMs ?? 0);
   const values = valuesOf(message);
   const frames = message.type === "appendRequest" ? encodeEntries(message.entries) : [];
   const framesBytes = frames.reduce((sum, frame) => sum + frame.length, 0);
@@ -81,7 +83,10 @@ export function encodeMessage(message: TimedMessage): Buffer {
   for (const value of values) memberBytes += safeFieldBytes(value);
 
   const writer = new FieldWriter(
-    safeFieldBytes(message.term) + presentLengthFieldBytes(memberBytes) + safeFieldBytes(wallMs),
+    safeFieldBytes(message.term) +
+      presentLengthFieldBytes(memberBytes) +
+      safeFieldBytes(wallMs) +
+      safeFieldBytes(clusterMs),
   );
   writer.varintField(termField, message.term);
   writer.startBytesField(memberFields[message.type], memberBytes);
@@ -89,6 +94,7 @@ export function encodeMessage(message: TimedMessage): Buffer {
   if (framesBytes > 0) writer.startBytesField(framesField, framesBytes);
   for (const frame of frames) writer.append(frame);
   writer.varintField(wallField, wallMs);
+  writer.varintField(clusterField, clusterMs);
   return writer.finish();
 }
 
@@ -171,7 +177,7 @@ function valuesOf(message: Message): number[] {
 export function decodeMessage(wire: Buffer, ends: Ends): TimedMessage {
   const reader = new FieldReader(wire);
   let term = 0;
-  let wallMs = 0;
+  let [wallMs, clusterMs] = [0, 0];
   let member: { readonly type: MessageType; readonly reader: FieldReader } | undefined;
   for (let field = reader.nextField(); field !== 0; field = reader.nextField()) {
     const type = memberTypes.get(field);
@@ -181,6 +187,8 @@ export function decodeMessage(wire: Buffer, ends: Ends): TimedMessage {
       term = reader.safeInteger("term");
     } else if (field === wallField) {
       wallMs = reader.safeInteger("wall_ms");
+    } else if (field === clusterField) {
+      clusterMs = reader.safeInteger("cluster_ms");
     } else if (type !== undefined) {
       if (member !== undefined) throw refusal("it contains two messages");
       member = { type, reader: reader.message() };
@@ -190,7 +198,7 @@ export function decodeMessage(wire: Buffer, ends: Ends): TimedMessage {
   }
   if (member === undefined) throw refusal("it contains no message of a known type");
   const message = readMember(member.reader, member.type, { term, ...ends });
-  return wallMs === 0 ? message : { ...message, wallMs };
+  return wallMs === 0 ? message : { ...message, wallMs, ...(clusterMs > 0 && { clusterMs }) };
 }
 
 function readMember(

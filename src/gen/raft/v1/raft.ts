@@ -49,6 +49,8 @@ export interface ExchangeRequest {
    * other nodes send that of their own clock.
    */
   wallMs: bigint;
+  /** In the answer to a vote: the cluster's time, if the voter has heard it from a leader. */
+  clusterMs: bigint;
 }
 
 /** Never sent. The server only ends the stream. */
@@ -185,7 +187,7 @@ export interface ReadSegmentResponse {
 }
 
 function createBaseExchangeRequest(): ExchangeRequest {
-  return { group: 0, term: 0n, message: undefined, wallMs: 0n };
+  return { group: 0, term: 0n, message: undefined, wallMs: 0n, clusterMs: 0n };
 }
 
 export const ExchangeRequest: MessageFns<ExchangeRequest> = {
@@ -233,6 +235,12 @@ export const ExchangeRequest: MessageFns<ExchangeRequest> = {
         throw new globalThis.Error("value provided for field message.wallMs of type uint64 too large");
       }
       writer.uint32(96).uint64(message.wallMs);
+    }
+    if (message.clusterMs !== 0n) {
+      if (BigInt.asUintN(64, message.clusterMs) !== message.clusterMs) {
+        throw new globalThis.Error("value provided for field message.clusterMs of type uint64 too large");
+      }
+      writer.uint32(104).uint64(message.clusterMs);
     }
     return writer;
   },
@@ -344,6 +352,14 @@ export const ExchangeRequest: MessageFns<ExchangeRequest> = {
             }
 
             message.wallMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 13: {
+            if (tag !== 104) {
+              break;
+            }
+
+            message.clusterMs = reader.uint64() as bigint;
             continue;
           }
         }

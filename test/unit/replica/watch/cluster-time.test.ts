@@ -73,6 +73,13 @@ test("of two voters that disagree, the one counts that agrees with the former le
   expect(offMs()).toBe(0);
 });
 
+test("a leader that has just started takes the former leader's time from a voter", () => {
+  const { real, time, offMs, hear } = node();
+  time.hearAgreed(real.wallNow());
+  hear("b", -hourMs);
+  expect(offMs()).toBe(0);
+});
+
 test("without a former leader, the earlier of two voters counts", () => {
   const { offMs, hear } = node(hourMs);
   hear("b", 0);

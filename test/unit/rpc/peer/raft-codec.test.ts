@@ -98,7 +98,13 @@ function generated(of: Message): ExchangeRequest {
     if (name === "entries") value["frames"] = Buffer.concat(encodeEntries(field as Entry[]));
     else value[name] = typeof field === "number" ? BigInt(field) : field;
   }
-  return { group: 0, term: BigInt(term), wallMs: 0n, message: { $case, value } as never };
+  return {
+    group: 0,
+    term: BigInt(term),
+    wallMs: 0n,
+    clusterMs: 0n,
+    message: { $case, value } as never,
+  };
 }
 
 /** Encodes a protobuf field with the given number, wire type and content. */
@@ -146,9 +152,13 @@ describe("the handwritten codec and the generated one", () => {
   test("carry the sender's time", () => {
     fc.assert(
       fc.property(message, (sent) => {
-        const wire = encodeMessage({ ...sent, wallMs: 1234 });
-        expect(ExchangeRequest.decode(wire)).toEqual({ ...generated(sent), wallMs: 1234n });
-        expect(decodeMessage(wire, ends)).toEqual({ ...sent, wallMs: 1234 });
+        const wire = encodeMessage({ ...sent, wallMs: 1234, clusterMs: 5 });
+        expect(ExchangeRequest.decode(wire)).toEqual({
+          ...generated(sent),
+          wallMs: 1234n,
+          clusterMs: 5n,
+        });
+        expect(decodeMessage(wire, ends)).toEqual({ ...sent, wallMs: 1234, clusterMs: 5 });
       }),
     );
   });
