@@ -30,7 +30,7 @@ function lateMs(log: number, retentionMs: number): number {
 }
 
 export class LogTrims {
-  /** By log: the offset below which records have expired, if a queue kept some at the last check. */
+  /** By log: the offset below which records have expired, if a queue keeps some of them. */
   readonly heldBack = new Map<number, number>();
   readonly #logs: CommitLogs;
   readonly #clock: Pick<Clock, "now" | "wallNow">;

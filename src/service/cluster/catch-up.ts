@@ -1,8 +1,8 @@
 /**
  * Whether this node has caught up, and what descriptions of logs and cursors wait for if it hasn't.
  *
- * A node starts with the state of its last checkpoint. It applies the rest of its Raft log only once
- * a leader has said that those entries are committed. Until then, it knows less than it has
+ * A node starts with the state of its last checkpoint. It applies the rest of its Raft log only
+ * once a leader has said that those entries are committed. Until then, it knows less than it has
  * acknowledged, and a few entries may hold millions of records.
  */
 import type { Clock } from "../../common/clock.js";
@@ -57,7 +57,7 @@ export class CatchUp {
       : replica.lag.ms <= this.#patienceMs;
   }
 
-  /** How long this node has lacked committed entries; Infinity if it has done so since its start. */
+  /** How long this node has lacked committed entries; Infinity if it has since its start. */
   get lagMs(): number {
     const { replica } = this.#parts;
     // A leader may have replaced entries that the node found, but that weren't committed.
@@ -102,7 +102,7 @@ export class CatchUp {
     throw new ProglogError("cannot-confirm", detail, { retryAfterMs: 1000 });
   }
 
-  /** If this node is the only voter, waits until it has caught up, or has stopped making progress. */
+  /** If this node is the only voter, waits until it has caught up, or makes no progress. */
   async ifAlone(signal: AbortSignal): Promise<void> {
     const { replica, clock } = this.#parts;
     const { id, configuration } = replica.status();

@@ -1,4 +1,7 @@
-/** How many records a cursor hasn't reached: those that still exist, and those that don't. */
+/**
+ * How many records a cursor hasn't reached: those that still exist, and those that don't.
+ * Descriptions, metrics and findings all count them here.
+ */
 import type { CursorDescription } from "../../common/api/log-description.js";
 
 /** The counts for a cursor at this offset, in a log with these ends. */

@@ -77,7 +77,8 @@ function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
       `Look at the errors with ${command("dead", first)}, and then retry or drop the jobs.`,
     ]),
     ...warning("jobs-skipped", skipping, () => [
-      `Retention has deleted ${total(skipping, "skipped", "unfinished job")} of ${namesOf(skipping)}.`,
+      `Retention has deleted ${total(skipping, "skipped", "unfinished job")} of ` +
+        `${namesOf(skipping)}.`,
       "Let the log keep more bytes, or run more workers. Delete queues that nobody uses.",
     ]).map((finding): Finding => ({ ...finding, severity })),
   ];
@@ -91,7 +92,7 @@ function explainHeld({ queues }: ReaderFacts): Finding[] {
   return warning("retention-held", holding, (first) => [
     `Retention keeps expired records because of unfinished jobs in ${namesOf(holding)}. ` +
       `In ${first.log}, it keeps ${counted(first.heldCount, "record")} for that reason.`,
-    `Finish or drop these jobs, or delete the queue. To see their state, run ${command("show", first)}`,
+    `Finish or drop these jobs, or delete the queue. See ${command("show", first)}`,
   ]);
 }
 

@@ -1,4 +1,4 @@
-/** What any node explains about queues and cursors, and how a cursor's unread records are counted. */
+/** What any node explains about queues and cursors, and how unread records are counted. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { boundedReadingOf } from "../../../src/agent/node-metrics.js";

@@ -40,7 +40,7 @@ export async function removeAbandonedDrafts(disk: NodeDisk, clock: Clock): Promi
       const hasEnded = host === hostTag() && !isRunning(Number(pid));
       if (hasEnded || clock.wallNow() - mtimeMs > idleMsMax) await disk.remove(name);
     } catch {
-      // The draft has gone in the meantime, or belongs to another user. This backup doesn't need it.
+      // The draft has gone in the meantime, or belongs to another user.
     }
   }
 }

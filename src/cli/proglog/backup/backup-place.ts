@@ -127,7 +127,7 @@ export async function keepBackup<T>(
 }
 
 /**
- * When the backup with this name was taken; 0 if there is none.
+ * When the backup with this name was taken; 0 if there isn't one.
  *
  * @throws UsageError if the file holds something else, because the name may have a typo.
  */

@@ -39,12 +39,20 @@ export function CursorList(
       ),
       rank: ({ offset }) => offset,
     },
-    { title: "Lag", kind: "number", cell: ({ lag }) => count(lag), rank: ({ lag }) => lag },
     {
-      title: "Deleted unread",
+      title: "Lag",
       kind: "number",
-      cell: ({ deleted = 0 }) => count(deleted),
-      rank: ({ deleted = 0 }) => deleted,
+      cell: ({ lag, deleted }) => (
+        <>
+          {count(lag)}
+          {deleted !== undefined && (
+            <small>
+              <br />+ {count(deleted)} deleted
+            </small>
+          )}
+        </>
+      ),
+      rank: ({ lag }) => lag,
     },
     { title: "Holder", cell: ({ holder }) => visible(holder ?? "–") },
     { title: "Last moved", kind: "tight", cell: ({ movedAt }) => <Time at={movedAt} /> },

@@ -1,4 +1,4 @@
-/** What nodes say about themselves and their logs while they apply their Raft logs after a crash. */
+/** What nodes say about their logs while they apply their Raft logs after a crash. */
 import { expect, onTestFinished, test } from "vitest";
 
 import { boundedReadingOf } from "../../../../src/agent/node-metrics.js";
