@@ -87,7 +87,7 @@ export class GaplessAppends {
     return this.#replica.standingOf(markOf(producer), log).appends.length > 0;
   }
 
-  /** Notes that a producer has lost count. A void append does that, so later leaders know it too. */
+  /** Notes that a producer has lost count, with a void append that later leaders see too. */
   async #mark(batch: GaplessBatch): Promise<void> {
     if (this.#isMarked(batch)) return;
     const { log, producer, timeoutMs } = batch;
