@@ -24,7 +24,7 @@ export type ReadMark = (offset: number) => Promise<Mark>;
 
 /**
  * The least time between an answer of a cluster and an answer of its restored copy, in
- * milliseconds. What a program has read more recently needn't be checked before a write.
+ * milliseconds. A record that was read more recently needn't be checked before a write.
  */
 export const restoreMsMin = 1000;
 /** A reader by key takes a new mark once it has passed this many offsets without a match. */
@@ -87,7 +87,7 @@ export class Bookmark {
 }
 
 /**
- * Checks that the log still has a record. One that is trimmed or damaged proves nothing, and passes.
+ * Checks that the log still has a record. A trimmed or damaged one proves nothing, and passes.
  *
  * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
  *   throws, if that is unknown.
