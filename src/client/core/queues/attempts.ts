@@ -74,6 +74,12 @@ export class Attempts<Job extends AnyJob> {
     this.#end(held, thrown);
   }
 
+  /** Tells the handler of a cancelled job to stop, and soon goes on without it. */
+  cancel(held: Held<Job>): void {
+    if (held.reason !== undefined) return;
+    this.#stop(held, new DOMException("The job was cancelled.", "AbortError"));
+  }
+
   /** Tells all handlers to stop, and soon goes on without them. */
   stopAll(reason: Error): void {
     for (const held of this.#running) this.#stop(held, reason);
@@ -109,6 +115,7 @@ export class Attempts<Job extends AnyJob> {
     const { reason, timer } = held;
     timer?.cancel();
     if (reason?.name === "TimeoutError") this.#fail(held, reason);
+    else if (held.isCancelled) leases.settle(held, "cancelled");
     // The job isn't to blame. The worker's next call leaves it out, and so gives it back.
     else if (reason !== undefined) leases.all.delete(held);
     else if (thrown !== undefined) this.#fail(held, thrown.error);
@@ -117,8 +124,11 @@ export class Attempts<Job extends AnyJob> {
   }
 
   #fail(held: Held<Job>, error: unknown): void {
+    const { leases, onError } = this.#parts;
     const failure = failureOf(held.lease, error);
-    this.#parts.leases.settle(held, failure);
-    if (failure.retryMs === undefined) this.#parts.onError(error, held.job);
+    leases.settle(held, failure);
+    // An append can be refused before the worker has heard that its job was cancelled.
+    if (hasCode(error, "job-finished") && leases.all.has(held)) held.refusal = error;
+    else if (failure.retryMs === undefined) onError(error, held.job);
   }
 }

@@ -18,7 +18,10 @@ export interface AnyJob {
   readonly offset: number;
   /** The number of this attempt, from 1. */
   readonly attempt: number;
-  /** Aborts if the lease is lost, `timeoutMs` has passed, or a closing worker can't wait longer. */
+  /**
+   * Aborts if the job is cancelled, its lease is lost, `timeoutMs` has passed, or a closing worker
+   * can't wait longer.
+   */
   readonly signal: AbortSignal;
 }
 
@@ -58,6 +61,9 @@ export function leaseLost(why = ""): ProglogError {
   const detail = `The job's lease has ended, so it may run elsewhere. ${why}`;
   return new ProglogError("lease-lost", detail.trim());
 }
+
+/** How an attempt has ended. */
+export type Outcome = "done" | "cancelled" | Failure;
 
 /** The leases of a worker, as each of them needs them. */
 export interface Holder {
@@ -105,7 +111,11 @@ export class Held<Item extends AnyJob> {
   /** The lease certainly lasts until this time, by the monotonic clock. */
   untilMs = 0;
   /** Undefined while the attempt runs. */
-  outcome: "done" | Failure | undefined;
+  outcome: Outcome | undefined;
+  /** True once the leader has said so. From then on, nothing about the job is an error. */
+  isCancelled = false;
+  /** A refusal of `after` that is reported only if the job turns out not to be cancelled. */
+  refusal: Error | undefined;
   /** True if a call without an answer may have ended the lease. Its loss is then no error. */
   mayBeOver = false;
   /** Why the handler was told to stop. */
@@ -145,6 +155,9 @@ export class Held<Item extends AnyJob> {
   ): Promise<T> {
     const { place, all, calls: own } = this.#holder;
     if (calls !== own) throw invalid("Option after must be a job that the same client has taken.");
+    if (this.isCancelled) {
+      throw new ProglogError("job-finished", "The job was cancelled, so nothing was appended.");
+    }
     if (this.#isFinished || this.outcome === "done") {
       throw new ProglogError("job-finished", "The job is finished, so nothing was appended.");
     }

@@ -4,20 +4,22 @@
  * Invariants: one call is under way at a time, so the worker leaves only after its jobs are
  * settled. A lease stays until its settling is answered, or its time has passed.
  */
-import type { Failure, InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
+import type { InQueue, SettleRequest, Settled } from "../../../common/api/queues.js";
 import { queueDefaults } from "../../../common/api/queues.js";
 import { nextTurn } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import type { Calls } from "../calls.js";
-import type { AnyJob, Held } from "./job.js";
+import type { AnyJob, Held, Outcome } from "./job.js";
 import { leaseLost } from "./job.js";
 import type { WorkerLine } from "./worker-calls.js";
 import { persist } from "./worker-calls.js";
 
-export interface LeasesParts<Job> extends WorkerLine {
+export interface LeasesParts<Job extends AnyJob> extends WorkerLine {
   readonly onError: (error: unknown, job?: Job) => void;
   /** Called after each answer, because leases have ended. */
   readonly onSettled: () => void;
+  /** Called once for a job that was cancelled while its handler runs. */
+  readonly onCancelled: (held: Held<Job>) => void;
   /** Called with an error that a retry can't fix. */
   readonly onFatal: (error: unknown) => void;
 }
@@ -55,10 +57,21 @@ export class Leases<Job extends AnyJob> {
   }
 
   /** Tells the queue how an attempt has ended, unless its lease is over. */
-  settle(held: Held<Job>, outcome: "done" | Failure): void {
+  settle(held: Held<Job>, outcome: Outcome): void {
     if (!this.all.has(held)) return;
     held.outcome = outcome;
     this.#sending ??= this.#send();
+  }
+
+  /** Hears which jobs were cancelled. Their leases stay, so that their keys wait for the handlers. */
+  cancel(leases: readonly string[] = []): void {
+    if (leases.length === 0) return;
+    const cancelled = new Set(leases);
+    for (const held of this.all) {
+      if (held.isCancelled || !cancelled.has(held.lease)) continue;
+      held.isCancelled = true;
+      if (held.outcome === undefined) this.#parts.onCancelled(held);
+    }
   }
 
   /** Settles the jobs that have ended, and renews all others. Never rejects. */
@@ -82,7 +95,7 @@ export class Leases<Job extends AnyJob> {
   }
 
   #lose(held: Held<Job>): void {
-    if (!this.all.delete(held)) return;
+    if (!this.all.delete(held) || held.isCancelled) return;
     const blockedMs = Math.round(this.#lateMs);
     const remedy = "Lower concurrency, or raise leaseMs.";
     const why = `The event loop was blocked for at least ${blockedMs} ms. ${remedy}`;
@@ -156,14 +169,16 @@ export class Leases<Job extends AnyJob> {
   #note({ ended, running }: Sent<Job>, answer: Settled, sentMs: number): void {
     const lost = new Set(answer.lost);
     this.leaseMs = answer.leaseMs;
+    this.cancel(answer.cancelled);
     for (const held of ended) {
       if (lost.has(held.lease) && !held.mayBeOver) this.#lose(held);
-      this.all.delete(held);
+      if (!this.all.delete(held) || held.isCancelled || held.refusal === undefined) continue;
+      this.#parts.onError(held.refusal, held.job);
     }
     for (const held of running) {
       if (!lost.has(held.lease)) held.untilMs = Math.max(held.untilMs, sentMs + answer.leaseMs);
       // An append that is under way may have finished the job.
-      else if ((held.appends?.size ?? 0) === 0) this.#lose(held);
+      else if (!held.isCancelled && (held.appends?.size ?? 0) === 0) this.#lose(held);
     }
   }
 }
@@ -180,6 +195,7 @@ function fieldsOf(sent: Sent<AnyJob>): Omit<SettleRequest, keyof Place> {
   return {
     done: ended.filter(({ outcome }) => outcome === "done").map(({ lease }) => lease),
     failed: ended.map(({ outcome }) => outcome).filter((outcome) => typeof outcome === "object"),
+    release: ended.filter(({ outcome }) => outcome === "cancelled").map(({ lease }) => lease),
     renew: running.map(({ lease }) => lease),
     leave,
   };

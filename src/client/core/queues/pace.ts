@@ -5,6 +5,7 @@
  * Handlers that block the event loop add up if they start together, and meanwhile no lease is
  * renewed. So a worker starts with one job, and takes larger batches only while they don't block.
  */
+import type { Taken } from "../../../common/api/queues.js";
 import { queueRanges } from "../../../common/api/queues.js";
 
 /** A handler that ends within this time is quick. */
@@ -25,15 +26,18 @@ export class Pace {
   /** First attempts that were quick since the last answer. A later one may kill its process. */
   #quickCount = 0;
   #batchMax = 1;
+  /** True if the queue limits all workers. Jobs that were taken ahead would use up its limits. */
+  #isLimited = false;
 
   /** How many jobs to ask for, with this many free slots. */
   wanted(room: number): number {
-    const ahead = Math.min(2 * this.#quickCount, aheadPerSlot * room);
+    const ahead = this.#isLimited ? 0 : Math.min(2 * this.#quickCount, aheadPerSlot * room);
     return Math.min(room + ahead, this.#batchMax, queueRanges.max.maximum);
   }
 
   /** An answer has arrived. */
-  answered(): void {
+  answered({ isLimited = false }: Pick<Taken, "isLimited">): void {
+    this.#isLimited = isLimited;
     this.#quickCount = 0;
   }
 

@@ -4,7 +4,7 @@
  * Each call lists the leases that the worker holds, and the leader releases all others. So a worker
  * gives a job back by leaving it out.
  *
- * Invariant: only the answer of the newest call is used. The next call doesn't list the jobs of any
+ * Invariant: only the jobs of the newest call are used. The next call doesn't list the jobs of any
  * other answer, so the leader releases them.
  */
 import type { Taken } from "../../../common/api/queues.js";
@@ -14,7 +14,7 @@ import type { WorkerLine } from "./worker-calls.js";
 import { persist } from "./worker-calls.js";
 
 /** The jobs of one answer. */
-export interface Batch extends Pick<Taken, "jobs"> {
+export interface Batch extends Pick<Taken, "jobs" | "isLimited"> {
   /** Their leases certainly last until this time, by the monotonic clock. */
   readonly untilMs: number;
 }
@@ -61,6 +61,8 @@ export class Taker<Job extends AnyJob> {
       waitMs = 0;
       return { ...request, turn: this.#turn };
     });
+    // Even an answer that is left behind may be the only early news of a cancelled job.
+    call.then(({ answer }) => this.#leases.cancel(answer.cancelled)).catch(() => undefined);
     const answered = await whileWanted(call);
     isLeftBehind = true;
     this.#idleServer = answered?.answer.jobs.length === 0 ? answered.server : undefined;
@@ -69,7 +71,8 @@ export class Taker<Job extends AnyJob> {
     this.#turn = answer.turn;
     this.#hadJobs = answer.jobs.length > 0;
     this.#leases.leaseMs = answer.leaseMs;
-    return { jobs: answer.jobs, untilMs: sentMs + answer.waitedMs + answer.leaseMs };
+    const { jobs, isLimited } = answer;
+    return { jobs, isLimited, untilMs: sentMs + answer.waitedMs + answer.leaseMs };
   }
 
   /** How long the leader may wait for a job before it answers. */

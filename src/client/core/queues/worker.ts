@@ -207,10 +207,15 @@ export class Worker<Job extends AnyJob> implements Required<QueueWorker> {
     const { name = records.reader, timeoutMs } = this.#options;
     const line = { calls, signal: this.#ended.signal, onError: this.#report };
     const leases = new Leases<Job>(
-      { ...line, onFatal: (error) => this.#fail(error), onSettled: () => this.#wake?.() },
+      {
+        ...line,
+        onFatal: (error) => this.#fail(error),
+        onSettled: () => this.#wake?.(),
+        onCancelled: (held) => attempts.cancel(held),
+      },
       { ...queue, worker: calls.parts.random.uuid() },
     );
-    const attempts = new Attempts({
+    const attempts: Attempts<Job> = new Attempts({
       clock: this.#clock,
       leases,
       pace: this.#pace,
@@ -230,7 +235,7 @@ export class Worker<Job extends AnyJob> implements Required<QueueWorker> {
     const isOutdated = (): boolean => (max === 0) !== (this.#room === 0);
     const batch = await taker.next(max, async (call) => this.#unless(call, isOutdated));
     if (batch === undefined) return undefined;
-    this.#pace.answered();
+    this.#pace.answered(batch);
     this.#resolveReady?.();
     return batch;
   }
