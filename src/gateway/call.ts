@@ -2,6 +2,7 @@
  * Runs the operations (common/api/operations.ts) in a gateway. The members see only the gateway's
  * own token, so the gateway must check the caller's logs itself.
  */
+import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { operations } from "../common/api/operations.js";
 import type { Call } from "../common/api/operations.js";
 import { checkScope, passedOn, sharedHandlers } from "../service/handlers.js";
@@ -27,9 +28,13 @@ export function gatewayCall(parts: GatewayCallParts): Call<Context> {
     const own = ownHandlers[name];
     if (own !== undefined) return own(parts, request, context);
     const passed = passedOn(name, request, scope);
-    if (operations[name].at === "any") return logs.ask(name, passed, signal);
+    if (operations[name].at === "any") {
+      return sendUnlessOlder(name, passed, async (...asked) => logs.ask(...asked, signal));
+    }
     return members.onLeader(async ({ rpcAddr }) => {
-      const answer = await peers.call(rpcAddr, name, passed, { signal, isForwarded: true });
+      const answer = await sendUnlessOlder(name, passed, async (...asked) =>
+        peers.call(rpcAddr, ...asked, { signal, isForwarded: true }),
+      );
       // The next caller must find the new leader.
       if (operations[name].movesLeader === true) await members.refresh(rpcAddr);
       return answer;

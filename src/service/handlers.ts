@@ -6,6 +6,7 @@
  * pass it around, and it could be applied long after its caller gave up.
  */
 import { requireAdded } from "../common/api/cluster-change.js";
+import { sendUnlessOlder } from "../common/api/older-servers.js";
 import { operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
@@ -195,8 +196,9 @@ export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay):
       return services.tickets.inOrder({ name, request, signal }, handle);
     }
     if (isForwarded === true) throw notLeaderError(leader);
-    const passed = passedOn(name, request, scope);
-    return peers.call(leader.rpcAddr, name, passed, { signal, isForwarded: true });
+    return sendUnlessOlder(name, passedOn(name, request, scope), async (...asked) =>
+      peers.call(leader.rpcAddr, ...asked, { signal, isForwarded: true }),
+    );
   };
   return async (name, request, context) => {
     if (operations[name].waitsForElection !== true) return run(name, request, context);

@@ -5,9 +5,10 @@
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";
 import type { InQueue, QueueStatus } from "../../common/api/queues.js";
+import { newerQueueDefaults } from "../../common/api/queues.js";
 import type { Schedule } from "../../common/api/schedules.js";
 import type { ClientName } from "../core/calls.js";
-import { invalid } from "../core/errors.js";
+import { hasCode, invalid } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { notOfNode } from "./errors.js";
 import { recordOf } from "./record.js";
@@ -30,6 +31,15 @@ interface Binding<N extends ClientName> {
 /** The fields and parameters that release 0.2.0 refuses. It has no queues at all. */
 export function newerNamesOf([, path]: Sent): readonly string[] {
   return /^\/logs\/[^/]+\/(queues|schedules)/.test(path) ? [] : ["logId", "from", "leaseMs"];
+}
+
+/**
+ * True if release 0.3.0 has refused a route or a setting that it doesn't know. The client has
+ * checked the settings, so a newer server wouldn't refuse them.
+ */
+export function isOlderRefusal(error: unknown): boolean {
+  if (!hasCode(error, "invalid-request")) return hasCode(error, "not-found");
+  return Object.hasOwn(newerQueueDefaults, String(error.fields["field"]));
 }
 
 const cursorRoutes = {

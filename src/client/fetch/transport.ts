@@ -2,6 +2,7 @@
  * Carries the unary calls of a client through `fetch`. Every call starts at the client's current
  * server, and moves on after a failure that another server may not have.
  */
+import { isNewer, olderServerError } from "../../common/api/older-servers.js";
 import type { In, Out } from "../../common/api/operations.js";
 import { operations, ticketOf, waitMsOf } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
@@ -13,7 +14,7 @@ import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
 import type { Deadline, Route, Try } from "../core/retries.js";
-import { bindings, logPath, newerNamesOf, requestOf } from "./bindings.js";
+import { bindings, isOlderRefusal, logPath, newerNamesOf, requestOf } from "./bindings.js";
 import { asError, isKeptOut, notOfNode } from "./errors.js";
 import { overdueMs } from "./lookout.js";
 import type { HttpServers } from "./servers.js";
@@ -68,6 +69,7 @@ export class FetchTransport implements Transport {
           cause: thrown,
         });
       }
+      if (isNewer(name, asked) && isOlderRefusal(thrown)) throw olderServerError(thrown);
       const error = asError(thrown, operations[name].kind === "read" ? null : "unknown");
       if (operations[name].kind === "read" || error.outcome !== "unknown") throw error;
       const detail = `The change may or may not have been made: ${error.message}`;

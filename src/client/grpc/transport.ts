@@ -4,6 +4,7 @@
  * Any node accepts any call, and relays it if it must. The client still asks the leader first,
  * which saves a hop and knows the newest state. It follows the hint if a node names another leader.
  */
+import { isNewer, sendUnlessOlder } from "../../common/api/older-servers.js";
 import type { In, Limits, Out } from "../../common/api/operations.js";
 import { backoffMs } from "../../common/random.js";
 import type { ClientName, Transport } from "../core/calls.js";
@@ -47,7 +48,13 @@ export class GrpcTransport implements Transport {
   }
 
   call<N extends ClientName>(to: string, name: N, request: In<N>, one: Limits): Promise<Out<N>> {
-    return this.#channels.to(to).call(name, request, one);
+    const node = this.#channels.to(to);
+    if (!isNewer(name, request)) return node.call(name, request, one);
+    const { clock } = this.#reads.parts;
+    const untilMs = clock.now() + one.timeoutMs;
+    return sendUnlessOlder(name, request, async (...asked) =>
+      node.call(...asked, { ...one, timeoutMs: Math.max(1, untilMs - clock.now()) }),
+    );
   }
 
   async idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number> {

@@ -19,6 +19,7 @@ import type {
   PutLog,
 } from "./log-description.js";
 import type * as queue from "./queues.js";
+import { newerQueueDefaults } from "./queues.js";
 import type * as schedule from "./schedules.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
@@ -136,6 +137,8 @@ export interface Operation<N extends Name = Name> {
   readonly waitsForElection?: true;
   /** True if another member leads after the call. */
   readonly movesLeader?: true;
+  /** True if release 0.3.0 lacks the call. A function if it lacks only a part (older-servers.ts). */
+  readonly isNewer?: true | ((request: In<N>) => boolean);
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;
   /**
@@ -170,24 +173,25 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs, subject: theCursor },
   listAllCursors: { ...read, isListing: true },
-  putQueue: { ...write, repeat: "safe", isSlow: true, subject: theQueue },
+  putQueue: { ...write, repeat: "safe", isSlow: true, subject: theQueue, isNewer: hasNewerSetting },
   findQueue: leaderRead,
   listQueues: { ...leaderRead, isListing: true },
   deleteQueue: { ...write, subject: theQueue },
   takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
   settleJobs: ofWorker,
-  listJobs: leaderRead,
+  listJobs: { ...leaderRead, isNewer: hasNewerState },
   changeJobs: {
     ...write,
     isSlow: true,
     isBulk: true,
     subject: theJobs,
     ticketLog: ({ log }) => log,
+    isNewer: hasNewerState,
   },
-  findJob: { ...leaderRead, waitMs: ({ waitMs = 0 }) => waitMs },
-  putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule },
-  listSchedules: read,
-  deleteSchedule: { ...write, repeat: "safe", subject: theSchedule },
+  findJob: { ...leaderRead, isNewer: true, waitMs: ({ waitMs = 0 }) => waitMs },
+  putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
+  listSchedules: { ...read, isNewer: true },
+  deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
   // Asking for an outcome may decide that the append is never applied.
   outcome: { ...read, right: "write", isSlow: true },
   status: read,
@@ -206,6 +210,15 @@ function theLog({ log }: InLog): string {
 
 function theQueue({ log, name }: queue.InQueue): string {
   return `queue ${log}/${name}`;
+}
+
+/** Even a default counts, because an older relay would drop it, and the old value would stay. */
+function hasNewerSetting({ settings }: queue.PutQueueRequest): boolean {
+  return Object.keys(newerQueueDefaults).some((name) => Reflect.get(settings, name) !== undefined);
+}
+
+function hasNewerState({ state }: queue.JobSelection): boolean {
+  return state !== "dead" && state !== "delayed";
 }
 
 function theSchedule({ log, name }: schedule.InSchedule): string {

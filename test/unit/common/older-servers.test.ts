@@ -1,0 +1,62 @@
+/** What is new in release 0.4.0 is refused, and never sent, if a server would ignore it. */
+import { expect, test } from "vitest";
+
+import { sendUnlessOlder } from "../../../src/common/api/older-servers.js";
+import type { In, Name } from "../../../src/common/api/operations.js";
+import { ProglogError } from "../../../src/common/errors.js";
+import type { ErrorCode } from "../../../src/common/errors.js";
+import { openDesk } from "../client/fetch/http-desk.js";
+
+const queue = { log: "jobs", name: "q" };
+const refused = { code: "unsafe-change", outcome: "not_applied", retryable: false };
+
+/** Calls a server that has only the methods of release 0.3.0. */
+async function ask(name: Name, request: In<Name>, code: ErrorCode = "not-found") {
+  const sent: Name[] = [];
+  const send = async (method: Name): Promise<never> => {
+    sent.push(method);
+    const isKnown = ["putQueue", "listJobs", "changeJobs"].includes(method);
+    return isKnown ? ("made" as never) : Promise.reject(new ProglogError(code, "No."));
+  };
+  return [await sendUnlessOlder(name, request, send).catch((error: unknown) => error), sent];
+}
+
+test.each<[Name, In<Name>, Name]>([
+  ["putQueue", { ...queue, settings: { attempts: 1, activeMax: 0 } }, "takeTicket"],
+  ["putQueue", { ...queue, settings: { only: "newest" } }, "takeTicket"],
+  ["changeJobs", { ...queue, state: "any", action: "drop" }, "takeTicket"],
+  ["listJobs", { ...queue, state: "waiting" }, "takeTicket"],
+  ["findJob", { ...queue, offset: 0 }, "findJob"],
+  ["listSchedules", { log: "jobs" }, "listSchedules"],
+])("%s is refused: %o", async (name, request, sent) => {
+  expect(await ask(name, request)).toMatchObject([refused, [sent]]);
+});
+
+test("what release 0.3.0 knows is sent as it is", async () => {
+  const settings = { attempts: 1, activeMax: undefined };
+  expect(await ask("putQueue", { ...queue, settings })).toEqual(["made", ["putQueue"]]);
+  expect(await ask("listJobs", { ...queue, state: "dead" })).toEqual(["made", ["listJobs"]]);
+});
+
+test("a change whose check gets no answer wasn't made", async () => {
+  const [error] = await ask(
+    "changeJobs",
+    { ...queue, state: "any", action: "drop" },
+    "unavailable",
+  );
+  expect(error).toMatchObject({ code: "unavailable", outcome: "not_applied" });
+});
+
+test("over HTTP, an older server's own refusals become unsafe-change", async () => {
+  const { client, next } = openDesk();
+  const listing = client.schedules().catch((error: unknown) => error);
+  await (await next()).refuse("not-found");
+  expect(await listing).toMatchObject(refused);
+  const setting = client
+    .queue("q")
+    .set({ activeMax: 1 })
+    .catch((error: unknown) => error);
+  await (await next()).answer({ id: 1 });
+  await (await next()).refuse("invalid-request", { field: "activeMax" });
+  expect(await setting).toMatchObject(refused);
+});
