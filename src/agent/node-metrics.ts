@@ -11,7 +11,7 @@ import type { CursorReading, LogReading } from "../observability/bounded-gauges.
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
 import { unreadAt } from "../service/cursors/unread.js";
 import { waitFor } from "../service/waiting.js";
-import type { TlsFiles } from "../wire/tls-files.js";
+import type { TlsFiles } from "../wire/tls/tls-files.js";
 import type { NodeCore } from "./node-core.js";
 
 /** The servers of a node. */

@@ -8,7 +8,7 @@ import type { Logger } from "../observability/logger.js";
 import type { Access } from "../security/access.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
-import { TlsFiles } from "../wire/tls-files.js";
+import { TlsFiles } from "../wire/tls/tls-files.js";
 import { readAccess } from "./options/access-file.js";
 import type { NodeOptions } from "./options/options.js";
 import { UsageError } from "./options/usage-error.js";

@@ -30,7 +30,8 @@
  *      …       if bit 2: u32 number of a cursor, u64 its expected offset, u64 its new offset,
  *              u32 its epoch, or 0 if nobody has claimed it
  *      …       if bit 4 (format 3): u32 number of a queue, u64 offset of a job, u32 its attempt
- *      …       if bit 7 (format 4): u64 number of a schedule, u64 its planned time, u64 its next one
+ *      …       if bit 7 (format 4): u64 number of a schedule, u64 its planned time,
+ *              u64 its next one
  *      …  u64  if bit 3 (format 3): a position from before the append's first try
  *      …  u64  if bit 5 (format 4): the digest of its records
  *      …  u64  if bit 1: the producer's sequence

@@ -14,7 +14,7 @@ import { CallCredentials, ChannelCredentials, Metadata } from "@grpc/grpc-js";
 import type { ChannelOptions } from "@grpc/grpc-js";
 
 import { isPlainPeer, secure } from "./handshake.js";
-import type { TlsFiles } from "./tls-files.js";
+import type { TlsFiles } from "./tls/tls-files.js";
 
 type CreateConnector = ChannelCredentials["_createSecureConnector"];
 type SecureConnector = ReturnType<CreateConnector>;

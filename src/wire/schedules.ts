@@ -1,4 +1,7 @@
-/** Converts the calls about schedules to and from their gRPC messages. The service checks them. */
+/**
+ * Converts the calls about schedules to and from their gRPC messages. The service checks the
+ * rules and the ranges of the values.
+ */
 import type * as api from "../common/api/schedules.js";
 import { ProglogError } from "../common/errors.js";
 import type * as gen from "../gen/log/v1/log.js";

@@ -12,7 +12,7 @@ import { json } from "node:stream/consumers";
 
 import type { Clock } from "../../common/clock.js";
 import { quorumCount } from "../../raft/index.js";
-import type { TlsFiles } from "../../wire/tls-files.js";
+import type { TlsFiles } from "../../wire/tls/tls-files.js";
 import type { ChildNode } from "./child-node.js";
 
 /** A cluster that is complete. */

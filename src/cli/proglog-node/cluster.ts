@@ -18,7 +18,7 @@ import { sleep } from "../../common/clock.js";
 import type { Access } from "../../security/access.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import { readIdentity, refuseLostIdentity } from "../../storage/identity.js";
-import { TlsFiles } from "../../wire/tls-files.js";
+import { TlsFiles } from "../../wire/tls/tls-files.js";
 import { quoted, variable } from "../shell-words.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";

@@ -142,7 +142,9 @@ function ruleOf(split: SplitArguments): ScheduleRule {
   return { cron, timeZone, everyMs };
 }
 
-/** Only the leader can judge a cron expression or a zone. Its error names the field, not the flag. */
+/**
+ * Only the leader can judge a cron expression or a zone. Its error names the field, not the flag.
+ */
 function nameFlag(error: unknown): never {
   if (!(error instanceof ProglogError) || error.code !== "invalid-request") throw error;
   const message = error.message.replace(/^cron /, "--cron ").replace(/^timeZone /, "--time-zone ");

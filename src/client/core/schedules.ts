@@ -1,4 +1,7 @@
-/** The schedules of a log, as both clients offer them. Only the leader can judge a cron expression. */
+/**
+ * The schedules of a log, as both clients offer them. They check the types of a rule, but only the
+ * leader can judge a cron expression or a zone.
+ */
 import type {
   PutScheduleRequest,
   Schedule,

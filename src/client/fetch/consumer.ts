@@ -19,8 +19,8 @@
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { Bookmark, isReplaced, replacedError } from "../core/bookmark.js";
-import type { ReadMark } from "../core/bookmark.js";
+import { Bookmark, isReplaced, replacedError } from "../core/loops/bookmark.js";
+import type { ReadMark } from "../core/loops/bookmark.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
 import { isThereAfter, RecordFinder } from "../core/find-record.js";

@@ -4,7 +4,7 @@
  *
  * Invariant: the new records are in order. Unless the stream is by key, they have no gap.
  */
-import type { Mark } from "../core/bookmark.js";
+import type { Mark } from "../core/loops/bookmark.js";
 import { progressOf, recordOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
 

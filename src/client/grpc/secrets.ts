@@ -5,7 +5,7 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Secrets } from "../../wire/credentials.js";
-import { TlsFiles } from "../../wire/tls-files.js";
+import { TlsFiles } from "../../wire/tls/tls-files.js";
 import { checkToken } from "../core/token.js";
 
 /** What a program shows to the nodes, and how it recognizes them (docs/operate/security.md). */

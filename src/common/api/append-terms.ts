@@ -11,8 +11,8 @@ import type { CursorMove } from "./log-description.js";
 import type { JobFinish } from "./queues.js";
 
 /**
- * What must be true for an append to be applied. Only parsers, codecs and the code that decides look
- * at a single condition. Everything else passes them on with `conditionsIn`.
+ * What must be true for an append to be applied. Only parsers, codecs and the code that decides
+ * look at a single condition. Everything else passes them on with `conditionsIn`.
  */
 export interface Conditions {
   /** The offset that the first record must get. */

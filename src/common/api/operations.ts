@@ -137,7 +137,9 @@ export interface Operation<N extends Name = Name> {
   readonly waitsForElection?: true;
   /** True if another member leads after the call. */
   readonly movesLeader?: true;
-  /** True if release 0.3.0 lacks the call. A function if it lacks only a part (older-servers.ts). */
+  /**
+   * True if release 0.3.0 lacks the call. A function if it lacks only a part (older-servers.ts).
+   */
   readonly isNewer?: true | ((request: In<N>) => boolean);
   /** How long the node may hold the call on purpose. Every time limit on the way grows by this. */
   readonly waitMs?: (request: In<N>) => number;

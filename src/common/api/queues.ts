@@ -30,7 +30,9 @@ export interface QueueSettings {
   readonly only?: "all" | "newest";
 }
 
-/** The defaults of the settings that need disk format 4. A queue stores them only if they're set. */
+/**
+ * The defaults of the settings that need disk format 4. A queue stores them only if they're set.
+ */
 export const newerQueueDefaults: Required<
   Pick<QueueSettings, "activeMax" | "startsMax" | "startsPerMs" | "only">
 > = {
@@ -254,7 +256,9 @@ export interface JobStatus {
   readonly attempt: number;
   /** The last error; null if it hasn't failed, or is finished. */
   readonly error: string | null;
-  /** When it died, or when it is or was due, in milliseconds since 1970. Missing if it's finished. */
+  /**
+   * When it died, or when it is or was due, in milliseconds since 1970. Missing if it's finished.
+   */
   readonly atMs?: number;
   /** Only for an active job: the name of its worker. */
   readonly worker?: string;
@@ -294,7 +298,9 @@ export interface JobsPage<Item = JobRecord> {
   readonly next: number | null;
 }
 
-/** `run` makes dead or delayed jobs due now; dead ones get all attempts again. `drop` finishes jobs. */
+/**
+ * `run` makes dead or delayed jobs due now; dead ones get all attempts again. `drop` finishes jobs.
+ */
 export interface ChangeJobsRequest extends JobSelection {
   readonly action: "run" | "drop";
 }

@@ -1,4 +1,7 @@
-/** What programs, gateways and nodes tell each other about schedules. */
+/**
+ * What programs, gateways and nodes tell each other about schedules. Browsers load this file, so it
+ * must never import a module of Node.
+ */
 
 /** When a schedule runs: either `cron`, perhaps with `timeZone`, or `everyMs`. */
 export interface ScheduleRule {

@@ -1,4 +1,7 @@
-/** /logs/{name}/schedules: the records that the cluster appends at planned times. */
+/**
+ * /logs/{name}/schedules: the records that the cluster appends at planned times. A schedule's
+ * message is stored as that of an append is.
+ */
 import { everyMsRange } from "../../common/api/schedules.js";
 import type { ErrorCode } from "../../common/errors.js";
 import { json, listing, logId, pageOf, query, schema, text } from "../openapi/description.js";

@@ -11,8 +11,9 @@
  * a well-formed message or throws a ProglogError.
  *
  *     ExchangeRequest: 1 group (always 0), 2 term, one Raft message in its field of the oneof
- *     (`memberFields`), and 12 and 13, times. The fields of a Raft message are varints, numbered from 1
- *     in the order of `valuesOf`. Only an append request has one more: its frames (5, bytes).
+ *     (`memberFields`), 12 the sender's time and 13 the cluster's. The fields of a Raft message are
+ *     varints, numbered from 1 in the order of `valuesOf`. Only an append request has one more: the
+ *     frames of its entries (5, bytes).
  */
 import { assertNever, assertSafe } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";

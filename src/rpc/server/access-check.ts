@@ -14,7 +14,7 @@ import { ProglogError } from "../../common/errors.js";
 import type { Access, Right } from "../../security/access.js";
 import { everyLog, LogScope } from "../../security/log-scope.js";
 import { bindings } from "../../wire/bindings.js";
-import type { TlsListener } from "../../wire/tls-listener.js";
+import type { TlsListener } from "../../wire/tls/tls-listener.js";
 import { statusFrom } from "./grpc-errors.js";
 import { boundMessages } from "./grpc-internals.js";
 

@@ -298,7 +298,9 @@ export class Backlog {
     return false;
   }
 
-  /** True once for records with delays among them. Parking these first lets one call take the rest. */
+  /**
+   * True once for records with delays among them. Parking these first lets one call take the rest.
+   */
   #entersTimed(block: Block, offset: number): boolean {
     if (block.timed === undefined || offset < this.#enteredTo) return false;
     this.#enteredTo = endOf(block);
@@ -317,7 +319,11 @@ export class Backlog {
     if (this.#mayRun({ offset, key })) this.lines.add(offset, key);
   }
 
-  /** Searches one block for the next jobs of a line that has run empty. @returns False if it can't. */
+  /**
+   * Searches one block for the next jobs of a line that has run empty.
+   *
+   * @returns False if it can't.
+   */
   #fillGap(): boolean {
     const { replica, index, queue } = this.#parts;
     const { gap } = this.lines;

@@ -1,4 +1,7 @@
-/** Counts the jobs of a queue in each state, from its table and the leases in force. */
+/**
+ * Counts the jobs of a queue in each state, from its table and the leases in force. It keeps
+ * nothing between two calls, so looking at a queue never changes which job is next.
+ */
 import type { QueueCounts } from "../../common/api/queues.js";
 import type { Queue } from "../../machine/queues/queue-table.js";
 import { jobOf } from "./job-records.js";

@@ -25,7 +25,9 @@ export interface HoldersParts extends Pick<BacklogParts, "replica" | "clock" | "
   readonly onKnown: () => void;
 }
 
-/** A worker without jobs loses its row after this much silence, so that no election waits for it. */
+/**
+ * A worker without jobs loses its row after this much silence, so that no election waits for it.
+ */
 export const idleMsMax = 10_000;
 
 export class Holders {
@@ -269,7 +271,10 @@ export class Holders {
     return { expired, nextMs };
   }
 
-  /** Gives the worker a new row, which has the queue's present lease. If that fails, it keeps the old one. */
+  /**
+   * Gives the worker a new row, which has the queue's present lease. If that fails, it keeps the
+   * old one.
+   */
   async #lowerLease(worker: Worker): Promise<void> {
     const { queue, change } = this.#parts;
     const row = queue.workers.get(worker.id);

@@ -1,4 +1,7 @@
-/** The calls that look at jobs or change them, on a leader that has found the queue. */
+/**
+ * The calls that look at jobs or change them. The caller has checked the request, and has found
+ * the queue on the leader (queues.ts).
+ */
 import type * as api from "../../common/api/queues.js";
 import { ProglogError } from "../../common/errors.js";
 import { recordBytes } from "../../common/record.js";
@@ -15,7 +18,10 @@ async function whenKnown(dispatcher: Dispatcher, signal?: AbortSignal): Promise<
   await dispatcher.until(undefined, isKnown, { timeoutMs: knownWaitMs, signal });
 }
 
-/** @param untried What the job's record says about it. @throws ProglogError; the signal's reason. */
+/**
+ * @param untried What the job's record says about it.
+ * @throws ProglogError; the signal's reason.
+ */
 export async function findJob(
   dispatcher: Dispatcher,
   untried: ParkedJob,

@@ -1,4 +1,7 @@
-/** What a record says about its job: its key and its delay. */
+/**
+ * What a record says about its job: its key and its delay. A record whose delay is invalid makes a
+ * dead job, so that it doesn't stop its queue.
+ */
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { LogRecord } from "../../common/record.js";

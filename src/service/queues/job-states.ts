@@ -1,5 +1,6 @@
 /**
- * The states of jobs as users see them (docs/internals/queues.md), and the jobs that a call selects.
+ * The states of jobs as users see them (docs/internals/queues.md), and the jobs that a call
+ * selects. A selection by key compares the whole key, never only its hash.
  */
 import type * as api from "../../common/api/queues.js";
 import { pageJobs, pageOf } from "../../machine/queues/job-pages.js";

@@ -9,7 +9,7 @@
  *
  * Nobody tells a line that one of its jobs is finished. It drops such jobs when they come first.
  */
-import { Heap } from "../../common/heap.js";
+import { Heap } from "../heap.js";
 import type { KeyId } from "./job-keys.js";
 import { hashOf, noKey } from "./job-keys.js";
 
@@ -62,7 +62,9 @@ export class Lines {
   #ready = newReady();
   /** By offset: jobs that would be ready if they were free. */
   readonly #unfree = new Map<number, KeyedJob>();
-  /** The lines that have run empty. The lowest comes first, so that neighbours share their reads. */
+  /**
+   * The lines that have run empty. The lowest comes first, so that neighbours share their reads.
+   */
   readonly #gaps = new Heap<Gap>(
     ({ from }) => from,
     ({ key, from }) => this.#lines.get(key)?.from === from,

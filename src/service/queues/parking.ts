@@ -1,7 +1,7 @@
 /**
  * Parks the open jobs of one queue that are in the way: delayed ones, and a few old ones that keep
- * the queue's floor from rising. It also says when the queue must stop reading new jobs, because the
- * table has grown too large.
+ * the queue's floor from rising. It also says when the queue must stop reading new jobs, because
+ * the table has grown too large.
  */
 import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
 import { pageOf } from "../../machine/queues/job-pages.js";
@@ -54,8 +54,8 @@ export class Parking {
   }
 
   /**
-   * True if the table is too large, and this queue has more than its share of it. Then it must start
-   * no new jobs, because each may fail, or finish ahead of the floor.
+   * True if the table is too large, and this queue has more than its share of it. Then it must
+   * start no new jobs, because each may fail, or finish ahead of the floor.
    *
    * @param unread The first job that the queue hasn't read.
    */
@@ -128,7 +128,9 @@ export class Parking {
     return true;
   }
 
-  /** True if a few open jobs keep the floor far behind, so that the table has many bits above it. */
+  /**
+   * True if a few open jobs keep the floor far behind, so that the table has many bits above it.
+   */
   hasStragglers(unread: number): boolean {
     const { queue, limits } = this.#parts;
     const span = unread - queue.jobs.floor;

@@ -4,13 +4,13 @@
  * A million jobs can be delayed, or become due at once. So the timetable knows only the pages of
  * such jobs (machine/queues/job-pages.ts), and the backlog fetches a page when it needs jobs.
  *
- * Invariant: every parked job that was due at the last `wake` has been fetched, or is in a due page.
- * So jobs that are due together start in the order of their offsets.
+ * Invariant: every parked job that was due at the last `wake` has been fetched, or is in a due
+ * page. So jobs that are due together start in the order of their offsets.
  */
 import { pageOf } from "../../machine/queues/job-pages.js";
 import type { Queue } from "../../machine/queues/queue-table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
-import { Heap } from "../../common/heap.js";
+import { Heap } from "../heap.js";
 
 /** Maximum number of pages and retries that become due in one turn of the event loop. */
 const wakeCountMax = 5000;
@@ -124,7 +124,9 @@ export class Timetable {
     return this.#duePages.peek() ?? Infinity;
   }
 
-  /** Returns the due jobs of `firstDuePage` that haven't been fetched yet, and awaits the others. */
+  /**
+   * Returns the due jobs of `firstDuePage` that haven't been fetched yet, and awaits the others.
+   */
   fetch(): number[] {
     const page = this.firstDuePage;
     const sinceMs = this.#dueSinceMs.get(page) ?? 0;

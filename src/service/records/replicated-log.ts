@@ -1,4 +1,7 @@
-/** A log as clients use it, on top of this node's replica: its reads and its appends. */
+/**
+ * A log as clients use it, on top of this node's replica. It joins the log's reads (log-reads.ts)
+ * and its appends (log-appends.ts).
+ */
 import type { ProducerSequence } from "../../machine/producers.js";
 import type {
   AppendAnswer,

@@ -24,7 +24,9 @@ const cachedMax = 2000;
 
 export class Rules {
   readonly #formats = new Map<string, Intl.DateTimeFormat>();
-  /** By zone and cron: the last answer of `next`, which holds for all times from `afterMs` to it. */
+  /**
+   * By zone and cron: the last answer of `next`, which holds for all times from `afterMs` to it.
+   */
   readonly #answers = new Map<string, { readonly afterMs: number; readonly nextMs: number }>();
 
   /**

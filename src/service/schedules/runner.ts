@@ -8,7 +8,7 @@
 import { scheduledAtHeader } from "../../common/api/schedules.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { Heap } from "../../common/heap.js";
+import { Heap } from "../heap.js";
 import { decodeRecord, encodeRecords } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../../replica/replica.js";

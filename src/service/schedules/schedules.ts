@@ -110,7 +110,7 @@ export class Schedules {
     const bytes =
       recordBytes(content) - recordBytes({ value: Buffer.alloc(0), key: "", headers: {} });
     if (bytes <= bytesMax) return encodeRecords([content]).toString("base64");
-    const detail = `The schedule's message, key and headers have ${bytes} bytes; the limit is ${bytesMax}.`;
+    const detail = `The schedule's record has ${bytes} bytes; the limit is ${bytesMax}.`;
     throw new ProglogError("record-too-large", detail, { fields: { bytesMax } });
   }
 
@@ -178,7 +178,7 @@ function describe(log: string, { name, rule, record, nextMs, last }: ScheduleRow
 }
 
 function noRoom(): ProglogError {
-  const limits = `${scheduleCountMax} schedules, whose records may have ${scheduleBytesMax / 2 ** 20} MiB in all`;
+  const limits = `${scheduleCountMax} schedules, or ${scheduleBytesMax / 2 ** 20} MiB for them`;
   const detail = `The cluster has reached its limit of ${limits}. Delete some first.`;
   return new ProglogError("overloaded", detail, { retryable: false });
 }

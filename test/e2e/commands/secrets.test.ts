@@ -13,7 +13,7 @@ import type { Surroundings } from "../../../src/cli/surroundings.js";
 import { asError, silent } from "../../../src/client/fetch/errors.js";
 import { HttpClient } from "../../../src/client/http.js";
 import { shownValue } from "../../../src/common/shown-value.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { HandClock } from "../../unit/client/hand-clock.js";
 

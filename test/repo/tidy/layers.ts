@@ -68,7 +68,7 @@ const restrictions: readonly Restriction[] = [
     imports: /^node:fs(\/|$)/,
     allowedIn: within(
       "src/storage/disk/node-disk.ts",
-      "src/wire/tls-files.ts",
+      "src/wire/tls/tls-files.ts",
       "src/cli/",
       "src/agent/",
     ),

@@ -18,7 +18,7 @@ import { Client, startNode } from "../../../src/index.js";
 import type { ClientOptions, EmbeddedNode, NodeOptions } from "../../../src/index.js";
 import { silentLogger } from "../../../src/observability/logger.js";
 import { credentialsWith } from "../../../src/wire/credentials.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { until } from "../../support/cluster/poll.js";
 import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";

@@ -12,7 +12,7 @@ import type { HttpOptions } from "../../../src/http/options.js";
 import { openApi } from "../../../src/http/routes/routes.js";
 import { HttpServer } from "../../../src/http/server.js";
 import type { Access } from "../../../src/security/access.js";
-import type { TlsFiles } from "../../../src/wire/tls-files.js";
+import type { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { MemoryNode, memoryServices } from "./memory-services.js";
 
 export interface Gateway {

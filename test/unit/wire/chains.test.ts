@@ -15,7 +15,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import { nodeDnsName } from "../../../src/common/caller.js";
 import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { savedIn } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { authorityLink, dayMs, leafLink } from "../../support/security/chains.js";

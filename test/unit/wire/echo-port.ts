@@ -11,8 +11,8 @@ import type { Caller } from "../../../src/common/caller.js";
 import type { Clock } from "../../../src/common/clock.js";
 import { systemClock } from "../../../src/common/system.js";
 import { secure } from "../../../src/wire/handshake.js";
-import type { TlsFiles } from "../../../src/wire/tls-files.js";
-import { TlsListener } from "../../../src/wire/tls-listener.js";
+import type { TlsFiles } from "../../../src/wire/tls/tls-files.js";
+import { TlsListener } from "../../../src/wire/tls/tls-listener.js";
 
 export interface EchoPort {
   readonly port: TlsListener;

@@ -10,7 +10,7 @@ import { beforeAll, expect, test } from "vitest";
 import { plainCaller } from "../../../src/common/caller.js";
 import { systemClock } from "../../../src/common/system.js";
 import { credentialsWith, HeldCredentials } from "../../../src/wire/credentials.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../support/security/certificates.js";
 import { dial, dialTls, say, startPort } from "./echo-port.js";
 

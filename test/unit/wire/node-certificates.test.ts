@@ -15,7 +15,7 @@ import {
 } from "../../../src/cli/proglog-node/certs/certificate.js";
 import { nodeDnsName } from "../../../src/common/caller.js";
 import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 
 const dayMs = 86_400_000;

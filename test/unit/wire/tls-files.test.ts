@@ -8,7 +8,7 @@ import { inspect } from "node:util";
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { chained, savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";
 import { HandClock } from "../client/hand-clock.js";

@@ -10,7 +10,7 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 
 import { systemClock } from "../../../src/common/system.js";
 import { secure } from "../../../src/wire/handshake.js";
-import { TlsFiles } from "../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../src/wire/tls/tls-files.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { savedIn, TestAuthority } from "../../support/security/certificates.js";
 import type { TlsParts } from "../../support/security/certificates.js";

@@ -12,7 +12,7 @@ import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 
 import type { Random } from "../../../common/random.js";
-import type { TlsSources } from "../../../wire/tls-files.js";
+import type { TlsSources } from "../../../wire/tls/tls-files.js";
 import { shortHost } from "./certificate-names.js";
 import type { CertificateRequest } from "./certificate-names.js";
 import {

@@ -13,8 +13,8 @@ import type {
 import { Breaks } from "../../../common/callbacks.js";
 import type { Timer } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
-import { checkMark, isReplaced, restoreMsMin } from "../bookmark.js";
-import type { Mark } from "../bookmark.js";
+import { checkMark, isReplaced, restoreMsMin } from "../loops/bookmark.js";
+import type { Mark } from "../loops/bookmark.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, notApplied, trimmedTo } from "../errors.js";
 import type { LogLookup } from "../log-lookup.js";

@@ -8,7 +8,7 @@
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
-import { restoreMsMin } from "../bookmark.js";
+import { restoreMsMin } from "../loops/bookmark.js";
 import type { Calls } from "../calls.js";
 import { beforeChange, hasCode, invalid, trimmedTo } from "../errors.js";
 import { linkedAbort } from "../linked-abort.js";

@@ -130,8 +130,8 @@ export class Table<Row> {
   /**
    * Resolves once the table has applied the record at this offset, such as that of a receipt.
    *
-   * @throws ProglogError `unavailable` after `timeoutMs`, or if the table is closed first; the error
-   *   that has stopped the table; the signal's reason.
+   * @throws ProglogError `unavailable` after `timeoutMs`, or if the table is closed first; the
+   *   error that has stopped the table; the signal's reason.
    */
   async waitFor(offset: number, options: CallOptions = {}): Promise<void> {
     checkOffset(offset);

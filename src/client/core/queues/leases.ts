@@ -63,7 +63,9 @@ export class Leases<Job extends AnyJob> {
     this.#sending ??= this.#send();
   }
 
-  /** Hears which jobs were cancelled. Their leases stay, so that their keys wait for the handlers. */
+  /**
+   * Hears which jobs were cancelled. Their leases stay, so that their keys wait for the handlers.
+   */
   cancel(leases: readonly string[] = []): void {
     if (leases.length === 0) return;
     const cancelled = new Set(leases);

@@ -8,7 +8,7 @@ import { crc32 } from "node:zlib";
 import { deltaOf } from "../../../common/api/gapped-batch.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
-import type { Mark } from "../../core/bookmark.js";
+import type { Mark } from "../../core/loops/bookmark.js";
 
 /** The mark of a record. */
 export function markOf({ offset, timestampMs, value }: LogRecord): Mark {

@@ -1,8 +1,8 @@
 /** What a reader remembers of its log, and how it tells that the log was replaced. */
 import { expect, test } from "vitest";
 
-import { Bookmark, checkMark, isReplaced } from "../../../../src/client/core/bookmark.js";
-import type { Mark } from "../../../../src/client/core/bookmark.js";
+import { Bookmark, checkMark, isReplaced } from "../../../../src/client/core/loops/bookmark.js";
+import type { Mark } from "../../../../src/client/core/loops/bookmark.js";
 import { linesOf, openDesk, shown, watchLoop } from "../fetch/http-desk.js";
 import { refusal } from "../grpc/fake-cluster.js";
 import { HandNodes } from "../grpc/hand-nodes.js";

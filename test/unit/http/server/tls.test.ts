@@ -6,7 +6,7 @@ import { beforeAll, expect, onTestFinished, test } from "vitest";
 
 import { systemClock } from "../../../../src/common/system.js";
 import { Access } from "../../../../src/security/access.js";
-import { TlsFiles } from "../../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../../support/security/certificates.js";
 import type { TlsParts } from "../../../support/security/certificates.js";
 import { call, expectProblem, RawClient, startGateway } from "../harness.js";

@@ -18,7 +18,7 @@ import type { ConsumeResponse } from "../../../../src/gen/log/v1/log.js";
 import { Access } from "../../../../src/security/access.js";
 import { credentialsWith } from "../../../../src/wire/credentials.js";
 import type { Secrets } from "../../../../src/wire/credentials.js";
-import { TlsFiles } from "../../../../src/wire/tls-files.js";
+import { TlsFiles } from "../../../../src/wire/tls/tls-files.js";
 import { TestAuthority } from "../../../support/security/certificates.js";
 import type { TlsParts } from "../../../support/security/certificates.js";
 import { ask, Collected, failureOf, produceRequest, startLoopback } from "../loopback.js";

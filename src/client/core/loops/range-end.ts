@@ -4,7 +4,7 @@
  * Invariant: once the record before an offset has been yielded, the next one isn't even decoded. So
  * a typed loop can stop in front of an invalid value.
  */
-import type { Keyed } from "./keys/table.js";
+import type { Keyed } from "../keys/table.js";
 
 export class RangeEnd {
   isReached = false;

@@ -12,13 +12,13 @@ import { readFileSync, statSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import type { SecureContextOptions } from "node:tls";
 
-import { isNodeCertificate, nodeDnsName } from "../common/caller.js";
-import type { Clock } from "../common/clock.js";
-import { ProglogError } from "../common/errors.js";
-import { isPemBody, isPemText, isPlainPath } from "../common/secret-text.js";
+import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { isPemBody, isPemText, isPlainPath } from "../../common/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
-import { refusalOf } from "./handshake.js";
-import type { TlsSide } from "./handshake.js";
+import { refusalOf } from "../handshake.js";
+import type { TlsSide } from "../handshake.js";
 import { isEncrypted, pemBlocks } from "./pem.js";
 import type { PemBlock } from "./pem.js";
 

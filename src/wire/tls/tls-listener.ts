@@ -11,12 +11,12 @@
 import type { Server, Socket } from "node:net";
 import type { Server as TlsServer, TLSSocket } from "node:tls";
 
-import { plainCaller } from "../common/caller.js";
-import type { Caller } from "../common/caller.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { LogThrottle } from "../common/log-throttle.js";
-import { callerFrom, handshakeFault, handshakeServer } from "./handshake.js";
-import type { TlsSide } from "./handshake.js";
+import { plainCaller } from "../../common/caller.js";
+import type { Caller } from "../../common/caller.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { LogThrottle } from "../../common/log-throttle.js";
+import { callerFrom, handshakeFault, handshakeServer } from "../handshake.js";
+import type { TlsSide } from "../handshake.js";
 import type { TlsFiles } from "./tls-files.js";
 
 export interface TlsListenerSettings {

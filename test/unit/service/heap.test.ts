@@ -1,7 +1,7 @@
 /** The heap gives its current items in order, and doesn't keep outdated ones forever. */
 import { expect, test } from "vitest";
 
-import { Heap } from "../../../src/common/heap.js";
+import { Heap } from "../../../src/service/heap.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 
 test("gives the current items in order", () => {

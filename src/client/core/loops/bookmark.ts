@@ -8,8 +8,8 @@
  * A reader by key passes offsets without getting their records. So it continues right after its
  * mark, not where it stands. A match among the offsets that it has passed shows the change.
  */
-import { ProglogError } from "../../common/errors.js";
-import { hasCode } from "./errors.js";
+import { ProglogError } from "../../../common/errors.js";
+import { hasCode } from "../errors.js";
 
 /** What tells a record from another one at the same offset. */
 export interface Mark {
