@@ -8,7 +8,7 @@ import { queueCountMax, workerCountMax } from "../../../src/machine/queues/queue
 import { until } from "../../../test/support/cluster/poll.js";
 import { empty, nameOf, oneRecord } from "./batches.js";
 import type { LimitGroup, Stage, Step } from "./stage.js";
-import { expectCount, inParallel, patienceMs, times, untilReady } from "./stage.js";
+import { elect, expectCount, inParallel, patienceMs, times } from "./stage.js";
 import { checkpoint } from "./tables.js";
 
 const takeMax = queueRanges.max.maximum;
@@ -57,13 +57,6 @@ async function untilCount(stage: Stage, log: OwnLog, name: string, wanted: numbe
     (await stage.json<Record<string, unknown>>("GET", pathOf(log)))[name] === wanted || undefined;
   await until(`${wanted} ${name} jobs`, isReached, { timeoutMs: patienceMs, everyMs: 500 });
 }
-
-/** The leader is the only voter, so it wins the election after its start. */
-const elect: Step = async ({ leader }) => {
-  await leader.terminate();
-  leader.start();
-  await untilReady(leader.httpUrl);
-};
 
 const createQueues: Step = async (stage) => {
   await stage.produce([{ records: oneRecord }]);

@@ -1,4 +1,4 @@
-/** A leader and a follower on which limits are tried, and the calls that try them. */
+/** A leader and its followers on which limits are tried, and the calls that try them. */
 import { readdirSync, readFileSync } from "node:fs";
 import { Agent, request } from "node:http";
 import type { IncomingMessage } from "node:http";
@@ -35,6 +35,8 @@ export type Step = (stage: Stage) => Promise<unknown>;
 /** Limits that are tried on the same nodes, in order. */
 export interface LimitGroup {
   readonly flags: readonly string[];
+  /** By default there is one, so that a busy machine can't cause an election. */
+  readonly voters?: 3;
   readonly limits: readonly Limit[];
 }
 
@@ -72,15 +74,16 @@ export class Stage {
   #gateway: { readonly run: Run; readonly url: string } | undefined;
   /** Where HTTP requests go, if not to the leader. */
   #url: string | undefined;
+  #leader: NodeProcess | undefined;
 
-  constructor(flags: readonly string[], within: string) {
-    // With one voter, a busy machine can't cause an election.
-    this.#flags = ["--log-level", "warn", "--voters", "1", ...patience, ...flags];
+  constructor({ flags, voters }: LimitGroup, within: string) {
+    this.#flags = ["--log-level", "warn", "--voters", String(voters ?? 1), ...patience, ...flags];
     this.cluster = new TestCluster({ within });
   }
 
+  /** The node that led when the step began. */
   get leader(): NodeProcess {
-    return this.cluster.node(0);
+    return this.#leader ?? this.cluster.node(0);
   }
 
   get #env(): Record<string, string> {
@@ -136,6 +139,7 @@ export class Stage {
   }
 
   async #take(step: Step): Promise<void> {
+    this.#leader = await this.cluster.leader();
     try {
       await step(this);
     } finally {
@@ -246,6 +250,13 @@ export async function untilReady(url: string): Promise<void> {
   const isReady = async () => (await fetch(`${url}/readyz`)).ok || undefined;
   await until(`${url} to be ready`, isReady, { timeoutMs: patienceMs });
 }
+
+/** Restarts the leader. Another voter takes over, or else it wins the election after its start. */
+export const elect: Step = async ({ leader }) => {
+  await leader.terminate();
+  leader.start();
+  await untilReady(leader.httpUrl);
+};
 
 /** The rows whose names match, once more through a gateway. */
 export function throughGateway(limits: readonly Limit[], names: RegExp): Limit[] {

@@ -8,6 +8,7 @@ import { appendLimits } from "./appends.js";
 import { largeRecordLimits } from "./large-records.js";
 import { queueLimits } from "./queues.js";
 import { readLimits } from "./reads.js";
+import { scheduleLimits } from "./schedules.js";
 import { Stage } from "./stage.js";
 import type { LimitGroup, Measured } from "./stage.js";
 import { logLimits, producerLimits } from "./tables.js";
@@ -19,6 +20,7 @@ const groups = [
   logLimits,
   producerLimits,
   queueLimits,
+  scheduleLimits,
 ];
 
 /** A longer turn delays heartbeats noticeably. */
@@ -30,11 +32,11 @@ type Say = (line: string) => void;
 /** Sets the exit code to 1 if a turn is too long, or if a node refuses a limit. */
 export async function tryLimits({ only = "", within }: BenchOptions, say: Say): Promise<object> {
   const results: Result[] = [];
-  for (const { flags, limits: all } of groups) {
-    const limits = all.filter(({ name }) =>
+  for (const group of groups) {
+    const limits = group.limits.filter(({ name }) =>
       only.split("|").some((text) => name.toLowerCase().includes(text)),
     );
-    if (limits.length > 0) results.push(...(await tryGroup({ flags, limits }, within, say)));
+    if (limits.length > 0) results.push(...(await tryGroup({ ...group, limits }, within, say)));
   }
   if (results.length === 0) throw new Error(`No limit with "${only}" in its name was measured.`);
   const columns = [
@@ -51,17 +53,17 @@ export async function tryLimits({ only = "", within }: BenchOptions, say: Say): 
   return { limits: results };
 }
 
-async function tryGroup(
-  { flags, limits }: LimitGroup,
-  within: string,
-  say: Say,
-): Promise<Result[]> {
-  const stage = new Stage(flags, within);
+async function tryGroup(group: LimitGroup, within: string, say: Say): Promise<Result[]> {
+  const stage = new Stage(group, within);
   const results: Result[] = [];
   try {
     await stage.addNode();
     await stage.addNode();
-    for (const limit of limits) {
+    if (group.voters !== undefined) {
+      await stage.addNode();
+      await stage.cluster.untilVoters(group.voters);
+    }
+    for (const limit of group.limits) {
       const measured = await stage.measure(limit).catch((error: unknown) => {
         process.stderr.write(`${limit.name}: FAILED: ${String(error)}\n`);
         process.exitCode = 1;
