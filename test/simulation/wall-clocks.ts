@@ -116,6 +116,8 @@ export class WallClocks {
     this.#world.inject(fault, node.name, `by ${aheadMs} ms`);
     this.#aheadMs.set(node, aheadMs);
     node.process?.stepWall(aheadMs);
+    // A process that is still opening its files hasn't looked at its clock yet.
+    if (node.isRunning && node.life === undefined) this.#misled.add(node.process);
   }
 
   /** Call this after each step of a node, because its voters may have changed. */
