@@ -6,7 +6,7 @@ import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { Plan } from "./plan.js";
 
 export interface BadDay {
-  /** Mean time between two jumps of wall clocks; Infinity if there are none. */
+  /** Mean time between two jumps of wall clocks; Infinity if they never jump. */
   readonly jumpMeanMs: number;
   /** Whether a minority of the nodes has a wall clock that stays wrong. */
   readonly hasWrongClocks: boolean;

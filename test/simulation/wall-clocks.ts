@@ -34,7 +34,7 @@ export class WallClocks {
     this.#random = new SeededRandom(world.plan.seed, "wall clocks");
   }
 
-  /** True if most voters' clocks have always been right. Only then is anything about time promised. */
+  /** True if most voters' clocks have always been right. Promises about time need that. */
   get areTrusted(): boolean {
     return this.#wereMostRight && this.haveRightSpeed;
   }
@@ -59,7 +59,7 @@ export class WallClocks {
     this.#misled.add(node.process);
   }
 
-  /** Starts the faults. Jumps that have begun when `isOver` returns true still take their time. */
+  /** Starts the faults. Once `isOver` returns true, no more jumps start. */
   start(isOver: () => boolean): void {
     const { plan, simulation } = this.#world;
     const { jumpMeanMs = Infinity, hasWrongClocks = false } = plan.badDay ?? {};
