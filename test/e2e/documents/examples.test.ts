@@ -271,6 +271,39 @@ test("feature-flags.mjs serves the newest value of a flag, in at most 15 lines",
   }
 });
 
+test("nightly-calls.mjs has a schedule, a limit for all copies and a job's state in 30 lines", async () => {
+  expect(read("docs/examples/nightly-calls.mjs").trim().split("\n").length).toBeLessThan(31);
+  const [command = ""] = commandsOf("docs/recipes/nightly-calls.md");
+  const copies = [new Program(command), new Program(command)];
+  const [url = ""] = await Promise.all(copies.map(async (copy) => copy.url()));
+  const nights = client.log("nights");
+  const inBerlin = (await nights.schedules()).map(({ nextMs }) =>
+    new Date(nextMs).toLocaleTimeString("de", { timeZone: "Europe/Berlin" }),
+  );
+  expect(inBerlin).toEqual(["03:00:00"]);
+  await nights.unschedule("sync");
+  expect((await fetch(`${url}/jobs/1000`)).status).toBe(404);
+
+  const callers = client.log("partner-calls").queue("callers");
+  const lastJob = async (): Promise<unknown> => {
+    const response = await fetch(`${url}/jobs/29`);
+    return response.ok ? response.json() : undefined;
+  };
+  await callers.pause();
+  await nights.produce("sync");
+  expect(await until("the night's jobs", lastJob)).toMatchObject({ offset: 29, state: "waiting" });
+  const startMs = performance.now();
+  await callers.resume();
+  const called = await until("30 calls", async () => {
+    const lines = copies.flatMap((copy) => copy.lines.slice(1));
+    return lines.length >= 30 ? lines : undefined;
+  });
+  // The third ten can't start before two seconds have passed.
+  expect(performance.now() - startMs).toBeGreaterThan(2000);
+  expect(new Set(called).size).toBe(30);
+  await expect.poll(lastJob, { timeout: 20_000 }).toMatchObject({ state: "finished" });
+});
+
 test("standby-worker.mjs takes over from a worker that is stopped, killed or paused", async () => {
   const [command = ""] = commandsOf("docs/recipes/standby-worker.md");
   const from = await client.endOffset();

@@ -25,9 +25,13 @@ const printed = [
   ],
   [],
   [["TimeoutError", expect.any(Number)]],
+  [["2026-03-28T03:00:00.000Z"], ["2026-03-29T02:00:00.000Z"], ["2026-03-30T02:00:00.000Z"]],
 ];
 
-test.each(blocks)("snippet $at on the page runs as printed", async ({ text, at }) => {
+/** The two days of the last snippet take some seconds, and longer on a busy machine. */
+const slow = { timeout: 120_000 };
+
+test.each(blocks)("snippet $at on the page runs as printed", slow, async ({ text, at }) => {
   const lines: unknown[][] = [];
   const tests: (() => Promise<void>)[] = [];
   const given = {

@@ -1,6 +1,4 @@
 /** A delay belongs to one append, and doesn't depend on the clock of the client. */
-import { readFileSync } from "node:fs";
-
 import { describe, expect, test } from "vitest";
 
 import type { ClientLog, ConsumedRecord } from "../../../../src/index.js";
@@ -81,38 +79,4 @@ describe("runAt", () => {
   ])("is refused with the machine's time, %s, if it is too far", async (time, runAt) => {
     await expect(clientAt(time).client.produce("a", { runAt })).rejects.toThrow(time);
   });
-});
-
-describe("the guide's cron recipe", () => {
-  const page = new URL("../../../../docs/guide/queue-recipes.md", import.meta.url);
-  const [, recipe = ""] = /^```js\n([\s\S]*?)^```$/m.exec(readFileSync(page, "utf8")) ?? [];
-  const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
-    ...parts: string[]
-  ) => (...values: unknown[]) => Promise<void>;
-  /** The recipe's hour is shortened to this. */
-  const periodMs = 10_000;
-
-  test.each([-300, -3 * periodMs, 3 * periodMs])(
-    "runs once a period, and once after an outage, on a clock that is off by %i ms",
-    async (offMs) => {
-      const { cluster, client } = await start();
-      const { wallNow } = cluster.clock;
-      const untilMiddleOf = async (period: number): Promise<void> =>
-        cluster.advance(firstMs + (period + 0.5) * periodMs - wallNow());
-      const firstMs = Math.ceil(wallNow() / periodMs) * periodMs;
-      const periods: number[] = [];
-      const log = (): number => periods.push(Math.floor((wallNow() - firstMs) / periodMs));
-      const wrongDate = { parse: Date.parse, now: () => wallNow() + offMs };
-      const body = recipe.replace("3_600_000", `${periodMs}`);
-      await untilMiddleOf(0);
-      await new AsyncFunction("client", "console", "Date", body)(client, { log }, wrongDate);
-      await untilMiddleOf(2);
-      const queue = client.log("report-ticks").queue("reports");
-      await queue.pause();
-      await untilMiddleOf(7);
-      await queue.resume();
-      await untilMiddleOf(9);
-      expect(periods).toEqual([0, 1, 2, 7, 8, 9]);
-    },
-  );
 });
