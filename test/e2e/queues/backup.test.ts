@@ -62,6 +62,14 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
   expect(scrape).toContain("\nproglog_series_left_out 13\n");
   expect(scrape).not.toContain('queue="idle"');
 
+  const limits = { activeMax: 50, startsMax: 5000, startsPerMs: 500 };
+  await client.createLog("empty", { keys: true });
+  await client
+    .log("empty")
+    .queue("idle")
+    .set({ ...limits, only: "newest" });
+  const yearly = await client.log("empty").schedule("yearly", { everyMs: 365 * 86_400_000 }, "a");
+
   const stop = new AbortController();
   const loading = (async () => {
     while (!stop.signal.aborted) {
@@ -80,6 +88,8 @@ test("a backup with delayed, dead and running jobs is restored, and each result 
   await proglog("restore", file, "--data-dir", restored.node.dataDir);
   expect((await inspectDirectory(restored.node.dataDir)).faults).toEqual([]);
   const again = await start(restored.cluster);
+  expect(await again.log("empty").schedules()).toEqual([yearly]);
+  expect(await again.log("empty").queues()).toMatchObject([{ ...limits, only: "newest" }]);
   const kept = again.log("jobs").queue("q");
   expect(await kept.status()).toMatchObject({ delayed: 1, dead: 1, attempts: 100 });
   await Promise.all([kept.retryDead(), kept.runNow()]);
