@@ -168,6 +168,12 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
         "{{log}} {{queue}} skipped": largest("log, queue", jobs("skipped")),
       },
     },
+    {
+      title: "Late schedules",
+      description: "How long the oldest run without a record has been due.",
+      unit: "s",
+      lines: { overdue: `max(proglog_schedule_overdue_seconds{${cluster}})` },
+    },
   ],
   Members: [
     {

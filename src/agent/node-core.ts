@@ -96,6 +96,8 @@ export interface NodeObserver extends ReplicaObserver {
   membershipChanged(type: MembershipEventType): void;
   /** @param outcome "applied", or the error's code. */
   appended(seconds: number, outcome: string, count: number): void;
+  /** A schedule's record is in the log, this long after its planned time. */
+  scheduleRan?(lateMs: number): void;
 }
 
 export interface NodeCoreParts {
@@ -229,7 +231,8 @@ export class NodeCore {
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     const recordBytesMax = parts.options.maxRecordBytes;
-    this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax });
+    const onRun = (lateMs: number): void => parts.observer.scheduleRan?.(lateMs);
+    this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax, onRun });
     this.cursors = new Cursors({
       ...parts,
       replica,
@@ -353,7 +356,14 @@ export class NodeCore {
         votersMax: options.voters,
         certificate: this.#parts.certificate,
         damagedCount: () => this.damagedCount,
-        readers: async () => readerFacts({ replica, clock, queues: this.queues, expiredBelow }),
+        readers: async () =>
+          readerFacts({
+            replica,
+            clock,
+            queues: this.queues,
+            schedules: this.schedules,
+            expiredBelow,
+          }),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });

@@ -49,6 +49,8 @@ export function readingOf(
     aliveMemberCount: history.aliveCount,
     lagMs: core.catchUp.lagMs,
     followers: followersOf(core),
+    scheduleCount: replica.schedules.size,
+    scheduleOverdueMs: core.schedules.latest?.lateMs ?? 0,
     httpStreamCount: servers?.http.streams ?? 0,
     grpcStreamCount: servers?.grpc.streams ?? 0,
     kafka: servers?.kafka,

@@ -41,6 +41,9 @@ export interface NodeReading {
   readonly lagMs: number;
   /** What a leader knows about the other members; empty on other nodes. */
   readonly followers: readonly FollowerReading[];
+  readonly scheduleCount: number;
+  /** How long the oldest run that has no record yet has been due; 0 except on a leader. */
+  readonly scheduleOverdueMs: number;
   readonly httpStreamCount: number;
   readonly grpcStreamCount: number;
   /** Undefined without a listener for Kafka's clients. */
@@ -156,6 +159,11 @@ export const gaugeTable: GaugeTable<NodeReading> = {
         roundTripMs === undefined ? [] : [[name, roundTripMs / 1000]],
       ),
   },
+  proglog_schedules: { help: "Schedules of all logs.", read: (node) => node.scheduleCount },
+  proglog_schedule_overdue_seconds: {
+    help: "How long the oldest run without a record has been due, on the leader.",
+    read: (node) => node.scheduleOverdueMs / 1000,
+  },
   proglog_streams: {
     help: "Open streams of clients, by protocol.",
     label: "protocol",
@@ -198,12 +206,17 @@ export const eventMetrics = {
   proglog_snapshot_received_bytes_total: "Bytes of segments received in snapshots.",
   proglog_membership_events_total: "Changes of membership seen by this node, by type.",
   proglog_kafka_requests_total: "Requests of Kafka's clients, by API.",
+  proglog_schedule_run_delay_seconds:
+    "Time from the planned time of each run to its record, on the leader.",
 } as const;
 
 const secondsBuckets = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
 
 /** Snapshots can be as large as the log, and their rate is limited. */
 const transferBuckets = [0.1, 1, 10, 60, 300, 1800, 7200];
+
+/** The run after an outage is as late as the outage was long. */
+const delayBuckets = [0.01, 0.1, 1, 10, 60, 600, 3600];
 
 /** Why nodes start elections, and why leaders stop leading. */
 const electionCauses = ["leader-silent", "handover"] as const;
@@ -234,6 +247,7 @@ export class Metrics {
   readonly #stages: Readonly<Record<"wait" | "sync" | "replicate" | "apply", Buckets>>;
   readonly #syncs: Buckets;
   readonly #checkpoints: Buckets;
+  readonly #scheduleRuns: Buckets;
   readonly #checkpointsFailed: Counter;
   readonly #snapshots: Readonly<Record<"sent" | "received", Buckets>>;
   readonly #elections: Counter<"cause">;
@@ -281,6 +295,7 @@ export class Metrics {
     };
     this.#syncs = histogram("proglog_raft_log_sync_seconds", secondsBuckets).of();
     this.#checkpoints = histogram("proglog_checkpoint_seconds", secondsBuckets).of();
+    this.#scheduleRuns = histogram("proglog_schedule_run_delay_seconds", delayBuckets).of();
     this.#checkpointsFailed = counter("proglog_checkpoints_failed_total");
     const snapshots = histogram("proglog_snapshot_seconds", transferBuckets, "direction");
     this.#snapshots = { sent: snapshots.of("sent"), received: snapshots.of("received") };
@@ -336,6 +351,10 @@ export class Metrics {
   /** Called when a whole snapshot has been transferred. */
   snapshotEnded(direction: "sent" | "received", ms: number): void {
     this.#snapshots[direction].observe(ms / 1000);
+  }
+
+  scheduleRan(lateMs: number): void {
+    this.#scheduleRuns.observe(lateMs / 1000);
   }
 
   damageFound(): void {

@@ -12,23 +12,34 @@ const lagWarned = { records: 100, seconds: 5 };
 const oldestWarnedMs = 60_000;
 
 /** What the rules need to know about a queue. */
-export type WatchedQueue = Pick<
-  QueueStatus,
-  "log" | "name" | "paused" | "waiting" | "dead" | "skipped" | "oldestMs" | "workers"
->;
+export interface WatchedQueue
+  extends
+    Pick<QueueStatus, "log" | "name" | "paused" | "activeMax" | "startsMax" | "workers">,
+    Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "oldestMs"> {
+  /** True if `startsMax` would allow more starts now. Only the leader knows that. */
+  readonly hasStartsLeft?: boolean;
+}
+
+/** True if one of the queue's limits keeps its jobs from starting, as far as the caller knows. */
+function isLimited(queue: WatchedQueue): boolean {
+  const { active, activeMax = 0, startsMax = 0, hasStartsLeft = false } = queue;
+  return (activeMax > 0 && active >= activeMax) || (startsMax > 0 && !hasStartsLeft);
+}
 
 /** The queues in each state that needs attention. A queue that waits has only one reason for it. */
 export function queuesByConcern<Queue extends WatchedQueue>(
   queues: readonly Queue[],
-): Record<"dead" | "skipped" | "paused" | "unserved" | "slow", Queue[]> {
+): Record<"dead" | "skipped" | "paused" | "unserved" | "limited" | "slow", Queue[]> {
   const running = queues.filter(({ paused }) => !paused);
   const isUnserved = ({ waiting, workers }: Queue): boolean => waiting > 0 && workers.length === 0;
+  const late = running.filter((queue) => !isUnserved(queue) && queue.oldestMs >= oldestWarnedMs);
   return {
     dead: queues.filter(({ dead }) => dead > 0),
     skipped: queues.filter(({ skipped }) => skipped > 0),
     paused: queues.filter(({ paused }) => paused),
     unserved: running.filter(isUnserved),
-    slow: running.filter((queue) => !isUnserved(queue) && queue.oldestMs >= oldestWarnedMs),
+    limited: late.filter(isLimited),
+    slow: late.filter((queue) => !isLimited(queue)),
   };
 }
 

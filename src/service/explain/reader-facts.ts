@@ -1,6 +1,6 @@
 /**
- * Collects what the findings about queues and cursors are made from. Only the leader does that,
- * because only it knows the jobs and their workers.
+ * Collects what the findings about queues, schedules and cursors are made from. Only the leader
+ * does that, because only it knows the jobs and their workers.
  *
  * Invariant: this takes at most `readMsMax`, because other members wait only two seconds for it.
  */
@@ -12,6 +12,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import { unreadAt } from "../cursors/unread.js";
 import type { Queues, QueueTrouble } from "../queues/queues.js";
+import type { LateSchedule, Schedules } from "../schedules/schedules.js";
 import { waitFor } from "../waiting.js";
 
 /** The waiting jobs are counted in this many queues: those that have the most. */
@@ -19,6 +20,8 @@ const readCountMax = 1000;
 const readMsMax = 1400;
 /** How long the rate of a log is measured. */
 const rateMs = 250;
+/** A queue is at `startsMax` from this share on, because starts become free all the time. */
+const fullShare = 0.9;
 
 export interface WatchedCursor extends Pick<CursorDescription, "log" | "name" | "lag" | "deleted"> {
   /** The records per second that its log gets. */
@@ -34,12 +37,14 @@ export interface ReaderFacts {
   /** False if the waiting jobs couldn't be counted in time. */
   readonly areJobsCounted: boolean;
   readonly cursors: readonly WatchedCursor[];
+  readonly latestSchedule: LateSchedule | undefined;
 }
 
 export interface ReaderParts {
   readonly replica: Replica;
   readonly clock: Clock;
   readonly queues: Pick<Queues, "readings" | "troubles">;
+  readonly schedules: Pick<Schedules, "latest">;
   /** The offset below which a log's records have expired, if a queue keeps some of them. */
   readonly expiredBelow: (log: number) => number | undefined;
 }
@@ -68,6 +73,7 @@ export async function readerFacts(parts: ReaderParts): Promise<ReaderFacts | und
   return {
     cursors,
     queues: watchedQueues(parts, readings ?? []),
+    latestSchedule: parts.schedules.latest,
     troubles: queues.troubles(),
     areJobsCounted: readings !== undefined,
   };
@@ -83,12 +89,15 @@ function watchedQueues(
   readings: readonly QueueStatus[],
 ): ReaderFacts["queues"] {
   const byId = new Map(readings.map((reading) => [reading.id, reading]));
-  return replica.queues.all().map(({ queue, log, name, settings, skipped, jobs }) => {
-    const { waiting = 0, oldestMs = 0, workers = [] } = byId.get(queue) ?? {};
+  return replica.queues.all().map(({ queue, log, name, settings, skipped, jobs, reserved }) => {
+    const { paused, activeMax = 0, startsMax = 0 } = settings;
+    const { waiting = 0, active = 0, oldestMs = 0, workers = [] } = byId.get(queue) ?? {};
     const expired = expiredBelow(log);
     return {
-      ...{ log: replica.logTable.nameOf(log) ?? "", name, paused: settings.paused },
-      ...{ dead: jobs.deadCount, skipped, waiting, oldestMs, workers },
+      ...{ log: replica.logTable.nameOf(log) ?? "", name, paused, activeMax, startsMax },
+      ...{ dead: jobs.deadCount, skipped, waiting, active, oldestMs, workers },
+      // The leader keeps the starts of the last period reserved, and few others.
+      hasStartsLeft: (reserved ?? 0) < fullShare * startsMax,
       heldCount: expired === undefined ? 0 : Math.max(0, expired - jobs.firstKept),
     };
   });

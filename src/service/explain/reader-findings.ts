@@ -1,6 +1,6 @@
 /**
- * The findings about work queues and cursors. Each kind is one finding, however many of them it
- * concerns, and names the worst ones first.
+ * The findings about work queues, schedules and cursors. Each kind is one finding, however many of
+ * them it concerns, and names the worst ones first.
  */
 import { cursorConcernOf, queuesByConcern } from "../../common/api/attention.js";
 import type { QueueTrouble } from "../queues/queues.js";
@@ -9,19 +9,21 @@ import type { Finding, FindingCode } from "./types.js";
 import { counted, joined, timeText } from "./types.js";
 
 const namedMax = 5;
+const lateWarnedMs = 60_000;
 
 interface Named {
   readonly log: string;
   readonly name: string;
 }
 
-/** Says what needs attention in queues and cursors. */
+/** Says what needs attention in queues, schedules and cursors. */
 export function explainReaders(facts: ReaderFacts): Finding[] {
   return [
     ...explainStalled(facts.troubles),
     ...explainWaiting(facts),
     ...explainFailed(facts),
     ...explainHeld(facts),
+    ...explainSchedules(facts),
     ...explainCursors(facts),
   ];
 }
@@ -40,6 +42,7 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
   const concerns = queuesByConcern(queues);
   const unserved = worstFirst(concerns.unserved, "waiting");
   const slow = worstFirst(concerns.slow, "oldestMs");
+  const limited = worstFirst(concerns.limited, "oldestMs");
   const paused = worstFirst(concerns.paused, "waiting");
   return [
     ...warning("no-workers", unserved, () => [
@@ -50,6 +53,11 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
       `Jobs have waited for up to ${timeText(first.oldestMs)} in ${namesOf(slow)}.`,
       `Run more workers, or look for retries that hold up keys: ${command("delayed", first)}`,
     ]),
+    ...warning("queue-limited", limited, (first) => [
+      `The limit activeMax or startsMax has held jobs back for up to ${timeText(first.oldestMs)} ` +
+        `in ${namesOf(limited)}.`,
+      `More workers won't help. To see the limits, run ${command("show", first)}`,
+    ]).map((finding): Finding => ({ ...finding, severity: "info" })),
     ...warning("queue-paused", paused, (first) => [
       `No job starts in ${namesOf(paused)}, which ${paused.length === 1 ? "is" : "are"} paused.`,
       `If that isn't intended any more, run ${command("resume", first)}`,
@@ -93,6 +101,16 @@ function explainHeld({ queues }: ReaderFacts): Finding[] {
     `Retention keeps expired records because of unfinished jobs in ${namesOf(holding)}. ` +
       `In ${first.log}, it keeps ${counted(first.heldCount, "record")} for that reason.`,
     `Finish or drop these jobs, or delete the queue. See ${command("show", first)}`,
+  ]);
+}
+
+function explainSchedules({ latestSchedule: latest }: ReaderFacts): Finding[] {
+  const late = latest !== undefined && latest.lateMs > lateWarnedMs ? [latest] : [];
+  return warning("schedule-late", late, ({ log, lateMs, error }) => [
+    `The run of ${namesOf(late, "schedule")} is ${timeText(lateMs)} late. Others may be too.` +
+      (error === undefined ? "" : ` The last run of a schedule has failed: ${error}`),
+    "The leader keeps trying. Check that it can append, and that it isn't overloaded. To see the " +
+      `planned times, run proglog schedules --log ${log}`,
   ]);
 }
 

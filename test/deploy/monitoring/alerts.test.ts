@@ -168,6 +168,14 @@ const situations: Readonly<
   },
   "a job has died": { differs: { [jobs("dead")]: onLeader("1+0") }, fires: { ProglogJobsDead: 1 } },
   "dead jobs were retried": { differs: { [jobs("dead")]: onLeader("4+0x80 0+0x9") }, fires: {} },
+  "a schedule is late": {
+    differs: { proglog_schedule_overdue_seconds: onLeader("0+60") },
+    fires: { ProglogScheduleLate: 1 },
+  },
+  "a schedule has caught up after an outage": {
+    differs: { proglog_schedule_overdue_seconds: onLeader("0+0x86 3600 0+0x3") },
+    fires: {},
+  },
   "retention has deleted jobs": {
     differs: { [jobs("skipped")]: onLeader("0+0x70 12+0x19") },
     fires: { ProglogJobsSkipped: 1 },

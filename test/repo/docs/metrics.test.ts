@@ -69,6 +69,8 @@ function nodeMetrics(): Metrics {
       { name: "n2", lagEntries: 4, roundTripMs: 2 },
       { name: "n3", lagEntries: 6, roundTripMs: undefined },
     ],
+    scheduleCount: 2,
+    scheduleOverdueMs: 0,
     httpStreamCount: 3,
     grpcStreamCount: 0,
     certificateExpiresMs: 2_000_000_000_000,
@@ -82,6 +84,7 @@ function nodeMetrics(): Metrics {
   metrics.checkpointEnded(20, false);
   metrics.snapshotEnded("sent", 2000);
   metrics.damageFound();
+  metrics.scheduleRan(250);
   return metrics;
 }
 
@@ -100,6 +103,8 @@ test("a node's scrape has each metric with its value", async () => {
   expect(body).toContain('proglog_append_seconds_bucket{le="0.005",outcome="applied"} 1');
   expect(body).toContain("\nproglog_damage_total 1\n");
   expect(body).toContain("\nproglog_certificate_expiry_timestamp_seconds 2000000000\n");
+  expect(body).toContain("\nproglog_schedules 2\n");
+  expect(body).toContain("\nproglog_schedule_run_delay_seconds_sum 0.25\n");
   const stages = { wait: "0.001", sync: "0.003", replicate: "0.002", apply: "0.002" };
   for (const [stage, seconds] of Object.entries(stages)) {
     expect(body).toContain(`proglog_append_stage_seconds_sum{stage="${stage}"} ${seconds}\n`);

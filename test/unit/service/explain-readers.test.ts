@@ -1,7 +1,7 @@
 /** What any node explains about queues and cursors, and how unread records are counted. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
-import { boundedReadingOf } from "../../../src/agent/node-metrics.js";
+import { boundedReadingOf, readingOf } from "../../../src/agent/node-metrics.js";
 import { GiveUp } from "../../../src/index.js";
 import { TestCluster } from "../../../src/testing/index.js";
 import { anybody } from "./calls.js";
@@ -30,7 +30,9 @@ async function start() {
     const [first = [], ...others] = answers.map(({ findings }) => findings);
     for (const other of others) expect(other).toEqual(first);
     for (const { summary } of answers) {
-      expect(summary.includes("Nothing needs to be done")).toBe(first.length === 0);
+      expect(summary.includes("Nothing needs to be done")).toBe(
+        first.every(({ severity }) => severity === "info"),
+      );
     }
     return Object.fromEntries(first.map(({ code, detail }) => [code, detail]));
   };
@@ -69,6 +71,42 @@ test("names a queue with dead jobs, without workers, paused, or with jobs that w
     "jobs-wait": "Jobs have waited for up to 3 min in the queue mails/senders.",
   });
   await stuck.close({ graceMs: 0 });
+});
+
+test.each([{ activeMax: 1 }, { startsMax: 1, startsPerMs: hourMs }])(
+  "says that the limit %o holds a queue, but only while it does",
+  async (limit) => {
+    const { cluster, log, explain } = await start();
+    const queue = log.queue("senders", limit);
+    await log.produceBatch(["a", "b", "c"]);
+    const hang = async (): Promise<void> => new Promise(() => undefined);
+    const worker = queue.work(hang, { ...quiet, concurrency: 2 });
+    await cluster.advance(70_000);
+    expect(Object.keys(await explain())).toEqual(["queue-limited"]);
+    await queue.set({ activeMax: 10, startsMax: 10 });
+    await cluster.advance(5000);
+    expect(Object.keys(await explain())).toEqual(["jobs-wait"]);
+    await worker.close({ graceMs: 0 });
+  },
+);
+
+test("names a schedule that is more than a minute late, until it has run", async () => {
+  const { cluster, log, explain } = await start();
+  await log.schedule("poll", { everyMs: 1000 }, "tick");
+  const { core } = cluster.leader()?.life ?? expect.unreachable();
+  const records = core.logs.records(core.logs.idOf("mails") ?? 0);
+  vi.spyOn(records, "produce").mockRejectedValue(new Error("No room."));
+  const failing = vi.spyOn(core.logs, "records").mockReturnValue(records);
+  await cluster.advance(30_000);
+  expect(await explain()).toEqual({});
+  await cluster.advance(40_000);
+  expect((await explain())["schedule-late"]).toMatch(/schedule mails\/poll is \d+ s late.*failed/);
+  const reading = readingOf(core, undefined, undefined);
+  expect(reading.scheduleCount).toBe(1);
+  expect(reading.scheduleOverdueMs).toBeGreaterThan(60_000);
+  failing.mockRestore();
+  await cluster.advance(3000);
+  expect(await explain()).toEqual({});
 });
 
 test("names only the queue that holds back retention, until it's deleted", async () => {

@@ -141,7 +141,7 @@ groups:
           severity: warning
         annotations:
           summary: A job in the queue {{ $labels.queue }} of the log {{ $labels.log }} has waited for {{ $value | humanizeDuration }}.
-          description: The queue is paused, has too few workers, or an earlier job of the same key waits for its retry.
+          description: The queue is paused, is at its limit, has too few workers, or an earlier job of the same key waits for its retry.
           runbook_url: docs/troubleshooting.md#jobs-dont-run
       - alert: ProglogJobsDead
         expr: max by (namespace, job, log, queue) (max_over_time(proglog_queue_jobs{state="dead"}[2m])) > 0
@@ -163,3 +163,12 @@ groups:
           summary: "Jobs that the queue {{ $labels.queue }} of the log {{ $labels.log }} has lost within an hour: {{ $value }}"
           description: Retention by size deleted them before they were done. Keep more bytes, or run more workers.
           runbook_url: docs/troubleshooting.md#jobs-dont-run
+      - alert: ProglogScheduleLate
+        expr: max by (namespace, job) (max_over_time(proglog_schedule_overdue_seconds[2m])) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The run of a schedule is {{ $value | humanizeDuration }} late.
+          description: The leader can't append its record, or has too many runs. proglog status --explain names the schedule.
+          runbook_url: docs/troubleshooting.md#a-schedule-is-late
