@@ -50,7 +50,11 @@ export function setRoutineTimer(clock: Clock, delayMs: number, fire: () => void)
 }
 
 /** Waits for `delayMs`. If the signal aborts first, rejects with the signal's reason. */
-export async function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
+export async function sleep(
+  clock: Pick<Clock, "setTimer">,
+  delayMs: number,
+  signal?: AbortSignal,
+): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     const abort = (): void => {
       timer.cancel();

@@ -29,6 +29,8 @@ export interface TestClientParts {
   /** The nodes' rpc addresses, used if the options don't set `servers`. */
   readonly servers: readonly string[];
   readonly onClose: () => void;
+  /** Called before a request that may give a log a retention. */
+  readonly onPutLog: () => void;
 }
 
 export class TestClient extends PartedClient {
@@ -43,10 +45,11 @@ export class TestClient extends PartedClient {
     const hold = new Hold();
     // Waits take no real time, so nothing has to keep the program alive.
     hold.release();
+    const onCall = (name: string): void => void (name === "putLog" && parts.onPutLog());
     super(
       { ...given, servers: given.servers ?? servers, clock: process, random },
       {
-        channels: new SimulatedChannels({ network, host, process }),
+        channels: new SimulatedChannels({ network, host, process, onCall }),
         hold,
         attend: async (work, kind) => time.wait(work, kind),
         attendLoop: (records, { follow = false }) =>

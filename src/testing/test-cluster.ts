@@ -325,6 +325,8 @@ export class TestCluster implements AsyncDisposable {
         random: this.#random(host),
         servers: this.nodes.map((node) => node.rpcAddr),
         onClose: () => this.#clients.delete(client),
+        // While no log has a retention, its checks are routine.
+        onPutLog: () => this.#rest.wake(),
       },
       options,
     );

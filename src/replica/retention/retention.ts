@@ -3,7 +3,7 @@
  * and proposes an entry that trims the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
-import { sleep } from "../../common/clock.js";
+import { setRoutineTimer, sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Logger } from "../../observability/logger.js";
@@ -38,8 +38,11 @@ export class Retention {
   /** Never rejects. */
   async #run(): Promise<void> {
     const { clock, intervalMs, logger, signal } = this.#parts;
+    const routine = {
+      setTimer: (ms: number, fire: () => void) => setRoutineTimer(clock, ms, fire),
+    };
     while (!signal.aborted) {
-      await sleep(clock, intervalMs, signal).catch(() => undefined);
+      await sleep(this.#mayTrim ? clock : routine, intervalMs, signal).catch(() => undefined);
       if (signal.aborted) return;
       try {
         await this.#look();
@@ -48,6 +51,16 @@ export class Retention {
         logger.debug({ error: ProglogError.from(thrown).message }, "retention-postponed");
       }
     }
+  }
+
+  /** False if a check can find nothing, so a test's cluster needn't make it on time. */
+  get #mayTrim(): boolean {
+    const { replica, options } = this.#parts;
+    if (!replica.isLeader) return false;
+    return replica.logTable.all().some((log) => {
+      const { retentionBytes, retentionMs } = { ...options, ...replica.logTable.settingsOf(log) };
+      return retentionBytes !== 0 || retentionMs !== 0;
+    });
   }
 
   async #look(): Promise<void> {

@@ -16,7 +16,7 @@ import type {
   ReadRequest,
 } from "../../client/grpc/node-calls.js";
 import { operations } from "../../common/api/operations.js";
-import type { Call, Limits, Operation } from "../../common/api/operations.js";
+import type { Call, Limits, Name, Operation } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
@@ -33,6 +33,11 @@ import type { StreamParts } from "./stream.js";
  */
 const waitMs = 60_000;
 const pauseMs = 100;
+
+interface ChannelParts extends StreamParts {
+  /** Hears of each unary call before it is sent. */
+  readonly onCall?: (name: Name) => void;
+}
 
 /** The result of a call at a node, as it travels over the network. */
 type Answer<T> = { readonly value: T } | { readonly error: ProglogError };
@@ -73,9 +78,9 @@ async function* batchesFrom(
 /** The connection to one node. */
 class SimulatedChannel implements NodeCalls {
   readonly address: string;
-  readonly #parts: StreamParts;
+  readonly #parts: ChannelParts;
 
-  constructor(parts: StreamParts, address: string) {
+  constructor(parts: ChannelParts, address: string) {
     this.#parts = parts;
     this.address = address;
   }
@@ -113,6 +118,7 @@ class SimulatedChannel implements NodeCalls {
   }
 
   readonly call: Call = async (name, request, limits) => {
+    this.#parts.onCall?.(name);
     const stream = this.#open();
     return callOver(stream, { name, request, isForwarded: false }, async (work) =>
       this.#ask({ kind: operations[name].kind, name }, limits, work, stream),
@@ -155,10 +161,10 @@ class SimulatedChannel implements NodeCalls {
 
 /** The channels of a client. They keep no connections, because each call opens its own. */
 export class SimulatedChannels implements ClientChannels {
-  readonly #parts: StreamParts;
+  readonly #parts: ChannelParts;
   #isClosed = false;
 
-  constructor(parts: StreamParts) {
+  constructor(parts: ChannelParts) {
     this.#parts = parts;
   }
 

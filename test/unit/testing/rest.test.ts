@@ -84,6 +84,8 @@ test.each<[string, (cluster: TestCluster) => void]>([
 test("a record expires on time while the cluster rests", async () => {
   const cluster = await start();
   const client = cluster.client();
+  // So the retention is set at rest.
+  await cluster.advance(60_000);
   await client.createLog("short", { retentionMs: 600_000 });
   await client.log("short").produce("a");
   const startOffset = async (): Promise<number | undefined> =>
