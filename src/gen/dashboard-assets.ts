@@ -211,322 +211,322 @@ Data">/Data</a>.
 `,
   "main.js": `/*! Contains Preact and uPlot. Licences: dist/THIRD-PARTY-LICENSES.txt of pr\
 oglog. */
-var ue,ri,Tc,_n,Cl,wr,li,gr,si,Ml,Tl,Mc,Wo=Symbol.for("pv"),vr={},kr=[],Rc=/\
-^m(i|n|o|s|text|space)$/,ii=Array.isArray,ai=kr.slice,$n=Object.assign;funct\
-ion Vn(e){e&&e.parentNode&&e.remove()}function _r(e,t,n,o,r){var l={type:e,p\
+var ce,ii,Oc,bn,Cl,vr,ai,yr,ui,Rl,Tl,Ec,Wo=Symbol.for("pv"),xr={},kr=[],Vc=/\
+^m(i|n|o|s|text|space)$/,ci=Array.isArray,fi=kr.slice,In=Object.assign;funct\
+ion jn(e){e&&e.parentNode&&e.remove()}function _r(e,t,n,o,r){var l={type:e,p\
 rops:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Wo,_\
-_v:r||++ri,__i:-1,__u:0};return!r&&ue.vnode&&ue.vnode(l),l}function Y(e){ret\
-urn e.children}function yr(e,t){this.props=e,this.context=t,this.__g=0}funct\
-ion jn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
+_v:r||++ii,__i:-1,__u:0};return!r&&ce.vnode&&ce.vnode(l),l}function K(e){ret\
+urn e.children}function br(e,t){this.props=e,this.context=t,this.__g=0}funct\
+ion Fn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)\
 return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.\
-__&&jn(e.__,e.__i+1)}function ni(e){(8&e.__g||(e.__g|=8,_n.push(e),wr++))&&C\
-l==ue.debounceRendering||((Cl=ue.debounceRendering)||queueMicrotask)(ui)}fun\
-ction ui(){try{for(var e,t,n,o,r,l,s,a=1;_n.length;)if(ue.__k&&ue.__k(),_n.l\
-ength>a&&_n.sort(li),e=_n.shift(),a=_n.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
-.__v).__e,l=[],s=[],(n=$n({constructor:Wo},t)).__v=t.__v+1,ue.vnode&&ue.vnod\
-e(n),Rl(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,l,o||jn(t),32&t.__u,s),\
-n.__v=t.__v,n.__.__k[n.__i]=n,pi(l,n,s),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
+__&&Fn(e.__,e.__i+1)}function li(e){(8&e.__g||(e.__g|=8,bn.push(e),vr++))&&C\
+l==ce.debounceRendering||((Cl=ce.debounceRendering)||queueMicrotask)(di)}fun\
+ction di(){try{for(var e,t,n,o,r,l,s,a=1;bn.length;)if(ce.__k&&ce.__k(),bn.l\
+ength>a&&bn.sort(ai),e=bn.shift(),a=bn.length,e&&8&e.__g&&(r=e.__P)&&(o=(t=e\
+.__v).__e,l=[],s=[],(n=In({constructor:Wo},t)).__v=t.__v+1,ce.vnode&&ce.vnod\
+e(n),Ll(r,n,t,e.__n,r.namespaceURI,32&t.__u?[o]:null,l,o||Fn(t),32&t.__u,s),\
+n.__v=t.__v,n.__.__k[n.__i]=n,gi(l,n,s),t.__=t.__e=null,n.__e!=o))for(;(n=n.\
 __)&&n.__c&&!n.props.__P;)n.__e=null,n.__k.some(function(f){return f&&(n.__e\
-=f.__e)})}finally{(wr=_n.length)&&(Cl||queueMicrotask)(ui)}}function ci(e,t,\
-n,o,r,l,s,a,f,p,h){var g,b,y,S,T,M,A,v=o.__k||kr;for(ii(t)||(t=[t]),f=Lc(n,t\
-,v,f,M=t.length),g=0;g<M;g++)(y=n.__k[g])!=null&&(b=~y.__i&&v[y.__i]||vr,y._\
-_i=g,A=Rl(e,y,b,r,l,s,a,f,p,h),S=y.__e,(b.ref!=y.ref||8&b.__u)&&(b.ref&&Ll(b\
-.ref,null,y,b),y.ref&&h.push(y.ref,y.__c||S,y)),T=T||S,!(4&y.__u)||y.__v&&f&\
-&f==b.__e&&typeof y.type=="function"?typeof y.type=="function"&&A!==void 0?f\
-=A:S&&(f=S.nextSibling):f=fi(y,f,e,!b.__v),b.__&&(b.__=b.__e=null),y.__u&=-2\
-1);return n.__e=T,f}function Lc(e,t,n,o,r){var l,s,a,f,p,h,g,b,y,S=n.length,\
-T=S,M=0,A=0,v=e.__k=Array(r);for(l=0;l<r;l++)(s=t[l])!=null&&typeof s!="bool\
+=f.__e)})}finally{(vr=bn.length)&&(Cl||queueMicrotask)(di)}}function pi(e,t,\
+n,o,r,l,s,a,f,p,h){var g,b,_,k,T,M,N,v=o.__k||kr;for(ci(t)||(t=[t]),f=$c(n,t\
+,v,f,M=t.length),g=0;g<M;g++)(_=n.__k[g])!=null&&(b=~_.__i&&v[_.__i]||xr,_._\
+_i=g,N=Ll(e,_,b,r,l,s,a,f,p,h),k=_.__e,(b.ref!=_.ref||8&b.__u)&&(b.ref&&Nl(b\
+.ref,null,_,b),_.ref&&h.push(_.ref,_.__c||k,_)),T=T||k,!(4&_.__u)||_.__v&&f&\
+&f==b.__e&&typeof _.type=="function"?typeof _.type=="function"&&N!==void 0?f\
+=N:k&&(f=k.nextSibling):f=mi(_,f,e,!b.__v),b.__&&(b.__=b.__e=null),_.__u&=-2\
+1);return n.__e=T,f}function $c(e,t,n,o,r){var l,s,a,f,p,h,g,b,_,k=n.length,\
+T=k,M=0,N=0,v=e.__k=Array(r);for(l=0;l<r;l++)(s=t[l])!=null&&typeof s!="bool\
 ean"&&typeof s!="function"?(typeof s!="object"||s.constructor===String?s=v[l\
-]=_r(null,s):ii(s)?s=v[l]=_r(Y,{children:s}):s.constructor===Wo&&s.__b?s=v[l\
+]=_r(null,s):ci(s)?s=v[l]=_r(K,{children:s}):s.constructor===Wo&&s.__b?s=v[l\
 ]=_r(s.type,s.props,s.key,s.ref,s.__v):v[l]=s,f=l+M,s.__=e,s.__b=e.__b+1,a=n\
-ull,~(p=s.__i=Ac(s,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(s.__u|=16,p\
-==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,A=1)):(~p||(r>S?M--:r<S&&M++),typeof\
- s.type!="function"&&(s.__u|=4))):v[l]=null;if(A){for(h=[],g=[],l=0;l<r;l++)\
-if((s=v[l])&&16&s.__u){for(M=0,b=h.length;M<b;)h[y=M+b>>1]<s.__i?M=y+1:b=y;h\
+ull,~(p=s.__i=jc(s,n,f,T))&&(T--,(a=n[p])&&(a.__u|=2)),a&&a.__v?(s.__u|=16,p\
+==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,N=1)):(~p||(r>k?M--:r<k&&M++),typeof\
+ s.type!="function"&&(s.__u|=4))):v[l]=null;if(N){for(h=[],g=[],l=0;l<r;l++)\
+if((s=v[l])&&16&s.__u){for(M=0,b=h.length;M<b;)h[_=M+b>>1]<s.__i?M=_+1:b=_;h\
 [M]=s.__i,g[l]=M+1}for(M=h.length;l--;)g[l]&&(g[l]==M?M--:v[l].__u|=4)}if(T)\
-for(l=0;l<S;l++)!(a=n[l])||2&a.__u||(a.__e==o&&(o=jn(a)),Al(a,a));return o}f\
-unction fi(e,t,n,o){var r,l,s,a,f;if(typeof e.type=="function"){if(e.props._\
-_P)return t;if(r=e.__k)for(l=0;l<r.length;l++)(s=r[l])&&(s.__=e,t=fi(s,t,n,!\
-1));return t}for(t&&!t.parentNode&&(t=jn(e))&&!t.parentNode&&(t=null),a=e.__\
+for(l=0;l<k;l++)!(a=n[l])||2&a.__u||(a.__e==o&&(o=Fn(a)),Dl(a,a));return o}f\
+unction mi(e,t,n,o){var r,l,s,a,f;if(typeof e.type=="function"){if(e.props._\
+_P)return t;if(r=e.__k)for(l=0;l<r.length;l++)(s=r[l])&&(s.__=e,t=mi(s,t,n,!\
+1));return t}for(t&&!t.parentNode&&(t=Fn(e))&&!t.parentNode&&(t=null),a=e.__\
 e,f=t;f&&f.nodeType==8;)f=f.nextSibling;for(a!=f&&(!o&&n.moveBefore&&a.paren\
 tNode?n.moveBefore(a,t):n.insertBefore(a,t||null)),t=a;(t=t&&t.nextSibling)&\
-&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Ac(e,t,n,o){var\
+&t.nodeType==8&&!t.data.startsWith("$s"););return t}function jc(e,t,n,o){var\
  r,l=e.key,s=e.type,a=t[n],f=a&&!(2&a.__u);if(a===null&&l==null||f&&l==a.key\
 &&s==a.type)return n;if(o>(f?1:0)){for(r=n-1;r>=0;r--)if((a=t[r])&&!(2&a.__u\
 )&&l==a.key&&s==a.type)return r;for(r=n+1;r<t.length;r++)if((a=t[r])&&!(2&a.\
-__u)&&l==a.key&&s==a.type)return r}return-1}function oi(e,t,n){n==null&&(n="\
-"),t[0]=="-"?e.setProperty(t,n):e[t]=n}function hr(e,t,n,o,r){var l,s;if(t==\
+__u)&&l==a.key&&s==a.type)return r}return-1}function si(e,t,n){n==null&&(n="\
+"),t[0]=="-"?e.setProperty(t,n):e[t]=n}function gr(e,t,n,o,r){var l,s;if(t==\
 "style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&\
-(e.style.cssText=o=""),o)for(t in o)n&&t in n||oi(e.style,t);if(n)for(t in n\
-)o&&n[t]===o[t]||oi(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
+(e.style.cssText=o=""),o)for(t in o)n&&t in n||si(e.style,t);if(n)for(t in n\
+)o&&n[t]===o[t]||si(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="\
 function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(s=Tl[\
-t]||(Tl[t]=Nc(t)),(e.__a||(e.__a={}))[t]=Ml,l=t!=(t=t.replace(si,"$1")),(t=t\
+t]||(Tl[t]=Ic(t)),(e.__a||(e.__a={}))[t]=Rl,l=t!=(t=t.replace(ui,"$1")),(t=t\
 .slice(2))[0]<"a"&&(t=t.toLowerCase()),n?e.addEventListener(t,s,l):e.removeE\
 ventListener(t,s,l));else{if(r=="http://www.w3.org/2000/svg")t=t.replace(/xl\
 ink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="h\
 ref"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="\
 colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{\
 }if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute\
-(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Nc(e){return functio\
-n(t){var n=this.__e;if(n){if(n=n[e],t[gr]==null)t[gr]=Ml++;else if(t[gr]<thi\
-s.__a[e])return;return n(ue.event?ue.event(t):t)}}}function Rl(e,t,n,o,r,l,s\
-,a,f,p){var h,g,b,y,S,T,M,A,v,L,x,Q,V,Z,q,ee,z,R,B=t.type;if(t.constructor!=\
+(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Ic(e){return functio\
+n(t){var n=this.__e;if(n){if(n=n[e],t[yr]==null)t[yr]=Rl++;else if(t[yr]<thi\
+s.__a[e])return;return n(ce.event?ce.event(t):t)}}}function Ll(e,t,n,o,r,l,s\
+,a,f,p){var h,g,b,_,k,T,M,N,v,L,S,G,V,Z,B,ee,W,R,Q=t.type;if(t.constructor!=\
 =Wo)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,g=l=[],h.node\
-Type==8?a=br(h,l):l.push(h),a=l[0]||a),(h=ue.__b)&&h(t);e:if(typeof B=="func\
-tion"){b=s.length;try{if(A=t.props,v=(h=B.prototype)&&h.render,L=(h=B.contex\
-tType)&&o[h.__c],x=h?L?L.props.value:h.__:o,(y=n.__c)?(t.__c=y,2&y.__g&&(y._\
-_g|=1)):(v?t.__c=y=new B(A,x):(t.__c=y=new yr(A,x),y.constructor=B,y.render=\
-Dc),L&&L.sub(y),y.state||(y.state={}),y.__n=o,y.__g|=8,y.__h=[],y.__k=[]),v&\
-&(y.__s||(y.__s=y.state),B.getDerivedStateFromProps&&(y.__s==y.state&&(y.__s\
-=$n({},y.__s)),$n(y.__s,B.getDerivedStateFromProps(A,y.__s)))),S=y.props,T=y\
-.state,y.__v=t,n.__c){if(A!==S&&v&&!B.getDerivedStateFromProps&&y.componentW\
-illReceiveProps&&y.componentWillReceiveProps(A,x),t.__v==n.__v&&!(8&y.__g)||\
-!(4&y.__g)&&y.shouldComponentUpdate&&y.shouldComponentUpdate(A,y.__s,x)===!1\
-){t.__v!=n.__v&&(y.props=A,y.state=y.__s,y.__g&=-9),t.__e=n.__e,t.__k=n.__k,\
-t.__k.some(function(O){O&&(O.__=t)}),kr.push.apply(y.__h,y.__k),y.__k=[],y._\
-_h.length&&s.push(y),a=jn(n);break e}y.componentWillUpdate&&y.componentWillU\
-pdate(A,y.__s,x),v&&y.componentDidUpdate&&y.__h.push(function(){y.componentD\
-idUpdate(S,T,M)})}else v&&!B.getDerivedStateFromProps&&y.componentWillMount&\
-&y.componentWillMount(),v&&y.componentDidMount&&y.__h.push(y.componentDidMou\
-nt);y.context=x,y.props=A,y.__P=e,y.__g&=-5,Q=ue.__r,V=v?1:25;do y.__g&=-9,Q\
-&&Q(t),h=y.render(y.props,y.state=y.__s,y.context);while(8&y.__g&&--V);v&&(k\
-r.push.apply(y.__h,y.__k),y.__k=[]),y.state=y.__s,y.getChildContext&&(o=$n({\
-},o,y.getChildContext())),v&&n.__c&&y.getSnapshotBeforeUpdate&&(M=y.getSnaps\
-hotBeforeUpdate(S,T)),Z=h&&h.type===Y&&h.key==null?h.props.children:h,A.__P&\
-&(h=a,r=(e=A.__P).namespaceURI,f=l=null,n.props&&n.props.__P!=e&&(n.__k.some\
-(function(O){O&&Al(O,O)}),n.__k=null),a=n.__k&&jn(n,0)),a=ci(e,Z,t,n,o,r,l,s\
-,a,f,p),A.__P&&(t.__e=null,a=h),t.__u&=-161,g&&g.some(Vn),y.__h.length&&s.pu\
-sh(y),1&y.__g&&(y.__g&=-4)}catch(O){if(s.length=b,t.__v=null,f||l)if(O&&O.th\
-en){if(t.__u|=128|f,l){for(~(z=l.indexOf(a||void 0))||(z=l.length);(R=l[z-1]\
-)&&R.nodeType==8;)z--;for(;z<l.length;z++)if(R=l[z])if(l[z]=null,q){if(R==ee\
-)break}else{if(R.nodeType!=8)break;R.data.startsWith("$s")&&(ee=br(q=R))}}if\
-(!q){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;q=a}(h=br(q=t.__c\
-.__z||(t.__c.__z=q)))?(t.__e=q,a=h):t.__e=a,a=a&&a.nextSibling}else l&&l.som\
-e(Vn);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(G){G&&(G\
-.__=t)}),O&&O.then||di(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),ue.__e(O,t,\
-n)}}else a=t.__e=Oc(n.__e,t,n,o,r,l,s,f,p,e);return(h=ue.diffed)&&h(t),a}fun\
-ction br(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.n\
+Type==8?a=wr(h,l):l.push(h),a=l[0]||a),(h=ce.__b)&&h(t);e:if(typeof Q=="func\
+tion"){b=s.length;try{if(N=t.props,v=(h=Q.prototype)&&h.render,L=(h=Q.contex\
+tType)&&o[h.__c],S=h?L?L.props.value:h.__:o,(_=n.__c)?(t.__c=_,2&_.__g&&(_._\
+_g|=1)):(v?t.__c=_=new Q(N,S):(t.__c=_=new br(N,S),_.constructor=Q,_.render=\
+Hc),L&&L.sub(_),_.state||(_.state={}),_.__n=o,_.__g|=8,_.__h=[],_.__k=[]),v&\
+&(_.__s||(_.__s=_.state),Q.getDerivedStateFromProps&&(_.__s==_.state&&(_.__s\
+=In({},_.__s)),In(_.__s,Q.getDerivedStateFromProps(N,_.__s)))),k=_.props,T=_\
+.state,_.__v=t,n.__c){if(N!==k&&v&&!Q.getDerivedStateFromProps&&_.componentW\
+illReceiveProps&&_.componentWillReceiveProps(N,S),t.__v==n.__v&&!(8&_.__g)||\
+!(4&_.__g)&&_.shouldComponentUpdate&&_.shouldComponentUpdate(N,_.__s,S)===!1\
+){t.__v!=n.__v&&(_.props=N,_.state=_.__s,_.__g&=-9),t.__e=n.__e,t.__k=n.__k,\
+t.__k.some(function(A){A&&(A.__=t)}),kr.push.apply(_.__h,_.__k),_.__k=[],_._\
+_h.length&&s.push(_),a=Fn(n);break e}_.componentWillUpdate&&_.componentWillU\
+pdate(N,_.__s,S),v&&_.componentDidUpdate&&_.__h.push(function(){_.componentD\
+idUpdate(k,T,M)})}else v&&!Q.getDerivedStateFromProps&&_.componentWillMount&\
+&_.componentWillMount(),v&&_.componentDidMount&&_.__h.push(_.componentDidMou\
+nt);_.context=S,_.props=N,_.__P=e,_.__g&=-5,G=ce.__r,V=v?1:25;do _.__g&=-9,G\
+&&G(t),h=_.render(_.props,_.state=_.__s,_.context);while(8&_.__g&&--V);v&&(k\
+r.push.apply(_.__h,_.__k),_.__k=[]),_.state=_.__s,_.getChildContext&&(o=In({\
+},o,_.getChildContext())),v&&n.__c&&_.getSnapshotBeforeUpdate&&(M=_.getSnaps\
+hotBeforeUpdate(k,T)),Z=h&&h.type===K&&h.key==null?h.props.children:h,N.__P&\
+&(h=a,r=(e=N.__P).namespaceURI,f=l=null,n.props&&n.props.__P!=e&&(n.__k.some\
+(function(A){A&&Dl(A,A)}),n.__k=null),a=n.__k&&Fn(n,0)),a=pi(e,Z,t,n,o,r,l,s\
+,a,f,p),N.__P&&(t.__e=null,a=h),t.__u&=-161,g&&g.some(jn),_.__h.length&&s.pu\
+sh(_),1&_.__g&&(_.__g&=-4)}catch(A){if(s.length=b,t.__v=null,f||l)if(A&&A.th\
+en){if(t.__u|=128|f,l){for(~(W=l.indexOf(a||void 0))||(W=l.length);(R=l[W-1]\
+)&&R.nodeType==8;)W--;for(;W<l.length;W++)if(R=l[W])if(l[W]=null,B){if(R==ee\
+)break}else{if(R.nodeType!=8)break;R.data.startsWith("$s")&&(ee=wr(B=R))}}if\
+(!B){for(;a&&a.nodeType==8&&a.nextSibling;)a=a.nextSibling;B=a}(h=wr(B=t.__c\
+.__z||(t.__c.__z=B)))?(t.__e=B,a=h):t.__e=a,a=a&&a.nextSibling}else l&&l.som\
+e(jn);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(J){J&&(J\
+.__=t)}),A&&A.then||hi(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),ce.__e(A,t,\
+n)}}else a=t.__e=Fc(n.__e,t,n,o,r,l,s,f,p,e);return(h=ce.diffed)&&h(t),a}fun\
+ction wr(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.n\
 extSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.data\
-.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function di(e){e&&(e.__c&&(e\
-.__c.__g|=4),e.__k&&e.__k.some(di))}function pi(e,t,n){for(var o=0;o<n.lengt\
-h;)Ll(n[o++],n[o++],n[o++]);ue.__c&&ue.__c(t,e),e.some(function(r){try{e=r._\
-_h,r.__h=[],e.some(function(l){l.call(r)})}catch(l){ue.__e(l,r.__v)}})}funct\
-ion Oc(e,t,n,o,r,l,s,a,f,p){var h,g,b,y,S,T,M,A,v=n.props||vr,L=t.props,x=t.\
-type;if(x=="svg"?r="http://www.w3.org/2000/svg":x=="math"?r="http://www.w3.o\
+.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function hi(e){e&&(e.__c&&(e\
+.__c.__g|=4),e.__k&&e.__k.some(hi))}function gi(e,t,n){for(var o=0;o<n.lengt\
+h;)Nl(n[o++],n[o++],n[o++]);ce.__c&&ce.__c(t,e),e.some(function(r){try{e=r._\
+_h,r.__h=[],e.some(function(l){l.call(r)})}catch(l){ce.__e(l,r.__v)}})}funct\
+ion Fc(e,t,n,o,r,l,s,a,f,p){var h,g,b,_,k,T,M,N,v=n.props||xr,L=t.props,S=t.\
+type;if(S=="svg"?r="http://www.w3.org/2000/svg":S=="math"?r="http://www.w3.o\
 rg/1998/Math/MathML":r||(r="http://www.w3.org/1999/xhtml"),l){for(h=0;h<l.le\
-ngth;h++)if((S=l[h])&&(x?S.localName==x:S.nodeType==3)){e=S,l[h]=null;break}\
-}if(!e){if(A=p.ownerDocument||document,!x)return A.createTextNode(L);e=A.cre\
-ateElementNS(r,x,L.is?L:p),a&&(ue.__m&&ue.__m(t,l),a=!1),l=null}if(x){if(p=x\
-=="template"&&e.content||e,l=x=="textarea"&&L.defaultValue!=null?null:l&&ai.\
-call(p.childNodes),!a&&l)for(v={},h=0;h<e.attributes.length;h++)v[(S=e.attri\
-butes[h]).name]=S.value;for(h in v)S=v[h],h=="dangerouslySetInnerHTML"?b=S:h\
+ngth;h++)if((k=l[h])&&(S?k.localName==S:k.nodeType==3)){e=k,l[h]=null;break}\
+}if(!e){if(N=p.ownerDocument||document,!S)return N.createTextNode(L);e=N.cre\
+ateElementNS(r,S,L.is?L:p),a&&(ce.__m&&ce.__m(t,l),a=!1),l=null}if(S){if(p=S\
+=="template"&&e.content||e,l=S=="textarea"&&L.defaultValue!=null?null:l&&fi.\
+call(p.childNodes),!a&&l)for(v={},h=0;h<e.attributes.length;h++)v[(k=e.attri\
+butes[h]).name]=k.value;for(h in v)k=v[h],h=="dangerouslySetInnerHTML"?b=k:h\
 =="children"||h in L||h=="value"&&"defaultValue"in L||h=="checked"&&"default\
-Checked"in L||hr(e,h,null,S,r);for(h in L)S=L[h],h=="children"?y=S:h=="dange\
-rouslySetInnerHTML"?g=S:h=="value"?T=S:h=="checked"?M=S:a&&typeof S!="functi\
-on"||v[h]===S||hr(e,h,S,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
-nerHTML)||(e.innerHTML=g.__html),t.__k=[]):(b&&(e.textContent=""),(x=="forei\
-gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Rc.test(x))&&(r="http://\
-www.w3.org/1999/xhtml"),ci(p,y,t,n,o,r,l,s,l?l[0]:n.__k&&jn(n,0),a,f),l&&l.s\
-ome(Vn)),a&&x!="textarea"||(h="value",x=="progress"&&T==null?e.removeAttribu\
-te(h):T==null||T===e[h]&&(x!="progress"||T)||hr(e,h,T,v[h],r),h="checked",M!\
-=null&&M!=e[h]&&hr(e,h,M,v[h],r))}else v===L||a&&e.data==L||(e.data=L);retur\
-n e}function Ll(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:o&&(o=o.__\
+Checked"in L||gr(e,h,null,k,r);for(h in L)k=L[h],h=="children"?_=k:h=="dange\
+rouslySetInnerHTML"?g=k:h=="value"?T=k:h=="checked"?M=k:a&&typeof k!="functi\
+on"||v[h]===k||gr(e,h,k,v[h],r);g?(a||b&&(g.__html==b.__html||g.__html==e.in\
+nerHTML)||(e.innerHTML=g.__html),t.__k=[]):(b&&(e.textContent=""),(S=="forei\
+gnObject"||r=="http://www.w3.org/1998/Math/MathML"&&Vc.test(S))&&(r="http://\
+www.w3.org/1999/xhtml"),pi(p,_,t,n,o,r,l,s,l?l[0]:n.__k&&Fn(n,0),a,f),l&&l.s\
+ome(jn)),a&&S!="textarea"||(h="value",S=="progress"&&T==null?e.removeAttribu\
+te(h):T==null||T===e[h]&&(S!="progress"||T)||gr(e,h,T,v[h],r),h="checked",M!\
+=null&&M!=e[h]&&gr(e,h,M,v[h],r))}else v===L||a&&e.data==L||(e.data=L);retur\
+n e}function Nl(e,t,n,o){try{typeof e=="function"?t?t.__x=e(t)||1:o&&(o=o.__\
 c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.curren\
-t=t}catch(r){ue.__e(r,n)}}function Al(e,t,n){var o,r,l,s;if(ue.unmount&&ue.u\
-nmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Ll(o,null,t,e),o=e.__c){i\
-f(o.componentWillUnmount)try{o.componentWillUnmount()}catch(a){ue.__e(a,t)}o\
-.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&Al(o[s],t,typeof e.t\
-ype!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=br(o,l=[]))&&\
-(o==e.__e&&l.some(Vn),Vn(r),Vn(o)),Vn(e.__e)),e.__e=e.__c=e.__=null}function\
- Dc(e,t,n){return this.constructor(e,n)}function mi(e,t){var n,o,r,l;ue.__&&\
-ue.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k\
-,t.__k=_r(Y,{children:[e]}),r=[],l=[],Rl(t,t.__k,o||vr,vr,t.namespaceURI,o?n\
-ull:t.firstChild?ai.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,l),pi(r\
-,t.__k,l),t.__k.props.children=null}ue={__e:function(e,t,n,o){for(var r,l,s;\
+t=t}catch(r){ce.__e(r,n)}}function Dl(e,t,n){var o,r,l,s;if(ce.unmount&&ce.u\
+nmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Nl(o,null,t,e),o=e.__c){i\
+f(o.componentWillUnmount)try{o.componentWillUnmount()}catch(a){ce.__e(a,t)}o\
+.__P=o.__n=null}if(o=e.__k)for(s=0;s<o.length;s++)o[s]&&Dl(o[s],t,typeof e.t\
+ype!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(r=wr(o,l=[]))&&\
+(o==e.__e&&l.some(jn),jn(r),jn(o)),jn(e.__e)),e.__e=e.__c=e.__=null}function\
+ Hc(e,t,n){return this.constructor(e,n)}function yi(e,t){var n,o,r,l;ce.__&&\
+ce.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k\
+,t.__k=_r(K,{children:[e]}),r=[],l=[],Ll(t,t.__k,o||xr,xr,t.namespaceURI,o?n\
+ull:t.firstChild?fi.call(t.childNodes):null,r,o?o.__e:t.firstChild,n,l),gi(r\
+,t.__k,l),t.__k.props.children=null}ce={__e:function(e,t,n,o){for(var r,l,s;\
 t=t.__;)if((r=t.__c)&&(t=r.__v)&&!(1&r.__g)){r.__g|=4;try{if((s=(l=r.constru\
 ctor)&&l.getDerivedStateFromError)&&r.setState(l.getDerivedStateFromError(e)\
 ),r.componentDidCatch&&(r.componentDidCatch(e,o||{}),s=1),s&&8&r.__g)return \
-void(r.__g|=2)}catch(a){e=a}}throw wr=0,e}},ri=0,Tc=function(e){return e!=nu\
-ll&&e.constructor===Wo},yr.prototype.setState=function(e,t){var n=this.__s;n\
-&&n!=this.state||(n=this.__s=$n({},this.state)),typeof e=="function"&&(e=e($\
-n({},n),this.props)),e&&($n(n,e),this.__v&&(t&&this.__k.push(t),ni(this)))},\
-yr.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
-(e),ni(this))},yr.prototype.render=Y,_n=[],wr=0,li=function(e,t){return e.__\
-v.__b-t.__v.__b},gr=Symbol(),si=/(PointerCapture)$|Capture$/i,Ml=0,Tl={},Mc=\
-0;var ki,ht,hi,Nl=Object.is,Sr=0,Si=[],xr=[],Je=ue,gi=Je.__r,_i=Je.diffed,yi\
-=Je.__c,bi=Je.unmount;function qo(e){var t=ki++;Je.__h&&Je.__h(ht,t,Sr||e),S\
+void(r.__g|=2)}catch(a){e=a}}throw vr=0,e}},ii=0,Oc=function(e){return e!=nu\
+ll&&e.constructor===Wo},br.prototype.setState=function(e,t){var n=this.__s;n\
+&&n!=this.state||(n=this.__s=In({},this.state)),typeof e=="function"&&(e=e(I\
+n({},n),this.props)),e&&(In(n,e),this.__v&&(t&&this.__k.push(t),li(this)))},\
+br.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push\
+(e),li(this))},br.prototype.render=K,bn=[],vr=0,ai=function(e,t){return e.__\
+v.__b-t.__v.__b},yr=Symbol(),ui=/(PointerCapture)$|Capture$/i,Rl=0,Tl={},Ec=\
+0;var Pi,ht,_i,Al=Object.is,Sr=0,Mi=[],Pr=[],Ye=ce,bi=Ye.__r,wi=Ye.diffed,vi\
+=Ye.__c,xi=Ye.unmount;function Bo(e){var t=Pi++;Ye.__h&&Ye.__h(ht,t,Sr||e),S\
 r=0;var n=ht.__H||(ht.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}funct\
-ion Ne(e){return Sr=1,Ec(Ci,e)}function Ec(e,t,n){var o,r=qo(2);return r.t=e\
-,r.__c||(r.__=[n?n(t):Ci(void 0,t),function(l){var s=(r.__N||r.__)[0],a=r.t(\
-s,l);Nl(s,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=ht,ht.__f||(ht.\
+ion $e(e){return Sr=1,qc(Ri,e)}function qc(e,t,n){var o,r=Bo(2);return r.t=e\
+,r.__c||(r.__=[n?n(t):Ri(void 0,t),function(l){var s=(r.__N||r.__)[0],a=r.t(\
+s,l);Al(s,a)||(r.__N=[a,r.__[1]],r.__c.setState({}))}],r.__c=ht,ht.__f||(ht.\
 __f=!0,ht.shouldComponentUpdate=(o=ht.shouldComponentUpdate,function(l,s,a){\
 var f=this.__H;if(!f)return!0;var p=!1,h=this.props!=l;if(f.__.some(function\
-(b){b.__N&&(p=!0,Nl(b.__[0],b.__N[0])||(h=!0))}),o){var g=o.call(this,l,s,a)\
-;return p?g||h:g}return!p||h}))),r.__}function Nt(e,t){var n=qo(3);!Je.__s&&\
-Dl(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,ht.__H.__h.push(n))}function en(e,t){var\
- n=qo(4);!Je.__s&&Dl(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ht.__h.push(n))}functi\
-on $e(e){return Sr=5,Hn(function(){return{current:e}},[])}function Hn(e,t){v\
-ar n=qo(7);return Dl(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function xi(){for(var\
- e=qo(11),t=ht.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o\
-&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Pi(e){for(var t,n=[],o=\
-function(){try{zo(t)}catch(r){e?Je.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
-ion(){throw r},n.push(t))}};t=xr.shift();)o();xr=n}function Vc(){var e;do fo\
-r(Pi(1);e=Si.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
-(Ol),t.__h=[]}catch(n){t.__h=[],Je.__e(n,e.__v)}}while(xr.length)}Je.__k=Pi,\
-Je.__r=function(e){gi&&gi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
+(b){b.__N&&(p=!0,Al(b.__[0],b.__N[0])||(h=!0))}),o){var g=o.call(this,l,s,a)\
+;return p?g||h:g}return!p||h}))),r.__}function At(e,t){var n=Bo(3);!Ye.__s&&\
+El(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,ht.__H.__h.push(n))}function en(e,t){var\
+ n=Bo(4);!Ye.__s&&El(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ht.__h.push(n))}functi\
+on He(e){return Sr=5,Hn(function(){return{current:e}},[])}function Hn(e,t){v\
+ar n=Bo(7);return El(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Ci(){for(var\
+ e=Bo(11),t=ht.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o\
+&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Ti(e){for(var t,n=[],o=\
+function(){try{zo(t)}catch(r){e?Ye.__e(r,{__:(t=t.__P)&&t.__v}):(t.__c=funct\
+ion(){throw r},n.push(t))}};t=Pr.shift();)o();Pr=n}function Wc(){var e;do fo\
+r(Ti(1);e=Mi.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(zo),t.__h.some\
+(Ol),t.__h=[]}catch(n){t.__h=[],Ye.__e(n,e.__v)}}while(Pr.length)}Ye.__k=Ti,\
+Ye.__r=function(e){bi&&bi(e);var t=e.__c,n=t.__H;n&&(ht==t?t.__h=[]:(n.__h.s\
 ome(zo),n.__h.some(Ol)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o\
-.u=o.__N=void 0})),ht=t,ki=0},Je.diffed=function(e){_i&&_i(e);var t=e.__c;t&\
-&t.__H&&(t.__H.__h.length&&vi(Si.push(t)),t.__H.__.some(function(n){n.u&&(n.\
-__H=n.u)})),ht=null},Je.__c=function(e,t){t.some(function(n){try{n.__h.some(\
+.u=o.__N=void 0})),ht=t,Pi=0},Ye.diffed=function(e){wi&&wi(e);var t=e.__c;t&\
+&t.__H&&(t.__H.__h.length&&Si(Mi.push(t)),t.__H.__.some(function(n){n.u&&(n.\
+__H=n.u)})),ht=null},Ye.__c=function(e,t){t.some(function(n){try{n.__h.some(\
 zo),n.__h=n.__h.filter(function(o){return!o.__||Ol(o)})}catch(o){n.__h=[func\
-tion(){throw o}]}}),yi&&yi(e,t)},Je.unmount=function(e){bi&&bi(e);var t,n,o=\
+tion(){throw o}]}}),vi&&vi(e,t)},Ye.unmount=function(e){xi&&xi(e);var t,n,o=\
 e.__c;o&&o.__H&&(o.__H.__.some(function(r){try{if(r.__P&&r.__c){if(n===void \
-0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,vi(xr.push(\
-r))}else zo(r)}catch(l){t=l}}),o.__H=void 0,t&&Je.__e(t,o.__v))};var wi=type\
-of requestAnimationFrame=="function";function $c(e){var t=function(){clearTi\
-meout(n),wi&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=wi&\
-&requestAnimationFrame(t)}function vi(e){e!=1&&hi==Je.requestAnimationFrame|\
-|((hi=Je.requestAnimationFrame)||$c)(Vc)}function zo(e){var t=e.__c;typeof t\
-=="function"&&(e.__c=void 0,t())}function Ol(e){e.__c=e.__()}function Dl(e,t\
-){return!e||e.length!=t.length||t.some(function(n,o){return!Nl(n,e[o])})}fun\
-ction Ci(e,t){return typeof t=="function"?t(e):t}var Ot=class{#e;#t=new Set;\
+0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}r.__P=n,Si(Pr.push(\
+r))}else zo(r)}catch(l){t=l}}),o.__H=void 0,t&&Ye.__e(t,o.__v))};var ki=type\
+of requestAnimationFrame=="function";function zc(e){var t=function(){clearTi\
+meout(n),ki&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=ki&\
+&requestAnimationFrame(t)}function Si(e){e!=1&&_i==Ye.requestAnimationFrame|\
+|((_i=Ye.requestAnimationFrame)||zc)(Wc)}function zo(e){var t=e.__c;typeof t\
+=="function"&&(e.__c=void 0,t())}function Ol(e){e.__c=e.__()}function El(e,t\
+){return!e||e.length!=t.length||t.some(function(n,o){return!Al(n,e[o])})}fun\
+ction Ri(e,t){return typeof t=="function"?t(e):t}var Ot=class{#e;#t=new Set;\
 constructor(t){this.#e=t}get value(){return this.#e}set(t){this.#e=t;for(let\
  n of this.#t)n()}listen(t){return this.#t.add(t),()=>this.#t.delete(t)}};fu\
-nction Fn(e){let[,t]=Ne({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
-ar Ce=new Ot(El());addEventListener("hashchange",()=>Ce.set(El()));function \
-El(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s.exec(location.hash)??[];return{p\
-ath:e.split("/").filter(o=>o!=="").map(jc),query:Object.fromEntries(new URLS\
-earchParams(t))}}function jc(e){try{return decodeURIComponent(e)}catch{retur\
-n e}}function Ye(e,t={}){let n=Object.entries(t).filter(([,o])=>o!==void 0&&\
+nction qn(e){let[,t]=$e({});return en(()=>e.listen(()=>t({})),[e]),e.value}v\
+ar be=new Ot(Vl());addEventListener("hashchange",()=>be.set(Vl()));function \
+Vl(){let[,e="",t=""]=/^#?([^?]*)\\??(.*)$/s.exec(location.hash)??[];return{p\
+ath:e.split("/").filter(o=>o!=="").map(Bc),query:Object.fromEntries(new URLS\
+earchParams(t))}}function Bc(e){try{return decodeURIComponent(e)}catch{retur\
+n e}}function Ae(e,t={}){let n=Object.entries(t).filter(([,o])=>o!==void 0&&\
 o!=="").map(([o,r])=>\`\${o}=\${encodeURIComponent(r??"")}\`);return e.map(e\
-ncodeURIComponent).join("/")+(n.length?\`?\${n.join("&")}\`:"")}function je(\
-e,t={}){return\`#/\${Ye(e,t)}\`}function ce(e){let{path:t,query:n}=Ce.value;\
-return je(t,{...n,...e})}function Pr(e,t="push"){history[\`\${t}State\`](nul\
-l,"",e),Ce.set(El())}var Hc=new Intl.NumberFormat("en",{maximumFractionDigit\
-s:0});function W(e){return Hc.format(e).replaceAll(",","\\u202F")}function t\
-n(e,t){return\`\${W(e)} \${t}\${e===1?"":"s"}\`}function yn(e){return e>=1e6\
-?\`\${sn(e/1e6)}M\`:e>=1e4?\`\${sn(e/1e3)}k\`:sn(e)}function sn(e){return e>\
-=100?W(e):String(Number(e.toFixed(1)))}function bn(e){let t=["B","KiB","MiB"\
+ncodeURIComponent).join("/")+(n.length?\`?\${n.join("&")}\`:"")}function Oe(\
+e,t={}){return\`#/\${Ae(e,t)}\`}function le(e){let{path:t,query:n}=be.value;\
+return Oe(t,{...n,...e})}function Mr(e,t="push"){history[\`\${t}State\`](nul\
+l,"",e),be.set(Vl())}var Qc=new Intl.NumberFormat("en",{maximumFractionDigit\
+s:0});function j(e){return Qc.format(e).replaceAll(",","\\u202F")}function t\
+n(e,t){return\`\${j(e)} \${t}\${e===1?"":"s"}\`}function wn(e){return e>=1e6\
+?\`\${an(e/1e6)}M\`:e>=1e4?\`\${an(e/1e3)}k\`:an(e)}function an(e){return e>\
+=100?j(e):String(Number(e.toFixed(1)))}function vn(e){let t=["B","KiB","MiB"\
 ,"GiB","TiB"],n=Math.min(4,Math.floor(Math.log2(Math.max(1,e))/10));return\`\
-\${sn(e/1024**n)} \${t[n]??""}\`}function at(e){if(e>0&&e<1)return\`\${sn(e*\
-1e3)} \\xB5s\`;if(e<1e3)return\`\${sn(e)} ms\`;let t=e/1e3;return t<120?\`\$\
-{sn(t)} s\`:t<7200?\`\${W(t/60)} min\`:t<172800?\`\${sn(t/3600)} h\`:\`\${sn\
-(t/86400)} days\`}function He(e,t){return e==null?"\\u2013":t(e)}var Ti=e=>S\
-tring(e).padStart(2,"0");function wn(e){let t=new Date(e);return[t.getHours(\
-),t.getMinutes(),t.getSeconds()].map(Ti).join(":")}function Cr(e){let t=new \
+\${an(e/1024**n)} \${t[n]??""}\`}function tt(e){if(e>0&&e<1)return\`\${an(e*\
+1e3)} \\xB5s\`;if(e<1e3)return\`\${an(e)} ms\`;let t=e/1e3;return t<120?\`\$\
+{an(t)} s\`:t<7200?\`\${j(t/60)} min\`:t<172800?\`\${an(t/3600)} h\`:\`\${an\
+(t/86400)} days\`}function qe(e,t){return e==null?"\\u2013":t(e)}var Li=e=>S\
+tring(e).padStart(2,"0");function xn(e){let t=new Date(e);return[t.getHours(\
+),t.getMinutes(),t.getSeconds()].map(Li).join(":")}function Cr(e){let t=new \
 Date(e);return Number.isNaN(t.getTime())?\`\${e} ms since 1970\`:\`\${[t.get\
-FullYear(),t.getMonth()+1,t.getDate()].map(Ti).join("-")} \${wn(e)}.\${Strin\
-g(t.getMilliseconds()).padStart(3,"0")}\`}function Bo(e){let t=e.replace(/\\\
+FullYear(),t.getMonth()+1,t.getDate()].map(Li).join("-")} \${xn(e)}.\${Strin\
+g(t.getMilliseconds()).padStart(3,"0")}\`}function Qo(e){let t=e.replace(/\\\
 s/g,"");return/^\\d+$/.test(t)&&Number.isSafeInteger(Number(t))?Number(t):vo\
 id 0}var Ze={now:()=>typeof performance>"u"?Date.now():performance.now(),wal\
 lNow:()=>Date.now(),setTimer(e,t){let n=setTimeout(t,e);return{cancel:()=>{c\
-learTimeout(n)}}},defer(e){setTimeout(e,0)}},Mi={next:()=>Math.random(),uuid\
+learTimeout(n)}}},defer(e){setTimeout(e,0)}},Ni={next:()=>Math.random(),uuid\
 (){let e=crypto.getRandomValues(new Uint8Array(16)),t=[...e].map(a=>a.toStri\
 ng(16).padStart(2,"0")).join(""),n=(e[8]??0)&63|128,[o,r,l]=[t.slice(0,8),t.\
 slice(8,12),t.slice(13,16)],s=n.toString(16)+t.slice(18,20);return\`\${o}-\$\
-{r}-4\${l}-\${s}-\${t.slice(20)}\`}};var Ri=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|\
-[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Li(e){return Ai(JSON.parse(e),Ni(e,1)\
-[0])}function Tr(e){let{messages:t,jobs:n,...o}=JSON.parse(e),r=Ni(e,3);retu\
-rn{...o,records:(t??n??[]).map((l,s)=>Ai(l,r[s]))}}function Ai(e,t=""){let{m\
+{r}-4\${l}-\${s}-\${t.slice(20)}\`}};var Di=/"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|\
+[{}[\\]:,]|[^\\s{}[\\]:,"]+/g;function Ai(e){return Oi(JSON.parse(e),Ei(e,1)\
+[0])}function Tr(e){let{messages:t,jobs:n,...o}=JSON.parse(e),r=Ei(e,3);retu\
+rn{...o,records:(t??n??[]).map((l,s)=>Oi(l,r[s]))}}function Oi(e,t=""){let{m\
 essage:n,isNull:o,encoding:r}=e;return o===!0?{...e,message:"",form:"null"}:\
 typeof n!="string"||e.json?{...e,message:t,form:"JSON"}:{...e,message:n,form\
-:r==="base64"?"bytes":"text"}}function Ni(e,t){let n=[],[o,r,l]=[0,-1,""];fo\
-r(let{0:s,index:a}of e.matchAll(Ri))o===t&&s===":"&&l==='"message"'&&(r=a+1)\
-,o===t&&r>=0&&(s===","||s==="}")&&(n.push(e.slice(r,a)),r=-1),o+=Vl(s),l=s;r\
-eturn n}function Vl(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}funct\
-ion Oi(e,t=1/0){try{JSON.parse(e)}catch{return}let n=[];for(let{0:r,index:l}\
-of e.matchAll(Ri)){if(l>=t)break;n.push(r.slice(0,t-l))}let o=0;return n.map\
-((r,l)=>{let s=Vl(r);o+=s;let a=Vl(n[l+s]??"")===-s,f=s!==0&&a?"":\`
+:r==="base64"?"bytes":"text"}}function Ei(e,t){let n=[],[o,r,l]=[0,-1,""];fo\
+r(let{0:s,index:a}of e.matchAll(Di))o===t&&s===":"&&l==='"message"'&&(r=a+1)\
+,o===t&&r>=0&&(s===","||s==="}")&&(n.push(e.slice(r,a)),r=-1),o+=$l(s),l=s;r\
+eturn n}function $l(e){return e==="{"||e==="["?1:e==="}"||e==="]"?-1:0}funct\
+ion Vi(e,t=1/0){try{JSON.parse(e)}catch{return}let n=[];for(let{0:r,index:l}\
+of e.matchAll(Di)){if(l>=t)break;n.push(r.slice(0,t-l))}let o=0;return n.map\
+((r,l)=>{let s=$l(r);o+=s;let a=$l(n[l+s]??"")===-s,f=s!==0&&a?"":\`
 \${"  ".repeat(Math.min(o,16))}\`;return s<0?{kind:"plain",text:f+r}:s>0||r=\
 ==","?{kind:"plain",text:r+f}:r===":"?{kind:"plain",text:": "}:r.startsWith(\
 '"')?{kind:n[l+1]===":"?"name":"string",text:r}:{kind:"literal",text:r}})}fu\
-nction Di(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
+nction $i(e){let t=[];for(let n=0;n<e.length;n+=8){let o=e.subarray(n,n+8),r\
 =String.fromCharCode(...o).replace(/[^ -~]/g,".");t.push(\`\${n.toString(16)\
-.padStart(4,"0")}  \${Ei(o).padEnd(23)}  \${r}\`)}return t.join(\`
-\`)}function Ei(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
-in(" ")}function Vi(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
-harCodeAt(0));return Ei(o)+(n.length>t?" \\u2026":"")}var Fc=/(?![\\t\\n])[\\\
-p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function J(e,t=1/0){return e.slice(0,t\
-).replace(Fc,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
-UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Mr="prog\
-log-token",an=new Ot({token:Rr(e=>e.getItem(Mr))??"",state:"open"}),wo=new O\
-t(""),It=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
+.padStart(4,"0")}  \${ji(o).padEnd(23)}  \${r}\`)}return t.join(\`
+\`)}function ji(e){return Array.from(e,t=>t.toString(16).padStart(2,"0")).jo\
+in(" ")}function Ii(e,t){let n=atob(e),o=Uint8Array.from(n.slice(0,t),r=>r.c\
+harCodeAt(0));return ji(o)+(n.length>t?" \\u2026":"")}var Uc=/(?![\\t\\n])[\\\
+p{Cc}\\p{Cf}\\p{Cs}\\u2028\\u2029]/gu;function z(e,t=1/0){return e.slice(0,t\
+).replace(Uc,n=>{let o=(n.codePointAt(0)??0).toString(16).padStart(4,"0").to\
+UpperCase();return o.length>4?\`\\\\u{\${o}}\`:\`\\\\u\${o}\`})}var Rr="prog\
+log-token",un=new Ot({token:Lr(e=>e.getItem(Rr))??"",state:"open"}),vo=new O\
+t(""),qt=class extends Error{code;outcome;constructor(t={}){super(t.detail??\
 "The node didn't answer."),this.code=t.code??"no-answer",this.outcome=t.outc\
-ome===void 0?"unknown":t.outcome}};function vn(e){return e instanceof It?e:n\
-ew It({detail:\`The page can't use the answer: \${String(e)}\`,code:"page"})\
-}function Rr(e){try{return e(sessionStorage)}catch{return}}function $i(e){an\
-.set({token:e,state:"open"})}function ji(){an.set({token:"",state:"open"}),R\
-r(e=>e.removeItem(Mr)),location.reload()}async function In(e,t={}){let{token\
-:n,state:o}=an.value;if(o!=="open")throw new It;let{timeoutMs:r=15e3,...l}=t\
+ome===void 0?"unknown":t.outcome}};function kn(e){return e instanceof qt?e:n\
+ew qt({detail:\`The page can't use the answer: \${String(e)}\`,code:"page"})\
+}function Lr(e){try{return e(sessionStorage)}catch{return}}function Fi(e){un\
+.set({token:e,state:"open"})}function Hi(){un.set({token:"",state:"open"}),L\
+r(e=>e.removeItem(Rr)),location.reload()}async function Wn(e,t={}){let{token\
+:n,state:o}=un.value;if(o!=="open")throw new qt;let{timeoutMs:r=15e3,...l}=t\
 ,s=new Headers(l.headers);l.body!==void 0&&s.set("Content-Type","application\
 /json"),n!==""&&s.set("Authorization",\`Bearer \${encodeURI(n)}\`);let a=new\
  AbortController,f=()=>a.abort(),p=Ze.setTimer(r,f);l.signal?.addEventListen\
 er("abort",f);try{let h={cache:"no-store",redirect:"error",signal:a.signal},\
-g=await fetch(e,{...l,...h,headers:s});if(n===an.value.token&&Wc(g,n),g.ok)r\
-eturn await g.blob();throw new It(await g.json())}catch(h){throw h instanceo\
-f It?h:new It}finally{p.cancel(),l.signal?.removeEventListener("abort",f)}}a\
-sync function vo(e,t){return In(await Ic(e),t)}async function Ic(e){try{let{\
-ticket:t}=JSON.parse(await(await In("ticket")).text());return\`\${e}\${e.inc\
+g=await fetch(e,{...l,...h,headers:s});if(n===un.value.token&&Gc(g,n),g.ok)r\
+eturn await g.blob();throw new qt(await g.json())}catch(h){throw h instanceo\
+f qt?h:new qt}finally{p.cancel(),l.signal?.removeEventListener("abort",f)}}a\
+sync function Sn(e,t){return Wn(await Jc(e),t)}async function Jc(e){try{let{\
+ticket:t}=JSON.parse(await(await Wn("ticket")).text());return\`\${e}\${e.inc\
 ludes("?")?"&":"?"}ticket=\${encodeURIComponent(t)}\`}catch(t){let{code:n,me\
-ssage:o}=vn(t);if(n==="unsafe-change"||n==="not-found")return e;throw new It\
-({code:n,detail:o,outcome:"not_applied"})}}function Wc({status:e,ok:t,header\
-s:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==wo.value&&wo.set(r),t&&o\
-!==""&&Rr(l=>l.setItem(Mr,o)),!(e!==401||an.value.state!=="open")&&(Rr(l=>l.\
-removeItem(Mr)),an.set({token:"",state:o===""?"asking":"refused"}))}function\
- Lr(e){an.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefa\
-ult(),In(e.currentTarget.href).catch(t=>new Blob([vn(t).message],{type:"text\
-/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}function Wn(e=[\
+ssage:o}=kn(t);if(n==="unsafe-change"||n==="not-found")return e;throw new qt\
+({code:n,detail:o,outcome:"not_applied"})}}function Gc({status:e,ok:t,header\
+s:n},o){let r=n.get("X-Proglog-Node");r!==null&&r!==vo.value&&vo.set(r),t&&o\
+!==""&&Lr(l=>l.setItem(Rr,o)),!(e!==401||un.value.state!=="open")&&(Lr(l=>l.\
+removeItem(Rr)),un.set({token:"",state:o===""?"asking":"refused"}))}function\
+ Nr(e){un.value.token===""||e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefa\
+ult(),Wn(e.currentTarget.href).catch(t=>new Blob([kn(t).message],{type:"text\
+/plain"})).then(t=>location.assign(URL.createObjectURL(t))))}function zn(e=[\
 ],t){let{atMs:n,values:o}=t,l=n-(e.at(-1)?.atMs??n)>45e3?[{atMs:n-1,values:o\
 .map(()=>null)}]:[];return[...e.filter(s=>s.atMs>=n-3e5),...l,t]}function Uo\
-(e,t){return e>=0&&t>0&&t<=45e3?1e3*e/t:null}function Hi(e){let t=[],n=[];fo\
+(e,t){return e>=0&&t>0&&t<=45e3?1e3*e/t:null}function qi(e){let t=[],n=[];fo\
 r(let o of e.split(\`
 \`)){if(!o.startsWith("proglog_append_seconds_bucket{"))continue;let r=/[{,]\
 le="([^"]+)".*\\} (\\d+)/.exec(o);r===null||!o.includes('outcome="applied"')\
 ||(t.push(r[1]==="+Inf"?1/0:Number(r[1])),n.push(Number(r[2])))}return{bound\
-s:t,counts:n}}function Fi(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
+s:t,counts:n}}function Wi(e,t,n){if(e===void 0)return null;let o=t.counts.ma\
 p((h,g)=>h-(e.counts[g]??0)),r=o.at(-1)??0;if(r<=0||o.some(h=>h<0))return nu\
 ll;let l=r*n,s=o.findIndex(h=>h>=l),a=t.bounds[s-1]??0,f=t.bounds[s]??1/0;if\
 (f===1/0)return a;let p=o[s-1]??0;return a+(f-a)*(l-p)/((o[s]??0)-p)}functio\
-n Ii(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
-,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Wi(e,t){let n=new Map;for(let \
+n zi(e){if(!(e>0))return 1;let t=10**Math.floor(Math.log10(e));return([1,2,5\
+,10].find(o=>o*t>=e*(1-1e-9))??10)*t}function Bi(e,t){let n=new Map;for(let \
 r of e){let l=Math.floor(r.atMs/t)*t;n.set(l,[...n.get(l)??[],r])}let o=(r,l\
 )=>{let s=r.flatMap(({values:a})=>a[l]??[]);return s.length===0?null:vt(s,a=\
 >a)/s.length};return Array.from(n,([r,l])=>({atMs:r,values:(l[0]?.values??[]\
 ).map((s,a)=>o(l,a))})).reverse()}function vt(e,t){return e.reduce((n,o)=>n+\
-t(o),0)}var zi=50,Go=100;function Nr(e,t){let n=Ze.wallNow(),o=n-(t?.points.\
+t(o),0)}var Qi=50,Jo=100;function Ar(e,t){let n=Ze.wallNow(),o=n-(t?.points.\
 at(-1)?.atMs??n),r=new Map(t?.logs.map(({id:a,endOffset:f})=>[a,f])),l=e.map\
 (a=>{let f=Uo(a.endOffset-(r.get(a.id)??0),o);return{...a,rate:f}}),s=Uo(0,o\
-)===null?null:vt(l,({rate:a})=>a??0);return{logs:l,points:Wn(t?.points,{atMs\
-:n,values:[s]})}}function $l({name:e,id:t},n){return Ye(["logs",e,"data"],{i\
-d:t,...n,consistency:"local"})}async function Ar(e,t,n){return Tr(await e.te\
-xt($l(t,n)))}async function Qo(e,t,n){let o=await e(t),{length:r}=o.records;\
-return r>0&&r<t&&(o.next??0)<qi(o,n)?Qo(e,Math.min(r,Math.floor(t/2)),n):o}v\
-ar qi=({endOffset:e=0},t=1/0)=>Math.min(t,e);function Bi(e,t,n){let o=Number\
-(/^before:(\\d+)$/.exec(t)?.[1]);return async r=>Number.isNaN(o)?Ar(r,e,{fro\
-m:t,key:n,limit:zi}):Qo(async s=>Ar(r,e,{from:Math.max(0,o-s),key:n,limit:s}\
-),Math.max(1,Math.min(zi,o-e.startOffset)),o)}function Ui(e,t){return async(\
-n,o)=>{let r=async a=>Ar(n,e,t===""?{from:-a}:{key:t,last:a});if(o?.next==nu\
-ll)return Qo(r,Go);let l={from:o.next,key:t,limit:Go},s=await Ar(n,e,l).catc\
-h(a=>{if(!(a instanceof It&&a.code==="offset-trimmed"))throw a});return s===\
-void 0?Qo(r,Go):(s.next??0)<qi(s)?Qo(r,s.records.length||Go):{...s,records:[\
-...o.records,...s.records].slice(-Go)}}}var zc=60,qc=1e4,Bc=2e4,Gi=new Ot(vo\
-id 0);document.addEventListener("visibilitychange",()=>{document.hidden||zn(\
-)});function zn(){Gi.set(void 0)}var jl=class{bytes=0;#e;constructor(t){this\
-.#e=t}async blob(t,n={}){let o=await In(t,{...n,signal:this.#e});return this\
+)===null?null:vt(l,({rate:a})=>a??0);return{logs:l,points:zn(t?.points,{atMs\
+:n,values:[s]})}}function jl({name:e,id:t},n){return Ae(["logs",e,"data"],{i\
+d:t,...n,consistency:"local"})}async function Dr(e,t,n){return Tr(await e.te\
+xt(jl(t,n)))}async function Go(e,t,n){let o=await e(t),{length:r}=o.records;\
+return r>0&&r<t&&(o.next??0)<Ui(o,n)?Go(e,Math.min(r,Math.floor(t/2)),n):o}v\
+ar Ui=({endOffset:e=0},t=1/0)=>Math.min(t,e);function Ji(e,t,n){let o=Number\
+(/^before:(\\d+)$/.exec(t)?.[1]);return async r=>Number.isNaN(o)?Dr(r,e,{fro\
+m:t,key:n,limit:Qi}):Go(async s=>Dr(r,e,{from:Math.max(0,o-s),key:n,limit:s}\
+),Math.max(1,Math.min(Qi,o-e.startOffset)),o)}function Gi(e,t){return async(\
+n,o)=>{let r=async a=>Dr(n,e,t===""?{from:-a}:{key:t,last:a});if(o?.next==nu\
+ll)return Go(r,Jo);let l={from:o.next,key:t,limit:Jo},s=await Dr(n,e,l).catc\
+h(a=>{if(!(a instanceof qt&&a.code==="offset-trimmed"))throw a});return s===\
+void 0?Go(r,Jo):(s.next??0)<Ui(s)?Go(r,s.records.length||Jo):{...s,records:[\
+...o.records,...s.records].slice(-Jo)}}}var Kc=60,Yc=1e4,Zc=2e4,Ki=new Ot(vo\
+id 0);document.addEventListener("visibilitychange",()=>{document.hidden||Bn(\
+)});function Bn(){Ki.set(void 0)}var Il=class{bytes=0;#e;constructor(t){this\
+.#e=t}async blob(t,n={}){let o=await Wn(t,{...n,signal:this.#e});return this\
 .bytes+=o.size,o}async text(t,n){return(await this.blob(t,n)).text()}async j\
 son(t,n){return JSON.parse(await this.text(t,n))}async list(...t){let n=[],o\
-;do{let r=await this.json(Ye(t,{after:o}));n.push(...r[t.at(-1)??""]??[]),o=\
-r.next??void 0}while(o!==void 0);return n}};function Te(e,t,n={}){let[,o]=Ne\
-({}),r=$e({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}}\
-);let l=r.current;return Nt(()=>{if(n.isPaused!==!0)return Uc(t,n,l.polled,s\
-=>{l.polled=s,o({})})},[l,n.isPaused]),l.polled}function Uc(e,{everyMs:t=2e3\
+;do{let r=await this.json(Ae(t,{after:o}));n.push(...r[t.at(-1)??""]??[]),o=\
+r.next??void 0}while(o!==void 0);return n}};function we(e,t,n={}){let[,o]=$e\
+({}),r=He({key:e,polled:{}});r.current.key!==e&&(r.current={key:e,polled:{}}\
+);let l=r.current;return At(()=>{if(n.isPaused!==!0)return Xc(t,n,l.polled,s\
+=>{l.polled=s,o({})})},[l,n.isPaused]),l.polled}function Xc(e,{everyMs:t=2e3\
 ,everyMsMax:n=3e4,weight:o=1,hasRates:r=!1},l,s){let a,f,[p,h]=[0,0],g=()=>{\
-a?.cancel(),f?.abort()},b=async()=>{g();let{signal:S}=f=new AbortController,\
-T=new jl(S),M=await e(T,l.value).then(Q=>({value:Q,atMs:Ze.wallNow()}),Q=>({\
-...l,problem:vn(Q)}));if(S.aborted)return;s(l=M),p=M.problem===void 0?0:p+1,\
-h+=1;let A=Math.min(n,o*T.bytes/zc),v=r&&h===1?0:A,L=p>0?Math.min(qc,500*2**\
-p):t,x=Math.max(L,v,document.hidden?Bc:0);x<1/0&&(a=Ze.setTimer(x,()=>{b()})\
-)};b();let y=Gi.listen(()=>{b()});return()=>{y(),g()}}function Or(e){let{lea\
+a?.cancel(),f?.abort()},b=async()=>{g();let{signal:k}=f=new AbortController,\
+T=new Il(k),M=await e(T,l.value).then(G=>({value:G,atMs:Ze.wallNow()}),G=>({\
+...l,problem:kn(G)}));if(k.aborted)return;s(l=M),p=M.problem===void 0?0:p+1,\
+h+=1;let N=Math.min(n,o*T.bytes/Kc),v=r&&h===1?0:N,L=p>0?Math.min(Yc,500*2**\
+p):t,S=Math.max(L,v,document.hidden?Zc:0);S<1/0&&(a=Ze.setTimer(S,()=>{b()})\
+)};b();let _=Ki.listen(()=>{b()});return()=>{_(),g()}}function Or(e){let{lea\
 der:t,members:n,node:o,quorum:r,readOnly:l}=e,s=n.filter(({alive:h})=>!h);if\
 (t===null)return{tone:"bad",title:r?"No leader":"No leader, no quorum",text:\
 "Writes are refused until a leader is elected. Reads from this node still wo\
@@ -540,1063 +540,1067 @@ th>0){let h=s.map(({name:b})=>b).join(", "),g=\`\${a}. The others form a quo\
 rum, but these can't be reached: \${h}.\`;return{tone:"warn",title:\`\${s.le\
 ngth} of \${n.length} unreachable\`,text:g}}let f=\`, and all \${n.length} m\
 embers are reachable\`;return{tone:"good",title:"Healthy",text:\`\${a}\${n.l\
-ength===1?" and is the only member":f}.\`}}function Qi(e,t){return/^(?:[A-Za\
+ength===1?" and is the only member":f}.\`}}function Yi(e,t){return/^(?:[A-Za\
 -z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}\\]):\\d{1,5}$/.test(e)?\`\${t.protoc\
-ol}//\${e}/#/cluster\`:void 0}var Gc=Symbol.for("pv"),Qc=0;function u(e,t,n,\
+ol}//\${e}/#/cluster\`:void 0}var ef=Symbol.for("pv"),tf=0;function u(e,t,n,\
 o,r,l){t||(t={});var s,a,f=t;if("ref"in f&&typeof e!="function")for(a in f={\
 },t)a=="ref"?s=t[a]:f[a]=t[a];var p={type:e,props:f,key:n,ref:s,__k:null,__:\
-null,__b:0,__e:null,__c:null,constructor:Gc,__v:--Qc,__i:-1,__u:0};return(r|\
-|l)&&(p.__source=r,p.__self=l),ue.vnode&&ue.vnode(p),p}function kt(e){return\
+null,__b:0,__e:null,__c:null,constructor:ef,__v:--tf,__i:-1,__u:0};return(r|\
+|l)&&(p.__source=r,p.__self=l),ce.vnode&&ce.vnode(p),p}function xt(e){return\
  u("div",{class:"heading",children:[u("div",{children:[e.above&&u("nav",{cla\
 ss:"crumbs","aria-label":"Breadcrumb",children:e.above.map(([t,n])=>u("a",{h\
-ref:n,children:J(t)}))}),u("div",{class:"row",children:[u("h1",{children:J(e\
+ref:n,children:z(t)}))}),u("div",{class:"row",children:[u("h1",{children:z(e\
 .title)}),e.beside]})]}),u("div",{class:"row",children:e.children})]})}funct\
-ion Oe(e){let t=xi();return u("section",{class:"card",id:e.id,"aria-labelled\
+ion Ne(e){let t=Ci();return u("section",{class:"card",id:e.id,"aria-labelled\
 by":t,children:[u("div",{class:"card-head",children:[u("h2",{id:t,children:e\
 .title}),e.tools&&u("div",{class:"row",children:e.tools})]}),e.children]})}f\
 unction ut(e){return u("dl",{class:e.as,children:e.facts.map(([t,n,o])=>u("d\
 iv",{children:[u("dt",{children:t}),u("dd",{class:o||void 0,children:n})]}))\
 })}function ct({tone:e="plain",children:t}){return u("span",{class:\`chip \$\
-{e}\`,children:t})}function kn({of:e}){let t=e.length>0?e:[{tone:"good",text\
+{e}\`,children:t})}function Pn({of:e}){let t=e.length>0?e:[{tone:"good",text\
 :"OK"}];return u("span",{class:"chips",children:t.map(({tone:n,text:o})=>u(c\
-t,{tone:n,children:o}))})}function Dr(e){let t={from:"",key:"",record:"",as:\
+t,{tone:n,children:o}))})}function Er(e){let t={from:"",key:"",record:"",as:\
 "",page:"",sort:"",search:""};return u("nav",{class:"tabs","aria-label":"Par\
-ts of this page",children:e.tabs.map(([n,o,r],l)=>u("a",{href:ce({...t,tab:l\
+ts of this page",children:e.tabs.map(([n,o,r],l)=>u("a",{href:le({...t,tab:l\
 ===0?"":n}),"aria-current":n===e.current?"page":void 0,children:[o," ",r!==v\
-oid 0&&u("span",{class:"count",children:r})]}))})}function Fe({to:e,children\
+oid 0&&u("span",{class:"count",children:r})]}))})}function De({to:e,children\
 :t}){return e===!1?u("a",{class:"button",role:"link",tabIndex:0,"aria-disabl\
-ed":"true",children:t}):u("a",{class:"button",href:e,children:t})}function I\
+ed":"true",children:t}):u("a",{class:"button",href:e,children:t})}function E\
 e(e){let{problem:t,value:n}=e.of;return t===void 0||t.code==="no-answer"&&n!\
 ==void 0?null:u("p",{class:"notice warn",role:"status",children:[u("strong",\
-{children:["Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",J(t.mes\
-sage,500)]})}function Sn({at:e}){return u("time",{dateTime:e,title:e,childre\
-n:Cr(Date.parse(e))})}function Er(e){let[t,n]=Ne(""),o=$e(-1/0);return Nt(()\
+{children:["Can't ",n===void 0?"show":"update"," ",e.what,"."]})," ",z(t.mes\
+sage,500)]})}function nn({at:e}){return u("time",{dateTime:e,title:e,childre\
+n:Cr(Date.parse(e))})}function Vr(e){let[t,n]=$e(""),o=He(-1/0);return At(()\
 =>{let r=Math.max(0,o.current+e.everyMs-Ze.now()),l=Ze.setTimer(r,()=>{e.tex\
 t!==""&&(o.current=Ze.now()),n(e.text)});return()=>l.cancel()},[e.text]),u("\
 p",{class:"hidden","aria-live":"polite",children:t})}function Wt(e,t){let n=\
-new FormData(e).get(t);return typeof n=="string"?n:""}var Kc="uplot",Jc="u-h\
-z",Yc="u-vt",Zc="u-title",Xc="u-wrap",ef="u-under",tf="u-over",nf="u-axis",U\
-n="u-off",of="u-select",rf="u-cursor-x",lf="u-cursor-y",sf="u-cursor-pt",af=\
-"u-legend",uf="u-live",cf="u-inline",ff="u-series",df="u-marker",Ki="u-label\
-",pf="u-value",Jo="width",Yo="height";var Ji="bottom",ko="left",Hl="right",n\
-s="#000",Yi=ns+"0",Fl="mousemove",Zi="mousedown",Il="mouseup",Xi="mouseenter\
-",ea="mouseleave",ta="dblclick",mf="resize",hf="scroll",na="change",Fr="dppx\
-change",os="--",Ro=typeof window<"u",Ul=Ro?document:null,xo=Ro?window:null,g\
-f=Ro?navigator:null,fe,Vr;function Gl(){let e=devicePixelRatio;fe!=e&&(fe=e,\
-Vr&&Kl(na,Vr,Gl),Vr=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
-resolution: \${fe+.001}dppx)\`),Gn(na,Vr,Gl),xo.dispatchEvent(new CustomEven\
-t(Fr)))}function St(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add\
-(t)}}function Ql(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function \
-ke(e,t,n){e.style[t]=n+"px"}function zt(e,t,n,o){let r=Ul.createElement(e);r\
-eturn t!=null&&St(r,t),n?.insertBefore(r,o),r}function Dt(e,t){return zt("di\
-v",e,t)}var oa=new WeakMap;function nn(e,t,n,o,r){let l="translate("+t+"px,"\
-+n+"px)",s=oa.get(e);l!=s&&(e.style.transform=l,oa.set(e,l),t<0||n<0||t>o||n\
->r?St(e,Un):Ql(e,Un))}var ra=new WeakMap;function la(e,t,n){let o=t+n,r=ra.g\
-et(e);o!=r&&(ra.set(e,o),e.style.background=t,e.style.borderColor=n)}var sa=\
-new WeakMap;function ia(e,t,n,o){let r=t+""+n,l=sa.get(e);r!=l&&(sa.set(e,r)\
+new FormData(e).get(t);return typeof n=="string"?n:""}var nf="uplot",of="u-h\
+z",rf="u-vt",lf="u-title",sf="u-wrap",af="u-under",uf="u-over",cf="u-axis",J\
+n="u-off",ff="u-select",df="u-cursor-x",pf="u-cursor-y",mf="u-cursor-pt",hf=\
+"u-legend",gf="u-live",yf="u-inline",_f="u-series",bf="u-marker",Zi="u-label\
+",wf="u-value",Yo="width",Zo="height";var Xi="bottom",xo="left",Fl="right",o\
+s="#000",ea=os+"0",Hl="mousemove",ta="mousedown",ql="mouseup",na="mouseenter\
+",oa="mouseleave",ra="dblclick",vf="resize",xf="scroll",la="change",Hr="dppx\
+change",rs="--",Ro=typeof window<"u",Ul=Ro?document:null,So=Ro?window:null,k\
+f=Ro?navigator:null,fe,$r;function Jl(){let e=devicePixelRatio;fe!=e&&(fe=e,\
+$r&&Kl(la,$r,Jl),$r=matchMedia(\`(min-resolution: \${fe-.001}dppx) and (max-\
+resolution: \${fe+.001}dppx)\`),Gn(la,$r,Jl),So.dispatchEvent(new CustomEven\
+t(Hr)))}function kt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add\
+(t)}}function Gl(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function \
+Se(e,t,n){e.style[t]=n+"px"}function zt(e,t,n,o){let r=Ul.createElement(e);r\
+eturn t!=null&&kt(r,t),n?.insertBefore(r,o),r}function Et(e,t){return zt("di\
+v",e,t)}var sa=new WeakMap;function on(e,t,n,o,r){let l="translate("+t+"px,"\
++n+"px)",s=sa.get(e);l!=s&&(e.style.transform=l,sa.set(e,l),t<0||n<0||t>o||n\
+>r?kt(e,Jn):Gl(e,Jn))}var ia=new WeakMap;function aa(e,t,n){let o=t+n,r=ia.g\
+et(e);o!=r&&(ia.set(e,o),e.style.background=t,e.style.borderColor=n)}var ua=\
+new WeakMap;function ca(e,t,n,o){let r=t+""+n,l=ua.get(e);r!=l&&(ua.set(e,r)\
 ,e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0\
-,e.style.marginTop=o?-n/2+"px":0)}var rs={passive:!0},_f={...rs,capture:!0};\
-function Gn(e,t,n,o){t.addEventListener(e,n,o?_f:rs)}function Kl(e,t,n,o){t.\
-removeEventListener(e,n,rs)}Ro&&Gl();function qt(e,t,n,o){let r;n=n||0,o=o||\
-t.length-1;let l=o<=2147483647;for(;o-n>1;)r=l?n+o>>1:xt((n+o)/2),t[r]<e?n=r\
-:o=r;return e-t[n]<=t[o]-e?n:o}function Ea(e){return(n,o,r)=>{let l=-1,s=-1;\
+,e.style.marginTop=o?-n/2+"px":0)}var ls={passive:!0},Sf={...ls,capture:!0};\
+function Gn(e,t,n,o){t.addEventListener(e,n,o?Sf:ls)}function Kl(e,t,n,o){t.\
+removeEventListener(e,n,ls)}Ro&&Jl();function Bt(e,t,n,o){let r;n=n||0,o=o||\
+t.length-1;let l=o<=2147483647;for(;o-n>1;)r=l?n+o>>1:St((n+o)/2),t[r]<e?n=r\
+:o=r;return e-t[n]<=t[o]-e?n:o}function ja(e){return(n,o,r)=>{let l=-1,s=-1;\
 for(let a=o;a<=r;a++)if(e(n[a])){l=a;break}for(let a=r;a>=o;a--)if(e(n[a])){\
-s=a;break}return[l,s]}}var Va=e=>e!=null,$a=e=>e!=null&&e>0,zr=Ea(Va),yf=Ea(\
-$a);function bf(e,t,n,o=0,r=!1){let l=r?yf:zr,s=r?$a:Va;[t,n]=l(e,t,n);let a\
+s=a;break}return[l,s]}}var Ia=e=>e!=null,Fa=e=>e!=null&&e>0,zr=ja(Ia),Pf=ja(\
+Fa);function Mf(e,t,n,o=0,r=!1){let l=r?Pf:zr,s=r?Fa:Ia;[t,n]=l(e,t,n);let a\
 =e[t],f=e[t];if(t>-1)if(o==1)a=e[t],f=e[n];else if(o==-1)a=e[n],f=e[t];else \
 for(let p=t;p<=n;p++){let h=e[p];s(h)&&(h<a?a=h:h>f&&(f=h))}return[a??ge,f??\
--ge]}function qr(e,t,n,o){let r=ca(e),l=ca(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n\
-,t*=n));let s=n==10?un:ja,a=r==1?xt:Et,f=l==1?Et:xt,p=a(s(ze(e))),h=f(s(ze(t\
-))),g=Po(n,p),b=Po(n,h);return n==10&&(p<0&&(g=_e(g,-p)),h<0&&(b=_e(b,-h))),\
-o||n==2?(e=g*r,t=b*l):(e=Wa(e,g),t=Br(t,b)),[e,t]}function ls(e,t,n,o){let r\
-=qr(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var ss=.1,aa={mode:3,pad\
-:ss},Xo={pad:0,soft:null,mode:0},wf={min:Xo,max:Xo};function Ir(e,t,n,o){ret\
-urn Ur(n)?ua(e,t,n):(Xo.pad=n,Xo.soft=o?0:null,Xo.mode=o?3:0,ua(e,t,wf))}fun\
-ction ie(e,t){return e??t}function vf(e,t,n){for(t=ie(t,0),n=ie(n,e.length-1\
-);t<=n;){if(e[t]!=null)return!0;t++}return!1}function ua(e,t,n){let o=n.min,\
-r=n.max,l=ie(o.pad,0),s=ie(r.pad,0),a=ie(o.hard,-ge),f=ie(r.hard,ge),p=ie(o.\
-soft,ge),h=ie(r.soft,-ge),g=ie(o.mode,0),b=ie(r.mode,0),y=t-e,S=un(y),T=ft(z\
-e(e),ze(t)),M=un(T),A=ze(M-S);(y<1e-24||A>10)&&(y=0,(e==0||t==0)&&(y=1e-24,g\
-==2&&p!=ge&&(l=0),b==2&&h!=-ge&&(s=0)));let v=y||T||1e3,L=un(v),x=Po(10,xt(L\
-)),Q=v*(y==0?e==0?.1:1:l),V=_e(Wa(e-Q,x/10),24),Z=e>=p&&(g==1||g==3&&V<=p||g\
-==2&&V>=p)?p:ge,q=ft(a,V<Z&&e>=Z?Z:Bt(Z,V)),ee=v*(y==0?t==0?.1:1:s),z=_e(Br(\
-t+ee,x/10),24),R=t<=h&&(b==1||b==3&&z>=h||b==2&&z<=h)?h:-ge,B=Bt(f,z>R&&t<=R\
-?R:ft(R,z));return q==B&&q==0&&(B=100),[q,B]}var kf=new Intl.NumberFormat(Ro\
-?gf.language:"en-US"),is=e=>kf.format(e),Pt=Math,Hr=Pt.PI,ze=Pt.abs,xt=Pt.fl\
-oor,We=Pt.round,Et=Pt.ceil,Bt=Pt.min,ft=Pt.max,Po=Pt.pow,ca=Pt.sign,un=Pt.lo\
-g10,ja=Pt.log2,Sf=(e,t=1)=>Pt.sinh(e)*t,Wl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
-ction fa(e){return(un((e^e>>31)-(e>>31))|0)+1}function Jl(e,t,n){return Bt(f\
-t(e,t),n)}function Ha(e){return typeof e=="function"}function oe(e){return H\
-a(e)?e:()=>e}var xf=()=>{},Fa=e=>e,Ia=(e,t)=>t,Pf=e=>null,da=e=>!0,pa=(e,t)=\
->e==t,Cf=/\\.\\d*?(?=9{6,}|0{6,})/gm,Qn=e=>{if(qa(e)||Pn.has(e))return e;let\
- t=\`\${e}\`,n=t.match(Cf);if(n==null)return e;let o=n[0].length-1;if(t.inde\
-xOf("e-")!=-1){let[r,l]=t.split("e");return+\`\${Qn(r)}e\${l}\`}return _e(e,\
-o)};function qn(e,t){return Qn(_e(Qn(e/t))*t)}function Br(e,t){return Qn(Et(\
-Qn(e/t))*t)}function Wa(e,t){return Qn(xt(Qn(e/t))*t)}function _e(e,t=0){if(\
-qa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return We(o)/n}var Pn=ne\
-w Map;function za(e){return((""+e).split(".")[1]||"").length}function tr(e,t\
-,n,o){let r=[],l=o.map(za);for(let s=t;s<n;s++){let a=ze(s),f=_e(Po(e,s),a);\
+-ge]}function Br(e,t,n,o){let r=pa(e),l=pa(t);e==t&&(r==-1?(e*=n,t/=n):(e/=n\
+,t*=n));let s=n==10?cn:Ha,a=r==1?St:Vt,f=l==1?Vt:St,p=a(s(ze(e))),h=f(s(ze(t\
+))),g=Po(n,p),b=Po(n,h);return n==10&&(p<0&&(g=ye(g,-p)),h<0&&(b=ye(b,-h))),\
+o||n==2?(e=g*r,t=b*l):(e=Ba(e,g),t=Qr(t,b)),[e,t]}function ss(e,t,n,o){let r\
+=Br(e,t,n,o);return e==0&&(r[0]=0),t==0&&(r[1]=0),r}var is=.1,fa={mode:3,pad\
+:is},er={pad:0,soft:null,mode:0},Cf={min:er,max:er};function qr(e,t,n,o){ret\
+urn Ur(n)?da(e,t,n):(er.pad=n,er.soft=o?0:null,er.mode=o?3:0,da(e,t,Cf))}fun\
+ction ae(e,t){return e??t}function Tf(e,t,n){for(t=ae(t,0),n=ae(n,e.length-1\
+);t<=n;){if(e[t]!=null)return!0;t++}return!1}function da(e,t,n){let o=n.min,\
+r=n.max,l=ae(o.pad,0),s=ae(r.pad,0),a=ae(o.hard,-ge),f=ae(r.hard,ge),p=ae(o.\
+soft,ge),h=ae(r.soft,-ge),g=ae(o.mode,0),b=ae(r.mode,0),_=t-e,k=cn(_),T=ft(z\
+e(e),ze(t)),M=cn(T),N=ze(M-k);(_<1e-24||N>10)&&(_=0,(e==0||t==0)&&(_=1e-24,g\
+==2&&p!=ge&&(l=0),b==2&&h!=-ge&&(s=0)));let v=_||T||1e3,L=cn(v),S=Po(10,St(L\
+)),G=v*(_==0?e==0?.1:1:l),V=ye(Ba(e-G,S/10),24),Z=e>=p&&(g==1||g==3&&V<=p||g\
+==2&&V>=p)?p:ge,B=ft(a,V<Z&&e>=Z?Z:Qt(Z,V)),ee=v*(_==0?t==0?.1:1:s),W=ye(Qr(\
+t+ee,S/10),24),R=t<=h&&(b==1||b==3&&W>=h||b==2&&W<=h)?h:-ge,Q=Qt(f,W>R&&t<=R\
+?R:ft(R,W));return B==Q&&B==0&&(Q=100),[B,Q]}var Rf=new Intl.NumberFormat(Ro\
+?kf.language:"en-US"),as=e=>Rf.format(e),Pt=Math,Fr=Pt.PI,ze=Pt.abs,St=Pt.fl\
+oor,We=Pt.round,Vt=Pt.ceil,Qt=Pt.min,ft=Pt.max,Po=Pt.pow,pa=Pt.sign,cn=Pt.lo\
+g10,Ha=Pt.log2,Lf=(e,t=1)=>Pt.sinh(e)*t,Wl=(e,t=1)=>Pt.asinh(e/t),ge=1/0;fun\
+ction ma(e){return(cn((e^e>>31)-(e>>31))|0)+1}function Yl(e,t,n){return Qt(f\
+t(e,t),n)}function qa(e){return typeof e=="function"}function oe(e){return q\
+a(e)?e:()=>e}var Nf=()=>{},Wa=e=>e,za=(e,t)=>t,Df=e=>null,ha=e=>!0,ga=(e,t)=\
+>e==t,Af=/\\.\\d*?(?=9{6,}|0{6,})/gm,Kn=e=>{if(Ua(e)||Cn.has(e))return e;let\
+ t=\`\${e}\`,n=t.match(Af);if(n==null)return e;let o=n[0].length-1;if(t.inde\
+xOf("e-")!=-1){let[r,l]=t.split("e");return+\`\${Kn(r)}e\${l}\`}return ye(e,\
+o)};function Qn(e,t){return Kn(ye(Kn(e/t))*t)}function Qr(e,t){return Kn(Vt(\
+Kn(e/t))*t)}function Ba(e,t){return Kn(St(Kn(e/t))*t)}function ye(e,t=0){if(\
+Ua(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return We(o)/n}var Cn=ne\
+w Map;function Qa(e){return((""+e).split(".")[1]||"").length}function nr(e,t\
+,n,o){let r=[],l=o.map(Qa);for(let s=t;s<n;s++){let a=ze(s),f=ye(Po(e,s),a);\
 for(let p=0;p<o.length;p++){let h=e==10?+\`\${o[p]}e\${s}\`:o[p]*f,g=(s>=0?0\
-:a)+(s>=l[p]?0:l[p]),b=e==10?h:_e(h,g);r.push(b),Pn.set(b,g)}}return r}var e\
-r={},as=[],Co=[null,null],xn=Array.isArray,qa=Number.isInteger,Tf=e=>e===voi\
-d 0;function ma(e){return typeof e=="string"}function Ur(e){let t=!1;if(e!=n\
-ull){let n=e.constructor;t=n==null||n==Object}return t}function Mf(e){return\
- e!=null&&typeof e=="object"}var Rf=Object.getPrototypeOf(Uint8Array),Ba="__\
-proto__";function To(e,t=Ur){let n;if(xn(e)){let o=e.find(r=>r!=null);if(xn(\
-o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=To(e[r],t)}else \
-n=e.slice()}else if(e instanceof Rf)n=e.slice();else if(t(e)){n={};for(let o\
- in e)o!=Ba&&(n[o]=To(e[o],t))}else n=e;return n}function De(e){let t=argume\
-nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Ba&&(Ur(e[r])?D\
-e(e[r],To(o[r])):e[r]=To(o[r]))}return e}var Lf=0,Af=1,Nf=2;function Of(e,t,\
+:a)+(s>=l[p]?0:l[p]),b=e==10?h:ye(h,g);r.push(b),Cn.set(b,g)}}return r}var t\
+r={},us=[],Mo=[null,null],Mn=Array.isArray,Ua=Number.isInteger,Of=e=>e===voi\
+d 0;function ya(e){return typeof e=="string"}function Ur(e){let t=!1;if(e!=n\
+ull){let n=e.constructor;t=n==null||n==Object}return t}function Ef(e){return\
+ e!=null&&typeof e=="object"}var Vf=Object.getPrototypeOf(Uint8Array),Ja="__\
+proto__";function Co(e,t=Ur){let n;if(Mn(e)){let o=e.find(r=>r!=null);if(Mn(\
+o)||t(o)){n=Array(e.length);for(let r=0;r<e.length;r++)n[r]=Co(e[r],t)}else \
+n=e.slice()}else if(e instanceof Vf)n=e.slice();else if(t(e)){n={};for(let o\
+ in e)o!=Ja&&(n[o]=Co(e[o],t))}else n=e;return n}function je(e){let t=argume\
+nts;for(let n=1;n<t.length;n++){let o=t[n];for(let r in o)r!=Ja&&(Ur(e[r])?j\
+e(e[r],Co(o[r])):e[r]=Co(o[r]))}return e}var $f=0,jf=1,If=2;function Ff(e,t,\
 n){for(let o=0,r,l=-1;o<t.length;o++){let s=t[o];if(s>l){for(r=s-1;r>=0&&e[r\
-]==null;)e[r--]=null;for(r=s+1;r<n&&e[r]==null;)e[l=r++]=null}}}function Df(\
-e,t){if($f(e)){let s=e[0].slice();for(let a=1;a<e.length;a++)s.push(...e[a].\
-slice(1));return jf(s[0])||(s=Vf(s)),s}let n=new Set;for(let s=0;s<e.length;\
+]==null;)e[r--]=null;for(r=s+1;r<n&&e[r]==null;)e[l=r++]=null}}}function Hf(\
+e,t){if(zf(e)){let s=e[0].slice();for(let a=1;a<e.length;a++)s.push(...e[a].\
+slice(1));return Bf(s[0])||(s=Wf(s)),s}let n=new Set;for(let s=0;s<e.length;\
 s++){let f=e[s][0],p=f.length;for(let h=0;h<p;h++)n.add(f[h])}let o=[Array.f\
 rom(n).sort((s,a)=>s-a)],r=o[0].length,l=new Map;for(let s=0;s<r;s++)l.set(o\
 [0][s],s);for(let s=0;s<e.length;s++){let a=e[s],f=a[0];for(let p=1;p<a.leng\
-th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[s][p]:Af,y=[];for(let S=0;S\
-<h.length;S++){let T=h[S],M=l.get(f[S]);T===null?b!=Lf&&(g[M]=T,b==Nf&&y.pus\
-h(M)):g[M]=T}Of(g,y,r),o.push(g)}}return o}var Ef=typeof queueMicrotask>"u"?\
-e=>Promise.resolve().then(e):queueMicrotask;function Vf(e){let t=e[0],n=t.le\
+th;p++){let h=a[p],g=Array(r).fill(void 0),b=t?t[s][p]:jf,_=[];for(let k=0;k\
+<h.length;k++){let T=h[k],M=l.get(f[k]);T===null?b!=$f&&(g[M]=T,b==If&&_.pus\
+h(M)):g[M]=T}Ff(g,_,r),o.push(g)}}return o}var qf=typeof queueMicrotask>"u"?\
+e=>Promise.resolve().then(e):queueMicrotask;function Wf(e){let t=e[0],n=t.le\
 ngth,o=Array(n);for(let l=0;l<o.length;l++)o[l]=l;o.sort((l,s)=>t[l]-t[s]);l\
 et r=[];for(let l=0;l<e.length;l++){let s=e[l],a=Array(n);for(let f=0;f<n;f+\
-+)a[f]=s[o[f]];r.push(a)}return r}function $f(e){let t=e[0][0],n=t.length;fo\
++)a[f]=s[o[f]];r.push(a)}return r}function zf(e){let t=e[0][0],n=t.length;fo\
 r(let o=1;o<e.length;o++){let r=e[o][0];if(r.length!=n)return!1;if(r!=t){for\
-(let l=0;l<n;l++)if(r[l]!=t[l])return!1}}return!0}function jf(e,t=100){let n\
+(let l=0;l<n;l++)if(r[l]!=t[l])return!1}}return!0}function Bf(e,t=100){let n\
 =e.length;if(n<=1)return!0;let o=0,r=n-1;for(;o<=r&&e[o]==null;)o++;for(;r>=\
-o&&e[r]==null;)r--;if(r<=o)return!0;let l=ft(1,xt((r-o+1)/t));for(let s=e[o]\
+o&&e[r]==null;)r--;if(r<=o)return!0;let l=ft(1,St((r-o+1)/t));for(let s=e[o]\
 ,a=o+l;a<=r;a+=l){let f=e[a];if(f!=null){if(f<=s)return!1;s=f}}return!0}var \
-Ua=["January","February","March","April","May","June","July","August","Septe\
-mber","October","November","December"],Ga=["Sunday","Monday","Tuesday","Wedn\
-esday","Thursday","Friday","Saturday"];function Qa(e){return e.slice(0,3)}va\
-r Hf=Ga.map(Qa),Ff=Ua.map(Qa),If={MMMM:Ua,MMM:Ff,WWWW:Ga,WWW:Hf};function Ko\
-(e){return(e<10?"0":"")+e}function Wf(e){return(e<10?"00":e<100?"0":"")+e}va\
-r zf={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
+Ga=["January","February","March","April","May","June","July","August","Septe\
+mber","October","November","December"],Ka=["Sunday","Monday","Tuesday","Wedn\
+esday","Thursday","Friday","Saturday"];function Ya(e){return e.slice(0,3)}va\
+r Qf=Ka.map(Ya),Uf=Ga.map(Ya),Jf={MMMM:Ga,MMM:Uf,WWWW:Ka,WWW:Qf};function Ko\
+(e){return(e<10?"0":"")+e}function Gf(e){return(e<10?"00":e<100?"0":"")+e}va\
+r Kf={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)\
 =>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Ko(e.getMonth()+\
 1),M:e=>e.getMonth()+1,DD:e=>Ko(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.\
 WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Ko(e.getHours()),H:e=>e.\
 getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getH\
 ours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?\
 "p":"a",mm:e=>Ko(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>Ko(e.getSeconds()\
-),s:e=>e.getSeconds(),fff:e=>Wf(e.getMilliseconds())};function us(e,t){t=t||\
-If;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
-{"?zf[r[1]]:r[0]);return l=>{let s="";for(let a=0;a<n.length;a++)s+=typeof n\
-[a]=="string"?n[a]:n[a](l,t);return s}}var qf=new Intl.DateTimeFormat().reso\
-lvedOptions().timeZone;function Bf(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
-n=new Date(+e+e.getTimezoneOffset()*6e4):t==qf?n=e:(n=new Date(e.toLocaleStr\
-ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ka=\
-e=>e%1==0,Wr=[1,2,2.5,5],Uf=tr(10,-32,0,Wr),Ja=tr(10,0,32,Wr),Gf=Ja.filter(K\
-a),Bn=Uf.concat(Ja),cs=\`
-\`,Ya="{YYYY}",ha=cs+Ya,Za="{M}/{D}",Zo=cs+Za,$r=Zo+"/{YY}",Xa="{aa}",Qf="{h\
-}:{mm}",So=Qf+Xa,ga=cs+So,_a=":{ss}",pe=null;function eu(e){let t=e*1e3,n=t*\
-60,o=n*60,r=o*24,l=r*30,s=r*365,f=(e==1?tr(10,0,3,Wr).filter(Ka):tr(10,-3,0,\
+),s:e=>e.getSeconds(),fff:e=>Gf(e.getMilliseconds())};function cs(e,t){t=t||\
+Jf;let n=[],o=/\\{([a-z]+)\\}|[^{]+/gi,r;for(;r=o.exec(e);)n.push(r[0][0]=="\
+{"?Kf[r[1]]:r[0]);return l=>{let s="";for(let a=0;a<n.length;a++)s+=typeof n\
+[a]=="string"?n[a]:n[a](l,t);return s}}var Yf=new Intl.DateTimeFormat().reso\
+lvedOptions().timeZone;function Zf(e,t){let n;return t=="UTC"||t=="Etc/UTC"?\
+n=new Date(+e+e.getTimezoneOffset()*6e4):t==Yf?n=e:(n=new Date(e.toLocaleStr\
+ing("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Za=\
+e=>e%1==0,Wr=[1,2,2.5,5],Xf=nr(10,-32,0,Wr),Xa=nr(10,0,32,Wr),ed=Xa.filter(Z\
+a),Un=Xf.concat(Xa),fs=\`
+\`,eu="{YYYY}",_a=fs+eu,tu="{M}/{D}",Xo=fs+tu,jr=Xo+"/{YY}",nu="{aa}",td="{h\
+}:{mm}",ko=td+nu,ba=fs+ko,wa=":{ss}",pe=null;function ou(e){let t=e*1e3,n=t*\
+60,o=n*60,r=o*24,l=r*30,s=r*365,f=(e==1?nr(10,0,3,Wr).filter(Za):nr(10,-3,0,\
 Wr)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8\
 ,o*12,r,r*2,r*3,r*4,r*5,r*6,r*7,r*8,r*9,r*10,r*15,l,l*2,l*3,l*4,l*6,s,s*2,s*\
-5,s*10,s*25,s*50,s*100]),p=[[s,Ya,pe,pe,pe,pe,pe,pe,1],[r*28,"{MMM}",ha,pe,p\
-e,pe,pe,pe,1],[r,Za,ha,pe,pe,pe,pe,pe,1],[o,"{h}"+Xa,$r,pe,Zo,pe,pe,pe,1],[n\
-,So,$r,pe,Zo,pe,pe,pe,1],[t,_a,$r+" "+So,pe,Zo+" "+So,pe,ga,pe,1],[e,_a+".{f\
-ff}",$r+" "+So,pe,Zo+" "+So,pe,ga,pe,1]];function h(g){return(b,y,S,T,M,A)=>\
-{let v=[],L=M>=s,x=M>=l&&M<s,Q=g(S),V=_e(Q*e,3),Z=zl(Q.getFullYear(),L?0:Q.g\
-etMonth(),x||L?1:Q.getDate()),q=_e(Z*e,3);if(x||L){let ee=x?M/l:0,z=L?M/s:0,\
-R=V==q?V:_e(zl(Z.getFullYear()+z,Z.getMonth()+ee,1)*e,3),B=new Date(We(R/e))\
-,O=B.getFullYear(),G=B.getMonth();for(let I=0;R<=T;I++){let re=zl(O+z*I,G+ee\
-*I,1),F=re-g(_e(re*e,3));R=_e((+re+F)*e,3),R<=T&&v.push(R)}}else{let ee=M>=r\
-?r:M,z=xt(S)-xt(V),R=q+z+Br(V-q,ee);v.push(R);let B=g(R),O=B.getHours()+B.ge\
-tMinutes()/n+B.getSeconds()/o,G=M/o,I=b.axes[y]._space,re=A/I;for(;R=_e(R+M,\
-e==1?0:3),!(R>T);)if(G>1){let F=xt(_e(O+G,6))%24,le=g(R).getHours()-F;le>1&&\
-(le=-1),R-=le*o,O=(O+G)%24;let me=v[v.length-1];_e((R-me)/M,3)*re>=.7&&v.pus\
-h(R)}else v.push(R)}return v}}return[f,p,h]}var[Kf,Jf,Yf]=eu(1),[Zf,Xf,ed]=e\
-u(.001);tr(2,-53,53,[1]);function ya(e,t){return e.map(n=>n.map((o,r)=>r==0|\
-|r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function ba(e,t){return(n,o,r,l\
-,s)=>{let a=t.find(S=>s>=S[0])||t[t.length-1],f,p,h,g,b,y;return o.map(S=>{l\
-et T=e(S),M=T.getFullYear(),A=T.getMonth(),v=T.getDate(),L=T.getHours(),x=T.\
-getMinutes(),Q=T.getSeconds(),V=M!=f&&a[2]||A!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
-5]||x!=b&&a[6]||Q!=y&&a[7]||a[1];return f=M,p=A,h=v,g=L,b=x,y=Q,V(T)})}}func\
-tion td(e,t){let n=us(t);return(o,r,l,s,a)=>r.map(f=>n(e(f)))}function zl(e,\
-t,n){return new Date(e,t,n)}function wa(e,t){return t(e)}var nd="{YYYY}-{MM}\
--{DD} {h}:{mm}{aa}";function va(e,t){return(n,o,r,l)=>l==null?os:t(e(o))}fun\
-ction od(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
-n.points.stroke(e,t):null}function rd(e,t){return e.series[t].fill(e,t)}var \
-ld={show:!0,live:!0,isolate:!1,mount:xf,markers:{show:!0,width:2,stroke:od,f\
-ill:rd,dash:"solid"},idx:null,idxs:null,values:[]};function sd(e,t){let n=e.\
-cursor.points,o=Dt(),r=n.size(e,t);ke(o,Jo,r),ke(o,Yo,r);let l=r/-2;ke(o,"ma\
-rginLeft",l),ke(o,"marginTop",l);let s=n.width(e,t,r);return s&&ke(o,"border\
-Width",s),o}function id(e,t){let n=e.series[t].points;return n._fill||n._str\
-oke}function ad(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
-tion ud(e,t){return e.series[t].points.size}var ql=[0,0];function cd(e,t,n){\
-return ql[0]=t,ql[1]=n,ql}function jr(e,t,n,o=!0){return r=>{r.button==0&&(!\
-o||r.target==t)&&n(r)}}function Bl(e,t,n,o=!0){return r=>{(!o||r.target==t)&\
-&n(r)}}var fd={show:!0,x:!0,y:!0,lock:!1,move:cd,points:{one:!1,show:sd,size\
-:ud,width:0,stroke:ad,fill:id},bind:{mousedown:jr,mouseup:jr,click:jr,dblcli\
-ck:jr,mousemove:Bl,mouseleave:Bl,mouseenter:Bl},drag:{setScale:!0,x:!0,y:!1,\
+5,s*10,s*25,s*50,s*100]),p=[[s,eu,pe,pe,pe,pe,pe,pe,1],[r*28,"{MMM}",_a,pe,p\
+e,pe,pe,pe,1],[r,tu,_a,pe,pe,pe,pe,pe,1],[o,"{h}"+nu,jr,pe,Xo,pe,pe,pe,1],[n\
+,ko,jr,pe,Xo,pe,pe,pe,1],[t,wa,jr+" "+ko,pe,Xo+" "+ko,pe,ba,pe,1],[e,wa+".{f\
+ff}",jr+" "+ko,pe,Xo+" "+ko,pe,ba,pe,1]];function h(g){return(b,_,k,T,M,N)=>\
+{let v=[],L=M>=s,S=M>=l&&M<s,G=g(k),V=ye(G*e,3),Z=zl(G.getFullYear(),L?0:G.g\
+etMonth(),S||L?1:G.getDate()),B=ye(Z*e,3);if(S||L){let ee=S?M/l:0,W=L?M/s:0,\
+R=V==B?V:ye(zl(Z.getFullYear()+W,Z.getMonth()+ee,1)*e,3),Q=new Date(We(R/e))\
+,A=Q.getFullYear(),J=Q.getMonth();for(let q=0;R<=T;q++){let re=zl(A+W*q,J+ee\
+*q,1),H=re-g(ye(re*e,3));R=ye((+re+H)*e,3),R<=T&&v.push(R)}}else{let ee=M>=r\
+?r:M,W=St(k)-St(V),R=B+W+Qr(V-B,ee);v.push(R);let Q=g(R),A=Q.getHours()+Q.ge\
+tMinutes()/n+Q.getSeconds()/o,J=M/o,q=b.axes[_]._space,re=N/q;for(;R=ye(R+M,\
+e==1?0:3),!(R>T);)if(J>1){let H=St(ye(A+J,6))%24,se=g(R).getHours()-H;se>1&&\
+(se=-1),R-=se*o,A=(A+J)%24;let me=v[v.length-1];ye((R-me)/M,3)*re>=.7&&v.pus\
+h(R)}else v.push(R)}return v}}return[f,p,h]}var[nd,od,rd]=ou(1),[ld,sd,id]=o\
+u(.001);nr(2,-53,53,[1]);function va(e,t){return e.map(n=>n.map((o,r)=>r==0|\
+|r==8||o==null?o:t(r==1||n[8]==0?o:n[1]+o)))}function xa(e,t){return(n,o,r,l\
+,s)=>{let a=t.find(k=>s>=k[0])||t[t.length-1],f,p,h,g,b,_;return o.map(k=>{l\
+et T=e(k),M=T.getFullYear(),N=T.getMonth(),v=T.getDate(),L=T.getHours(),S=T.\
+getMinutes(),G=T.getSeconds(),V=M!=f&&a[2]||N!=p&&a[3]||v!=h&&a[4]||L!=g&&a[\
+5]||S!=b&&a[6]||G!=_&&a[7]||a[1];return f=M,p=N,h=v,g=L,b=S,_=G,V(T)})}}func\
+tion ad(e,t){let n=cs(t);return(o,r,l,s,a)=>r.map(f=>n(e(f)))}function zl(e,\
+t,n){return new Date(e,t,n)}function ka(e,t){return t(e)}var ud="{YYYY}-{MM}\
+-{DD} {h}:{mm}{aa}";function Sa(e,t){return(n,o,r,l)=>l==null?rs:t(e(o))}fun\
+ction cd(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?\
+n.points.stroke(e,t):null}function fd(e,t){return e.series[t].fill(e,t)}var \
+dd={show:!0,live:!0,isolate:!1,mount:Nf,markers:{show:!0,width:2,stroke:cd,f\
+ill:fd,dash:"solid"},idx:null,idxs:null,values:[]};function pd(e,t){let n=e.\
+cursor.points,o=Et(),r=n.size(e,t);Se(o,Yo,r),Se(o,Zo,r);let l=r/-2;Se(o,"ma\
+rginLeft",l),Se(o,"marginTop",l);let s=n.width(e,t,r);return s&&Se(o,"border\
+Width",s),o}function md(e,t){let n=e.series[t].points;return n._fill||n._str\
+oke}function hd(e,t){let n=e.series[t].points;return n._stroke||n._fill}func\
+tion gd(e,t){return e.series[t].points.size}var Bl=[0,0];function yd(e,t,n){\
+return Bl[0]=t,Bl[1]=n,Bl}function Ir(e,t,n,o=!0){return r=>{r.button==0&&(!\
+o||r.target==t)&&n(r)}}function Ql(e,t,n,o=!0){return r=>{(!o||r.target==t)&\
+&n(r)}}var _d={show:!0,x:!0,y:!0,lock:!1,move:yd,points:{one:!1,show:pd,size\
+:gd,width:0,stroke:hd,fill:md},bind:{mousedown:Ir,mouseup:Ir,click:Ir,dblcli\
+ck:Ir,mousemove:Ql,mouseleave:Ql,mouseenter:Ql},drag:{setScale:!0,x:!0,y:!1,\
 dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation\
 ()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,r)=>o-r,prox:-1,bias:0},hover:{skip:[v\
 oid 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,ev\
-ent:null},tu={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},fs=De({},tu,{filter\
-:Ia}),nu=De({},fs,{size:10}),ou=De({},tu,{show:!1}),ds='12px system-ui, -app\
+ent:null},ru={show:!0,stroke:"rgba(0,0,0,0.07)",width:2},ds=je({},ru,{filter\
+:za}),lu=je({},ds,{size:10}),su=je({},ru,{show:!1}),ps='12px system-ui, -app\
 le-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-se\
 rif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color E\
-moji"',ru="bold "+ds,lu=1.5,ka={show:!0,scale:"x",stroke:ns,space:50,gap:5,a\
-lignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:2,grid:fs,ticks:n\
-u,border:ou,font:ds,lineGap:lu,rotate:0},dd="Value",pd="Time",Sa={show:!0,sc\
-ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function md(e,t,n,o,r){retu\
-rn t.map(l=>l==null?"":is(l))}function hd(e,t,n,o,r,l,s){let a=[],f=Pn.get(r\
-)||0;n=s?n:_e(Br(n,r),f);for(let p=n;p<=o;p=_e(p+r,f))a.push(Object.is(p,-0)\
-?0:p);return a}function Yl(e,t,n,o,r,l,s){let a=[],f=e.scales[e.axes[t].scal\
-e].log,p=f==10?un:ja,h=xt(p(n));r=Po(f,h),f==10&&(r=Bn[qt(r,Bn)]);let g=n,b=\
-r*f;f==10&&(b=Bn[qt(b,Bn)]);do a.push(g),g=g+r,f==10&&!Pn.has(g)&&(g=_e(g,Pn\
-.get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Bn[qt(b,Bn)]));while(g<=o);return a}fun\
-ction gd(e,t,n,o,r,l,s){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Yl(e,t,f\
-t(f,n),o,r):[f],h=o>=0&&n<=0?[0]:[];return(n<-f?Yl(e,t,ft(f,-o),-n,r):[f]).r\
-everse().map(b=>-b).concat(h,p)}var su=/./,_d=/[12357]/,yd=/[125]/,xa=/1/,Zl\
+moji"',iu="bold "+ps,au=1.5,Pa={show:!0,scale:"x",stroke:os,space:50,gap:5,a\
+lignTo:1,size:50,labelGap:0,labelSize:30,labelFont:iu,side:2,grid:ds,ticks:l\
+u,border:su,font:ps,lineGap:au,rotate:0},bd="Value",wd="Time",Ma={show:!0,sc\
+ale:"x",auto:!1,sorted:1,min:ge,max:-ge,idxs:[]};function vd(e,t,n,o,r){retu\
+rn t.map(l=>l==null?"":as(l))}function xd(e,t,n,o,r,l,s){let a=[],f=Cn.get(r\
+)||0;n=s?n:ye(Qr(n,r),f);for(let p=n;p<=o;p=ye(p+r,f))a.push(Object.is(p,-0)\
+?0:p);return a}function Zl(e,t,n,o,r,l,s){let a=[],f=e.scales[e.axes[t].scal\
+e].log,p=f==10?cn:Ha,h=St(p(n));r=Po(f,h),f==10&&(r=Un[Bt(r,Un)]);let g=n,b=\
+r*f;f==10&&(b=Un[Bt(b,Un)]);do a.push(g),g=g+r,f==10&&!Cn.has(g)&&(g=ye(g,Cn\
+.get(r))),g>=b&&(r=g,b=r*f,f==10&&(b=Un[Bt(b,Un)]));while(g<=o);return a}fun\
+ction kd(e,t,n,o,r,l,s){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Zl(e,t,f\
+t(f,n),o,r):[f],h=o>=0&&n<=0?[0]:[];return(n<-f?Zl(e,t,ft(f,-o),-n,r):[f]).r\
+everse().map(b=>-b).concat(h,p)}var uu=/./,Sd=/[12357]/,Pd=/[125]/,Ca=/1/,Xl\
 =(e,t,n,o)=>e.map((r,l)=>t==4&&r==0||l%o==0&&n.test(r.toExponential()[r<0?1:\
-0])?r:null);function bd(e,t,n,o,r){let l=e.axes[n],s=l.scale,a=e.scales[s],f\
-=e.valToPos,p=l._space,h=f(10,s),g=f(9,s)-h>=p?su:f(7,s)-h>=p?_d:f(5,s)-h>=p\
-?yd:xa;if(g==xa){let b=ze(f(1,s)-h);if(b<p)return Zl(t.slice().reverse(),a.d\
-istr,g,Et(p/b)).reverse()}return Zl(t,a.distr,g,1)}function wd(e,t,n,o,r){le\
+0])?r:null);function Md(e,t,n,o,r){let l=e.axes[n],s=l.scale,a=e.scales[s],f\
+=e.valToPos,p=l._space,h=f(10,s),g=f(9,s)-h>=p?uu:f(7,s)-h>=p?Sd:f(5,s)-h>=p\
+?Pd:Ca;if(g==Ca){let b=ze(f(1,s)-h);if(b<p)return Xl(t.slice().reverse(),a.d\
+istr,g,Vt(p/b)).reverse()}return Xl(t,a.distr,g,1)}function Cd(e,t,n,o,r){le\
 t l=e.axes[n],s=l.scale,a=l._space,f=e.valToPos,p=ze(f(1,s)-f(2,s));return p\
-<a?Zl(t.slice().reverse(),3,su,Et(a/p)).reverse():t}function vd(e,t,n,o){ret\
-urn o==null?os:t==null?"":is(t)}var Pa={show:!0,scale:"y",stroke:ns,space:30\
-,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ru,side:3,grid:fs\
-,ticks:nu,border:ou,font:ds,lineGap:lu,rotate:0};function kd(e,t){let n=3+(e\
-||1)*2;return _e(n*t,3)}function Sd(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
+<a?Xl(t.slice().reverse(),3,uu,Vt(a/p)).reverse():t}function Td(e,t,n,o){ret\
+urn o==null?rs:t==null?"":as(t)}var Ta={show:!0,scale:"y",stroke:os,space:30\
+,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:iu,side:3,grid:ds\
+,ticks:lu,border:su,font:ps,lineGap:au,rotate:0};function Rd(e,t){let n=3+(e\
+||1)*2;return ye(n*t,3)}function Ld(e,t){let{scale:n,idxs:o}=e.series[0],r=e\
 ._data[0],l=e.valToPos(r[o[0]],n,!0),s=e.valToPos(r[o[1]],n,!0),a=ze(s-l),f=\
-e.series[t],p=a/(f.points.space*fe);return o[1]-o[0]<=p}var Ca={scale:null,a\
-uto:!0,sorted:0,min:ge,max:-ge},iu=(e,t,n,o,r)=>r,Ta={show:!0,auto:!0,sorted\
-:0,gaps:iu,alpha:1,facets:[De({},Ca,{scale:"x"}),De({},Ca,{scale:"y"})]},Ma=\
-{scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:iu,alpha:1,points:{show\
-:Sd,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
-ction xd(e,t,n,o,r){return n/10}var au={time:!0,auto:!0,distr:1,log:10,asinh\
-:1,min:null,max:null,dir:1,ori:0},Pd=De({},au,{time:!1,ori:1}),Ra={};functio\
-n uu(e,t){let n=Ra[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},u\
+e.series[t],p=a/(f.points.space*fe);return o[1]-o[0]<=p}var Ra={scale:null,a\
+uto:!0,sorted:0,min:ge,max:-ge},cu=(e,t,n,o,r)=>r,La={show:!0,auto:!0,sorted\
+:0,gaps:cu,alpha:1,facets:[je({},Ra,{scale:"x"}),je({},Ra,{scale:"y"})]},Na=\
+{scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,gaps:cu,alpha:1,points:{show\
+:Ld,filter:null},values:null,min:ge,max:-ge,idxs:[],path:null,clip:null};fun\
+ction Nd(e,t,n,o,r){return n/10}var fu={time:!0,auto:!0,distr:1,log:10,asinh\
+:1,min:null,max:null,dir:1,ori:0},Dd=je({},fu,{time:!1,ori:1}),Da={};functio\
+n du(e,t){let n=Da[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},u\
 nsub(o){n.plots=n.plots.filter(r=>r!=o)},pub(o,r,l,s,a,f,p){for(let h=0;h<n.\
-plots.length;h++)n.plots[h]!=r&&n.plots[h].pub(o,r,l,s,a,f,p)}},e!=null&&(Ra\
-[e]=n)),n}var Mo=1,Xl=2;function Kn(e,t,n){let o=e.mode,r=e.series[t],l=o==2\
+plots.length;h++)n.plots[h]!=r&&n.plots[h].pub(o,r,l,s,a,f,p)}},e!=null&&(Da\
+[e]=n)),n}var To=1,es=2;function Yn(e,t,n){let o=e.mode,r=e.series[t],l=o==2\
 ?e._data[t]:e._data,s=e.scales,a=e.bbox,f=l[0],p=o==2?l[1]:l[t],h=o==2?s[r.f\
 acets[0].scale]:s[e.series[0].scale],g=o==2?s[r.facets[1].scale]:s[r.scale],\
-b=a.left,y=a.top,S=a.width,T=a.height,M=e.valToPosH,A=e.valToPosV;return h.o\
-ri==0?n(r,f,p,h,g,M,A,b,y,S,T,Qr,Lo,Jr,fu,pu):n(r,f,p,h,g,A,M,y,b,T,S,Kr,Ao,\
-hs,du,mu)}function ps(e,t){let n=0,o=0,r=ie(e.bands,as);for(let l=0;l<r.leng\
+b=a.left,_=a.top,k=a.width,T=a.height,M=e.valToPosH,N=e.valToPosV;return h.o\
+ri==0?n(r,f,p,h,g,M,N,b,_,k,T,Gr,Lo,Yr,mu,gu):n(r,f,p,h,g,N,M,_,b,T,k,Kr,No,\
+gs,hu,yu)}function ms(e,t){let n=0,o=0,r=ae(e.bands,us);for(let l=0;l<r.leng\
 th;l++){let s=r[l];s.series[0]==t?n=s.dir:s.series[1]==t&&(s.dir==1?o|=1:o|=\
-2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Cd(e,t,n,o,r){let l=e.mode,s=e\
+2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Ad(e,t,n,o,r){let l=e.mode,s=e\
 .series[t],a=l==2?s.facets[1].scale:s.scale,f=e.scales[a];return r==-1?f.min\
-:r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function cn(e,t,n,o,r,l){retur\
-n Kn(e,t,(s,a,f,p,h,g,b,y,S,T,M)=>{let A=s.pxRound,v=p.dir*(p.ori==0?1:-1),L\
-=p.ori==0?Lo:Ao,x,Q;v==1?(x=n,Q=o):(x=o,Q=n);let V=A(g(a[x],p,T,y)),Z=A(b(f[\
-x],h,M,S)),q=A(g(a[Q],p,T,y)),ee=A(b(l==1?h.max:h.min,h,M,S)),z=new Path2D(r\
-);return L(z,q,ee),L(z,V,ee),L(z,V,Z),z})}function Gr(e,t,n,o,r,l){let s=nul\
-l;if(e.length>0){s=new Path2D;let a=t==0?Jr:hs,f=n;for(let g=0;g<e.length;g+\
-+){let b=e[g];if(b[1]>b[0]){let y=b[0]-f;y>0&&a(s,f,o,y,o+l),f=b[1]}}let p=n\
-+r-f,h=10;p>0&&a(s,f,o-h/2,p,o+l+h)}return s}function Td(e,t,n){let o=e[e.le\
-ngth-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function ms(e,t,n,o,r,l,s){let a=[],\
+:r==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function fn(e,t,n,o,r,l){retur\
+n Yn(e,t,(s,a,f,p,h,g,b,_,k,T,M)=>{let N=s.pxRound,v=p.dir*(p.ori==0?1:-1),L\
+=p.ori==0?Lo:No,S,G;v==1?(S=n,G=o):(S=o,G=n);let V=N(g(a[S],p,T,_)),Z=N(b(f[\
+S],h,M,k)),B=N(g(a[G],p,T,_)),ee=N(b(l==1?h.max:h.min,h,M,k)),W=new Path2D(r\
+);return L(W,B,ee),L(W,V,ee),L(W,V,Z),W})}function Jr(e,t,n,o,r,l){let s=nul\
+l;if(e.length>0){s=new Path2D;let a=t==0?Yr:gs,f=n;for(let g=0;g<e.length;g+\
++){let b=e[g];if(b[1]>b[0]){let _=b[0]-f;_>0&&a(s,f,o,_,o+l),f=b[1]}}let p=n\
++r-f,h=10;p>0&&a(s,f,o-h/2,p,o+l+h)}return s}function Od(e,t,n){let o=e[e.le\
+ngth-1];o&&o[0]==t?o[1]=n:e.push([t,n])}function hs(e,t,n,o,r,l,s){let a=[],\
 f=e.length;for(let p=r==1?n:o;p>=n&&p<=o;p+=r)if(t[p]===null){let g=p,b=p;if\
-(r==1)for(;++p<=o&&t[p]===null;)b=p;else for(;--p>=n&&t[p]===null;)b=p;let y\
-=l(e[g]),S=b==g?y:l(e[b]),T=g-r;y=s<=0&&T>=0&&T<f?l(e[T]):y;let A=b+r;S=s>=0\
-&&A>=0&&A<f?l(e[A]):S,S>=y&&a.push([y,S])}return a}function La(e){return e==\
-0?Fa:e==1?We:t=>qn(t,e)}function cu(e){let t=e==0?Qr:Kr,n=e==0?(r,l,s,a,f,p)\
+(r==1)for(;++p<=o&&t[p]===null;)b=p;else for(;--p>=n&&t[p]===null;)b=p;let _\
+=l(e[g]),k=b==g?_:l(e[b]),T=g-r;_=s<=0&&T>=0&&T<f?l(e[T]):_;let N=b+r;k=s>=0\
+&&N>=0&&N<f?l(e[N]):k,k>=_&&a.push([_,k])}return a}function Aa(e){return e==\
+0?Wa:e==1?We:t=>Qn(t,e)}function pu(e){let t=e==0?Gr:Kr,n=e==0?(r,l,s,a,f,p)\
 =>{r.arcTo(l,s,a,f,p)}:(r,l,s,a,f,p)=>{r.arcTo(s,l,f,a,p)},o=e==0?(r,l,s,a,f\
 )=>{r.rect(l,s,a,f)}:(r,l,s,a,f)=>{r.rect(s,l,f,a)};return(r,l,s,a,f,p=0,h=0\
-)=>{p==0&&h==0?o(r,l,s,a,f):(p=Bt(p,a/2,f/2),h=Bt(h,a/2,f/2),t(r,l+p,s),n(r,\
+)=>{p==0&&h==0?o(r,l,s,a,f):(p=Qt(p,a/2,f/2),h=Qt(h,a/2,f/2),t(r,l+p,s),n(r,\
 l+a,s,l+a,s+f,p),n(r,l+a,s+f,l,s+f,h),n(r,l,s+f,l,s,h),n(r,l,s,l+a,s,p),r.cl\
-osePath())}}var Qr=(e,t,n)=>{e.moveTo(t,n)},Kr=(e,t,n)=>{e.moveTo(n,t)},Lo=(\
-e,t,n)=>{e.lineTo(t,n)},Ao=(e,t,n)=>{e.lineTo(n,t)},Jr=cu(0),hs=cu(1),fu=(e,\
-t,n,o,r,l)=>{e.arc(t,n,o,r,l)},du=(e,t,n,o,r,l)=>{e.arc(n,t,o,r,l)},pu=(e,t,\
-n,o,r,l,s)=>{e.bezierCurveTo(t,n,o,r,l,s)},mu=(e,t,n,o,r,l,s)=>{e.bezierCurv\
-eTo(n,t,r,o,s,l)};function hu(e){return(t,n,o,r,l)=>Kn(t,n,(s,a,f,p,h,g,b,y,\
-S,T,M)=>{let{pxRound:A,points:v}=s,L,x;p.ori==0?(L=Qr,x=fu):(L=Kr,x=du);let \
-Q=_e(v.width*fe,3),V=(v.size-v.width)/2*fe,Z=_e(V*2,3),q=new Path2D,ee=new P\
-ath2D,{left:z,top:R,width:B,height:O}=t.bbox;Jr(ee,z-Z,R-Z,B+Z*2,O+Z*2);let \
-G=I=>{if(f[I]!=null){let re=A(g(a[I],p,T,y)),F=A(b(f[I],h,M,S));L(q,re+V,F),\
-x(q,re,F,V,0,Hr*2)}};if(l)l.forEach(G);else for(let I=o;I<=r;I++)G(I);return\
-{stroke:Q>0?q:null,fill:q,clip:ee,flags:Mo|Xl}})}function gu(e){return(t,n,o\
-,r,l,s)=>{o!=r&&(l!=o&&s!=o&&e(t,n,o),l!=r&&s!=r&&e(t,n,r),e(t,n,s))}}var Md\
-=gu(Lo),Rd=gu(Ao);function _u(e){let t=ie(e?.alignGaps,0);return(n,o,r,l)=>K\
-n(n,o,(s,a,f,p,h,g,b,y,S,T,M)=>{[r,l]=zr(f,r,l);let A=s.pxRound,v=O=>A(g(O,p\
-,T,y)),L=O=>A(b(O,h,M,S)),x,Q;p.ori==0?(x=Lo,Q=Md):(x=Ao,Q=Rd);let V=p.dir*(\
+osePath())}}var Gr=(e,t,n)=>{e.moveTo(t,n)},Kr=(e,t,n)=>{e.moveTo(n,t)},Lo=(\
+e,t,n)=>{e.lineTo(t,n)},No=(e,t,n)=>{e.lineTo(n,t)},Yr=pu(0),gs=pu(1),mu=(e,\
+t,n,o,r,l)=>{e.arc(t,n,o,r,l)},hu=(e,t,n,o,r,l)=>{e.arc(n,t,o,r,l)},gu=(e,t,\
+n,o,r,l,s)=>{e.bezierCurveTo(t,n,o,r,l,s)},yu=(e,t,n,o,r,l,s)=>{e.bezierCurv\
+eTo(n,t,r,o,s,l)};function _u(e){return(t,n,o,r,l)=>Yn(t,n,(s,a,f,p,h,g,b,_,\
+k,T,M)=>{let{pxRound:N,points:v}=s,L,S;p.ori==0?(L=Gr,S=mu):(L=Kr,S=hu);let \
+G=ye(v.width*fe,3),V=(v.size-v.width)/2*fe,Z=ye(V*2,3),B=new Path2D,ee=new P\
+ath2D,{left:W,top:R,width:Q,height:A}=t.bbox;Yr(ee,W-Z,R-Z,Q+Z*2,A+Z*2);let \
+J=q=>{if(f[q]!=null){let re=N(g(a[q],p,T,_)),H=N(b(f[q],h,M,k));L(B,re+V,H),\
+S(B,re,H,V,0,Fr*2)}};if(l)l.forEach(J);else for(let q=o;q<=r;q++)J(q);return\
+{stroke:G>0?B:null,fill:B,clip:ee,flags:To|es}})}function bu(e){return(t,n,o\
+,r,l,s)=>{o!=r&&(l!=o&&s!=o&&e(t,n,o),l!=r&&s!=r&&e(t,n,r),e(t,n,s))}}var Ed\
+=bu(Lo),Vd=bu(No);function wu(e){let t=ae(e?.alignGaps,0);return(n,o,r,l)=>Y\
+n(n,o,(s,a,f,p,h,g,b,_,k,T,M)=>{[r,l]=zr(f,r,l);let N=s.pxRound,v=A=>N(g(A,p\
+,T,_)),L=A=>N(b(A,h,M,k)),S,G;p.ori==0?(S=Lo,G=Ed):(S=No,G=Vd);let V=p.dir*(\
 p.ori==0?1:-1),Z={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,\
-flags:Mo},q=Z.stroke,ee=!1;if(l-r>=T*4){let O=j=>n.posToVal(j,p.key,!0),G=nu\
-ll,I=null,re,F,dt,Se=v(a[V==1?r:l]),le=v(a[r]),me=v(a[l]),te=O(V==1?le+1:me-\
-1);for(let j=V==1?r:l;j>=r&&j<=l;j+=V){let Ee=a[j],xe=(V==1?Ee<te:Ee>te)?Se:\
-v(Ee),de=f[j];xe==Se?de!=null?(F=de,G==null?(x(q,xe,L(F)),re=G=I=F):F<G?G=F:\
-F>I&&(I=F)):de===null&&(ee=!0):(G!=null&&Q(q,Se,L(G),L(I),L(re),L(F)),de!=nu\
-ll?(F=de,x(q,xe,L(F)),G=I=re=F):(G=I=null,de===null&&(ee=!0)),Se=xe,te=O(Se+\
-V))}G!=null&&G!=I&&dt!=Se&&Q(q,Se,L(G),L(I),L(re),L(F))}else for(let O=V==1?\
-r:l;O>=r&&O<=l;O+=V){let G=f[O];G===null?ee=!0:G!=null&&x(q,v(a[O]),L(G))}le\
-t[R,B]=ps(n,o);if(s.fill!=null||R!=0){let O=Z.fill=new Path2D(q),G=s.fillTo(\
-n,o,s.min,s.max,R),I=L(G),re=v(a[r]),F=v(a[l]);V==-1&&([F,re]=[re,F]),x(O,F,\
-I),x(O,re,I)}if(!s.spanGaps){let O=[];ee&&O.push(...ms(a,f,r,l,V,v,t)),Z.gap\
-s=O=s.gaps(n,o,r,l,O),Z.clip=Gr(O,p.ori,y,S,T,M)}return B!=0&&(Z.band=B==2?[\
-cn(n,o,r,l,q,-1),cn(n,o,r,l,q,1)]:cn(n,o,r,l,q,B)),Z})}function Ld(e){let t=\
-ie(e.align,1),n=ie(e.ascDesc,!1),o=ie(e.alignGaps,0),r=ie(e.extend,!1);retur\
-n(l,s,a,f)=>Kn(l,s,(p,h,g,b,y,S,T,M,A,v,L)=>{[a,f]=zr(g,a,f);let x=p.pxRound\
-,{left:Q,width:V}=l.bbox,Z=le=>x(S(le,b,v,M)),q=le=>x(T(le,y,L,A)),ee=b.ori=\
-=0?Lo:Ao,z={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:\
-Mo},R=z.stroke,B=b.dir*(b.ori==0?1:-1),O=q(g[B==1?a:f]),G=Z(h[B==1?a:f]),I=G\
-,re=G;r&&t==-1&&(re=Q,ee(R,re,O)),ee(R,G,O);for(let le=B==1?a:f;le>=a&&le<=f\
-;le+=B){let me=g[le];if(me==null)continue;let te=Z(h[le]),j=q(me);t==1?ee(R,\
-te,O):ee(R,I,j),ee(R,te,j),O=j,I=te}let F=I;r&&t==1&&(F=Q+V,ee(R,F,O));let[d\
-t,Se]=ps(l,s);if(p.fill!=null||dt!=0){let le=z.fill=new Path2D(R),me=p.fillT\
-o(l,s,p.min,p.max,dt),te=q(me);ee(le,F,te),ee(le,re,te)}if(!p.spanGaps){let \
-le=[];le.push(...ms(h,g,a,f,B,Z,o));let me=p.width*fe/2,te=n||t==1?me:-me,j=\
-n||t==-1?-me:me;le.forEach(Ee=>{Ee[0]+=te,Ee[1]+=j}),z.gaps=le=p.gaps(l,s,a,\
-f,le),z.clip=Gr(le,b.ori,M,A,v,L)}return Se!=0&&(z.band=Se==2?[cn(l,s,a,f,R,\
--1),cn(l,s,a,f,R,1)]:cn(l,s,a,f,R,Se)),z})}function Aa(e,t,n,o,r,l,s=ge){if(\
+flags:To},B=Z.stroke,ee=!1;if(l-r>=T*4){let A=I=>n.posToVal(I,p.key,!0),J=nu\
+ll,q=null,re,H,dt,Pe=v(a[V==1?r:l]),se=v(a[r]),me=v(a[l]),te=A(V==1?se+1:me-\
+1);for(let I=V==1?r:l;I>=r&&I<=l;I+=V){let Ie=a[I],Me=(V==1?Ie<te:Ie>te)?Pe:\
+v(Ie),de=f[I];Me==Pe?de!=null?(H=de,J==null?(S(B,Me,L(H)),re=J=q=H):H<J?J=H:\
+H>q&&(q=H)):de===null&&(ee=!0):(J!=null&&G(B,Pe,L(J),L(q),L(re),L(H)),de!=nu\
+ll?(H=de,S(B,Me,L(H)),J=q=re=H):(J=q=null,de===null&&(ee=!0)),Pe=Me,te=A(Pe+\
+V))}J!=null&&J!=q&&dt!=Pe&&G(B,Pe,L(J),L(q),L(re),L(H))}else for(let A=V==1?\
+r:l;A>=r&&A<=l;A+=V){let J=f[A];J===null?ee=!0:J!=null&&S(B,v(a[A]),L(J))}le\
+t[R,Q]=ms(n,o);if(s.fill!=null||R!=0){let A=Z.fill=new Path2D(B),J=s.fillTo(\
+n,o,s.min,s.max,R),q=L(J),re=v(a[r]),H=v(a[l]);V==-1&&([H,re]=[re,H]),S(A,H,\
+q),S(A,re,q)}if(!s.spanGaps){let A=[];ee&&A.push(...hs(a,f,r,l,V,v,t)),Z.gap\
+s=A=s.gaps(n,o,r,l,A),Z.clip=Jr(A,p.ori,_,k,T,M)}return Q!=0&&(Z.band=Q==2?[\
+fn(n,o,r,l,B,-1),fn(n,o,r,l,B,1)]:fn(n,o,r,l,B,Q)),Z})}function $d(e){let t=\
+ae(e.align,1),n=ae(e.ascDesc,!1),o=ae(e.alignGaps,0),r=ae(e.extend,!1);retur\
+n(l,s,a,f)=>Yn(l,s,(p,h,g,b,_,k,T,M,N,v,L)=>{[a,f]=zr(g,a,f);let S=p.pxRound\
+,{left:G,width:V}=l.bbox,Z=se=>S(k(se,b,v,M)),B=se=>S(T(se,_,L,N)),ee=b.ori=\
+=0?Lo:No,W={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:\
+To},R=W.stroke,Q=b.dir*(b.ori==0?1:-1),A=B(g[Q==1?a:f]),J=Z(h[Q==1?a:f]),q=J\
+,re=J;r&&t==-1&&(re=G,ee(R,re,A)),ee(R,J,A);for(let se=Q==1?a:f;se>=a&&se<=f\
+;se+=Q){let me=g[se];if(me==null)continue;let te=Z(h[se]),I=B(me);t==1?ee(R,\
+te,A):ee(R,q,I),ee(R,te,I),A=I,q=te}let H=q;r&&t==1&&(H=G+V,ee(R,H,A));let[d\
+t,Pe]=ms(l,s);if(p.fill!=null||dt!=0){let se=W.fill=new Path2D(R),me=p.fillT\
+o(l,s,p.min,p.max,dt),te=B(me);ee(se,H,te),ee(se,re,te)}if(!p.spanGaps){let \
+se=[];se.push(...hs(h,g,a,f,Q,Z,o));let me=p.width*fe/2,te=n||t==1?me:-me,I=\
+n||t==-1?-me:me;se.forEach(Ie=>{Ie[0]+=te,Ie[1]+=I}),W.gaps=se=p.gaps(l,s,a,\
+f,se),W.clip=Jr(se,b.ori,M,N,v,L)}return Pe!=0&&(W.band=Pe==2?[fn(l,s,a,f,R,\
+-1),fn(l,s,a,f,R,1)]:fn(l,s,a,f,R,Pe)),W})}function Oa(e,t,n,o,r,l,s=ge){if(\
 e.length>1){let a=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if\
 (a!=null){let h=ze(e[f]-e[a]);h<p&&(p=h,s=ze(n(e[f],o,r,l)-n(e[a],o,r,l)))}a\
-=f}}return s}function Ad(e){e=e||er;let t=ie(e.size,[.6,ge,1]),n=e.align||0,\
+=f}}return s}function jd(e){e=e||tr;let t=ae(e.size,[.6,ge,1]),n=e.align||0,\
 o=e.gap||0,r=e.radius;r=r==null?[0,0]:typeof r=="number"?[r,0]:r;let l=oe(r)\
-,s=1-t[0],a=ie(t[1],ge),f=ie(t[2],1),p=ie(e.disp,er),h=ie(e.each,y=>{}),{fil\
-l:g,stroke:b}=p;return(y,S,T,M)=>Kn(y,S,(A,v,L,x,Q,V,Z,q,ee,z,R)=>{let B=A.p\
-xRound,O=n,G=o*fe,I=a*fe,re=f*fe,F,dt;x.ori==0?[F,dt]=l(y,S):[dt,F]=l(y,S);l\
-et Se=x.dir*(x.ori==0?1:-1),le=x.ori==0?Jr:hs,me=x.ori==0?h:(E,ye,Ve,oo,Mn,Q\
-t,Rn)=>{h(E,ye,Ve,Mn,oo,Rn,Qt)},te=ie(y.bands,as).find(E=>E.series[0]==S),j=\
-te!=null?te.dir:0,Ee=A.fillTo(y,S,A.min,A.max,j),ot=B(Z(Ee,Q,R,ee)),xe,de,Vt\
-,gt=z,Me=B(A.width*fe),Gt=!1,on=null,Ct=null,fn=null,eo=null;g!=null&&(Me==0\
-||b!=null)&&(Gt=!0,on=g.values(y,S,T,M),Ct=new Map,new Set(on).forEach(E=>{E\
-!=null&&Ct.set(E,new Path2D)}),Me>0&&(fn=b.values(y,S,T,M),eo=new Map,new Se\
-t(fn).forEach(E=>{E!=null&&eo.set(E,new Path2D)})));let{x0:to,size:Do}=p;if(\
-to!=null&&Do!=null){O=1,v=to.values(y,S,T,M),to.unit==2&&(v=v.map(Ve=>y.posT\
-oVal(q+Ve*z,x.key,!0)));let E=Do.values(y,S,T,M);Do.unit==2?de=E[0]*z:de=V(E\
-[0],x,z,q)-V(0,x,z,q),gt=Aa(v,L,V,x,z,q,gt),Vt=gt-de+G}else gt=Aa(v,L,V,x,z,\
-q,gt),Vt=gt*s+G,de=gt-Vt;Vt<1&&(Vt=0),Me>=de/2&&(Me=0),Vt<5&&(B=Fa);let lr=V\
-t>0,Cn=gt-Vt-(lr?Me:0);de=B(Jl(Cn,re,I)),xe=(O==0?de/2:O==Se?0:de)-O*Se*((O=\
-=0?G/2:0)+(lr?Me/2:0));let rt={stroke:null,fill:null,clip:null,band:null,gap\
-s:null,flags:0},no=Gt?null:new Path2D,rn=null;if(te!=null)rn=y.data[te.serie\
-s[1]];else{let{y0:E,y1:ye}=p;E!=null&&ye!=null&&(L=ye.values(y,S,T,M),rn=E.v\
-alues(y,S,T,M))}let Tn=F*de,X=dt*de;for(let E=Se==1?T:M;E>=T&&E<=M;E+=Se){le\
-t ye=L[E];if(ye==null)continue;if(rn!=null){let pt=rn[E]??0;if(ye-pt==0)cont\
-inue;ot=Z(pt,Q,R,ee)}let Ve=x.distr!=2||p!=null?v[E]:E,oo=V(Ve,x,z,q),Mn=Z(i\
-e(ye,Ee),Q,R,ee),Qt=B(oo-xe),Rn=B(ft(Mn,ot)),_t=B(Bt(Mn,ot)),Tt=Rn-_t;if(ye!\
-=null){let pt=ye<0?X:Tn,$t=ye<0?Tn:X;Gt?(Me>0&&fn[E]!=null&&le(eo.get(fn[E])\
-,Qt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),on[E]!=null&&le(Ct.get(on[E]),Qt,_t+xt\
-(Me/2),de,ft(0,Tt-Me),pt,$t)):le(no,Qt,_t+xt(Me/2),de,ft(0,Tt-Me),pt,$t),me(\
-y,S,E,Qt-Me/2,_t,de+Me,Tt)}}return Me>0?rt.stroke=Gt?eo:no:Gt||(rt._fill=A.w\
-idth==0?A._fill:A._stroke??A._fill,rt.width=0),rt.fill=Gt?Ct:no,rt})}functio\
-n Nd(e,t){let n=ie(t?.alignGaps,0);return(o,r,l,s)=>Kn(o,r,(a,f,p,h,g,b,y,S,\
-T,M,A)=>{[l,s]=zr(p,l,s);let v=a.pxRound,L=F=>v(b(F,h,M,S)),x=F=>v(y(F,g,A,T\
-)),Q,V,Z;h.ori==0?(Q=Qr,Z=Lo,V=pu):(Q=Kr,Z=Ao,V=mu);let q=h.dir*(h.ori==0?1:\
--1),ee=L(f[q==1?l:s]),z=ee,R=[],B=[];for(let F=q==1?l:s;F>=l&&F<=s;F+=q)if(p\
-[F]!=null){let Se=f[F],le=L(Se);R.push(z=le),B.push(x(p[F]))}let O={stroke:e\
-(R,B,Q,Z,V,v),fill:null,clip:null,band:null,gaps:null,flags:Mo},G=O.stroke,[\
-I,re]=ps(o,r);if(a.fill!=null||I!=0){let F=O.fill=new Path2D(G),dt=a.fillTo(\
-o,r,a.min,a.max,I),Se=x(dt);Z(F,z,Se),Z(F,ee,Se)}if(!a.spanGaps){let F=[];F.\
-push(...ms(f,p,l,s,q,L,n)),O.gaps=F=a.gaps(o,r,l,s,F),O.clip=Gr(F,h.ori,S,T,\
-M,A)}return re!=0&&(O.band=re==2?[cn(o,r,l,s,G,-1),cn(o,r,l,s,G,1)]:cn(o,r,l\
-,s,G,re)),O})}function Od(e){return Nd(Dd,e)}function Dd(e,t,n,o,r,l){let s=\
+,s=1-t[0],a=ae(t[1],ge),f=ae(t[2],1),p=ae(e.disp,tr),h=ae(e.each,_=>{}),{fil\
+l:g,stroke:b}=p;return(_,k,T,M)=>Yn(_,k,(N,v,L,S,G,V,Z,B,ee,W,R)=>{let Q=N.p\
+xRound,A=n,J=o*fe,q=a*fe,re=f*fe,H,dt;S.ori==0?[H,dt]=l(_,k):[dt,H]=l(_,k);l\
+et Pe=S.dir*(S.ori==0?1:-1),se=S.ori==0?Yr:gs,me=S.ori==0?h:(E,_e,Fe,ro,Ln,J\
+t,Nn)=>{h(E,_e,Fe,Ln,ro,Nn,Jt)},te=ae(_.bands,us).find(E=>E.series[0]==k),I=\
+te!=null?te.dir:0,Ie=N.fillTo(_,k,N.min,N.max,I),rt=Q(Z(Ie,G,R,ee)),Me,de,$t\
+,gt=W,Te=Q(N.width*fe),Ut=!1,rn=null,Ct=null,pn=null,to=null;g!=null&&(Te==0\
+||b!=null)&&(Ut=!0,rn=g.values(_,k,T,M),Ct=new Map,new Set(rn).forEach(E=>{E\
+!=null&&Ct.set(E,new Path2D)}),Te>0&&(pn=b.values(_,k,T,M),to=new Map,new Se\
+t(pn).forEach(E=>{E!=null&&to.set(E,new Path2D)})));let{x0:no,size:Eo}=p;if(\
+no!=null&&Eo!=null){A=1,v=no.values(_,k,T,M),no.unit==2&&(v=v.map(Fe=>_.posT\
+oVal(B+Fe*W,S.key,!0)));let E=Eo.values(_,k,T,M);Eo.unit==2?de=E[0]*W:de=V(E\
+[0],S,W,B)-V(0,S,W,B),gt=Oa(v,L,V,S,W,B,gt),$t=gt-de+J}else gt=Oa(v,L,V,S,W,\
+B,gt),$t=gt*s+J,de=gt-$t;$t<1&&($t=0),Te>=de/2&&(Te=0),$t<5&&(Q=Wa);let sr=$\
+t>0,Tn=gt-$t-(sr?Te:0);de=Q(Yl(Tn,re,q)),Me=(A==0?de/2:A==Pe?0:de)-A*Pe*((A=\
+=0?J/2:0)+(sr?Te/2:0));let lt={stroke:null,fill:null,clip:null,band:null,gap\
+s:null,flags:0},oo=Ut?null:new Path2D,ln=null;if(te!=null)ln=_.data[te.serie\
+s[1]];else{let{y0:E,y1:_e}=p;E!=null&&_e!=null&&(L=_e.values(_,k,T,M),ln=E.v\
+alues(_,k,T,M))}let Rn=H*de,X=dt*de;for(let E=Pe==1?T:M;E>=T&&E<=M;E+=Pe){le\
+t _e=L[E];if(_e==null)continue;if(ln!=null){let pt=ln[E]??0;if(_e-pt==0)cont\
+inue;rt=Z(pt,G,R,ee)}let Fe=S.distr!=2||p!=null?v[E]:E,ro=V(Fe,S,W,B),Ln=Z(a\
+e(_e,Ie),G,R,ee),Jt=Q(ro-Me),Nn=Q(ft(Ln,rt)),yt=Q(Qt(Ln,rt)),Tt=Nn-yt;if(_e!\
+=null){let pt=_e<0?X:Rn,jt=_e<0?Rn:X;Ut?(Te>0&&pn[E]!=null&&se(to.get(pn[E])\
+,Jt,yt+St(Te/2),de,ft(0,Tt-Te),pt,jt),rn[E]!=null&&se(Ct.get(rn[E]),Jt,yt+St\
+(Te/2),de,ft(0,Tt-Te),pt,jt)):se(oo,Jt,yt+St(Te/2),de,ft(0,Tt-Te),pt,jt),me(\
+_,k,E,Jt-Te/2,yt,de+Te,Tt)}}return Te>0?lt.stroke=Ut?to:oo:Ut||(lt._fill=N.w\
+idth==0?N._fill:N._stroke??N._fill,lt.width=0),lt.fill=Ut?Ct:oo,lt})}functio\
+n Id(e,t){let n=ae(t?.alignGaps,0);return(o,r,l,s)=>Yn(o,r,(a,f,p,h,g,b,_,k,\
+T,M,N)=>{[l,s]=zr(p,l,s);let v=a.pxRound,L=H=>v(b(H,h,M,k)),S=H=>v(_(H,g,N,T\
+)),G,V,Z;h.ori==0?(G=Gr,Z=Lo,V=gu):(G=Kr,Z=No,V=yu);let B=h.dir*(h.ori==0?1:\
+-1),ee=L(f[B==1?l:s]),W=ee,R=[],Q=[];for(let H=B==1?l:s;H>=l&&H<=s;H+=B)if(p\
+[H]!=null){let Pe=f[H],se=L(Pe);R.push(W=se),Q.push(S(p[H]))}let A={stroke:e\
+(R,Q,G,Z,V,v),fill:null,clip:null,band:null,gaps:null,flags:To},J=A.stroke,[\
+q,re]=ms(o,r);if(a.fill!=null||q!=0){let H=A.fill=new Path2D(J),dt=a.fillTo(\
+o,r,a.min,a.max,q),Pe=S(dt);Z(H,W,Pe),Z(H,ee,Pe)}if(!a.spanGaps){let H=[];H.\
+push(...hs(f,p,l,s,B,L,n)),A.gaps=H=a.gaps(o,r,l,s,H),A.clip=Jr(H,h.ori,k,T,\
+M,N)}return re!=0&&(A.band=re==2?[fn(o,r,l,s,J,-1),fn(o,r,l,s,J,1)]:fn(o,r,l\
+,s,J,re)),A})}function Fd(e){return Id(Hd,e)}function Hd(e,t,n,o,r,l){let s=\
 e.length;if(s<2)return null;let a=new Path2D;if(n(a,e[0],t[0]),s==2)o(a,e[1]\
 ,t[1]);else{let f=Array(s),p=Array(s-1),h=Array(s-1),g=Array(s-1);for(let b=\
 0;b<s-1;b++)h[b]=t[b+1]-t[b],g[b]=e[b+1]-e[b],p[b]=h[b]/g[b];f[0]=p[0];for(l\
 et b=1;b<s-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(g[b-\
 1]+g[b])/((2*g[b]+g[b-1])/p[b-1]+(g[b]+2*g[b-1])/p[b]),isFinite(f[b])||(f[b]\
 =0));f[s-1]=p[s-2];for(let b=0;b<s-1;b++)r(a,e[b]+g[b]/3,t[b]+f[b]*g[b]/3,e[\
-b+1]-g[b]/3,t[b+1]-f[b+1]*g[b]/3,e[b+1],t[b+1])}return a}var es=new Set;func\
-tion Na(){for(let e of es)e.syncRect(!0)}Ro&&(Gn(mf,xo,Na),Gn(hf,xo,Na,!0),G\
-n(Fr,xo,()=>{tt.pxRatio=fe}));var Ed=_u(),Vd=hu();function Oa(e,t,n,o){retur\
-n(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((l,s)=>ts(\
-l,s,t,n))}function $d(e,t){return e.map((n,o)=>o==0?{}:De({},t,n))}function \
-ts(e,t,n,o){return De({},t==0?n:o,e)}function yu(e,t,n){return t==null?Co:[t\
-,n]}var jd=yu;function Hd(e,t,n){return t==null?Co:Ir(t,n,ss,!0)}function bu\
-(e,t,n,o){return t==null?Co:qr(t,n,e.scales[o].log,!1)}var Fd=bu;function wu\
-(e,t,n,o){return t==null?Co:ls(t,n,e.scales[o].log,!1)}var Id=wu;function Wd\
-(e,t,n,o,r){let l=ft(fa(e),fa(t)),s=t-e,a=qt(r/o*s,n);do{let f=n[a],p=o*f/s;\
-if(p>=r&&l+(f<5?Pn.get(f):0)<=17)return[f,p]}while(++a<n.length);return[0,0]\
-}function Da(e){let t,n;return e=e.replace(/(\\d+)px/,(o,r)=>(t=We((n=+r)*fe\
-))+"px"),[e,t,n]}function zd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
- n=_e(t[2]*fe,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function tt(\
-e,t,n){let o={mode:ie(e.mode,1)},r=o.mode;function l(i,c,d,m){let _=c.valToP\
-ct(i);return m+d*(c.dir==-1?1-_:_)}function s(i,c,d,m){let _=c.valToPct(i);r\
-eturn m+d*(c.dir==-1?_:1-_)}function a(i,c,d,m){return c.ori==0?l(i,c,d,m):s\
-(i,c,d,m)}o.valToPosH=l,o.valToPosV=s;let f=!1;o.status=0;let p=o.root=Dt(Kc\
-);if(e.id!=null&&(p.id=e.id),St(p,e.class),e.title){let i=Dt(Zc,p);i.textCon\
-tent=e.title}let h=zt("canvas"),g=o.ctx=h.getContext("2d"),b=Dt(Xc,p);Gn("cl\
-ick",b,i=>{i.target===S&&(be!=ho||Pe!=go)&&et.click(o,i)},!0);let y=o.under=\
-Dt(ef,b);b.appendChild(h);let S=o.over=Dt(tf,b);e=To(e);let T=+ie(e.pxAlign,\
-1),M=La(T);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let A=e.\
-ms||.001,v=o.series=r==1?Oa(e.series||[],Sa,Ma,!1):$d(e.series||[null],Ta),L\
-=o.axes=Oa(e.axes||[],ka,Pa,!0),x=o.scales={},Q=o.bands=e.bands||[];Q.forEac\
-h(i=>{i.fill=oe(i.fill||null),i.dir=ie(i.dir,-1)});let V=r==2?v[1].facets[0]\
-.scale:v[0].scale,Z={axes:dc,series:ic},q=(e.drawOrder||["axes","series"]).m\
-ap(i=>Z[i]);function ee(i){let c=i.distr==3?d=>un(d>0?d:i.clamp(o,d,i.min,i.\
+b+1]-g[b]/3,t[b+1]-f[b+1]*g[b]/3,e[b+1],t[b+1])}return a}var ts=new Set;func\
+tion Ea(){for(let e of ts)e.syncRect(!0)}Ro&&(Gn(vf,So,Ea),Gn(xf,So,Ea,!0),G\
+n(Hr,So,()=>{nt.pxRatio=fe}));var qd=wu(),Wd=_u();function Va(e,t,n,o){retur\
+n(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((l,s)=>ns(\
+l,s,t,n))}function zd(e,t){return e.map((n,o)=>o==0?{}:je({},t,n))}function \
+ns(e,t,n,o){return je({},t==0?n:o,e)}function vu(e,t,n){return t==null?Mo:[t\
+,n]}var Bd=vu;function Qd(e,t,n){return t==null?Mo:qr(t,n,is,!0)}function xu\
+(e,t,n,o){return t==null?Mo:Br(t,n,e.scales[o].log,!1)}var Ud=xu;function ku\
+(e,t,n,o){return t==null?Mo:ss(t,n,e.scales[o].log,!1)}var Jd=ku;function Gd\
+(e,t,n,o,r){let l=ft(ma(e),ma(t)),s=t-e,a=Bt(r/o*s,n);do{let f=n[a],p=o*f/s;\
+if(p>=r&&l+(f<5?Cn.get(f):0)<=17)return[f,p]}while(++a<n.length);return[0,0]\
+}function $a(e){let t,n;return e=e.replace(/(\\d+)px/,(o,r)=>(t=We((n=+r)*fe\
+))+"px"),[e,t,n]}function Kd(e){e.show&&[e.font,e.labelFont].forEach(t=>{let\
+ n=ye(t[2]*fe,1);t[0]=t[0].replace(/[0-9.]+px/,n+"px"),t[1]=n})}function nt(\
+e,t,n){let o={mode:ae(e.mode,1)},r=o.mode;function l(i,c,d,m){let y=c.valToP\
+ct(i);return m+d*(c.dir==-1?1-y:y)}function s(i,c,d,m){let y=c.valToPct(i);r\
+eturn m+d*(c.dir==-1?y:1-y)}function a(i,c,d,m){return c.ori==0?l(i,c,d,m):s\
+(i,c,d,m)}o.valToPosH=l,o.valToPosV=s;let f=!1;o.status=0;let p=o.root=Et(nf\
+);if(e.id!=null&&(p.id=e.id),kt(p,e.class),e.title){let i=Et(lf,p);i.textCon\
+tent=e.title}let h=zt("canvas"),g=o.ctx=h.getContext("2d"),b=Et(sf,p);Gn("cl\
+ick",b,i=>{i.target===k&&(ve!=go||Ce!=yo)&&et.click(o,i)},!0);let _=o.under=\
+Et(af,b);b.appendChild(h);let k=o.over=Et(uf,b);e=Co(e);let T=+ae(e.pxAlign,\
+1),M=Aa(T);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let N=e.\
+ms||.001,v=o.series=r==1?Va(e.series||[],Ma,Na,!1):zd(e.series||[null],La),L\
+=o.axes=Va(e.axes||[],Pa,Ta,!0),S=o.scales={},G=o.bands=e.bands||[];G.forEac\
+h(i=>{i.fill=oe(i.fill||null),i.dir=ae(i.dir,-1)});let V=r==2?v[1].facets[0]\
+.scale:v[0].scale,Z={axes:bc,series:mc},B=(e.drawOrder||["axes","series"]).m\
+ap(i=>Z[i]);function ee(i){let c=i.distr==3?d=>cn(d>0?d:i.clamp(o,d,i.min,i.\
 max,i.key)):i.distr==4?d=>Wl(d,i.asinh):i.distr==100?d=>i.fwd(d):d=>d;return\
- d=>{let m=c(d),{_min:_,_max:w}=i,k=w-_;return(m-_)/k}}function z(i){let c=x\
-[i];if(c==null){let d=(e.scales||er)[i]||er;if(d.from!=null){z(d.from);let m\
-=De({},x[d.from],d,{key:i});m.valToPct=ee(m),x[i]=m}else{c=x[i]=De({},i==V?a\
-u:Pd,d),c.key=i;let m=c.time,_=c.range,w=xn(_);if((i!=V||r==2&&!m)&&(w&&(_[0\
-]==null||_[1]==null)&&(_={min:_[0]==null?aa:{mode:1,hard:_[0],soft:_[0]},max\
-:_[1]==null?aa:{mode:1,hard:_[1],soft:_[1]}},w=!1),!w&&Ur(_))){let k=_;_=(P,\
-C,N)=>C==null?Co:Ir(C,N,k)}c.range=oe(_||(m?jd:i==V?c.distr==3?Fd:c.distr==4\
-?Id:yu:c.distr==3?bu:c.distr==4?wu:Hd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
-clamp||xd),c._min=c._max=null,c.valToPct=ee(c)}}}z("x"),z("y"),r==1&&v.forEa\
-ch(i=>{z(i.scale)}),L.forEach(i=>{z(i.scale)});for(let i in e.scales)z(i);le\
-t R=x[V],B=R.distr,O,G;R.ori==0?(St(p,Jc),O=l,G=s):(St(p,Yc),O=s,G=l);let I=\
-{};for(let i in x){let c=x[i];(c.min!=null||c.max!=null)&&(I[i]={min:c.min,m\
-ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(We(i/A))),F=e.fmtD\
-ate||us,dt=A==1?Yf(re):ed(re),Se=ba(re,ya(A==1?Jf:Xf,F)),le=va(re,wa(nd,F)),\
-me=[],te=o.legend=De({},ld,e.legend),j=o.cursor=De({},fd,{drag:{y:r==2}},e.c\
-ursor),Ee=te.show,ot=j.show,xe=te.markers;te.idxs=me,xe.width=oe(xe.width),x\
-e.dash=oe(xe.dash),xe.stroke=oe(xe.stroke),xe.fill=oe(xe.fill);let de,Vt,gt,\
-Me=[],Gt=[],on,Ct=!1,fn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
-l,on=Ct?i(o,1,0):{_:0};for(let c in on)fn[c]=os}if(Ee)if(de=zt("table",af,p)\
-,gt=zt("tbody",null,de),te.mount(o,de),Ct){Vt=zt("thead",null,de,gt);let i=z\
-t("tr",null,Vt);zt("th",null,i);for(var eo in on)zt("th",Ki,i).textContent=e\
-o}else St(de,cf),te.live&&St(de,uf);let to={show:!0},Do={show:!1};function l\
-r(i,c){if(c==0&&(Ct||!te.live||r==2))return Co;let d=[],m=zt("tr",ff,gt,gt.c\
-hildNodes[c]);St(m,i.class),i.show||St(m,Un);let _=zt("th",null,m);if(xe.sho\
-w){let P=Dt(df,_);if(c>0){let C=xe.width(o,c);C&&(P.style.border=C+"px "+xe.\
-dash(o,c)+" "+xe.stroke(o,c)),P.style.background=xe.fill(o,c)}}let w=Dt(Ki,_\
+ d=>{let m=c(d),{_min:y,_max:w}=i,x=w-y;return(m-y)/x}}function W(i){let c=S\
+[i];if(c==null){let d=(e.scales||tr)[i]||tr;if(d.from!=null){W(d.from);let m\
+=je({},S[d.from],d,{key:i});m.valToPct=ee(m),S[i]=m}else{c=S[i]=je({},i==V?f\
+u:Dd,d),c.key=i;let m=c.time,y=c.range,w=Mn(y);if((i!=V||r==2&&!m)&&(w&&(y[0\
+]==null||y[1]==null)&&(y={min:y[0]==null?fa:{mode:1,hard:y[0],soft:y[0]},max\
+:y[1]==null?fa:{mode:1,hard:y[1],soft:y[1]}},w=!1),!w&&Ur(y))){let x=y;y=(P,\
+C,D)=>C==null?Mo:qr(C,D,x)}c.range=oe(y||(m?Bd:i==V?c.distr==3?Ud:c.distr==4\
+?Jd:vu:c.distr==3?xu:c.distr==4?ku:Qd)),c.auto=oe(w?!1:c.auto),c.clamp=oe(c.\
+clamp||Nd),c._min=c._max=null,c.valToPct=ee(c)}}}W("x"),W("y"),r==1&&v.forEa\
+ch(i=>{W(i.scale)}),L.forEach(i=>{W(i.scale)});for(let i in e.scales)W(i);le\
+t R=S[V],Q=R.distr,A,J;R.ori==0?(kt(p,of),A=l,J=s):(kt(p,rf),A=s,J=l);let q=\
+{};for(let i in S){let c=S[i];(c.min!=null||c.max!=null)&&(q[i]={min:c.min,m\
+ax:c.max},c.min=c.max=null)}let re=e.tzDate||(i=>new Date(We(i/N))),H=e.fmtD\
+ate||cs,dt=N==1?rd(re):id(re),Pe=xa(re,va(N==1?od:sd,H)),se=Sa(re,ka(ud,H)),\
+me=[],te=o.legend=je({},dd,e.legend),I=o.cursor=je({},_d,{drag:{y:r==2}},e.c\
+ursor),Ie=te.show,rt=I.show,Me=te.markers;te.idxs=me,Me.width=oe(Me.width),M\
+e.dash=oe(Me.dash),Me.stroke=oe(Me.stroke),Me.fill=oe(Me.fill);let de,$t,gt,\
+Te=[],Ut=[],rn,Ct=!1,pn={};if(te.live){let i=v[1]?v[1].values:null;Ct=i!=nul\
+l,rn=Ct?i(o,1,0):{_:0};for(let c in rn)pn[c]=rs}if(Ie)if(de=zt("table",hf,p)\
+,gt=zt("tbody",null,de),te.mount(o,de),Ct){$t=zt("thead",null,de,gt);let i=z\
+t("tr",null,$t);zt("th",null,i);for(var to in rn)zt("th",Zi,i).textContent=t\
+o}else kt(de,yf),te.live&&kt(de,gf);let no={show:!0},Eo={show:!1};function s\
+r(i,c){if(c==0&&(Ct||!te.live||r==2))return Mo;let d=[],m=zt("tr",_f,gt,gt.c\
+hildNodes[c]);kt(m,i.class),i.show||kt(m,Jn);let y=zt("th",null,m);if(Me.sho\
+w){let P=Et(bf,y);if(c>0){let C=Me.width(o,c);C&&(P.style.border=C+"px "+Me.\
+dash(o,c)+" "+Me.stroke(o,c)),P.style.background=Me.fill(o,c)}}let w=Et(Zi,y\
 );i.label instanceof HTMLElement?w.appendChild(i.label):w.textContent=i.labe\
-l,c>0&&(xe.show||(w.style.color=i.width>0?xe.stroke(o,c):xe.fill(o,c)),rt("c\
-lick",_,P=>{if(j._lock)return;An(P);let C=v.indexOf(i);if((P.ctrlKey||P.meta\
-Key)!=te.isolate){let N=v.some((D,$)=>$>0&&$!=C&&D.show);v.forEach((D,$)=>{$\
->0&&Jt($,N?$==C?to:Do:to,!0,Ae.setSeries)})}else Jt(C,{show:!i.show},!0,Ae.s\
-etSeries)},!1),lo&&rt(Xi,_,P=>{j._lock||(An(P),Jt(v.indexOf(i),yo,!0,Ae.setS\
-eries))},!1));for(var k in on){let P=zt("td",pf,m);P.textContent="--",d.push\
-(P)}return[m,d]}let Cn=new Map;function rt(i,c,d,m=!0){let _=Cn.get(c)||{},w\
-=j.bind[i](o,c,d,m);w&&(Gn(i,c,_[i]=w),Cn.set(c,_))}function no(i,c,d){let m\
-=Cn.get(c)||{};for(let _ in m)(i==null||_==i)&&(Kl(_,c,m[_]),delete m[_]);i=\
-=null&&Cn.delete(c)}let rn=0,Tn=0,X=0,E=0,ye=0,Ve=0,oo=ye,Mn=Ve,Qt=X,Rn=E,_t\
-=0,Tt=0,pt=0,$t=0;o.bbox={};let ol=!1,sr=!1,ro=!1,Ln=!1,ir=!1,Mt=!1;function\
- rl(i,c,d){(d||i!=o.width||c!=o.height)&&Cs(i,c),co(!1),ro=!0,sr=!0,fo()}fun\
-ction Cs(i,c){o.width=rn=X=i,o.height=Tn=E=c,ye=Ve=0,ec(),tc();let d=o.bbox;\
-_t=d.left=qn(ye*fe,.5),Tt=d.top=qn(Ve*fe,.5),pt=d.width=qn(X*fe,.5),$t=d.hei\
-ght=qn(E*fe,.5)}let Yu=3;function Zu(){let i=!1,c=0;for(;!i;){c++;let d=cc(c\
-),m=fc(c);i=c==Yu||d&&m,i||(Cs(o.width,o.height),sr=!0)}}function Xu({width:\
-i,height:c}){rl(i,c)}o.setSize=Xu;function ec(){let i=!1,c=!1,d=!1,m=!1;L.fo\
-rEach((_,w)=>{if(_.show&&_._show){let{side:k,_size:P}=_,C=k%2,N=_.label!=nul\
-l?_.labelSize:0,D=P+N;D>0&&(C?(X-=D,k==3?(ye+=D,m=!0):d=!0):(E-=D,k==0?(Ve+=\
-D,i=!0):c=!0))}}),Nn[0]=i,Nn[1]=d,Nn[2]=c,Nn[3]=m,X-=dn[1]+dn[3],ye+=dn[3],E\
--=dn[2]+dn[0],Ve+=dn[0]}function tc(){let i=ye+X,c=Ve+E,d=ye,m=Ve;function _\
-(w,k){switch(w){case 1:return i+=k,i-k;case 2:return c+=k,c-k;case 3:return \
-d-=k,d+k;case 0:return m-=k,m+k}}L.forEach((w,k)=>{if(w.show&&w._show){let P\
-=w.side;w._pos=_(P,w._size),w.label!=null&&(w._lpos=_(P,w.labelSize))}})}if(\
-j.dataIdx==null){let i=j.hover,c=i.skip=new Set(i.skip??[]);c.add(void 0);le\
-t d=i.prox=oe(i.prox),m=i.bias??=0;j.dataIdx=(_,w,k,P)=>{if(w==0)return k;le\
-t C=k,N=d(_,w,k,P)??ge,D=N>=0&&N<ge,$=R.ori==0?X:E,K=j.left,ae=t[0],se=t[w];\
-if(c.has(se[k])){C=null;let ne=null,U=null,H;if(m==0||m==-1)for(H=k;ne==null\
-&&H-- >0;)c.has(se[H])||(ne=H);if(m==0||m==1)for(H=k;U==null&&H++<se.length;\
-)c.has(se[H])||(U=H);if(ne!=null||U!=null)if(D){let ve=ne==null?-1/0:O(ae[ne\
-],R,$,0),Re=U==null?1/0:O(ae[U],R,$,0),Ke=K-ve,he=Re-K;Ke<=he?Ke<=N&&(C=ne):\
-he<=N&&(C=U)}else C=U==null?ne:ne==null?U:k-ne<=U-k?ne:U}else D&&ze(K-O(ae[k\
-],R,$,0))>N&&(C=null);return C}}let An=i=>{j.event=i};j.idxs=me,j._lock=!1;l\
-et nt=j.points;nt.show=oe(nt.show),nt.size=oe(nt.size),nt.stroke=oe(nt.strok\
-e),nt.width=oe(nt.width),nt.fill=oe(nt.fill);let Kt=o.focus=De({},e.focus||{\
-alpha:.3},j.focus),lo=Kt.prox>=0,so=lo&&nt.one,Rt=[],io=[],ao=[];function Ts\
-(i,c){let d=nt.show(o,c);if(d instanceof HTMLElement)return St(d,sf),St(d,i.\
-class),nn(d,-10,-10,X,E),S.insertBefore(d,Rt[c]),d}function Ms(i,c){if(r==1|\
-|c>0){let d=r==1&&x[i.scale].time,m=i.value;i.value=d?ma(m)?va(re,wa(m,F)):m\
-||le:m||vd,i.label=i.label||(d?pd:dd)}if(so||c>0){i.width=i.width==null?1:i.\
-width,i.paths=i.paths||Ed||Pf,i.fillTo=oe(i.fillTo||Cd),i.pxAlign=+ie(i.pxAl\
-ign,T),i.pxRound=La(i.pxAlign),i.stroke=oe(i.stroke||null),i.fill=oe(i.fill|\
-|null),i._stroke=i._fill=i._paths=i._focus=null;let d=kd(ft(1,i.width),1),m=\
-i.points=De({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Vd,_\
+l,c>0&&(Me.show||(w.style.color=i.width>0?Me.stroke(o,c):Me.fill(o,c)),lt("c\
+lick",y,P=>{if(I._lock)return;An(P);let C=v.indexOf(i);if((P.ctrlKey||P.meta\
+Key)!=te.isolate){let D=v.some((O,$)=>$>0&&$!=C&&O.show);v.forEach((O,$)=>{$\
+>0&&Kt($,D?$==C?no:Eo:no,!0,Ve.setSeries)})}else Kt(C,{show:!i.show},!0,Ve.s\
+etSeries)},!1),so&&lt(na,y,P=>{I._lock||(An(P),Kt(v.indexOf(i),bo,!0,Ve.setS\
+eries))},!1));for(var x in rn){let P=zt("td",wf,m);P.textContent="--",d.push\
+(P)}return[m,d]}let Tn=new Map;function lt(i,c,d,m=!0){let y=Tn.get(c)||{},w\
+=I.bind[i](o,c,d,m);w&&(Gn(i,c,y[i]=w),Tn.set(c,y))}function oo(i,c,d){let m\
+=Tn.get(c)||{};for(let y in m)(i==null||y==i)&&(Kl(y,c,m[y]),delete m[y]);i=\
+=null&&Tn.delete(c)}let ln=0,Rn=0,X=0,E=0,_e=0,Fe=0,ro=_e,Ln=Fe,Jt=X,Nn=E,yt\
+=0,Tt=0,pt=0,jt=0;o.bbox={};let rl=!1,ir=!1,lo=!1,Dn=!1,ar=!1,Rt=!1;function\
+ ll(i,c,d){(d||i!=o.width||c!=o.height)&&Rs(i,c),fo(!1),lo=!0,ir=!0,po()}fun\
+ction Rs(i,c){o.width=ln=X=i,o.height=Rn=E=c,_e=Fe=0,ic(),ac();let d=o.bbox;\
+yt=d.left=Qn(_e*fe,.5),Tt=d.top=Qn(Fe*fe,.5),pt=d.width=Qn(X*fe,.5),jt=d.hei\
+ght=Qn(E*fe,.5)}let rc=3;function lc(){let i=!1,c=0;for(;!i;){c++;let d=yc(c\
+),m=_c(c);i=c==rc||d&&m,i||(Rs(o.width,o.height),ir=!0)}}function sc({width:\
+i,height:c}){ll(i,c)}o.setSize=sc;function ic(){let i=!1,c=!1,d=!1,m=!1;L.fo\
+rEach((y,w)=>{if(y.show&&y._show){let{side:x,_size:P}=y,C=x%2,D=y.label!=nul\
+l?y.labelSize:0,O=P+D;O>0&&(C?(X-=O,x==3?(_e+=O,m=!0):d=!0):(E-=O,x==0?(Fe+=\
+O,i=!0):c=!0))}}),On[0]=i,On[1]=d,On[2]=c,On[3]=m,X-=mn[1]+mn[3],_e+=mn[3],E\
+-=mn[2]+mn[0],Fe+=mn[0]}function ac(){let i=_e+X,c=Fe+E,d=_e,m=Fe;function y\
+(w,x){switch(w){case 1:return i+=x,i-x;case 2:return c+=x,c-x;case 3:return \
+d-=x,d+x;case 0:return m-=x,m+x}}L.forEach((w,x)=>{if(w.show&&w._show){let P\
+=w.side;w._pos=y(P,w._size),w.label!=null&&(w._lpos=y(P,w.labelSize))}})}if(\
+I.dataIdx==null){let i=I.hover,c=i.skip=new Set(i.skip??[]);c.add(void 0);le\
+t d=i.prox=oe(i.prox),m=i.bias??=0;I.dataIdx=(y,w,x,P)=>{if(w==0)return x;le\
+t C=x,D=d(y,w,x,P)??ge,O=D>=0&&D<ge,$=R.ori==0?X:E,Y=I.left,ue=t[0],ie=t[w];\
+if(c.has(ie[x])){C=null;let ne=null,U=null,F;if(m==0||m==-1)for(F=x;ne==null\
+&&F-- >0;)c.has(ie[F])||(ne=F);if(m==0||m==1)for(F=x;U==null&&F++<ie.length;\
+)c.has(ie[F])||(U=F);if(ne!=null||U!=null)if(O){let ke=ne==null?-1/0:A(ue[ne\
+],R,$,0),Re=U==null?1/0:A(ue[U],R,$,0),Ke=Y-ke,he=Re-Y;Ke<=he?Ke<=D&&(C=ne):\
+he<=D&&(C=U)}else C=U==null?ne:ne==null?U:x-ne<=U-x?ne:U}else O&&ze(Y-A(ue[x\
+],R,$,0))>D&&(C=null);return C}}let An=i=>{I.event=i};I.idxs=me,I._lock=!1;l\
+et ot=I.points;ot.show=oe(ot.show),ot.size=oe(ot.size),ot.stroke=oe(ot.strok\
+e),ot.width=oe(ot.width),ot.fill=oe(ot.fill);let Gt=o.focus=je({},e.focus||{\
+alpha:.3},I.focus),so=Gt.prox>=0,io=so&&ot.one,Lt=[],ao=[],uo=[];function Ls\
+(i,c){let d=ot.show(o,c);if(d instanceof HTMLElement)return kt(d,mf),kt(d,i.\
+class),on(d,-10,-10,X,E),k.insertBefore(d,Lt[c]),d}function Ns(i,c){if(r==1|\
+|c>0){let d=r==1&&S[i.scale].time,m=i.value;i.value=d?ya(m)?Sa(re,ka(m,H)):m\
+||se:m||Td,i.label=i.label||(d?wd:bd)}if(io||c>0){i.width=i.width==null?1:i.\
+width,i.paths=i.paths||qd||Df,i.fillTo=oe(i.fillTo||Ad),i.pxAlign=+ae(i.pxAl\
+ign,T),i.pxRound=Aa(i.pxAlign),i.stroke=oe(i.stroke||null),i.fill=oe(i.fill|\
+|null),i._stroke=i._fill=i._paths=i._focus=null;let d=Rd(ft(1,i.width),1),m=\
+i.points=je({},{size:d,width:ft(1,d*.2),stroke:i.stroke,space:d*2,paths:Wd,_\
 stroke:null,_fill:null},i.points);m.show=oe(m.show),m.filter=oe(m.filter),m.\
 fill=oe(m.fill),m.stroke=oe(m.stroke),m.paths=oe(m.paths),m.pxAlign=i.pxAlig\
-n}if(Ee){let d=lr(i,c);Me.splice(c,0,d[0]),Gt.splice(c,0,d[1]),te.values.pus\
-h(null)}if(ot){me.splice(c,0,null);let d=null;so?c==0&&(d=Ts(i,c)):c>0&&(d=T\
-s(i,c)),Rt.splice(c,0,d),io.splice(c,0,0),ao.splice(c,0,0)}Qe("addSeries",c)\
-}function nc(i,c){c=c??v.length,i=r==1?ts(i,c,Sa,Ma):ts(i,c,{},Ta),v.splice(\
-c,0,i),Ms(v[c],c)}o.addSeries=nc;function oc(i){if(v.splice(i,1),Ee){te.valu\
-es.splice(i,1),Gt.splice(i,1);let c=Me.splice(i,1)[0];no(null,c.firstChild),\
-c.remove()}ot&&(me.splice(i,1),Rt.splice(i,1)[0].remove(),io.splice(i,1),ao.\
-splice(i,1)),Qe("delSeries",i)}o.delSeries=oc;let Nn=[!1,!1,!1,!1];function \
-rc(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=x[i.scale];m==null&&(i.sc\
-ale=d?v[1].scale:V,m=x[i.scale]);let _=m.time;i.size=oe(i.size),i.space=oe(i\
-.space),i.rotate=oe(i.rotate),xn(i.incrs)&&i.incrs.forEach(k=>{!Pn.has(k)&&P\
-n.set(k,za(k))}),i.incrs=oe(i.incrs||(m.distr==2?Gf:_?A==1?Kf:Zf:Bn)),i.spli\
-ts=oe(i.splits||(_&&m.distr==1?dt:m.distr==3?Yl:m.distr==4?gd:hd)),i.stroke=\
+n}if(Ie){let d=sr(i,c);Te.splice(c,0,d[0]),Ut.splice(c,0,d[1]),te.values.pus\
+h(null)}if(rt){me.splice(c,0,null);let d=null;io?c==0&&(d=Ls(i,c)):c>0&&(d=L\
+s(i,c)),Lt.splice(c,0,d),ao.splice(c,0,0),uo.splice(c,0,0)}Ge("addSeries",c)\
+}function uc(i,c){c=c??v.length,i=r==1?ns(i,c,Ma,Na):ns(i,c,{},La),v.splice(\
+c,0,i),Ns(v[c],c)}o.addSeries=uc;function cc(i){if(v.splice(i,1),Ie){te.valu\
+es.splice(i,1),Ut.splice(i,1);let c=Te.splice(i,1)[0];oo(null,c.firstChild),\
+c.remove()}rt&&(me.splice(i,1),Lt.splice(i,1)[0].remove(),ao.splice(i,1),uo.\
+splice(i,1)),Ge("delSeries",i)}o.delSeries=cc;let On=[!1,!1,!1,!1];function \
+fc(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=S[i.scale];m==null&&(i.sc\
+ale=d?v[1].scale:V,m=S[i.scale]);let y=m.time;i.size=oe(i.size),i.space=oe(i\
+.space),i.rotate=oe(i.rotate),Mn(i.incrs)&&i.incrs.forEach(x=>{!Cn.has(x)&&C\
+n.set(x,Qa(x))}),i.incrs=oe(i.incrs||(m.distr==2?ed:y?N==1?nd:ld:Un)),i.spli\
+ts=oe(i.splits||(y&&m.distr==1?dt:m.distr==3?Zl:m.distr==4?kd:xd)),i.stroke=\
 oe(i.stroke),i.grid.stroke=oe(i.grid.stroke),i.ticks.stroke=oe(i.ticks.strok\
-e),i.border.stroke=oe(i.border.stroke);let w=i.values;i.values=xn(w)&&!xn(w[\
-0])?oe(w):_?xn(w)?ba(re,ya(w,F)):ma(w)?td(re,w):w||Se:w||md,i.filter=oe(i.fi\
-lter||(m.distr>=3&&m.log==10?bd:m.distr==3&&m.log==2?wd:Ia)),i.font=Da(i.fon\
-t),i.labelFont=Da(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
-=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(Nn[c]=!0,i._el=Dt(nf\
-,b))}}function Eo(i,c,d,m){let[_,w,k,P]=d,C=c%2,N=0;return C==0&&(P||w)&&(N=\
-c==0&&!_||c==2&&!k?We(ka.size/3):0),C==1&&(_||k)&&(N=c==1&&!w||c==3&&!P?We(P\
-a.size/2):0),N}let Rs=o.padding=(e.padding||[Eo,Eo,Eo,Eo]).map(i=>oe(ie(i,Eo\
-))),dn=o._padding=Rs.map((i,c)=>i(o,c,Nn,0)),Xe,qe=null,Be=null,ar=r==1?v[0]\
-.idxs:null,jt=null,Vo=!1;function Ls(i,c){if(t=i??[],o.data=o._data=t,r==2){\
+e),i.border.stroke=oe(i.border.stroke);let w=i.values;i.values=Mn(w)&&!Mn(w[\
+0])?oe(w):y?Mn(w)?xa(re,va(w,H)):ya(w)?ad(re,w):w||Pe:w||vd,i.filter=oe(i.fi\
+lter||(m.distr>=3&&m.log==10?Md:m.distr==3&&m.log==2?Cd:za)),i.font=$a(i.fon\
+t),i.labelFont=$a(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate\
+=i._incrs=i._found=i._splits=i._values=null,i._size>0&&(On[c]=!0,i._el=Et(cf\
+,b))}}function Vo(i,c,d,m){let[y,w,x,P]=d,C=c%2,D=0;return C==0&&(P||w)&&(D=\
+c==0&&!y||c==2&&!x?We(Pa.size/3):0),C==1&&(y||x)&&(D=c==1&&!w||c==3&&!P?We(T\
+a.size/2):0),D}let Ds=o.padding=(e.padding||[Vo,Vo,Vo,Vo]).map(i=>oe(ae(i,Vo\
+))),mn=o._padding=Ds.map((i,c)=>i(o,c,On,0)),Xe,Be=null,Qe=null,ur=r==1?v[0]\
+.idxs:null,It=null,$o=!1;function As(i,c){if(t=i??[],o.data=o._data=t,r==2){\
 Xe=0;for(let d=1;d<v.length;d++)Xe+=t[d][0].length}else{t.length==0&&(o.data\
-=o._data=t=[[]]),jt=t[0],Xe=jt.length;let d=t;if(B==2){d=t.slice();let m=d[0\
-]=Array(Xe);for(let _=0;_<Xe;_++)m[_]=_}o._data=t=d}if(co(!0),Qe("setData"),\
-B==2&&(ro=!0),c!==!1){let d=R;d.auto(o,Vo)?ll():mn(V,d.min,d.max),Ln=Ln||j.l\
-eft>=0,Mt=!0,fo()}}o.setData=Ls;function ll(){Vo=!0;let i,c;r==1&&(Xe>0?(qe=\
-ar[0]=0,Be=ar[1]=Xe-1,i=t[0][qe],c=t[0][Be],B==2?(i=qe,c=Be):i==c&&(B==3?[i,\
-c]=qr(i,i,R.log,!1):B==4?[i,c]=ls(i,i,R.log,!1):R.time?c=i+We(86400/A):[i,c]\
-=Ir(i,c,ss,!0))):(qe=ar[0]=i=null,Be=ar[1]=c=null)),mn(V,i,c)}let ur,uo,sl,i\
-l,al,ul,cl,fl,dl,mt;function As(i,c,d,m,_,w){i??=Yi,d??=as,m??="butt",_??=Yi\
-,w??="round",i!=ur&&(g.strokeStyle=ur=i),_!=uo&&(g.fillStyle=uo=_),c!=sl&&(g\
-.lineWidth=sl=c),w!=al&&(g.lineJoin=al=w),m!=ul&&(g.lineCap=ul=m),d!=il&&g.s\
-etLineDash(il=d)}function Ns(i,c,d,m){c!=uo&&(g.fillStyle=uo=c),i!=cl&&(g.fo\
-nt=cl=i),d!=fl&&(g.textAlign=fl=d),m!=dl&&(g.textBaseline=dl=m)}function pl(\
-i,c,d,m,_=0){if(m.length>0&&i.auto(o,Vo)&&(c==null||c.min==null)){let w=ie(q\
-e,0),k=ie(Be,m.length-1),P=d.min==null?bf(m,w,k,_,i.distr==3):[d.min,d.max];\
-i.min=Bt(i.min,d.min=P[0]),i.max=ft(i.max,d.max=P[1])}}let Os={min:null,max:\
-null};function lc(){for(let m in x){let _=x[m];I[m]==null&&(_.min==null||I[V\
-]!=null&&_.auto(o,Vo))&&(I[m]=Os)}for(let m in x){let _=x[m];I[m]==null&&_.f\
-rom!=null&&I[_.from]!=null&&(I[m]=Os)}I[V]!=null&&co(!0);let i={};for(let m \
-in I){let _=I[m];if(_!=null){let w=i[m]=To(x[m],Mf);if(_.min!=null)De(w,_);e\
-lse if(m!=V||r==2)if(Xe==0&&w.from==null){let k=w.range(o,null,null,m);w.min\
-=k[0],w.max=k[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,_)=>{if(r==1\
-){let w=m.scale,k=I[w];if(k==null)return;let P=i[w];if(_==0){let C=P.range(o\
-,P.min,P.max,w);P.min=C[0],P.max=C[1],qe=qt(P.min,t[0]),Be=qt(P.max,t[0]),Be\
--qe>1&&(t[0][qe]<P.min&&qe++,t[0][Be]>P.max&&Be--),m.min=jt[qe],m.max=jt[Be]\
-}else m.show&&m.auto&&pl(P,k,m,t[_],m.sorted);m.idxs[0]=qe,m.idxs[1]=Be}else\
- if(_>0&&m.show&&m.auto){let[w,k]=m.facets,P=w.scale,C=k.scale,[N,D]=t[_],$=\
-i[P],K=i[C];$!=null&&pl($,I[P],w,N,w.sorted),K!=null&&pl(K,I[C],k,D,k.sorted\
-),m.min=k.min,m.max=k.max}});for(let m in i){let _=i[m],w=I[m];if(_.from==nu\
-ll&&(w==null||w.min==null)){let k=_.range(o,_.min==ge?null:_.min,_.max==-ge?\
-null:_.max,m);_.min=k[0],_.max=k[1]}}}for(let m in i){let _=i[m];if(_.from!=\
-null){let w=i[_.from];if(w.min==null)_.min=_.max=null;else{let k=_.range(o,w\
-.min,w.max,m);_.min=k[0],_.max=k[1]}}}let c={},d=!1;for(let m in i){let _=i[\
-m],w=x[m];if(w.min!=_.min||w.max!=_.max){w.min=_.min,w.max=_.max;let k=w.dis\
-tr;w._min=k==3?un(w.min):k==4?Wl(w.min,w.asinh):k==100?w.fwd(w.min):w.min,w.\
-_max=k==3?un(w.max):k==4?Wl(w.max,w.asinh):k==100?w.fwd(w.max):w.max,c[m]=d=\
-!0}}if(d){v.forEach((m,_)=>{r==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
-aths=null)});for(let m in c)ro=!0,Qe("setScale",m);ot&&j.left>=0&&(Ln=Mt=!0)\
-}for(let m in I)I[m]=null}function sc(i){let c=Jl(qe-1,0,Xe-1),d=Jl(Be+1,0,X\
+=o._data=t=[[]]),It=t[0],Xe=It.length;let d=t;if(Q==2){d=t.slice();let m=d[0\
+]=Array(Xe);for(let y=0;y<Xe;y++)m[y]=y}o._data=t=d}if(fo(!0),Ge("setData"),\
+Q==2&&(lo=!0),c!==!1){let d=R;d.auto(o,$o)?sl():gn(V,d.min,d.max),Dn=Dn||I.l\
+eft>=0,Rt=!0,po()}}o.setData=As;function sl(){$o=!0;let i,c;r==1&&(Xe>0?(Be=\
+ur[0]=0,Qe=ur[1]=Xe-1,i=t[0][Be],c=t[0][Qe],Q==2?(i=Be,c=Qe):i==c&&(Q==3?[i,\
+c]=Br(i,i,R.log,!1):Q==4?[i,c]=ss(i,i,R.log,!1):R.time?c=i+We(86400/N):[i,c]\
+=qr(i,c,is,!0))):(Be=ur[0]=i=null,Qe=ur[1]=c=null)),gn(V,i,c)}let cr,co,il,a\
+l,ul,cl,fl,dl,pl,mt;function Os(i,c,d,m,y,w){i??=ea,d??=us,m??="butt",y??=ea\
+,w??="round",i!=cr&&(g.strokeStyle=cr=i),y!=co&&(g.fillStyle=co=y),c!=il&&(g\
+.lineWidth=il=c),w!=ul&&(g.lineJoin=ul=w),m!=cl&&(g.lineCap=cl=m),d!=al&&g.s\
+etLineDash(al=d)}function Es(i,c,d,m){c!=co&&(g.fillStyle=co=c),i!=fl&&(g.fo\
+nt=fl=i),d!=dl&&(g.textAlign=dl=d),m!=pl&&(g.textBaseline=pl=m)}function ml(\
+i,c,d,m,y=0){if(m.length>0&&i.auto(o,$o)&&(c==null||c.min==null)){let w=ae(B\
+e,0),x=ae(Qe,m.length-1),P=d.min==null?Mf(m,w,x,y,i.distr==3):[d.min,d.max];\
+i.min=Qt(i.min,d.min=P[0]),i.max=ft(i.max,d.max=P[1])}}let Vs={min:null,max:\
+null};function dc(){for(let m in S){let y=S[m];q[m]==null&&(y.min==null||q[V\
+]!=null&&y.auto(o,$o))&&(q[m]=Vs)}for(let m in S){let y=S[m];q[m]==null&&y.f\
+rom!=null&&q[y.from]!=null&&(q[m]=Vs)}q[V]!=null&&fo(!0);let i={};for(let m \
+in q){let y=q[m];if(y!=null){let w=i[m]=Co(S[m],Ef);if(y.min!=null)je(w,y);e\
+lse if(m!=V||r==2)if(Xe==0&&w.from==null){let x=w.range(o,null,null,m);w.min\
+=x[0],w.max=x[1]}else w.min=ge,w.max=-ge}}if(Xe>0){v.forEach((m,y)=>{if(r==1\
+){let w=m.scale,x=q[w];if(x==null)return;let P=i[w];if(y==0){let C=P.range(o\
+,P.min,P.max,w);P.min=C[0],P.max=C[1],Be=Bt(P.min,t[0]),Qe=Bt(P.max,t[0]),Qe\
+-Be>1&&(t[0][Be]<P.min&&Be++,t[0][Qe]>P.max&&Qe--),m.min=It[Be],m.max=It[Qe]\
+}else m.show&&m.auto&&ml(P,x,m,t[y],m.sorted);m.idxs[0]=Be,m.idxs[1]=Qe}else\
+ if(y>0&&m.show&&m.auto){let[w,x]=m.facets,P=w.scale,C=x.scale,[D,O]=t[y],$=\
+i[P],Y=i[C];$!=null&&ml($,q[P],w,D,w.sorted),Y!=null&&ml(Y,q[C],x,O,x.sorted\
+),m.min=x.min,m.max=x.max}});for(let m in i){let y=i[m],w=q[m];if(y.from==nu\
+ll&&(w==null||w.min==null)){let x=y.range(o,y.min==ge?null:y.min,y.max==-ge?\
+null:y.max,m);y.min=x[0],y.max=x[1]}}}for(let m in i){let y=i[m];if(y.from!=\
+null){let w=i[y.from];if(w.min==null)y.min=y.max=null;else{let x=y.range(o,w\
+.min,w.max,m);y.min=x[0],y.max=x[1]}}}let c={},d=!1;for(let m in i){let y=i[\
+m],w=S[m];if(w.min!=y.min||w.max!=y.max){w.min=y.min,w.max=y.max;let x=w.dis\
+tr;w._min=x==3?cn(w.min):x==4?Wl(w.min,w.asinh):x==100?w.fwd(w.min):w.min,w.\
+_max=x==3?cn(w.max):x==4?Wl(w.max,w.asinh):x==100?w.fwd(w.max):w.max,c[m]=d=\
+!0}}if(d){v.forEach((m,y)=>{r==2?y>0&&c.y&&(m._paths=null):c[m.scale]&&(m._p\
+aths=null)});for(let m in c)lo=!0,Ge("setScale",m);rt&&I.left>=0&&(Dn=Rt=!0)\
+}for(let m in q)q[m]=null}function pc(i){let c=Yl(Be-1,0,Xe-1),d=Yl(Qe+1,0,X\
 e-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==null&&d<Xe-1;)d++;return[c,d]}func\
-tion ic(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Kt.alpha;i&&(g.globalAlpha\
-=mt=Kt.alpha),v.forEach((c,d)=>{if(d>0&&c.show&&(Ds(d,!1),Ds(d,!0),c._paths=\
-=null)){let m=mt;mt!=c.alpha&&(g.globalAlpha=mt=c.alpha);let _=r==2?[0,t[d][\
-0].length-1]:sc(t[d]);c._paths=c.paths(o,d,_[0],_[1]),mt!=m&&(g.globalAlpha=\
+tion mc(){if(Xe>0){let i=v.some(c=>c._focus)&&mt!=Gt.alpha;i&&(g.globalAlpha\
+=mt=Gt.alpha),v.forEach((c,d)=>{if(d>0&&c.show&&($s(d,!1),$s(d,!0),c._paths=\
+=null)){let m=mt;mt!=c.alpha&&(g.globalAlpha=mt=c.alpha);let y=r==2?[0,t[d][\
+0].length-1]:pc(t[d]);c._paths=c.paths(o,d,y[0],y[1]),mt!=m&&(g.globalAlpha=\
 mt=m)}}),v.forEach((c,d)=>{if(d>0&&c.show){let m=mt;mt!=c.alpha&&(g.globalAl\
-pha=mt=c.alpha),c._paths!=null&&Es(d,!1);{let _=c._paths!=null?c._paths.gaps\
-:null,w=c.points.show(o,d,qe,Be,_),k=c.points.filter(o,d,w,_);(w||k)&&(c.poi\
-nts._paths=c.points.paths(o,d,qe,Be,k),Es(d,!0))}mt!=m&&(g.globalAlpha=mt=m)\
-,Qe("drawSeries",d)}}),i&&(g.globalAlpha=mt=1)}}function Ds(i,c){let d=c?v[i\
-].points:v[i];d._stroke=d.stroke(o,i),d._fill=d.fill(o,i)}function Es(i,c){l\
-et d=c?v[i].points:v[i],{stroke:m,fill:_,clip:w,flags:k,_stroke:P=d._stroke,\
-_fill:C=d._fill,_width:N=d.width}=d._paths;N=_e(N*fe,3);let D=null,$=N%2/2;c\
-&&C==null&&(C=N>0?"#fff":P);let K=d.pxAlign==1&&$>0;if(K&&g.translate($,$),!\
-c){let ae=_t-N/2,se=Tt-N/2,ne=pt+N,U=$t+N;D=new Path2D,D.rect(ae,se,ne,U)}c?\
-ml(P,N,d.dash,d.cap,C,m,_,k,w):ac(i,P,N,d.dash,d.cap,C,m,_,k,D,w),K&&g.trans\
-late(-$,-$)}function ac(i,c,d,m,_,w,k,P,C,N,D){let $=!1;C!=0&&Q.forEach((K,a\
-e)=>{if(K.series[0]==i){let se=v[K.series[1]],ne=t[K.series[1]],U=(se._paths\
-||er).band;xn(U)&&(U=K.dir==1?U[0]:U[1]);let H,ve=null;se.show&&U&&vf(ne,qe,\
-Be)?(ve=K.fill(o,ae)||w,H=se._paths.clip):U=null,ml(c,d,m,_,ve,k,P,C,N,D,H,U\
-),$=!0}}),$||ml(c,d,m,_,w,k,P,C,N,D)}let Vs=Mo|Xl;function ml(i,c,d,m,_,w,k,\
-P,C,N,D,$){As(i,c,d,m,_),(C||N||$)&&(g.save(),C&&g.clip(C),N&&g.clip(N)),$?(\
-P&Vs)==Vs?(g.clip($),D&&g.clip(D),fr(_,k),cr(i,w,c)):P&Xl?(fr(_,k),g.clip($)\
-,cr(i,w,c)):P&Mo&&(g.save(),g.clip($),D&&g.clip(D),fr(_,k),g.restore(),cr(i,\
-w,c)):(fr(_,k),cr(i,w,c)),(C||N||$)&&g.restore()}function cr(i,c,d){d>0&&(c \
-instanceof Map?c.forEach((m,_)=>{g.strokeStyle=ur=_,g.stroke(m)}):c!=null&&i\
-&&g.stroke(c))}function fr(i,c){c instanceof Map?c.forEach((d,m)=>{g.fillSty\
-le=uo=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function uc(i,c,d,m){let _=L[i],w;\
-if(m<=0)w=[0,0];else{let k=_._space=_.space(o,i,c,d,m),P=_._incrs=_.incrs(o,\
-i,c,d,m,k);w=Wd(c,d,P,m,k)}return _._found=w}function hl(i,c,d,m,_,w,k,P,C,N\
-){let D=k%2/2;T==1&&g.translate(D,D),As(P,k,C,N,P),g.beginPath();let $,K,ae,\
-se,ne=_+(m==0||m==3?-w:w);d==0?(K=_,se=ne):($=_,ae=ne);for(let U=0;U<i.lengt\
-h;U++)c[U]!=null&&(d==0?$=ae=i[U]:K=se=i[U],g.moveTo($,K),g.lineTo(ae,se));g\
-.stroke(),T==1&&g.translate(-D,-D)}function cc(i){let c=!0;return L.forEach(\
-(d,m)=>{if(!d.show)return;let _=x[d.scale];if(_.min==null){d._show&&(c=!1,d.\
-_show=!1,co(!1));return}else d._show||(c=!1,d._show=!0,co(!1));let w=d.side,\
-k=w%2,{min:P,max:C}=_,[N,D]=uc(m,P,C,k==0?X:E);if(D==0)return;let $=_.distr=\
-=2,K=d._splits=d.splits(o,m,P,C,N,D,$),ae=_.distr==2?K.map(H=>jt[H]):K,se=_.\
-distr==2?jt[K[1]]-jt[K[0]]:N,ne=d._values=d.values(o,d.filter(o,ae,m,D,se),m\
-,D,se);d._rotate=w==2?d.rotate(o,ne,m,D):0;let U=d._size;d._size=Et(d.size(o\
-,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function fc(i){let c=!0;return Rs.\
-forEach((d,m)=>{let _=d(o,m,Nn,i);_!=dn[m]&&(c=!1),dn[m]=_}),c}function dc()\
+pha=mt=c.alpha),c._paths!=null&&js(d,!1);{let y=c._paths!=null?c._paths.gaps\
+:null,w=c.points.show(o,d,Be,Qe,y),x=c.points.filter(o,d,w,y);(w||x)&&(c.poi\
+nts._paths=c.points.paths(o,d,Be,Qe,x),js(d,!0))}mt!=m&&(g.globalAlpha=mt=m)\
+,Ge("drawSeries",d)}}),i&&(g.globalAlpha=mt=1)}}function $s(i,c){let d=c?v[i\
+].points:v[i];d._stroke=d.stroke(o,i),d._fill=d.fill(o,i)}function js(i,c){l\
+et d=c?v[i].points:v[i],{stroke:m,fill:y,clip:w,flags:x,_stroke:P=d._stroke,\
+_fill:C=d._fill,_width:D=d.width}=d._paths;D=ye(D*fe,3);let O=null,$=D%2/2;c\
+&&C==null&&(C=D>0?"#fff":P);let Y=d.pxAlign==1&&$>0;if(Y&&g.translate($,$),!\
+c){let ue=yt-D/2,ie=Tt-D/2,ne=pt+D,U=jt+D;O=new Path2D,O.rect(ue,ie,ne,U)}c?\
+hl(P,D,d.dash,d.cap,C,m,y,x,w):hc(i,P,D,d.dash,d.cap,C,m,y,x,O,w),Y&&g.trans\
+late(-$,-$)}function hc(i,c,d,m,y,w,x,P,C,D,O){let $=!1;C!=0&&G.forEach((Y,u\
+e)=>{if(Y.series[0]==i){let ie=v[Y.series[1]],ne=t[Y.series[1]],U=(ie._paths\
+||tr).band;Mn(U)&&(U=Y.dir==1?U[0]:U[1]);let F,ke=null;ie.show&&U&&Tf(ne,Be,\
+Qe)?(ke=Y.fill(o,ue)||w,F=ie._paths.clip):U=null,hl(c,d,m,y,ke,x,P,C,D,O,F,U\
+),$=!0}}),$||hl(c,d,m,y,w,x,P,C,D,O)}let Is=To|es;function hl(i,c,d,m,y,w,x,\
+P,C,D,O,$){Os(i,c,d,m,y),(C||D||$)&&(g.save(),C&&g.clip(C),D&&g.clip(D)),$?(\
+P&Is)==Is?(g.clip($),O&&g.clip(O),dr(y,x),fr(i,w,c)):P&es?(dr(y,x),g.clip($)\
+,fr(i,w,c)):P&To&&(g.save(),g.clip($),O&&g.clip(O),dr(y,x),g.restore(),fr(i,\
+w,c)):(dr(y,x),fr(i,w,c)),(C||D||$)&&g.restore()}function fr(i,c,d){d>0&&(c \
+instanceof Map?c.forEach((m,y)=>{g.strokeStyle=cr=y,g.stroke(m)}):c!=null&&i\
+&&g.stroke(c))}function dr(i,c){c instanceof Map?c.forEach((d,m)=>{g.fillSty\
+le=co=m,g.fill(d)}):c!=null&&i&&g.fill(c)}function gc(i,c,d,m){let y=L[i],w;\
+if(m<=0)w=[0,0];else{let x=y._space=y.space(o,i,c,d,m),P=y._incrs=y.incrs(o,\
+i,c,d,m,x);w=Gd(c,d,P,m,x)}return y._found=w}function gl(i,c,d,m,y,w,x,P,C,D\
+){let O=x%2/2;T==1&&g.translate(O,O),Os(P,x,C,D,P),g.beginPath();let $,Y,ue,\
+ie,ne=y+(m==0||m==3?-w:w);d==0?(Y=y,ie=ne):($=y,ue=ne);for(let U=0;U<i.lengt\
+h;U++)c[U]!=null&&(d==0?$=ue=i[U]:Y=ie=i[U],g.moveTo($,Y),g.lineTo(ue,ie));g\
+.stroke(),T==1&&g.translate(-O,-O)}function yc(i){let c=!0;return L.forEach(\
+(d,m)=>{if(!d.show)return;let y=S[d.scale];if(y.min==null){d._show&&(c=!1,d.\
+_show=!1,fo(!1));return}else d._show||(c=!1,d._show=!0,fo(!1));let w=d.side,\
+x=w%2,{min:P,max:C}=y,[D,O]=gc(m,P,C,x==0?X:E);if(O==0)return;let $=y.distr=\
+=2,Y=d._splits=d.splits(o,m,P,C,D,O,$),ue=y.distr==2?Y.map(F=>It[F]):Y,ie=y.\
+distr==2?It[Y[1]]-It[Y[0]]:D,ne=d._values=d.values(o,d.filter(o,ue,m,O,ie),m\
+,O,ie);d._rotate=w==2?d.rotate(o,ne,m,O):0;let U=d._size;d._size=Vt(d.size(o\
+,ne,m,i)),U!=null&&d._size!=U&&(c=!1)}),c}function _c(i){let c=!0;return Ds.\
+forEach((d,m)=>{let y=d(o,m,On,i);y!=mn[m]&&(c=!1),mn[m]=y}),c}function bc()\
 {for(let i=0;i<L.length;i++){let c=L[i];if(!c.show||!c._show)continue;let d=\
-c.side,m=d%2,_,w,k=c.stroke(o,i),P=d==0||d==3?-1:1,[C,N]=c._found;if(c.label\
-!=null){let st=c.labelGap*P,wt=We((c._lpos+st)*fe);Ns(c.labelFont[0],k,"cent\
-er",d==2?"top":Ji),g.save(),m==1?(_=w=0,g.translate(wt,We(Tt+$t/2)),g.rotate\
-((d==3?-Hr:Hr)/2)):(_=We(_t+pt/2),w=wt);let En=Ha(c.label)?c.label(o,i,C,N):\
-c.label;g.fillText(En,_,w),g.restore()}if(N==0)continue;let D=x[c.scale],$=m\
-==0?pt:$t,K=m==0?_t:Tt,ae=c._splits,se=D.distr==2?ae.map(st=>jt[st]):ae,ne=D\
-.distr==2?jt[ae[1]]-jt[ae[0]]:C,U=c.ticks,H=c.border,ve=U.show?U.size:0,Re=W\
-e(ve*fe),Ke=We((c.alignTo==2?c._size-ve-c.gap:c.gap)*fe),he=c._rotate*-Hr/18\
-0,Le=M(c._pos*fe),yt=(Re+Ke)*P,lt=Le+yt;w=m==0?lt:0,_=m==1?lt:0;let Lt=c.fon\
-t[0],Ht=c.align==1?ko:c.align==2?Hl:he>0?ko:he<0?Hl:m==0?"center":d==3?Hl:ko\
-,Zt=he||m==1?"middle":d==2?"top":Ji;Ns(Lt,k,Ht,Zt);let bt=c.font[1]*c.lineGa\
-p,At=ae.map(st=>M(a(st,D,$,K))),Ft=c._values;for(let st=0;st<Ft.length;st++)\
-{let wt=Ft[st];if(wt!=null){m==0?_=At[st]:w=At[st],wt=""+wt;let En=wt.indexO\
+c.side,m=d%2,y,w,x=c.stroke(o,i),P=d==0||d==3?-1:1,[C,D]=c._found;if(c.label\
+!=null){let it=c.labelGap*P,wt=We((c._lpos+it)*fe);Es(c.labelFont[0],x,"cent\
+er",d==2?"top":Xi),g.save(),m==1?(y=w=0,g.translate(wt,We(Tt+jt/2)),g.rotate\
+((d==3?-Fr:Fr)/2)):(y=We(yt+pt/2),w=wt);let $n=qa(c.label)?c.label(o,i,C,D):\
+c.label;g.fillText($n,y,w),g.restore()}if(D==0)continue;let O=S[c.scale],$=m\
+==0?pt:jt,Y=m==0?yt:Tt,ue=c._splits,ie=O.distr==2?ue.map(it=>It[it]):ue,ne=O\
+.distr==2?It[ue[1]]-It[ue[0]]:C,U=c.ticks,F=c.border,ke=U.show?U.size:0,Re=W\
+e(ke*fe),Ke=We((c.alignTo==2?c._size-ke-c.gap:c.gap)*fe),he=c._rotate*-Fr/18\
+0,Le=M(c._pos*fe),_t=(Re+Ke)*P,st=Le+_t;w=m==0?st:0,y=m==1?st:0;let Nt=c.fon\
+t[0],Ft=c.align==1?xo:c.align==2?Fl:he>0?xo:he<0?Fl:m==0?"center":d==3?Fl:xo\
+,Zt=he||m==1?"middle":d==2?"top":Xi;Es(Nt,x,Ft,Zt);let bt=c.font[1]*c.lineGa\
+p,Dt=ue.map(it=>M(a(it,O,$,Y))),Ht=c._values;for(let it=0;it<Ht.length;it++)\
+{let wt=Ht[it];if(wt!=null){m==0?y=Dt[it]:w=Dt[it],wt=""+wt;let $n=wt.indexO\
 f(\`
-\`)==-1?[wt]:wt.split(/\\n/gm);for(let it=0;it<En.length;it++){let ti=En[it]\
-;he?(g.save(),g.translate(_,w+it*bt),g.rotate(he),g.fillText(ti,0,0),g.resto\
-re()):g.fillText(ti,_,w+it*bt)}}}U.show&&hl(At,U.filter(o,se,i,N,ne),m,d,Le,\
-Re,_e(U.width*fe,3),U.stroke(o,i),U.dash,U.cap);let Xt=c.grid;Xt.show&&hl(At\
-,Xt.filter(o,se,i,N,ne),m,m==0?2:1,m==0?Tt:_t,m==0?$t:pt,_e(Xt.width*fe,3),X\
-t.stroke(o,i),Xt.dash,Xt.cap),H.show&&hl([Le],[1],m==0?1:0,m==0?1:2,m==1?Tt:\
-_t,m==1?$t:pt,_e(H.width*fe,3),H.stroke(o,i),H.dash,H.cap)}Qe("drawAxes")}fu\
-nction co(i){v.forEach((c,d)=>{d>0&&(c._paths=null,i&&(r==1?(c.min=null,c.ma\
-x=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}let dr=!1,gl=!1,$o=\
-[];function pc(){gl=!1;for(let i=0;i<$o.length;i++)Qe(...$o[i]);$o.length=0}\
-function fo(){dr||(Ef($s),dr=!0)}function mc(i,c=!1){dr=!0,gl=c,i(o),$s(),c&\
-&$o.length>0&&queueMicrotask(pc)}o.batch=mc;function $s(){if(ol&&(lc(),ol=!1\
-),ro&&(Zu(),ro=!1),sr){if(ke(y,ko,ye),ke(y,"top",Ve),ke(y,Jo,X),ke(y,Yo,E),k\
-e(S,ko,ye),ke(S,"top",Ve),ke(S,Jo,X),ke(S,Yo,E),ke(b,Jo,rn),ke(b,Yo,Tn),h.wi\
-dth=We(rn*fe),h.height=We(Tn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
-de:_})=>{if(i!=null)if(c){let w=_===3||_===0?d:0,k=_%2==1;ke(i,k?"left":"top\
-",m-w),ke(i,k?"width":"height",d),ke(i,k?"top":"left",k?Ve:ye),ke(i,k?"heigh\
-t":"width",k?E:X),Ql(i,Un)}else St(i,Un)}),ur=uo=sl=al=ul=cl=fl=dl=il=null,m\
-t=1,Fo(!0),ye!=oo||Ve!=Mn||X!=Qt||E!=Rn){co(!1);let i=X/Qt,c=E/Rn;if(ot&&!Ln\
-&&j.left>=0){j.left*=i,j.top*=c,po&&nn(po,We(j.left),0,X,E),mo&&nn(mo,0,We(j\
-.top),X,E);for(let d=0;d<Rt.length;d++){let m=Rt[d];m!=null&&(io[d]*=i,ao[d]\
-*=c,nn(m,Et(io[d]),Et(ao[d]),X,E))}}if(we.show&&!ir&&we.left>=0&&we.width>0)\
-{we.left*=i,we.width*=i,we.top*=c,we.height*=c;for(let d in kl)ke(_o,d,we[d]\
-)}oo=ye,Mn=Ve,Qt=X,Rn=E}Qe("setSize"),sr=!1}rn>0&&Tn>0&&(g.clearRect(0,0,h.w\
-idth,h.height),Qe("drawClear"),q.forEach(i=>i()),Qe("draw")),we.show&&ir&&(p\
-r(we),ir=!1),ot&&Ln&&(Dn(null,!0,!1),Ln=!1),te.show&&te.live&&Mt&&(wl(),Mt=!\
-1),f||(f=!0,o.status=1,Qe("ready")),Vo=!1,dr=!1}o.redraw=(i,c)=>{ro=c||!1,i!\
-==!1?mn(V,R.min,R.max):fo()};function _l(i,c){let d=x[i];if(d.from==null){if\
+\`)==-1?[wt]:wt.split(/\\n/gm);for(let at=0;at<$n.length;at++){let ri=$n[at]\
+;he?(g.save(),g.translate(y,w+at*bt),g.rotate(he),g.fillText(ri,0,0),g.resto\
+re()):g.fillText(ri,y,w+at*bt)}}}U.show&&gl(Dt,U.filter(o,ie,i,D,ne),m,d,Le,\
+Re,ye(U.width*fe,3),U.stroke(o,i),U.dash,U.cap);let Xt=c.grid;Xt.show&&gl(Dt\
+,Xt.filter(o,ie,i,D,ne),m,m==0?2:1,m==0?Tt:yt,m==0?jt:pt,ye(Xt.width*fe,3),X\
+t.stroke(o,i),Xt.dash,Xt.cap),F.show&&gl([Le],[1],m==0?1:0,m==0?1:2,m==1?Tt:\
+yt,m==1?jt:pt,ye(F.width*fe,3),F.stroke(o,i),F.dash,F.cap)}Ge("drawAxes")}fu\
+nction fo(i){v.forEach((c,d)=>{d>0&&(c._paths=null,i&&(r==1?(c.min=null,c.ma\
+x=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}let pr=!1,yl=!1,jo=\
+[];function wc(){yl=!1;for(let i=0;i<jo.length;i++)Ge(...jo[i]);jo.length=0}\
+function po(){pr||(qf(Fs),pr=!0)}function vc(i,c=!1){pr=!0,yl=c,i(o),Fs(),c&\
+&jo.length>0&&queueMicrotask(wc)}o.batch=vc;function Fs(){if(rl&&(dc(),rl=!1\
+),lo&&(lc(),lo=!1),ir){if(Se(_,xo,_e),Se(_,"top",Fe),Se(_,Yo,X),Se(_,Zo,E),S\
+e(k,xo,_e),Se(k,"top",Fe),Se(k,Yo,X),Se(k,Zo,E),Se(b,Yo,ln),Se(b,Zo,Rn),h.wi\
+dth=We(ln*fe),h.height=We(Rn*fe),L.forEach(({_el:i,_show:c,_size:d,_pos:m,si\
+de:y})=>{if(i!=null)if(c){let w=y===3||y===0?d:0,x=y%2==1;Se(i,x?"left":"top\
+",m-w),Se(i,x?"width":"height",d),Se(i,x?"top":"left",x?Fe:_e),Se(i,x?"heigh\
+t":"width",x?E:X),Gl(i,Jn)}else kt(i,Jn)}),cr=co=il=ul=cl=fl=dl=pl=al=null,m\
+t=1,Ho(!0),_e!=ro||Fe!=Ln||X!=Jt||E!=Nn){fo(!1);let i=X/Jt,c=E/Nn;if(rt&&!Dn\
+&&I.left>=0){I.left*=i,I.top*=c,mo&&on(mo,We(I.left),0,X,E),ho&&on(ho,0,We(I\
+.top),X,E);for(let d=0;d<Lt.length;d++){let m=Lt[d];m!=null&&(ao[d]*=i,uo[d]\
+*=c,on(m,Vt(ao[d]),Vt(uo[d]),X,E))}}if(xe.show&&!ar&&xe.left>=0&&xe.width>0)\
+{xe.left*=i,xe.width*=i,xe.top*=c,xe.height*=c;for(let d in kl)Se(_o,d,xe[d]\
+)}ro=_e,Ln=Fe,Jt=X,Nn=E}Ge("setSize"),ir=!1}ln>0&&Rn>0&&(g.clearRect(0,0,h.w\
+idth,h.height),Ge("drawClear"),B.forEach(i=>i()),Ge("draw")),xe.show&&ar&&(m\
+r(xe),ar=!1),rt&&Dn&&(Vn(null,!0,!1),Dn=!1),te.show&&te.live&&Rt&&(vl(),Rt=!\
+1),f||(f=!0,o.status=1,Ge("ready")),$o=!1,pr=!1}o.redraw=(i,c)=>{lo=c||!1,i!\
+==!1?gn(V,R.min,R.max):po()};function _l(i,c){let d=S[i];if(d.from==null){if\
 (Xe==0){let m=d.range(o,c.min,c.max,i);c.min=m[0],c.max=m[1]}if(c.min>c.max)\
 {let m=c.min;c.min=c.max,c.max=m}if(Xe>1&&c.min!=null&&c.max!=null&&c.max-c.\
-min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=qt(c.min,t[0]),c.max=qt(c.ma\
-x,t[0]),c.min==c.max&&c.max++),I[i]=c,ol=!0,fo()}}o.setScale=_l;let yl,bl,po\
-,mo,js,Hs,ho,go,Fs,Is,be,Pe,pn=!1,et=j.drag,Ue=et.x,Ge=et.y;ot&&(j.x&&(yl=Dt\
-(rf,S)),j.y&&(bl=Dt(lf,S)),R.ori==0?(po=yl,mo=bl):(po=bl,mo=yl),be=j.left,Pe\
-=j.top);let we=o.select=De({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
-.select),_o=we.show?Dt(of,we.over?S:y):null;function pr(i,c){if(we.show){for\
-(let d in i)we[d]=i[d],d in kl&&ke(_o,d,i[d]);c!==!1&&Qe("setSelect")}}o.set\
-Select=pr;function hc(i){if(v[i].show)Ee&&Ql(Me[i],Un);else if(Ee&&St(Me[i],\
-Un),ot){let d=so?Rt[0]:Rt[i];d!=null&&nn(d,-10,-10,X,E)}}function mn(i,c,d){\
-_l(i,{min:c,max:d})}function Jt(i,c,d,m){c.focus!=null&&wc(i),c.show!=null&&\
-v.forEach((_,w)=>{w>0&&(i==w||i==null)&&(_.show=c.show,hc(w),r==2?(mn(_.face\
-ts[0].scale,null,null),mn(_.facets[1].scale,null,null)):mn(_.scale,null,null\
-),fo())}),d!==!1&&Qe("setSeries",i,c),m&&Io("setSeries",o,i,c)}o.setSeries=J\
-t;function gc(i,c){De(Q[i],c)}function _c(i,c){i.fill=oe(i.fill||null),i.dir\
-=ie(i.dir,-1),c=c??Q.length,Q.splice(c,0,i)}function yc(i){i==null?Q.length=\
-0:Q.splice(i,1)}o.addBand=_c,o.setBand=gc,o.delBand=yc;function bc(i,c){v[i]\
-.alpha=c,ot&&Rt[i]!=null&&(Rt[i].style.opacity=c),Ee&&Me[i]&&(Me[i].style.op\
-acity=c)}let ln,hn,On,yo={focus:!0};function wc(i){if(i!=On){let c=i==null,d\
-=Kt.alpha!=1;v.forEach((m,_)=>{if(r==1||_>0){let w=c||_==0||_==i;m._focus=c?\
-null:w,d&&bc(_,w?1:Kt.alpha)}}),On=i,d&&fo()}}Ee&&lo&&rt(ea,de,i=>{j._lock||\
-(An(i),On!=null&&Jt(null,yo,!0,Ae.setSeries))});function Yt(i,c,d){let m=x[c\
-];d&&(i=i/fe-(m.ori==1?Ve:ye));let _=X;m.ori==1&&(_=E,i=_-i),m.dir==-1&&(i=_\
--i);let w=m._min,k=m._max,P=i/_,C=w+(k-w)*P,N=m.distr;return N==3?Po(10,C):N\
-==4?Sf(C,m.asinh):N==100?m.bwd(C):C}function vc(i,c){let d=Yt(i,V,c);return \
-qt(d,t[0],qe,Be)}o.valToIdx=i=>qt(i,t[0]),o.posToIdx=vc,o.posToVal=Yt,o.valT\
-oPos=(i,c,d)=>x[c].ori==0?l(i,x[c],d?pt:X,d?_t:0):s(i,x[c],d?$t:E,d?Tt:0),o.\
-setCursor=(i,c,d)=>{be=i.left,Pe=i.top,Dn(null,c,d)};function Ws(i,c){ke(_o,\
-ko,we.left=i),ke(_o,Jo,we.width=c)}function zs(i,c){ke(_o,"top",we.top=i),ke\
-(_o,Yo,we.height=c)}let jo=R.ori==0?Ws:zs,Ho=R.ori==1?Ws:zs;function kc(){if\
-(Ee&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
-e.values[i],d=0;for(let m in c)Gt[i][d++].firstChild.nodeValue=c[m]}}functio\
-n wl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):Tf(i.idx)||me\
-.fill(i.idx),te.idx=me[0]),Ee&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
-1&&!Ct)&&Sc(d,me[d]);kc()}Mt=!1,c!==!1&&Qe("setLegend")}o.setLegend=wl;funct\
-ion Sc(i,c){let d=v[i],m=i==0&&B==2?jt:t[i],_;Ct?_=d.values(o,i,c)??fn:(_=d.\
-value(o,c==null?null:m[c],i,c),_=_==null?fn:{_}),te.values[i]=_}function Dn(\
-i,c,d){Fs=be,Is=Pe,[be,Pe]=j.move(o,be,Pe),j.left=be,j.top=Pe,ot&&(po&&nn(po\
-,We(be),0,X,E),mo&&nn(mo,0,We(Pe),X,E));let m,_=qe>Be;ln=ge,hn=null;let w=R.\
-ori==0?X:E,k=R.ori==1?X:E;if(be<0||Xe==0||_){m=j.idx=null;for(let P=0;P<v.le\
-ngth;P++){let C=Rt[P];C!=null&&nn(C,-10,-10,X,E)}lo&&Jt(null,yo,!0,i==null&&\
-Ae.setSeries),te.live&&(me.fill(m),Mt=!0)}else{let P,C,N;r==1&&(P=R.ori==0?b\
-e:Pe,C=Yt(P,V),m=j.idx=qt(C,t[0],qe,Be),N=O(t[0][m],R,w,0));let D=-10,$=-10,\
-K=0,ae=0,se=!0,ne="",U="";for(let H=r==2?1:0;H<v.length;H++){let ve=v[H],Re=\
-me[H],Ke=Re==null?null:r==1?t[H][Re]:t[H][1][Re],he=j.dataIdx(o,H,m,C),Le=he\
-==null?null:r==1?t[H][he]:t[H][1][he];if(Mt=Mt||Le!=Ke||he!=Re,me[H]=he,H>0&\
-&ve.show){let yt=he==null?-10:he==m?N:O(r==1?t[0][he]:t[H][0][he],R,w,0),lt=\
-Le==null?-10:G(Le,r==1?x[ve.scale]:x[ve.facets[1].scale],k,0);if(lo&&Le!=nul\
-l){let Lt=R.ori==1?be:Pe,Ht=ze(Kt.dist(o,H,he,lt,Lt));if(Ht<ln){let Zt=Kt.bi\
-as;if(Zt!=0){let bt=Yt(Lt,ve.scale),At=Le>=0?1:-1,Ft=bt>=0?1:-1;Ft==At&&(Ft=\
-=1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(ln=Ht,hn=H)}else ln=Ht,hn=H}}i\
-f(Mt||so){let Lt,Ht;R.ori==0?(Lt=yt,Ht=lt):(Lt=lt,Ht=yt);let Zt,bt,At,Ft,Xt,\
-st,wt=!0,En=nt.bbox;if(En!=null){wt=!1;let it=En(o,H);At=it.left,Ft=it.top,Z\
-t=it.width,bt=it.height}else At=Lt,Ft=Ht,Zt=bt=nt.size(o,H);if(st=nt.fill(o,\
-H),Xt=nt.stroke(o,H),so)H==hn&&ln<=Kt.prox&&(D=At,$=Ft,K=Zt,ae=bt,se=wt,ne=s\
-t,U=Xt);else{let it=Rt[H];it!=null&&(io[H]=At,ao[H]=Ft,ia(it,Zt,bt,wt),la(it\
-,st,Xt),nn(it,Et(At),Et(Ft),X,E))}}}}if(so){let H=Kt.prox,ve=On==null?ln<=H:\
-ln>H||hn!=On;if(Mt||ve){let Re=Rt[0];Re!=null&&(io[0]=D,ao[0]=$,ia(Re,K,ae,s\
-e),la(Re,ne,U),nn(Re,Et(D),Et($),X,E))}}}if(we.show&&pn)if(i!=null){let[P,C]\
-=Ae.scales,[N,D]=Ae.match,[$,K]=i.cursor.sync.scales,ae=i.cursor.drag;if(Ue=\
-ae._x,Ge=ae._y,Ue||Ge){let{left:se,top:ne,width:U,height:H}=i.select,ve=i.sc\
-ales[$].ori,Re=i.posToVal,Ke,he,Le,yt,lt,Lt=P!=null&&N(P,$),Ht=C!=null&&D(C,\
-K);Lt&&Ue?(ve==0?(Ke=se,he=U):(Ke=ne,he=H),Le=x[P],yt=O(Re(Ke,$),Le,w,0),lt=\
-O(Re(Ke+he,$),Le,w,0),jo(Bt(yt,lt),ze(lt-yt))):jo(0,w),Ht&&Ge?(ve==1?(Ke=se,\
-he=U):(Ke=ne,he=H),Le=x[C],yt=G(Re(Ke,K),Le,k,0),lt=G(Re(Ke+he,K),Le,k,0),Ho\
-(Bt(yt,lt),ze(lt-yt))):Ho(0,k)}else Sl()}else{let P=ze(Fs-js),C=ze(Is-Hs);if\
-(R.ori==1){let K=P;P=C,C=K}Ue=et.x&&P>=et.dist,Ge=et.y&&C>=et.dist;let N=et.\
-uni;N!=null?Ue&&Ge&&(Ue=P>=N,Ge=C>=N,!Ue&&!Ge&&(C>P?Ge=!0:Ue=!0)):et.x&&et.y\
-&&(Ue||Ge)&&(Ue=Ge=!0);let D,$;Ue&&(R.ori==0?(D=ho,$=be):(D=go,$=Pe),jo(Bt(D\
-,$),ze($-D)),Ge||Ho(0,k)),Ge&&(R.ori==1?(D=ho,$=be):(D=go,$=Pe),Ho(Bt(D,$),z\
-e($-D)),Ue||jo(0,w)),!Ue&&!Ge&&(jo(0,0),Ho(0,0))}if(et._x=Ue,et._y=Ge,i==nul\
-l){if(d){if(ei!=null){let[P,C]=Ae.scales;Ae.values[0]=P!=null?Yt(R.ori==0?be\
-:Pe,P):null,Ae.values[1]=C!=null?Yt(R.ori==1?be:Pe,C):null}Io(Fl,o,be,Pe,X,E\
-,m)}if(lo){let P=d&&Ae.setSeries,C=Kt.prox;On==null?ln<=C&&Jt(hn,yo,!0,P):ln\
->C?Jt(null,yo,!0,P):hn!=On&&Jt(hn,yo,!0,P)}}Mt&&(te.idx=m,wl()),c!==!1&&Qe("\
-setCursor")}let gn=null;Object.defineProperty(o,"rect",{get(){return gn==nul\
-l&&Fo(!1),gn}});function Fo(i=!1){i?gn=null:(gn=S.getBoundingClientRect(),Qe\
-("syncRect",gn))}function qs(i,c,d,m,_,w,k){j._lock||pn&&i!=null&&i.movement\
-X==0&&i.movementY==0||(vl(i,c,d,m,_,w,k,!1,i!=null),i!=null?Dn(null,!0,!0):D\
-n(c,!0,!1))}function vl(i,c,d,m,_,w,k,P,C){if(gn==null&&Fo(!1),An(i),i!=null\
-)d=i.clientX-gn.left,m=i.clientY-gn.top;else{if(d<0||m<0){be=-10,Pe=-10;retu\
-rn}let[N,D]=Ae.scales,$=c.cursor.sync,[K,ae]=$.values,[se,ne]=$.scales,[U,H]\
-=Ae.match,ve=c.axes[0].side%2==1,Re=R.ori==0?X:E,Ke=R.ori==1?X:E,he=ve?w:_,L\
-e=ve?_:w,yt=ve?m:d,lt=ve?d:m;if(se!=null?d=U(N,se)?a(K,x[N],Re,0):-10:d=Re*(\
-yt/he),ne!=null?m=H(D,ne)?a(ae,x[D],Ke,0):-10:m=Ke*(lt/Le),R.ori==1){let Lt=\
-d;d=m,m=Lt}}C&&(c==null||c.cursor.event.type==Fl)&&((d<=1||d>=X-1)&&(d=qn(d,\
-X)),(m<=1||m>=E-1)&&(m=qn(m,E))),P?(js=d,Hs=m,[ho,go]=j.move(o,d,m)):(be=d,P\
-e=m)}let kl={width:0,height:0,left:0,top:0};function Sl(){pr(kl,!1)}let Bs,U\
-s,Gs,Qs;function Ks(i,c,d,m,_,w,k){pn=!0,Ue=Ge=et._x=et._y=!1,vl(i,c,d,m,_,w\
-,k,!0,!1),i!=null&&(rt(Il,Ul,Js,!1),Io(Zi,o,ho,go,X,E,null));let{left:P,top:\
-C,width:N,height:D}=we;Bs=P,Us=C,Gs=N,Qs=D}function Js(i,c,d,m,_,w,k){pn=et.\
-_x=et._y=!1,vl(i,c,d,m,_,w,k,!1,!0);let{left:P,top:C,width:N,height:D}=we,$=\
-N>0||D>0,K=Bs!=P||Us!=C||Gs!=N||Qs!=D;if($&&K&&pr(we),et.setScale&&$&&K){let\
- ae=P,se=N,ne=C,U=D;if(R.ori==1&&(ae=C,se=D,ne=P,U=N),Ue&&mn(V,Yt(ae,V),Yt(a\
-e+se,V)),Ge)for(let H in x){let ve=x[H];H!=V&&ve.from==null&&ve.min!=ge&&mn(\
-H,Yt(ne+U,H),Yt(ne,H))}Sl()}else j.lock&&(j._lock=!j._lock,Dn(c,!0,i!=null))\
-;i!=null&&(no(Il,Ul),Io(Il,o,be,Pe,X,E,null))}function xc(i,c,d,m,_,w,k){if(\
-j._lock)return;An(i);let P=pn;if(pn){let C=!0,N=!0,D=10,$,K;R.ori==0?($=Ue,K\
-=Ge):($=Ge,K=Ue),$&&K&&(C=be<=D||be>=X-D,N=Pe<=D||Pe>=E-D),$&&C&&(be=be<ho?0\
-:X),K&&N&&(Pe=Pe<go?0:E),Dn(null,!0,!0),pn=!1}be=-10,Pe=-10,me.fill(null),Dn\
-(null,!0,!0),P&&(pn=P)}function Ys(i,c,d,m,_,w,k){j._lock||(An(i),ll(),Sl(),\
-i!=null&&Io(ta,o,be,Pe,X,E,null))}function Zs(){L.forEach(zd),rl(o.width,o.h\
-eight,!0)}Gn(Fr,xo,Zs);let bo={};bo.mousedown=Ks,bo.mousemove=qs,bo.mouseup=\
-Js,bo.dblclick=Ys,bo.setSeries=(i,c,d,m)=>{let _=Ae.match[2];d=_(o,c,d),d!=-\
-1&&Jt(d,m,!0,!1)},ot&&(rt(Zi,S,Ks),rt(Fl,S,qs),rt(Xi,S,i=>{An(i),Fo(!1)}),rt\
-(ea,S,xc),rt(ta,S,Ys),es.add(o),o.syncRect=Fo);let mr=o.hooks=e.hooks||{};fu\
-nction Qe(i,c,d){gl?$o.push([i,c,d]):i in mr&&mr[i].forEach(m=>{m.call(null,\
-o,c,d)})}(e.plugins||[]).forEach(i=>{for(let c in i.hooks)mr[c]=(mr[c]||[]).\
-concat(i.hooks[c])});let Xs=(i,c,d)=>d,Ae=De({key:null,setSeries:!1,filters:\
-{pub:da,sub:da},scales:[V,v[1]?v[1].scale:null],match:[pa,pa,Xs],values:[nul\
-l,null]},j.sync);Ae.match.length==2&&Ae.match.push(Xs),j.sync=Ae;let ei=Ae.k\
-ey,xl=uu(ei);function Io(i,c,d,m,_,w,k){Ae.filters.pub(i,c,d,m,_,w,k)&&xl.pu\
-b(i,c,d,m,_,w,k)}xl.sub(o);function Pc(i,c,d,m,_,w,k){Ae.filters.sub(i,c,d,m\
-,_,w,k)&&bo[i](null,c,d,m,_,w,k)}o.pub=Pc;function Cc(){xl.unsub(o),es.delet\
-e(o),Cn.clear(),Kl(Fr,xo,Zs),p.remove(),de?.remove(),Qe("destroy")}o.destroy\
-=Cc;function Pl(){Qe("init",e,t),Ls(t||e.data,!1),I[V]?_l(V,I[V]):ll(),ir=we\
-.show&&(we.width>0||we.height>0),Ln=Mt=!0,rl(e.width,e.height)}return v.forE\
-ach(Ms),L.forEach(rc),n?n instanceof HTMLElement?(n.appendChild(p),Pl()):n(o\
-,Pl):Pl(),o}tt.assign=De;tt.fmtNum=is;tt.rangeNum=Ir;tt.rangeLog=qr;tt.range\
-Asinh=ls;tt.orient=Kn;tt.pxRatio=fe;tt.join=Df;tt.fmtDate=us,tt.tzDate=Bf;tt\
-.sync=uu;{tt.addGap=Td,tt.clipGaps=Gr;let e=tt.paths={points:hu};e.linear=_u\
-,e.stepped=Ld,e.bars=Ad,e.spline=Od}var gs=50,qd=new Intl.Collator("en",{num\
-eric:!0});function Ut(e){let{title:t,columns:n,rows:o,idOf:r,head:l=vu}=e;re\
-turn o===void 0&&e.hasFailed===!0?null:o?.length?u("table",{"aria-label":t,c\
-hildren:[u("thead",{children:u("tr",{children:n.map(l)})}),u("tbody",{childr\
-en:o.map(s=>u("tr",{class:r(s)===e.chosenId?"chosen":void 0,children:n.map((\
-{title:a,cell:f,kind:p},h)=>h===0?u("th",{scope:"row",class:p,children:f(s)}\
-):u("td",{class:p,"data-title":a,children:f(s)}))},r(s)))})]}):u("p",{class:\
-"empty",children:o===void 0?"Loading\\u2026":e.empty})}function vu({title:e,\
-kind:t}){return u("th",{scope:"col",class:t,children:e})}function No(e){let{\
-title:t,columns:n,rows:o,textOf:r}=e,{search:l="",sort:s=e.order,page:a=""}=\
-Ce.value.query,f=Hn(()=>{let b=l.trim().toLowerCase(),y=o?.filter(S=>r(S).to\
-LowerCase().includes(b));return y&&Bd(y,n,s)},[o,l,s]),p=Math.ceil((f?.lengt\
-h??0)/gs),h=Math.max(1,Math.min(Bo(a)??1,p)),g=u("input",{type:"search",plac\
-eholder:"Search","aria-label":\`Search \${t.toLowerCase()}\`,value:l,onInput\
-:b=>Pr(ce({search:b.currentTarget.value,page:""}),"replace")});return u(Oe,{\
-title:t,tools:g,children:[u(Ut,{...e,rows:f?.slice((h-1)*gs,h*gs),empty:o?.l\
-ength===0?e.empty:"Nothing matches the search.",head:b=>Ud(b,s)}),p>1&&u("di\
-v",{class:"card-foot",children:[u("span",{class:"note",children:["Page ",W(h\
-)," of ",W(p)]}),u(Fe,{to:h>1&&ce({page:h-1}),children:"Previous"}),u(Fe,{to\
-:h<p&&ce({page:h+1}),children:"Next"})]})]})}function Bd(e,t,n){let{rank:o=(\
-)=>0}=t.find(({title:s})=>s===n.replace(/^-/,""))??{},r=n.startsWith("-")?-1\
-:1,l=(s,a)=>typeof s=="string"?qd.compare(s,String(a)):Number(a)-s;return e.\
-map(s=>({row:s,place:o(s)})).sort((s,a)=>r*l(s.place,a.place)).map(({row:s})\
-=>s)}function Ud(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return vu(e\
-);let s=t===n==(n==="Name")?"ascending":"descending",a=t===n||t===\`-\${n}\`\
-;return u("th",{scope:"col",class:\`sorts \${o??""}\`,"aria-sort":a?s:void 0\
-,children:u("a",{href:ce({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})}v\
-ar Su=150,Gd=3e4,ku=matchMedia("(prefers-color-scheme: dark)");function Jn(e\
-){let{title:t,lines:n,points:o=[],format:r}=e,l=$e(null),s=$e(void 0),[a,f]=\
-Ne(void 0);Nt(()=>{if(l.current===null)return;let y=s.current=new tt(Kd(e,f)\
-,[[]],l.current),S=new ResizeObserver(([M])=>{y.setSize({width:M?.contentRec\
-t.width??0,height:Su})});S.observe(l.current);let T=()=>y.redraw();return ku\
-.addEventListener("change",T),()=>{ku.removeEventListener("change",T),S.disc\
-onnect(),y.destroy()}},[]),Nt(()=>{let y=n.map((S,T)=>o.map(M=>M.values[T]??\
-null));s.current?.setData([o.map(({atMs:S})=>S),...y])},[o]);let p=o[a??o.le\
-ngth-1],h=n.map(([y,S],T)=>u("span",{class:\`key \${S}\`,children:[y," ",u("\
-b",{children:He(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"note\
-",children:wn(p.atMs)}),b=o.every(({values:y})=>y.every(S=>S===null));return\
- u(Oe,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","ar\
-ia-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:l}),b&&u\
-("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",{c\
-lass:"note below",children:e.children}),u(Qd,{...e})]})}function Qd({title:e\
-,lines:t,points:n=[],format:o}){let[r,l]=Ne(!1),s=[{title:"Time",cell:({atMs\
-:a})=>wn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>He\
-(p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggle:\
-a=>l(a.currentTarget.open),children:[u("summary",{children:"Show as a table"\
-}),r&&u(Ut,{title:\`\${e}: the means of ten seconds, newest first\`,columns:\
-s,rows:Wi(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}functi\
-on Kd({lines:e,format:t},n){let o=l=>getComputedStyle(document.body).getProp\
-ertyValue(\`--\${l}\`),r={stroke:()=>o("muted"),font:\`11px \${o("sans")}\`,\
-ticks:{show:!1}};return{width:300,height:Su,ms:1,padding:[10,28,0,0],legend:\
-{show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:l})=>n(l\
-.idx??void 0)]},scales:{x:{range:({data:[l]})=>{let s=l[l.length-1]??0;retur\
-n[Math.min(l[0]??0,s-Gd),s]}},y:{range:(l,s,a)=>[0,Ii(Math.max(2,a))]}},axes\
-:[{...r,size:26,space:90,grid:{show:!1},values:(l,s)=>s.map(wn)},{...r,size:\
-62,grid:{stroke:()=>o("line"),width:1},splits:(l,s,a,f)=>[0,f/2,f],values:(l\
-,s)=>s.map(t)}],series:[{},...e.map(([,l])=>({stroke:()=>o(l),width:2,points\
-:{show:!1},...e.length===1&&{fill:()=>\`\${o(l)}22\`}}))]}}var xu={records:1\
-00,seconds:5},Jd=6e4;function Pu(e){let t=e.filter(({paused:o})=>!o),n=({wai\
-ting:o,workers:r})=>o>0&&r.length===0;return{dead:e.filter(({dead:o})=>o>0),\
-skipped:e.filter(({skipped:o})=>o>0),paused:e.filter(({paused:o})=>o),unserv\
-ed:t.filter(n),slow:t.filter(o=>!n(o)&&o.oldestMs>=Jd)}}function Cu({lag:e,d\
-eleted:t=0},n){return t>0?"deleted":e>=Math.max(xu.records,xu.seconds*n)?"be\
-hind":void 0}function Oo(...e){let{paused:t,unserved:n,slow:o,...r}=Pu(e),l=\
-vt(r.dead,f=>f.dead),s=vt(r.skipped,f=>f.skipped),a=[];if(l>0&&a.push({tone:\
-"bad",text:tn(l,"dead job")}),s>0&&a.push({tone:"bad",text:tn(s,"skipped job\
-")}),t.length>0&&a.push({tone:"warn",text:"Paused"}),n.length>0&&a.push({ton\
-e:"warn",text:"No workers"}),o.length>0){let f=Math.max(...o.map(p=>p.oldest\
-Ms));a.push({tone:"warn",text:\`Jobs wait \${at(f)}\`})}return a}function _s\
-(e,t){let n=Cu(e,t.rate??0);return n==="deleted"?[{tone:"bad",text:"Unread r\
-ecords deleted"}]:n==="behind"?[{tone:"warn",text:"Reader behind"}]:[]}funct\
-ion Yr(e){return e.some(({tone:t})=>t==="bad")?2:Math.min(1,e.length)}functi\
-on Tu(e,t,n){let o=new Map;for(let s of t??[])s.offset<(o.get(s.log)?.offset\
-??1/0)&&o.set(s.log,s);let r=new Map;for(let s of n??[]){let a=r.get(s.log)?\
-?[];a.push(s),r.set(s.log,a)}let l=t!==void 0&&n!==void 0;return e.map(s=>{l\
-et a=o.get(s.name),f=a===void 0?[]:_s(a,s);return{...s,slowest:a,isChecked:l\
-,concerns:[...Oo(...r.get(s.name)??[]),...f]}})}var Mu=[["Waiting",({waiting\
-:e})=>e],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({d\
-ead:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]],Yd=[\
-{title:"Name",cell:({log:e,name:t})=>u(Y,{children:[u("a",{href:je(["logs",e\
-,"queues",t]),children:J(t)}),u("span",{class:"sub",children:J(e)})]}),rank:\
-({name:e})=>e},{title:"Status",kind:"wide",cell:e=>u(kn,{of:Oo(e)}),rank:e=>\
-Yr(Oo(e))},...Mu.map(([e,t])=>({title:e,kind:"number",cell:n=>W(t(n)),rank:t\
-}))];function nr(e){let t=e===void 0?["queues"]:["logs",e,"queues"];return T\
-e(t.join("/"),async n=>n.list(...t))}function ys(e){return Mu.map(([t,n])=>{\
-let o=e&&vt(e,n);return[t,He(o,W),t==="Dead"&&!!o&&"bad"]})}function Ru(){le\
-t e=nr();return u(Y,{children:[u(kt,{title:"Queues"}),u(ut,{as:"tiles",facts\
-:ys(e.value)}),u(bs,{queues:e})]})}function bs({queues:e}){return u(Y,{child\
-ren:[u(Ie,{of:e,what:"the queues"}),u(No,{title:"All queues",columns:Yd,rows\
-:e.value,hasFailed:e.problem!==void 0,idOf:({id:t})=>t,textOf:({log:t,name:n\
-})=>\`\${t}/\${n}\`,order:"Status",empty:"There are no queues. A queue appea\
-rs when a worker first uses it."})]})}var ws=({startOffset:e,endOffset:t})=>\
-t-e,Lu=({slowest:e})=>e?.lag??-1,Zd=[{title:"Name",cell:({name:e})=>u("a",{h\
-ref:je(["logs",e]),children:J(e)}),rank:({name:e})=>e},{title:"Status",kind:\
-"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?u(kn,{of:e}):"\\u2013"\
-,rank:e=>Yr(e.concerns)*1e15+(e.concerns.length>0?Lu(e):0)},{title:"Records/\
-s",kind:"number",cell:({rate:e})=>He(e,yn),rank:({rate:e})=>e??0},{title:"Re\
-cords",kind:"number",cell:e=>W(ws(e)),rank:ws},{title:"Size",kind:"number",c\
-ell:({bytes:e})=>bn(e),rank:({bytes:e})=>e},{title:"Slowest reader",cell:({n\
-ame:e,slowest:t})=>t?u("a",{href:je(["logs",e],{tab:"cursors"}),children:J(t\
-.name)}):"\\u2013"},{title:"Lag",kind:"number",cell:({slowest:e})=>He(e?.lag\
-,W),rank:Lu}];function Au({logs:e}){let t=Te("cursors",async a=>a.list("curs\
-ors"),{isPaused:e.value===void 0}),n=nr(),o=Hn(()=>e.value&&Tu(e.value.logs,\
-t.value,n.value),[e.value,t.value,n.value]),r=t.value&&o?.filter(({concerns:\
-a})=>a.length>0).length,l=t.value&&vt(t.value,a=>a.lag),s=n.value&&vt(n.valu\
-e,a=>a.dead);return u(Y,{children:[u(kt,{title:"Logs"}),u(Ie,{of:e,what:"the\
- logs"}),u(Ie,{of:t,what:"the cursors"}),u(Ie,{of:n,what:"the queues"}),u("d\
-iv",{class:"summary",children:[u(ut,{as:"tiles",facts:[["Logs",He(o?.length,\
-W)],["Records",He(o&&vt(o,ws),W)],["Size",He(o&&vt(o,({bytes:a})=>a),bn)],["\
-Need attention",He(r,W),!!r&&"warn"],["Total lag",He(l,W)],["Dead jobs",He(s\
-,W),!!s&&"bad"]]}),u(vs,{title:"Appends to all logs",of:e.value})]}),u(No,{t\
-itle:"All logs",columns:Zd,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})\
-=>a,textOf:({name:a,slowest:f})=>\`\${a} \${f?.name??""}\`,order:"Status",em\
-pty:"There are no logs that you may read."})]})}function vs(e){let t=[["Reco\
-rds/s","blue"]];return u(Jn,{title:e.title,lines:t,points:e.of?.points,forma\
-t:yn})}var Xd=1e3,ep=5e3;function Nu(e){let{status:t}=e;if(t===void 0)return\
- u(kt,{title:"Cluster"});let{tone:n,title:o,text:r}=Or(t),l=t.readOnly||t.le\
-ader===null;return u(Y,{children:[u(kt,{title:"Cluster",children:u("span",{c\
-lass:"note",children:["Id ",u("code",{children:t.clusterId??"none yet"})]})}\
-),u("p",{id:"verdict",class:\`notice \${n}\`,children:[u("strong",{children:\
-[o,"."]})," ",J(r)]}),u(ut,{as:"tiles",facts:[["Leader",J(t.leader?.name??"n\
-one")],["Writes",l?"refused":"accepted",l&&"bad"],["Term",W(t.term)],["Commi\
-t index",W(t.commitIndex)],["Applied index",W(t.appliedIndex)],["End of defa\
-ult",W(t.endOffset)]]}),u(np,{status:t}),u("div",{class:"pair",children:[u(v\
-s,{title:"Appends to all logs",of:e.logs.value}),u(rp,{status:t})]}),u(lp,{}\
-)]})}var Zr=({node:e},t)=>t===e.id&&e.name===wo.value;function Ou(e){let t=Q\
-i(e.httpAddr,location);return t===void 0?u(Y,{children:J(e.name)}):u("a",{hr\
-ef:t,children:J(e.name)})}function ks(e){return e!==null?u(Y,{children:W(e)}\
-):u("span",{class:"note",children:"unknown"})}var tp=[{title:"Role",cell:({r\
-ole:e,voter:t})=>u(Y,{children:[u("span",{class:\`chip \${e}\`,children:e}),\
-u("span",{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cel\
-l:({alive:e,lastContactMs:t})=>u(Y,{children:[u(ct,{tone:e?"good":"bad",chil\
-dren:e?"reachable":"unreachable"}),u("span",{class:"sub",children:t===null?"\
-":t===0?"now":\`\${at(t)} ago\`})]})},{title:"Lag in entries",kind:"number",\
-cell:({lag:e})=>(e??0)<Xd?ks(e):u("b",{class:"warn",children:ks(e)})},{title\
-:"Match index",kind:"number",cell:({matchIndex:e})=>ks(e)},{title:"gRPC addr\
-ess",cell:({rpcAddr:e})=>u("code",{children:J(e)})}];function np({status:e})\
-{let{members:t,node:n,leader:o,source:r}=e,l=\`As only \${J(n.name)} sees th\
-em, because it has no contact with a leader\`,s=r==="leader"?"As the leader \
-sees them":l,a=Zr(e,o?.id)?"As this node, the leader, sees them":s;return u(\
-Oe,{id:"members",title:"Members",tools:u("span",{class:"note",children:a}),c\
-hildren:u(Ut,{title:"Members",columns:[{title:"Member",cell:p=>{let h=Object\
-.entries(p.tags??{}).map(g=>g.join("="));return u(Y,{children:[Zr(e,p.id)?J(\
-p.name):u(Ou,{...p}),Zr(e,p.id)&&u("span",{class:"note",children:" this node\
-"}),u("code",{class:"sub",children:J([p.httpAddr,...h].join(" "))})]})}},...\
-tp],rows:t.toSorted((p,h)=>p.name.localeCompare(h.name,"en",{numeric:!0})),i\
-dOf:({id:p})=>p,empty:"This node doesn't belong to a cluster yet."})})}funct\
-ion op(e,t){let n={atMs:Ze.wallNow(),histogram:Hi(e)},{samples:o=[],points:r\
-}=t??{},l=o.filter(f=>f.atMs>=n.atMs-ep),s=l[0]??o.at(-1),a=[.5,.99].map(f=>\
-Fi(s?.histogram,n.histogram,f)).map(f=>f&&f*1e3);return{samples:[...l,n],poi\
-nts:Wn(r,{atMs:n.atMs,values:a})}}function rp({status:e}){let{leader:t}=e,n=\
-Zr(e,t?.id),{value:o,problem:r}=Te("metrics",async(s,a)=>op(await s.text("me\
-trics"),a),{hasRates:!0,weight:4,isPaused:!n});return u(Jn,{title:"Append la\
-tency",lines:[["p50","blue"],["p99","amber"]],points:o?.points,format:at,chi\
-ldren:[n?r?.message??"Appends that this node answered, estimated from bucket\
-s.":"Only the leader measures appends.",!n&&t&&u(Y,{children:[" See ",u(Ou,{\
-...t}),"."]})]})}function lp(){let e="cluster/explain",{value:t}=Te(e,async \
-o=>o.json(e),{everyMs:1e4});if(!t?.findings.length)return null;let n={error:\
-"bad",warning:"warn",info:"plain"};return u(Oe,{title:"Findings",children:u(\
-"ul",{class:"card-body",children:t.findings.map(({code:o,severity:r,detail:l\
-,action:s})=>u("li",{children:[u(ct,{tone:n[r],children:o})," ",J(l),u("span\
-",{class:"sub",children:J(s)})]}))})})}var Xr=new Ot(void 0),Yn=new Ot(void \
-0);Ce.listen(()=>{Xr.set(void 0),Yn.set(void 0)});var Du="The node hasn't sa\
-id yet what you may do.",sp={not_applied:"Nothing was changed.",unknown:"The\
- change may have been made."};function el(e){let t=Ye(["logs",e,"rights"]),{\
-value:n}=Te(t,async o=>o.json(t),{everyMs:3e4});return n===void 0?Du:n.reaso\
-n??void 0}function tl({reason:e}){return e===void 0||e===Du?null:u("p",{clas\
-s:"notice plain",children:[u("strong",{children:"You can't change anything h\
-ere."})," ",e]})}function Ss({detail:e}){return e>1}function Zn(e){let{chang\
-e:t,refusal:n,question:o}=e,[r,l]=Ne(!1),s=async()=>{if(n!==void 0&&Yn.set({\
-tone:"bad",text:n}),!(n!==void 0||r)){if(o!==void 0){Xr.set({...o,change:t})\
-;return}l(!0),await Eu(t,void 0),l(!1)}};return u("button",{type:"button",cl\
-ass:e.isDangerous?"danger":void 0,"aria-label":e.label,"aria-disabled":n!==v\
-oid 0||r,title:n,onClick:a=>Ss(a)||void s(),onKeyDown:a=>a.repeat&&a.key==="\
-Enter"&&a.preventDefault(),children:e.children})}async function Eu(e,t){Yn.s\
-et(void 0);try{Yn.set({tone:"good",text:await e(t)})}catch(n){let{message:o,\
-outcome:r}=vn(n);Yn.set({tone:"bad",text:\`\${o} \${sp[r??""]??""}\`})}zn()}\
-function Vu(){let e=Fn(Xr),t=Fn(Yn);return u(Y,{children:[e&&u(ip,{...e}),u(\
-"div",{id:"result",role:"status",children:t&&u("p",{class:\`notice \${t.tone\
-}\`,children:[u("span",{children:J(t.text,500)}),u("button",{type:"button",o\
-nClick:()=>Yn.set(void 0),children:"Dismiss"})]})})]})}function ip({title:e,\
-body:t,verb:n,change:o}){let r=$e(null);return en(()=>r.current?.showModal()\
-,[]),u("dialog",{ref:r,"aria-labelledby":"question",onClose:()=>Xr.set(void \
-0),children:u("form",{onSubmit:l=>{l.preventDefault(),Eu(o,l.currentTarget),\
-r.current?.close()},children:[u("h2",{id:"question",children:e}),t,u("div",{\
-class:"row end",children:[u("button",{type:"button",onClick:()=>r.current?.c\
-lose(),children:"Cancel"}),u("button",{type:"submit",class:"primary danger",\
-children:n})]})]})})}var ap={not_applied:"Nothing was appended.",unknown:"It\
- may have been appended. It's safe to press Append again: nothing is appende\
-d twice.",applied:"It was appended."},up="The log was deleted and created ag\
-ain. To append to it, open this form again.";function $u(e){let[t]=Ne(e.log)\
-,n=e.refusal??(t.id===e.log.id?void 0:up),o=$e(null),r=$e(void 0),[l,s]=Ne(v\
-oid 0),a=p=>o.current?.querySelector(\`[name=\${p}]\`)?.focus();en(()=>a("me\
-ssage"),[]);let f=async()=>{if(o.current===null||n!==void 0||l==="busy")retu\
-rn;let p=dp(o.current);if(typeof p!="string"){a(p.field),s(u("p",{class:"fau\
-lt",children:J(p.fault)}));return}s("busy"),r.current?.body!==p&&(r.current=\
-{body:p,key:\`dashboard-\${Mi.uuid()}\`});let{said:h,isAppended:g}=await pp(\
-t,r.current);g&&(r.current=void 0),s(h),zn()};return u(Oe,{id:"append",title\
-:"Append a record",tools:u(Fe,{to:ce({append:""}),children:"Close"}),childre\
-n:u("form",{ref:o,class:"card-body",autocomplete:"off",onKeyDown:p=>cp(p,f),\
-onSubmit:p=>{p.preventDefault(),f()},children:[u(fp,{}),u("div",{class:"row"\
-,children:[u("button",{type:"submit",class:"primary","aria-disabled":n!==voi\
-d 0||l==="busy",title:n,onClick:p=>Ss(p)&&p.preventDefault(),children:"Appen\
-d"}),u("span",{class:"note",children:n??"or press Ctrl+Enter"})]}),u("div",{\
-role:"status",children:l==="busy"?"Appending\\u2026":l})]})})}function cp(e,\
-t){if(e.key!=="Enter"||e.isComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e\
-.target instanceof HTMLTextAreaElement||((n||e.repeat)&&e.preventDefault(),n\
-&&!e.repeat&&t())}function fp(){return u("div",{class:"fields",children:[u("\
-label",{class:"whole",children:["Value",u("textarea",{name:"message",rows:4,\
-spellcheck:!1})]}),u("label",{children:["Store as",u("select",{name:"form",c\
-hildren:[u("option",{children:"Text"}),u("option",{children:"JSON"})]})]}),u\
-("label",{children:["Key (optional)",u("input",{name:"key",type:"text",spell\
-check:!1})]}),u("label",{children:["Headers (optional)",u("textarea",{name:"\
-headers",rows:1,spellcheck:!1,placeholder:"name: value"})]})]})}function dp(\
-e){let t=Wt(e,"message"),n=Wt(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(\
-l){return{field:"message",fault:\`This isn't JSON: \${l.message}\`}}let o=ne\
-w Map;for(let l of Wt(e,"headers").match(/\\S.*/g)??[]){let[,s,a=""]=/^([^:]\
-+):\\s*(.*)$/.exec(l)??[];if(s===void 0)return{field:"headers",fault:"Write \
-each header as name: value."};if(o.has(s.trim()))return{field:"headers",faul\
-t:"Name each header only once."};o.set(s.trim(),a)}let r=JSON.stringify({jso\
-n:n,key:Wt(e,"key")||void 0,headers:o.size>0?Object.fromEntries(o):void 0});\
-return\`{"message":\${n?t:JSON.stringify(t)},\${r.slice(1)}\`}async function\
- pp({name:e,id:t},n){let o=t===0?"dashboard/append":Ye(["logs",e,"data"],{id\
-:t}),{body:r,key:l}=n,s=Ze.now();try{let f=await(await In(o,{method:"POST",h\
-eaders:{"Idempotency-Key":l},body:r})).text(),{offset:p,duplicate:h}=JSON.pa\
-rse(f),g=\` in \${at(Ze.now()-s)}, on the disks of a majority\`;return{said:\
-u("p",{class:"notice good",children:[h?"Already appended":"Appended"," at of\
-fset"," ",u("a",{href:ce({tab:"",record:p}),children:W(p)}),h?"":g,"."]}),is\
-Appended:!0}}catch(a){let{message:f,outcome:p}=vn(a);n.isInDoubt||=p==="unkn\
-own";let h=n.isInDoubt&&p!=="applied"?"unknown":p;return{said:u("p",{class:"\
-notice bad",children:\`\${J(f)} \${ap[h??""]??""}\`}),isAppended:!1}}}functi\
-on ju(e){let{log:t,cursors:n}=e;return u(Y,{children:[u(Ie,{of:n,what:"the c\
-ursors"}),u(No,{title:"Cursors",columns:[{title:"Name",cell:({name:r})=>J(r)\
-,rank:({name:r})=>r},{title:"Status",kind:"wide",cell:r=>u(kn,{of:_s(r,t)})}\
-,{title:"Offset",kind:"number",cell:({offset:r})=>u("a",{href:je(["logs",t.n\
-ame],{from:r}),children:W(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"numb\
-er",cell:({lag:r,deleted:l})=>u(Y,{children:[W(r),l!==void 0&&u("small",{chi\
-ldren:[u("br",{}),"+ ",W(l)," deleted"]})]}),rank:({lag:r})=>r},{title:"Hold\
-er",cell:({holder:r})=>J(r??"\\u2013")},{title:"Last moved",kind:"tight",cel\
-l:({movedAt:r})=>u(Sn,{at:r})},{title:"Actions",kind:"actions",cell:r=>u(mp,\
-{...e,cursor:r})}],rows:n.value,hasFailed:n.problem!==void 0,idOf:({id:r})=>\
-r,textOf:({name:r,holder:l})=>\`\${r} \${l??""}\`,order:"Lag",empty:"This lo\
-g has no cursors. A cursor appears when a reader first saves its place."})]}\
-)}function mp({log:e,refusal:t,cursor:n}){let o=J(n.name),r=async a=>{let f=\
-Number(a&&Wt(a,"offset")),p=JSON.stringify({offset:f,reset:!0,id:n.id,logId:\
-e.id});return await vo(Ye(["logs",e.name,"cursors",n.name]),{method:"PUT",bo\
-dy:p}),\`The cursor \${o} is at offset \${W(f)} now.\`},l=n.holder===null?vo\
-id 0:"A reader holds this cursor. Stop it first.",s=u(hp,{log:e,cursor:n});r\
-eturn u(Zn,{change:r,refusal:t??l,label:\`Reset \${o}\`,question:{title:\`Re\
-set the cursor \${o}?\`,body:s,verb:"Reset"},children:"Reset"})}function hp(\
-e){let{startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,l=Math.max\
-(e.log.endOffset,n+r+o),[s,a]=Ne(String(n));return u(Y,{children:[u("p",{chi\
-ldren:["It is at offset ",W(n),". If you move it back, its reader gets recor\
-ds again. If you move it forward, its reader skips records."]}),u("p",{child\
-ren:"Stop its readers first. A running Kafka consumer would overwrite the ne\
-w offset."}),u("label",{children:["New offset",u("input",{name:"offset",type\
-:"number",required:!0,min:t,max:l,value:s,onInput:f=>a(f.currentTarget.value\
-)})]}),u("div",{class:"row",children:[u("button",{type:"button",onClick:()=>\
-a(String(t)),children:["Start: ",W(t)]}),u("button",{type:"button",onClick:(\
-)=>a(String(l)),children:["End: ",W(l)]})]})]})}var Xn={row:300,card:2e4},nl\
-=4096,Hu=200;function or({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return\
- o!==void 0?u(Ps,{base64:o,max:t/4}):n===void 0||n===""?u("span",{class:"not\
-e",children:n===""?"empty":"\\u2013"}):u("code",{children:xs(n,t)})}function\
- xs(e,t){return J(e,t)+(e.length>t?"\\u2026":"")}function Ps({base64:e,max:t\
-}){return u(Y,{children:[u(ct,{children:"bytes"})," ",u("code",{children:Vi(\
-e,t)})]})}function rr({record:{message:e,form:t}}){if(t==="null")return u(ct\
-,{children:"no value"});if(t==="bytes")return u(Ps,{base64:e,max:16});if(e==\
-="")return u("span",{class:"note",children:"empty"});let n=e.length-Xn.row;r\
-eturn u(Y,{children:[u("code",{class:"preview",children:J(e,Xn.row)}),n>0&&u\
-("span",{class:"note",children:tn(n,"more character")})]})}function Fu(e){le\
-t{log:t,offset:n}=e,o=$l(t,{offset:n}),r=Te(o,async a=>Li(await a.text(o)),{\
-everyMs:1/0}),l=$e(null);Nt(()=>{let a=document.activeElement;return()=>{a i\
-nstanceof HTMLElement&&a.focus({preventScroll:!0})}},[]),Nt(()=>{l.current?.\
-contains(document.activeElement)||l.current?.focus()},[n]);let s=u(Fe,{to:ce\
-({record:"",as:""}),children:"Close"});return u("div",{class:"beside",ref:l,\
-tabIndex:-1,children:u(Oe,{id:"record",title:\`Record \${W(n)}\`,tools:s,chi\
-ldren:[u(Ie,{of:r,what:"this record"}),r.value&&u(gp,{record:r.value,path:o}\
-),u("div",{class:"card-foot",children:[u(Fe,{to:n>t.startOffset&&ce({record:\
-n-1}),children:"Previous"}),u(Fe,{to:n+1<t.endOffset&&ce({record:n+1}),child\
-ren:"Next"}),u(Fe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Ne\
-west"})]})]})})}function gp({record:e,path:t}){let{timestamp:n,producedAtMs:\
-o,form:r,message:l,headers:s={}}=e,a=Object.entries(s).map(([g,b])=>({name:g\
-,value:b})),f=e.headerList??a,p=[["Time",u(Sn,{at:n})]];o!==void 0&&p.push([\
-"Producer's time",Cr(o)]),p.push(["Key",u(or,{record:e,max:Xn.card})]);let h\
-=r==="bytes"?bn(atob(l).length):tn(l.length,"character");return p.push(["Val\
-ue",r==="null"?u(rr,{record:e}):\`\${r}, \${h}\`]),u("div",{class:"card-body\
-",children:[u(ut,{as:"list",facts:p}),f.length>0&&u("h3",{children:"Headers"\
-}),f.length>0&&u(ut,{as:"list",facts:f.slice(0,Hu).map(_p)}),r!=="null"&&u(y\
-p,{record:e,path:t}),u("p",{class:"note",children:[l.length>Xn.card||f.lengt\
-h>Hu?"This is only a part. ":"",u("a",{href:t,onClick:Lr,children:"Show all \
-as JSON"})]})]})}function _p({name:e,value:t,encoding:n}){let o=xs(e,1e3);re\
-turn t===null?[o,u(ct,{children:"no value"})]:n==="base64"?[o,u(Ps,{base64:t\
-,max:nl})]:[o,u("code",{children:xs(t,Xn.card)})]}function yp({record:e,path\
-:t}){let{message:n,form:o}=e,r=Hn(()=>o==="bytes"?void 0:Oi(n,Xn.card),[e]),\
-l=[...r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],s=l.find(p=>p===Ce.v\
-alue.query.as)??l[0],a={Accept:"application/octet-stream"},f=Te(t,async p=>{\
-let h=await p.blob(t,{headers:a}),g=Di(new Uint8Array(await h.slice(0,nl).ar\
-rayBuffer()));return h.size>nl?\`\${g}
-\${tn(h.size-nl,"more byte")}\`:g},{everyMs:1/0,isPaused:s!=="Bytes"});retur\
-n u(Y,{children:[u("nav",{class:"switch","aria-label":"Show the value as",ch\
-ildren:l.map(p=>u("a",{href:ce({as:p}),"aria-current":p===s?"true":void 0,ch\
-ildren:p}))}),u(Ie,{of:f,what:"the bytes"}),u("pre",{tabIndex:0,role:"group"\
+min<1e-16)return;i==V&&d.distr==2&&Xe>0&&(c.min=Bt(c.min,t[0]),c.max=Bt(c.ma\
+x,t[0]),c.min==c.max&&c.max++),q[i]=c,rl=!0,po()}}o.setScale=_l;let bl,wl,mo\
+,ho,Hs,qs,go,yo,Ws,zs,ve,Ce,hn=!1,et=I.drag,Ue=et.x,Je=et.y;rt&&(I.x&&(bl=Et\
+(df,k)),I.y&&(wl=Et(pf,k)),R.ori==0?(mo=bl,ho=wl):(mo=wl,ho=bl),ve=I.left,Ce\
+=I.top);let xe=o.select=je({show:!0,over:!0,left:0,width:0,top:0,height:0},e\
+.select),_o=xe.show?Et(ff,xe.over?k:_):null;function mr(i,c){if(xe.show){for\
+(let d in i)xe[d]=i[d],d in kl&&Se(_o,d,i[d]);c!==!1&&Ge("setSelect")}}o.set\
+Select=mr;function xc(i){if(v[i].show)Ie&&Gl(Te[i],Jn);else if(Ie&&kt(Te[i],\
+Jn),rt){let d=io?Lt[0]:Lt[i];d!=null&&on(d,-10,-10,X,E)}}function gn(i,c,d){\
+_l(i,{min:c,max:d})}function Kt(i,c,d,m){c.focus!=null&&Cc(i),c.show!=null&&\
+v.forEach((y,w)=>{w>0&&(i==w||i==null)&&(y.show=c.show,xc(w),r==2?(gn(y.face\
+ts[0].scale,null,null),gn(y.facets[1].scale,null,null)):gn(y.scale,null,null\
+),po())}),d!==!1&&Ge("setSeries",i,c),m&&qo("setSeries",o,i,c)}o.setSeries=K\
+t;function kc(i,c){je(G[i],c)}function Sc(i,c){i.fill=oe(i.fill||null),i.dir\
+=ae(i.dir,-1),c=c??G.length,G.splice(c,0,i)}function Pc(i){i==null?G.length=\
+0:G.splice(i,1)}o.addBand=Sc,o.setBand=kc,o.delBand=Pc;function Mc(i,c){v[i]\
+.alpha=c,rt&&Lt[i]!=null&&(Lt[i].style.opacity=c),Ie&&Te[i]&&(Te[i].style.op\
+acity=c)}let sn,yn,En,bo={focus:!0};function Cc(i){if(i!=En){let c=i==null,d\
+=Gt.alpha!=1;v.forEach((m,y)=>{if(r==1||y>0){let w=c||y==0||y==i;m._focus=c?\
+null:w,d&&Mc(y,w?1:Gt.alpha)}}),En=i,d&&po()}}Ie&&so&&lt(oa,de,i=>{I._lock||\
+(An(i),En!=null&&Kt(null,bo,!0,Ve.setSeries))});function Yt(i,c,d){let m=S[c\
+];d&&(i=i/fe-(m.ori==1?Fe:_e));let y=X;m.ori==1&&(y=E,i=y-i),m.dir==-1&&(i=y\
+-i);let w=m._min,x=m._max,P=i/y,C=w+(x-w)*P,D=m.distr;return D==3?Po(10,C):D\
+==4?Lf(C,m.asinh):D==100?m.bwd(C):C}function Tc(i,c){let d=Yt(i,V,c);return \
+Bt(d,t[0],Be,Qe)}o.valToIdx=i=>Bt(i,t[0]),o.posToIdx=Tc,o.posToVal=Yt,o.valT\
+oPos=(i,c,d)=>S[c].ori==0?l(i,S[c],d?pt:X,d?yt:0):s(i,S[c],d?jt:E,d?Tt:0),o.\
+setCursor=(i,c,d)=>{ve=i.left,Ce=i.top,Vn(null,c,d)};function Bs(i,c){Se(_o,\
+xo,xe.left=i),Se(_o,Yo,xe.width=c)}function Qs(i,c){Se(_o,"top",xe.top=i),Se\
+(_o,Zo,xe.height=c)}let Io=R.ori==0?Bs:Qs,Fo=R.ori==1?Bs:Qs;function Rc(){if\
+(Ie&&te.live)for(let i=r==2?1:0;i<v.length;i++){if(i==0&&Ct)continue;let c=t\
+e.values[i],d=0;for(let m in c)Ut[i][d++].firstChild.nodeValue=c[m]}}functio\
+n vl(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{me[m]=d}):Of(i.idx)||me\
+.fill(i.idx),te.idx=me[0]),Ie&&te.live){for(let d=0;d<v.length;d++)(d>0||r==\
+1&&!Ct)&&Lc(d,me[d]);Rc()}Rt=!1,c!==!1&&Ge("setLegend")}o.setLegend=vl;funct\
+ion Lc(i,c){let d=v[i],m=i==0&&Q==2?It:t[i],y;Ct?y=d.values(o,i,c)??pn:(y=d.\
+value(o,c==null?null:m[c],i,c),y=y==null?pn:{_:y}),te.values[i]=y}function V\
+n(i,c,d){Ws=ve,zs=Ce,[ve,Ce]=I.move(o,ve,Ce),I.left=ve,I.top=Ce,rt&&(mo&&on(\
+mo,We(ve),0,X,E),ho&&on(ho,0,We(Ce),X,E));let m,y=Be>Qe;sn=ge,yn=null;let w=\
+R.ori==0?X:E,x=R.ori==1?X:E;if(ve<0||Xe==0||y){m=I.idx=null;for(let P=0;P<v.\
+length;P++){let C=Lt[P];C!=null&&on(C,-10,-10,X,E)}so&&Kt(null,bo,!0,i==null\
+&&Ve.setSeries),te.live&&(me.fill(m),Rt=!0)}else{let P,C,D;r==1&&(P=R.ori==0\
+?ve:Ce,C=Yt(P,V),m=I.idx=Bt(C,t[0],Be,Qe),D=A(t[0][m],R,w,0));let O=-10,$=-1\
+0,Y=0,ue=0,ie=!0,ne="",U="";for(let F=r==2?1:0;F<v.length;F++){let ke=v[F],R\
+e=me[F],Ke=Re==null?null:r==1?t[F][Re]:t[F][1][Re],he=I.dataIdx(o,F,m,C),Le=\
+he==null?null:r==1?t[F][he]:t[F][1][he];if(Rt=Rt||Le!=Ke||he!=Re,me[F]=he,F>\
+0&&ke.show){let _t=he==null?-10:he==m?D:A(r==1?t[0][he]:t[F][0][he],R,w,0),s\
+t=Le==null?-10:J(Le,r==1?S[ke.scale]:S[ke.facets[1].scale],x,0);if(so&&Le!=n\
+ull){let Nt=R.ori==1?ve:Ce,Ft=ze(Gt.dist(o,F,he,st,Nt));if(Ft<sn){let Zt=Gt.\
+bias;if(Zt!=0){let bt=Yt(Nt,ke.scale),Dt=Le>=0?1:-1,Ht=bt>=0?1:-1;Ht==Dt&&(H\
+t==1?Zt==1?Le>=bt:Le<=bt:Zt==1?Le<=bt:Le>=bt)&&(sn=Ft,yn=F)}else sn=Ft,yn=F}\
+}if(Rt||io){let Nt,Ft;R.ori==0?(Nt=_t,Ft=st):(Nt=st,Ft=_t);let Zt,bt,Dt,Ht,X\
+t,it,wt=!0,$n=ot.bbox;if($n!=null){wt=!1;let at=$n(o,F);Dt=at.left,Ht=at.top\
+,Zt=at.width,bt=at.height}else Dt=Nt,Ht=Ft,Zt=bt=ot.size(o,F);if(it=ot.fill(\
+o,F),Xt=ot.stroke(o,F),io)F==yn&&sn<=Gt.prox&&(O=Dt,$=Ht,Y=Zt,ue=bt,ie=wt,ne\
+=it,U=Xt);else{let at=Lt[F];at!=null&&(ao[F]=Dt,uo[F]=Ht,ca(at,Zt,bt,wt),aa(\
+at,it,Xt),on(at,Vt(Dt),Vt(Ht),X,E))}}}}if(io){let F=Gt.prox,ke=En==null?sn<=\
+F:sn>F||yn!=En;if(Rt||ke){let Re=Lt[0];Re!=null&&(ao[0]=O,uo[0]=$,ca(Re,Y,ue\
+,ie),aa(Re,ne,U),on(Re,Vt(O),Vt($),X,E))}}}if(xe.show&&hn)if(i!=null){let[P,\
+C]=Ve.scales,[D,O]=Ve.match,[$,Y]=i.cursor.sync.scales,ue=i.cursor.drag;if(U\
+e=ue._x,Je=ue._y,Ue||Je){let{left:ie,top:ne,width:U,height:F}=i.select,ke=i.\
+scales[$].ori,Re=i.posToVal,Ke,he,Le,_t,st,Nt=P!=null&&D(P,$),Ft=C!=null&&O(\
+C,Y);Nt&&Ue?(ke==0?(Ke=ie,he=U):(Ke=ne,he=F),Le=S[P],_t=A(Re(Ke,$),Le,w,0),s\
+t=A(Re(Ke+he,$),Le,w,0),Io(Qt(_t,st),ze(st-_t))):Io(0,w),Ft&&Je?(ke==1?(Ke=i\
+e,he=U):(Ke=ne,he=F),Le=S[C],_t=J(Re(Ke,Y),Le,x,0),st=J(Re(Ke+he,Y),Le,x,0),\
+Fo(Qt(_t,st),ze(st-_t))):Fo(0,x)}else Sl()}else{let P=ze(Ws-Hs),C=ze(zs-qs);\
+if(R.ori==1){let Y=P;P=C,C=Y}Ue=et.x&&P>=et.dist,Je=et.y&&C>=et.dist;let D=e\
+t.uni;D!=null?Ue&&Je&&(Ue=P>=D,Je=C>=D,!Ue&&!Je&&(C>P?Je=!0:Ue=!0)):et.x&&et\
+.y&&(Ue||Je)&&(Ue=Je=!0);let O,$;Ue&&(R.ori==0?(O=go,$=ve):(O=yo,$=Ce),Io(Qt\
+(O,$),ze($-O)),Je||Fo(0,x)),Je&&(R.ori==1?(O=go,$=ve):(O=yo,$=Ce),Fo(Qt(O,$)\
+,ze($-O)),Ue||Io(0,w)),!Ue&&!Je&&(Io(0,0),Fo(0,0))}if(et._x=Ue,et._y=Je,i==n\
+ull){if(d){if(oi!=null){let[P,C]=Ve.scales;Ve.values[0]=P!=null?Yt(R.ori==0?\
+ve:Ce,P):null,Ve.values[1]=C!=null?Yt(R.ori==1?ve:Ce,C):null}qo(Hl,o,ve,Ce,X\
+,E,m)}if(so){let P=d&&Ve.setSeries,C=Gt.prox;En==null?sn<=C&&Kt(yn,bo,!0,P):\
+sn>C?Kt(null,bo,!0,P):yn!=En&&Kt(yn,bo,!0,P)}}Rt&&(te.idx=m,vl()),c!==!1&&Ge\
+("setCursor")}let _n=null;Object.defineProperty(o,"rect",{get(){return _n==n\
+ull&&Ho(!1),_n}});function Ho(i=!1){i?_n=null:(_n=k.getBoundingClientRect(),\
+Ge("syncRect",_n))}function Us(i,c,d,m,y,w,x){I._lock||hn&&i!=null&&i.moveme\
+ntX==0&&i.movementY==0||(xl(i,c,d,m,y,w,x,!1,i!=null),i!=null?Vn(null,!0,!0)\
+:Vn(c,!0,!1))}function xl(i,c,d,m,y,w,x,P,C){if(_n==null&&Ho(!1),An(i),i!=nu\
+ll)d=i.clientX-_n.left,m=i.clientY-_n.top;else{if(d<0||m<0){ve=-10,Ce=-10;re\
+turn}let[D,O]=Ve.scales,$=c.cursor.sync,[Y,ue]=$.values,[ie,ne]=$.scales,[U,\
+F]=Ve.match,ke=c.axes[0].side%2==1,Re=R.ori==0?X:E,Ke=R.ori==1?X:E,he=ke?w:y\
+,Le=ke?y:w,_t=ke?m:d,st=ke?d:m;if(ie!=null?d=U(D,ie)?a(Y,S[D],Re,0):-10:d=Re\
+*(_t/he),ne!=null?m=F(O,ne)?a(ue,S[O],Ke,0):-10:m=Ke*(st/Le),R.ori==1){let N\
+t=d;d=m,m=Nt}}C&&(c==null||c.cursor.event.type==Hl)&&((d<=1||d>=X-1)&&(d=Qn(\
+d,X)),(m<=1||m>=E-1)&&(m=Qn(m,E))),P?(Hs=d,qs=m,[go,yo]=I.move(o,d,m)):(ve=d\
+,Ce=m)}let kl={width:0,height:0,left:0,top:0};function Sl(){mr(kl,!1)}let Js\
+,Gs,Ks,Ys;function Zs(i,c,d,m,y,w,x){hn=!0,Ue=Je=et._x=et._y=!1,xl(i,c,d,m,y\
+,w,x,!0,!1),i!=null&&(lt(ql,Ul,Xs,!1),qo(ta,o,go,yo,X,E,null));let{left:P,to\
+p:C,width:D,height:O}=xe;Js=P,Gs=C,Ks=D,Ys=O}function Xs(i,c,d,m,y,w,x){hn=e\
+t._x=et._y=!1,xl(i,c,d,m,y,w,x,!1,!0);let{left:P,top:C,width:D,height:O}=xe,\
+$=D>0||O>0,Y=Js!=P||Gs!=C||Ks!=D||Ys!=O;if($&&Y&&mr(xe),et.setScale&&$&&Y){l\
+et ue=P,ie=D,ne=C,U=O;if(R.ori==1&&(ue=C,ie=O,ne=P,U=D),Ue&&gn(V,Yt(ue,V),Yt\
+(ue+ie,V)),Je)for(let F in S){let ke=S[F];F!=V&&ke.from==null&&ke.min!=ge&&g\
+n(F,Yt(ne+U,F),Yt(ne,F))}Sl()}else I.lock&&(I._lock=!I._lock,Vn(c,!0,i!=null\
+));i!=null&&(oo(ql,Ul),qo(ql,o,ve,Ce,X,E,null))}function Nc(i,c,d,m,y,w,x){i\
+f(I._lock)return;An(i);let P=hn;if(hn){let C=!0,D=!0,O=10,$,Y;R.ori==0?($=Ue\
+,Y=Je):($=Je,Y=Ue),$&&Y&&(C=ve<=O||ve>=X-O,D=Ce<=O||Ce>=E-O),$&&C&&(ve=ve<go\
+?0:X),Y&&D&&(Ce=Ce<yo?0:E),Vn(null,!0,!0),hn=!1}ve=-10,Ce=-10,me.fill(null),\
+Vn(null,!0,!0),P&&(hn=P)}function ei(i,c,d,m,y,w,x){I._lock||(An(i),sl(),Sl(\
+),i!=null&&qo(ra,o,ve,Ce,X,E,null))}function ti(){L.forEach(Kd),ll(o.width,o\
+.height,!0)}Gn(Hr,So,ti);let wo={};wo.mousedown=Zs,wo.mousemove=Us,wo.mouseu\
+p=Xs,wo.dblclick=ei,wo.setSeries=(i,c,d,m)=>{let y=Ve.match[2];d=y(o,c,d),d!\
+=-1&&Kt(d,m,!0,!1)},rt&&(lt(ta,k,Zs),lt(Hl,k,Us),lt(na,k,i=>{An(i),Ho(!1)}),\
+lt(oa,k,Nc),lt(ra,k,ei),ts.add(o),o.syncRect=Ho);let hr=o.hooks=e.hooks||{};\
+function Ge(i,c,d){yl?jo.push([i,c,d]):i in hr&&hr[i].forEach(m=>{m.call(nul\
+l,o,c,d)})}(e.plugins||[]).forEach(i=>{for(let c in i.hooks)hr[c]=(hr[c]||[]\
+).concat(i.hooks[c])});let ni=(i,c,d)=>d,Ve=je({key:null,setSeries:!1,filter\
+s:{pub:ha,sub:ha},scales:[V,v[1]?v[1].scale:null],match:[ga,ga,ni],values:[n\
+ull,null]},I.sync);Ve.match.length==2&&Ve.match.push(ni),I.sync=Ve;let oi=Ve\
+.key,Pl=du(oi);function qo(i,c,d,m,y,w,x){Ve.filters.pub(i,c,d,m,y,w,x)&&Pl.\
+pub(i,c,d,m,y,w,x)}Pl.sub(o);function Dc(i,c,d,m,y,w,x){Ve.filters.sub(i,c,d\
+,m,y,w,x)&&wo[i](null,c,d,m,y,w,x)}o.pub=Dc;function Ac(){Pl.unsub(o),ts.del\
+ete(o),Tn.clear(),Kl(Hr,So,ti),p.remove(),de?.remove(),Ge("destroy")}o.destr\
+oy=Ac;function Ml(){Ge("init",e,t),As(t||e.data,!1),q[V]?_l(V,q[V]):sl(),ar=\
+xe.show&&(xe.width>0||xe.height>0),Dn=Rt=!0,ll(e.width,e.height)}return v.fo\
+rEach(Ns),L.forEach(fc),n?n instanceof HTMLElement?(n.appendChild(p),Ml()):n\
+(o,Ml):Ml(),o}nt.assign=je;nt.fmtNum=as;nt.rangeNum=qr;nt.rangeLog=Br;nt.ran\
+geAsinh=ss;nt.orient=Yn;nt.pxRatio=fe;nt.join=Hf;nt.fmtDate=cs,nt.tzDate=Zf;\
+nt.sync=du;{nt.addGap=Od,nt.clipGaps=Jr;let e=nt.paths={points:_u};e.linear=\
+wu,e.stepped=$d,e.bars=jd,e.spline=Fd}var ys=50,Yd=new Intl.Collator("en",{n\
+umeric:!0});function Mt(e){let{title:t,columns:n,rows:o,idOf:r,head:l=Su}=e;\
+return o===void 0&&e.hasFailed===!0?null:o?.length?u("table",{"aria-label":t\
+,children:[u("thead",{children:u("tr",{children:n.map(l)})}),u("tbody",{chil\
+dren:o.map(s=>u("tr",{class:r(s)===e.chosenId?"chosen":void 0,children:n.map\
+(({title:a,cell:f,kind:p},h)=>h===0?u("th",{scope:"row",class:p,children:f(s\
+)}):u("td",{class:p,"data-title":a,children:f(s)}))},r(s)))})]}):u("p",{clas\
+s:"empty",children:o===void 0?"Loading\\u2026":e.empty})}function Su({title:\
+e,kind:t}){return u("th",{scope:"col",class:t,children:e})}function Do(e){le\
+t{title:t,columns:n,rows:o,textOf:r}=e,{search:l="",sort:s=e.order,page:a=""\
+}=be.value.query,f=Hn(()=>{let b=l.trim().toLowerCase(),_=o?.filter(k=>r(k).\
+toLowerCase().includes(b));return _&&Zd(_,n,s)},[o,l,s]),p=Math.ceil((f?.len\
+gth??0)/ys),h=Math.max(1,Math.min(Qo(a)??1,p)),g=u("input",{type:"search",pl\
+aceholder:"Search","aria-label":\`Search \${t.toLowerCase()}\`,value:l,onInp\
+ut:b=>Mr(le({search:b.currentTarget.value,page:""}),"replace")});return u(Ne\
+,{title:t,tools:g,children:[u(Mt,{...e,rows:f?.slice((h-1)*ys,h*ys),empty:o?\
+.length===0?e.empty:"Nothing matches the search.",head:b=>Xd(b,s)}),p>1&&u("\
+div",{class:"card-foot",children:[u("span",{class:"note",children:["Page ",j\
+(h)," of ",j(p)]}),u(De,{to:h>1&&le({page:h-1}),children:"Previous"}),u(De,{\
+to:h<p&&le({page:h+1}),children:"Next"})]})]})}function Zd(e,t,n){let{rank:o\
+=()=>0}=t.find(({title:s})=>s===n.replace(/^-/,""))??{},r=n.startsWith("-")?\
+-1:1,l=(s,a)=>typeof s=="string"?Yd.compare(s,String(a)):Number(a)-s;return \
+e.map(s=>({row:s,place:o(s)})).sort((s,a)=>r*l(s.place,a.place)).map(({row:s\
+})=>s)}function Xd(e,t){let{title:n,kind:o,rank:r}=e;if(r===void 0)return Su\
+(e);let s=t===n==(n==="Name")?"ascending":"descending",a=t===n||t===\`-\${n}\
+\`;return u("th",{scope:"col",class:\`sorts \${o??""}\`,"aria-sort":a?s:void\
+ 0,children:u("a",{href:le({sort:t===n?\`-\${n}\`:n,page:""}),children:n})})\
+}var Mu=150,ep=3e4,Pu=matchMedia("(prefers-color-scheme: dark)");function Zn\
+(e){let{title:t,lines:n,points:o=[],format:r}=e,l=He(null),s=He(void 0),[a,f\
+]=$e(void 0);At(()=>{if(l.current===null)return;let _=s.current=new nt(np(e,\
+f),[[]],l.current),k=new ResizeObserver(([M])=>{_.setSize({width:M?.contentR\
+ect.width??0,height:Mu})});k.observe(l.current);let T=()=>_.redraw();return \
+Pu.addEventListener("change",T),()=>{Pu.removeEventListener("change",T),k.di\
+sconnect(),_.destroy()}},[]),At(()=>{let _=n.map((k,T)=>o.map(M=>M.values[T]\
+??null));s.current?.setData([o.map(({atMs:k})=>k),..._])},[o]);let p=o[a??o.\
+length-1],h=n.map(([_,k],T)=>u("span",{class:\`key \${k}\`,children:[_," ",u\
+("b",{children:qe(p?.values[T],r)})]})),g=a!==void 0&&p&&u("span",{class:"no\
+te",children:xn(p.atMs)}),b=o.every(({values:_})=>_.every(k=>k===null));retu\
+rn u(Ne,{title:t,tools:[g,...h],children:[u("div",{class:"plot",role:"img","\
+aria-label":\`\${t} in the last five minutes\`,children:[u("div",{ref:l}),b&\
+&u("p",{class:"note",children:"Nothing measured yet"})]}),e.children&&u("p",\
+{class:"note below",children:e.children}),u(tp,{...e})]})}function tp({title\
+:e,lines:t,points:n=[],format:o}){let[r,l]=$e(!1),s=[{title:"Time",cell:({at\
+Ms:a})=>xn(a)},...t.map(([a],f)=>({title:a,kind:"number",cell:({values:p})=>\
+qe(p[f],o)}))];return u("details",{"aria-label":\`\${e} as a table\`,onToggl\
+e:a=>l(a.currentTarget.open),children:[u("summary",{children:"Show as a tabl\
+e"}),r&&u(Mt,{title:\`\${e}: the means of ten seconds, newest first\`,column\
+s:s,rows:Bi(n,1e4),idOf:({atMs:a})=>a,empty:"Nothing measured yet"})]})}func\
+tion np({lines:e,format:t},n){let o=l=>getComputedStyle(document.body).getPr\
+opertyValue(\`--\${l}\`),r={stroke:()=>o("muted"),font:\`11px \${o("sans")}\`\
+,ticks:{show:!1}};return{width:300,height:Mu,ms:1,padding:[10,28,0,0],legend\
+:{show:!1},cursor:{y:!1,drag:{x:!1,y:!1}},hooks:{setCursor:[({cursor:l})=>n(\
+l.idx??void 0)]},scales:{x:{range:({data:[l]})=>{let s=l[l.length-1]??0;retu\
+rn[Math.min(l[0]??0,s-ep),s]}},y:{range:(l,s,a)=>[0,zi(Math.max(2,a))]}},axe\
+s:[{...r,size:26,space:90,grid:{show:!1},values:(l,s)=>s.map(xn)},{...r,size\
+:62,grid:{stroke:()=>o("line"),width:1},splits:(l,s,a,f)=>[0,f/2,f],values:(\
+l,s)=>s.map(t)}],series:[{},...e.map(([,l])=>({stroke:()=>o(l),width:2,point\
+s:{show:!1},...e.length===1&&{fill:()=>\`\${o(l)}22\`}}))]}}var Cu={records:\
+100,seconds:5},op=6e4;function Tu(e){let{active:t,activeMax:n=0,startsMax:o=\
+0,hasStartsLeft:r=!1}=e;return n>0&&t>=n||o>0&&!r}function Ru(e){let t=e.fil\
+ter(({paused:r})=>!r),n=({waiting:r,workers:l})=>r>0&&l.length===0,o=t.filte\
+r(r=>!n(r)&&r.oldestMs>=op);return{dead:e.filter(({dead:r})=>r>0),skipped:e.\
+filter(({skipped:r})=>r>0),paused:e.filter(({paused:r})=>r),unserved:t.filte\
+r(n),limited:o.filter(Tu),slow:o.filter(r=>!Tu(r))}}function Lu({lag:e,delet\
+ed:t=0},n){return t>0?"deleted":e>=Math.max(Cu.records,Cu.seconds*n)?"behind\
+":void 0}function Ao(...e){let{paused:t,unserved:n,slow:o,limited:r,...l}=Ru\
+(e),s=vt(l.dead,p=>p.dead),a=vt(l.skipped,p=>p.skipped),f=[];if(s>0&&f.push(\
+{tone:"bad",text:tn(s,"dead job")}),a>0&&f.push({tone:"bad",text:tn(a,"skipp\
+ed job")}),t.length>0&&f.push({tone:"warn",text:"Paused"}),n.length>0&&f.pus\
+h({tone:"warn",text:"No workers"}),o.length>0){let p=Math.max(...o.map(h=>h.\
+oldestMs));f.push({tone:"warn",text:\`Jobs wait \${tt(p)}\`})}if(r.length>0)\
+{let p=Math.max(...r.map(h=>h.oldestMs));f.push({tone:"plain",text:\`Limited\
+: jobs wait \${tt(p)}\`})}return f}function _s(e,t){let n=Lu(e,t.rate??0);re\
+turn n==="deleted"?[{tone:"bad",text:"Unread records deleted"}]:n==="behind"\
+?[{tone:"warn",text:"Reader behind"}]:[]}function Zr(e){return e.some(({tone\
+:t})=>t==="bad")?2:Math.min(1,e.length)}function Nu(e,t,n){let o=new Map;for\
+(let s of t??[])s.offset<(o.get(s.log)?.offset??1/0)&&o.set(s.log,s);let r=n\
+ew Map;for(let s of n??[]){let a=r.get(s.log)??[];a.push(s),r.set(s.log,a)}l\
+et l=t!==void 0&&n!==void 0;return e.map(s=>{let a=o.get(s.name),f=a===void \
+0?[]:_s(a,s);return{...s,slowest:a,isChecked:l,concerns:[...Ao(...r.get(s.na\
+me)??[]),...f]}})}var Du=[["Waiting",({waiting:e})=>e],["Active",({active:e}\
+)=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})=>e],["Done",({done:e})\
+=>e],["Workers",({workers:e})=>e.length]],rp=[{title:"Name",cell:({log:e,nam\
+e:t})=>u(K,{children:[u("a",{href:Oe(["logs",e,"queues",t]),children:z(t)}),\
+u("span",{class:"sub",children:z(e)})]}),rank:({name:e})=>e},{title:"Status"\
+,kind:"wide",cell:e=>u(Pn,{of:Ao(e)}),rank:e=>Zr(Ao(e))},...Du.map(([e,t])=>\
+({title:e,kind:"number",cell:n=>j(t(n)),rank:t}))];function or(e){let t=e===\
+void 0?["queues"]:["logs",e,"queues"];return we(t.join("/"),async n=>n.list(\
+...t))}function bs(e){return Du.map(([t,n])=>{let o=e&&vt(e,n);return[t,qe(o\
+,j),t==="Dead"&&!!o&&"bad"]})}function Au(){let e=or();return u(K,{children:\
+[u(xt,{title:"Queues"}),u(ut,{as:"tiles",facts:bs(e.value)}),u(ws,{queues:e}\
+)]})}function ws({queues:e}){return u(K,{children:[u(Ee,{of:e,what:"the queu\
+es"}),u(Do,{title:"All queues",columns:rp,rows:e.value,hasFailed:e.problem!=\
+=void 0,idOf:({id:t})=>t,textOf:({log:t,name:n})=>\`\${t}/\${n}\`,order:"Sta\
+tus",empty:"There are no queues. A queue appears when a worker first uses it\
+."})]})}var vs=({startOffset:e,endOffset:t})=>t-e,Ou=({slowest:e})=>e?.lag??\
+-1,lp=[{title:"Name",cell:({name:e})=>u("a",{href:Oe(["logs",e]),children:z(\
+e)}),rank:({name:e})=>e},{title:"Status",kind:"wide",cell:({concerns:e,isChe\
+cked:t})=>t||e.length>0?u(Pn,{of:e}):"\\u2013",rank:e=>Zr(e.concerns)*1e15+(\
+e.concerns.length>0?Ou(e):0)},{title:"Records/s",kind:"number",cell:({rate:e\
+})=>qe(e,wn),rank:({rate:e})=>e??0},{title:"Records",kind:"number",cell:e=>j\
+(vs(e)),rank:vs},{title:"Size",kind:"number",cell:({bytes:e})=>vn(e),rank:({\
+bytes:e})=>e},{title:"Slowest reader",cell:({name:e,slowest:t})=>t?u("a",{hr\
+ef:Oe(["logs",e],{tab:"cursors"}),children:z(t.name)}):"\\u2013"},{title:"La\
+g",kind:"number",cell:({slowest:e})=>qe(e?.lag,j),rank:Ou}];function Eu({log\
+s:e}){let t=we("cursors",async a=>a.list("cursors"),{isPaused:e.value===void\
+ 0}),n=or(),o=Hn(()=>e.value&&Nu(e.value.logs,t.value,n.value),[e.value,t.va\
+lue,n.value]),r=t.value&&o?.filter(({concerns:a})=>a.length>0).length,l=t.va\
+lue&&vt(t.value,a=>a.lag),s=n.value&&vt(n.value,a=>a.dead);return u(K,{child\
+ren:[u(xt,{title:"Logs"}),u(Ee,{of:e,what:"the logs"}),u(Ee,{of:t,what:"the \
+cursors"}),u(Ee,{of:n,what:"the queues"}),u("div",{class:"summary",children:\
+[u(ut,{as:"tiles",facts:[["Logs",qe(o?.length,j)],["Records",qe(o&&vt(o,vs),\
+j)],["Size",qe(o&&vt(o,({bytes:a})=>a),vn)],["Need attention",qe(r,j),!!r&&"\
+warn"],["Total lag",qe(l,j)],["Dead jobs",qe(s,j),!!s&&"bad"]]}),u(xs,{title\
+:"Appends to all logs",of:e.value})]}),u(Do,{title:"All logs",columns:lp,row\
+s:o,hasFailed:e.problem!==void 0,idOf:({id:a})=>a,textOf:({name:a,slowest:f}\
+)=>\`\${a} \${f?.name??""}\`,order:"Status",empty:"There are no logs that yo\
+u may read."})]})}function xs(e){let t=[["Records/s","blue"]];return u(Zn,{t\
+itle:e.title,lines:t,points:e.of?.points,format:wn})}var sp=1e3,ip=5e3;funct\
+ion Vu(e){let{status:t}=e;if(t===void 0)return u(xt,{title:"Cluster"});let{t\
+one:n,title:o,text:r}=Or(t),l=t.readOnly||t.leader===null;return u(K,{childr\
+en:[u(xt,{title:"Cluster",children:u("span",{class:"note",children:["Id ",u(\
+"code",{children:t.clusterId??"none yet"})]})}),u("p",{id:"verdict",class:\`\
+notice \${n}\`,children:[u("strong",{children:[o,"."]})," ",z(r)]}),u(ut,{as\
+:"tiles",facts:[["Leader",z(t.leader?.name??"none")],["Writes",l?"refused":"\
+accepted",l&&"bad"],["Term",j(t.term)],["Commit index",j(t.commitIndex)],["A\
+pplied index",j(t.appliedIndex)],["End of default",j(t.endOffset)]]}),u(up,{\
+status:t}),u("div",{class:"pair",children:[u(xs,{title:"Appends to all logs"\
+,of:e.logs.value}),u(fp,{status:t})]}),u(dp,{})]})}var Xr=({node:e},t)=>t===\
+e.id&&e.name===vo.value;function $u(e){let t=Yi(e.httpAddr,location);return \
+t===void 0?u(K,{children:z(e.name)}):u("a",{href:t,children:z(e.name)})}func\
+tion ks(e){return e!==null?u(K,{children:j(e)}):u("span",{class:"note",child\
+ren:"unknown"})}var ap=[{title:"Role",cell:({role:e,voter:t})=>u(K,{children\
+:[u("span",{class:\`chip \${e}\`,children:e}),u("span",{class:"sub",children\
+:t?"voter":"no vote"})]})},{title:"Health",cell:({alive:e,lastContactMs:t})=\
+>u(K,{children:[u(ct,{tone:e?"good":"bad",children:e?"reachable":"unreachabl\
+e"}),u("span",{class:"sub",children:t===null?"":t===0?"now":\`\${tt(t)} ago\`\
+})]})},{title:"Lag in entries",kind:"number",cell:({lag:e})=>(e??0)<sp?ks(e)\
+:u("b",{class:"warn",children:ks(e)})},{title:"Match index",kind:"number",ce\
+ll:({matchIndex:e})=>ks(e)},{title:"gRPC address",cell:({rpcAddr:e})=>u("cod\
+e",{children:z(e)})}];function up({status:e}){let{members:t,node:n,leader:o,\
+source:r}=e,l=\`As only \${z(n.name)} sees them, because it has no contact w\
+ith a leader\`,s=r==="leader"?"As the leader sees them":l,a=Xr(e,o?.id)?"As \
+this node, the leader, sees them":s;return u(Ne,{id:"members",title:"Members\
+",tools:u("span",{class:"note",children:a}),children:u(Mt,{title:"Members",c\
+olumns:[{title:"Member",cell:p=>{let h=Object.entries(p.tags??{}).map(g=>g.j\
+oin("="));return u(K,{children:[Xr(e,p.id)?z(p.name):u($u,{...p}),Xr(e,p.id)\
+&&u("span",{class:"note",children:" this node"}),u("code",{class:"sub",child\
+ren:z([p.httpAddr,...h].join(" "))})]})}},...ap],rows:t.toSorted((p,h)=>p.na\
+me.localeCompare(h.name,"en",{numeric:!0})),idOf:({id:p})=>p,empty:"This nod\
+e doesn't belong to a cluster yet."})})}function cp(e,t){let n={atMs:Ze.wall\
+Now(),histogram:qi(e)},{samples:o=[],points:r}=t??{},l=o.filter(f=>f.atMs>=n\
+.atMs-ip),s=l[0]??o.at(-1),a=[.5,.99].map(f=>Wi(s?.histogram,n.histogram,f))\
+.map(f=>f&&f*1e3);return{samples:[...l,n],points:zn(r,{atMs:n.atMs,values:a}\
+)}}function fp({status:e}){let{leader:t}=e,n=Xr(e,t?.id),{value:o,problem:r}\
+=we("metrics",async(s,a)=>cp(await s.text("metrics"),a),{hasRates:!0,weight:\
+4,isPaused:!n});return u(Zn,{title:"Append latency",lines:[["p50","blue"],["\
+p99","amber"]],points:o?.points,format:tt,children:[n?r?.message??"Appends t\
+hat this node answered, estimated from buckets.":"Only the leader measures a\
+ppends.",!n&&t&&u(K,{children:[" See ",u($u,{...t}),"."]})]})}function dp(){\
+let e="cluster/explain",{value:t}=we(e,async o=>o.json(e),{everyMs:1e4});if(\
+!t?.findings.length)return null;let n={error:"bad",warning:"warn",info:"plai\
+n"};return u(Ne,{title:"Findings",children:u("ul",{class:"card-body",childre\
+n:t.findings.map(({code:o,severity:r,detail:l,action:s})=>u("li",{children:[\
+u(ct,{tone:n[r],children:o})," ",z(l),u("span",{class:"sub",children:z(s)})]\
+}))})})}var el=new Ot(void 0),Xn=new Ot(void 0);be.listen(()=>{el.set(void 0\
+),Xn.set(void 0)});var ju="The node hasn't said yet what you may do.",pp={no\
+t_applied:"Nothing was changed.",unknown:"The change may have been made."};f\
+unction tl(e){let t=Ae(["logs",e,"rights"]),{value:n}=we(t,async o=>o.json(t\
+),{everyMs:3e4});return n===void 0?ju:n.reason??void 0}function nl({reason:e\
+}){return e===void 0||e===ju?null:u("p",{class:"notice plain",children:[u("s\
+trong",{children:"You can't change anything here."})," ",e]})}function Ss({d\
+etail:e}){return e>1}function dn(e){let{change:t,refusal:n,question:o}=e,[r,\
+l]=$e(!1),s=async()=>{if(n!==void 0&&Xn.set({tone:"bad",text:n}),!(n!==void \
+0||r)){if(o!==void 0){el.set({...o,change:t});return}l(!0),await Iu(t,void 0\
+),l(!1)}};return u("button",{type:"button",class:e.isDangerous?"danger":void\
+ 0,"aria-label":e.label,"aria-disabled":n!==void 0||r,title:n,onClick:a=>Ss(\
+a)||void s(),onKeyDown:a=>a.repeat&&a.key==="Enter"&&a.preventDefault(),chil\
+dren:e.children})}async function Iu(e,t){Xn.set(void 0);try{Xn.set({tone:"go\
+od",text:await e(t)})}catch(n){let{message:o,outcome:r}=kn(n);Xn.set({tone:"\
+bad",text:\`\${o} \${pp[r??""]??""}\`})}Bn()}function Fu(){let e=qn(el),t=qn\
+(Xn);return u(K,{children:[e&&u(mp,{...e}),u("div",{id:"result",role:"status\
+",children:t&&u("p",{class:\`notice \${t.tone}\`,children:[u("span",{childre\
+n:z(t.text,500)}),u("button",{type:"button",onClick:()=>Xn.set(void 0),child\
+ren:"Dismiss"})]})})]})}function mp({title:e,body:t,verb:n,change:o}){let r=\
+He(null);return en(()=>r.current?.showModal(),[]),u("dialog",{ref:r,"aria-la\
+belledby":"question",onClose:()=>el.set(void 0),children:u("form",{onSubmit:\
+l=>{l.preventDefault(),Iu(o,l.currentTarget),r.current?.close()},children:[u\
+("h2",{id:"question",children:e}),t,u("div",{class:"row end",children:[u("bu\
+tton",{type:"button",onClick:()=>r.current?.close(),children:"Cancel"}),u("b\
+utton",{type:"submit",class:"primary danger",children:n})]})]})})}var hp={no\
+t_applied:"Nothing was appended.",unknown:"It may have been appended. It's s\
+afe to press Append again: nothing is appended twice.",applied:"It was appen\
+ded."},gp="The log was deleted and created again. To append to it, open this\
+ form again.";function Hu(e){let[t]=$e(e.log),n=e.refusal??(t.id===e.log.id?\
+void 0:gp),o=He(null),r=He(void 0),[l,s]=$e(void 0),a=p=>o.current?.querySel\
+ector(\`[name=\${p}]\`)?.focus();en(()=>a("message"),[]);let f=async()=>{if(\
+o.current===null||n!==void 0||l==="busy")return;let p=bp(o.current);if(typeo\
+f p!="string"){a(p.field),s(u("p",{class:"fault",children:z(p.fault)}));retu\
+rn}s("busy"),r.current?.body!==p&&(r.current={body:p,key:\`dashboard-\${Ni.u\
+uid()}\`});let{said:h,isAppended:g}=await wp(t,r.current);g&&(r.current=void\
+ 0),s(h),Bn()};return u(Ne,{id:"append",title:"Append a record",tools:u(De,{\
+to:le({append:""}),children:"Close"}),children:u("form",{ref:o,class:"card-b\
+ody",autocomplete:"off",onKeyDown:p=>yp(p,f),onSubmit:p=>{p.preventDefault()\
+,f()},children:[u(_p,{}),u("div",{class:"row",children:[u("button",{type:"su\
+bmit",class:"primary","aria-disabled":n!==void 0||l==="busy",title:n,onClick\
+:p=>Ss(p)&&p.preventDefault(),children:"Append"}),u("span",{class:"note",chi\
+ldren:n??"or press Ctrl+Enter"})]}),u("div",{role:"status",children:l==="bus\
+y"?"Appending\\u2026":l})]})})}function yp(e,t){if(e.key!=="Enter"||e.isComp\
+osing)return;let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextArea\
+Element||((n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function _p()\
+{return u("div",{class:"fields",children:[u("label",{class:"whole",children:\
+["Value",u("textarea",{name:"message",rows:4,spellcheck:!1})]}),u("label",{c\
+hildren:["Store as",u("select",{name:"form",children:[u("option",{children:"\
+Text"}),u("option",{children:"JSON"})]})]}),u("label",{children:["Key (optio\
+nal)",u("input",{name:"key",type:"text",spellcheck:!1})]}),u("label",{childr\
+en:["Headers (optional)",u("textarea",{name:"headers",rows:1,spellcheck:!1,p\
+laceholder:"name: value"})]})]})}function bp(e){let t=Wt(e,"message"),n=Wt(e\
+,"form")==="JSON";try{n&&JSON.parse(t)}catch(l){return{field:"message",fault\
+:\`This isn't JSON: \${l.message}\`}}let o=new Map;for(let l of Wt(e,"header\
+s").match(/\\S.*/g)??[]){let[,s,a=""]=/^([^:]+):\\s*(.*)$/.exec(l)??[];if(s=\
+==void 0)return{field:"headers",fault:"Write each header as name: value."};i\
+f(o.has(s.trim()))return{field:"headers",fault:"Name each header only once."\
+};o.set(s.trim(),a)}let r=JSON.stringify({json:n,key:Wt(e,"key")||void 0,hea\
+ders:o.size>0?Object.fromEntries(o):void 0});return\`{"message":\${n?t:JSON.\
+stringify(t)},\${r.slice(1)}\`}async function wp({name:e,id:t},n){let o=t===\
+0?"dashboard/append":Ae(["logs",e,"data"],{id:t}),{body:r,key:l}=n,s=Ze.now(\
+);try{let f=await(await Wn(o,{method:"POST",headers:{"Idempotency-Key":l},bo\
+dy:r})).text(),{offset:p,duplicate:h}=JSON.parse(f),g=\` in \${tt(Ze.now()-s\
+)}, on the disks of a majority\`;return{said:u("p",{class:"notice good",chil\
+dren:[h?"Already appended":"Appended"," at offset"," ",u("a",{href:le({tab:"\
+",record:p}),children:j(p)}),h?"":g,"."]}),isAppended:!0}}catch(a){let{messa\
+ge:f,outcome:p}=kn(a);n.isInDoubt||=p==="unknown";let h=n.isInDoubt&&p!=="ap\
+plied"?"unknown":p;return{said:u("p",{class:"notice bad",children:\`\${z(f)}\
+ \${hp[h??""]??""}\`}),isAppended:!1}}}function qu(e){let{log:t,cursors:n}=e\
+;return u(K,{children:[u(Ee,{of:n,what:"the cursors"}),u(Do,{title:"Cursors"\
+,columns:[{title:"Name",cell:({name:r})=>z(r),rank:({name:r})=>r},{title:"St\
+atus",kind:"wide",cell:r=>u(Pn,{of:_s(r,t)})},{title:"Offset",kind:"number",\
+cell:({offset:r})=>u("a",{href:Oe(["logs",t.name],{from:r}),children:j(r)}),\
+rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:({lag:r,deleted:l})=>u\
+(K,{children:[j(r),l!==void 0&&u("small",{children:[u("br",{}),"+ ",j(l)," d\
+eleted"]})]}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>z(r??"\\\
+u2013")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>u(nn,{at:r})},\
+{title:"Actions",kind:"actions",cell:r=>u(vp,{...e,cursor:r})}],rows:n.value\
+,hasFailed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,holder:l})=>\`\
+\${r} \${l??""}\`,order:"Lag",empty:"This log has no cursors. A cursor appea\
+rs when a reader first saves its place."})]})}function vp({log:e,refusal:t,c\
+ursor:n}){let o=z(n.name),r=async a=>{let f=Number(a&&Wt(a,"offset")),p=JSON\
+.stringify({offset:f,reset:!0,id:n.id,logId:e.id});return await Sn(Ae(["logs\
+",e.name,"cursors",n.name]),{method:"PUT",body:p}),\`The cursor \${o} is at \
+offset \${j(f)} now.\`},l=n.holder===null?void 0:"A reader holds this cursor\
+. Stop it first.",s=u(xp,{log:e,cursor:n});return u(dn,{change:r,refusal:t??\
+l,label:\`Reset \${o}\`,question:{title:\`Reset the cursor \${o}?\`,body:s,v\
+erb:"Reset"},children:"Reset"})}function xp(e){let{startOffset:t}=e.log,{off\
+set:n,lag:o,deleted:r=0}=e.cursor,l=Math.max(e.log.endOffset,n+r+o),[s,a]=$e\
+(String(n));return u(K,{children:[u("p",{children:["It is at offset ",j(n),"\
+. If you move it back, its reader gets records again. If you move it forward\
+, its reader skips records."]}),u("p",{children:"Stop its readers first. A r\
+unning Kafka consumer would overwrite the new offset."}),u("label",{children\
+:["New offset",u("input",{name:"offset",type:"number",required:!0,min:t,max:\
+l,value:s,onInput:f=>a(f.currentTarget.value)})]}),u("div",{class:"row",chil\
+dren:[u("button",{type:"button",onClick:()=>a(String(t)),children:["Start: "\
+,j(t)]}),u("button",{type:"button",onClick:()=>a(String(l)),children:["End: \
+",j(l)]})]})]})}var eo={row:300,card:2e4},ol=4096,Wu=200;function rr({record\
+:e,max:t=80}){let{key:n,keyBytes:o}=e;return o!==void 0?u(Ms,{base64:o,max:t\
+/4}):n===void 0||n===""?u("span",{class:"note",children:n===""?"empty":"\\u2\
+013"}):u("code",{children:Ps(n,t)})}function Ps(e,t){return z(e,t)+(e.length\
+>t?"\\u2026":"")}function Ms({base64:e,max:t}){return u(K,{children:[u(ct,{c\
+hildren:"bytes"})," ",u("code",{children:Ii(e,t)})]})}function lr({record:{m\
+essage:e,form:t}}){if(t==="null")return u(ct,{children:"no value"});if(t==="\
+bytes")return u(Ms,{base64:e,max:16});if(e==="")return u("span",{class:"note\
+",children:"empty"});let n=e.length-eo.row;return u(K,{children:[u("code",{c\
+lass:"preview",children:z(e,eo.row)}),n>0&&u("span",{class:"note",children:t\
+n(n,"more character")})]})}function zu(e){let{log:t,offset:n}=e,o=jl(t,{offs\
+et:n}),r=we(o,async a=>Ai(await a.text(o)),{everyMs:1/0}),l=He(null);At(()=>\
+{let a=document.activeElement;return()=>{a instanceof HTMLElement&&a.focus({\
+preventScroll:!0})}},[]),At(()=>{l.current?.contains(document.activeElement)\
+||l.current?.focus()},[n]);let s=u(De,{to:le({record:"",as:""}),children:"Cl\
+ose"});return u("div",{class:"beside",ref:l,tabIndex:-1,children:u(Ne,{id:"r\
+ecord",title:\`Record \${j(n)}\`,tools:s,children:[u(Ee,{of:r,what:"this rec\
+ord"}),r.value&&u(kp,{record:r.value,path:o}),u("div",{class:"card-foot",chi\
+ldren:[u(De,{to:n>t.startOffset&&le({record:n-1}),children:"Previous"}),u(De\
+,{to:n+1<t.endOffset&&le({record:n+1}),children:"Next"}),u(De,{to:t.endOffse\
+t>0&&le({record:t.endOffset-1}),children:"Newest"})]})]})})}function kp({rec\
+ord:e,path:t}){let{timestamp:n,producedAtMs:o,form:r,message:l,headers:s={}}\
+=e,a=Object.entries(s).map(([g,b])=>({name:g,value:b})),f=e.headerList??a,p=\
+[["Time",u(nn,{at:n})]];o!==void 0&&p.push(["Producer's time",Cr(o)]),p.push\
+(["Key",u(rr,{record:e,max:eo.card})]);let h=r==="bytes"?vn(atob(l).length):\
+tn(l.length,"character");return p.push(["Value",r==="null"?u(lr,{record:e}):\
+\`\${r}, \${h}\`]),u("div",{class:"card-body",children:[u(ut,{as:"list",fact\
+s:p}),f.length>0&&u("h3",{children:"Headers"}),f.length>0&&u(ut,{as:"list",f\
+acts:f.slice(0,Wu).map(Sp)}),r!=="null"&&u(Pp,{record:e,path:t}),u("p",{clas\
+s:"note",children:[l.length>eo.card||f.length>Wu?"This is only a part. ":"",\
+u("a",{href:t,onClick:Nr,children:"Show all as JSON"})]})]})}function Sp({na\
+me:e,value:t,encoding:n}){let o=Ps(e,1e3);return t===null?[o,u(ct,{children:\
+"no value"})]:n==="base64"?[o,u(Ms,{base64:t,max:ol})]:[o,u("code",{children\
+:Ps(t,eo.card)})]}function Pp({record:e,path:t}){let{message:n,form:o}=e,r=H\
+n(()=>o==="bytes"?void 0:Vi(n,eo.card),[e]),l=[...r?["JSON"]:[],...o==="byte\
+s"?[]:["Text"],"Bytes"],s=l.find(p=>p===be.value.query.as)??l[0],a={Accept:"\
+application/octet-stream"},f=we(t,async p=>{let h=await p.blob(t,{headers:a}\
+),g=$i(new Uint8Array(await h.slice(0,ol).arrayBuffer()));return h.size>ol?\`\
+\${g}
+\${tn(h.size-ol,"more byte")}\`:g},{everyMs:1/0,isPaused:s!=="Bytes"});retur\
+n u(K,{children:[u("nav",{class:"switch","aria-label":"Show the value as",ch\
+ildren:l.map(p=>u("a",{href:le({as:p}),"aria-current":p===s?"true":void 0,ch\
+ildren:p}))}),u(Ee,{of:f,what:"the bytes"}),u("pre",{tabIndex:0,role:"group"\
 ,"aria-label":"Value",class:s==="Bytes"?"dump":"",children:[s==="JSON"&&r?.m\
-ap(({kind:p,text:h})=>u("span",{class:p,children:J(h)})),s==="Text"&&J(n,Xn.\
-card),s==="Bytes"&&f.value]})]})}var bp=[{title:"Offset",kind:"tight",cell:(\
-{offset:e})=>u("a",{href:ce({record:e}),"aria-label":\`Read offset \${e}\`,c\
-hildren:W(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(Sn,{at:e}\
-)},{title:"Key",cell:e=>u(or,{record:e})},{title:"Value",kind:"wide",cell:e=\
->u(rr,{record:e})}];function Iu({log:e}){let{from:t="",key:n="",record:o=""}\
-=Ce.value.query,r=t==="",l=\`\${t} \${n}\`,[s,a]=Ne(void 0);en(()=>a(void 0)\
-,[l]);let f=s===l,p=Te(l,r?Ui(e,n):Bi(e,t,n),r?{everyMs:500,everyMsMax:3e3,i\
+ap(({kind:p,text:h})=>u("span",{class:p,children:z(h)})),s==="Text"&&z(n,eo.\
+card),s==="Bytes"&&f.value]})]})}var Mp=[{title:"Offset",kind:"tight",cell:(\
+{offset:e})=>u("a",{href:le({record:e}),"aria-label":\`Read offset \${e}\`,c\
+hildren:j(e)})},{title:"Time",kind:"tight",cell:({timestamp:e})=>u(nn,{at:e}\
+)},{title:"Key",cell:e=>u(rr,{record:e})},{title:"Value",kind:"wide",cell:e=\
+>u(lr,{record:e})}];function Bu({log:e}){let{from:t="",key:n="",record:o=""}\
+=be.value.query,r=t==="",l=\`\${t} \${n}\`,[s,a]=$e(void 0);en(()=>a(void 0)\
+,[l]);let f=s===l,p=we(l,r?Gi(e,n):Ji(e,t,n),r?{everyMs:500,everyMsMax:3e3,i\
 sPaused:f}:{everyMs:1/0}),{value:h,problem:g}=p,b=f?"Paused":h&&!g?"Live":"C\
-onnecting",y=Bo(o),S=r&&u(Y,{children:[u(ct,{tone:b==="Live"?"good":"plain",\
+onnecting",_=Qo(o),k=r&&u(K,{children:[u(ct,{tone:b==="Live"?"good":"plain",\
 children:b}),u("button",{type:"button",onClick:()=>a(f?void 0:l),children:f?\
 "Resume":"Pause"})]}),T=r?h?.records.at(-1)?.offset:void 0;return u("div",{c\
-lass:y===void 0?"split":"split open",children:[y!==void 0&&u(Fu,{log:e,offse\
-t:y}),u(Oe,{id:"records",title:r?"Newest records":"Records",tools:S,children\
-:[u("div",{class:"toolbar",children:[u(kp,{}),u(wp,{log:e,page:h})]}),u(Ie,{\
-of:p,what:"the records"}),u(Ut,{title:r?"Records, newest first":"Records, ol\
-dest first",columns:bp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
-et:M})=>M,chosenId:y,empty:r?"There are no records yet.":"There are no recor\
-ds on this page.",hasFailed:g!==void 0})]}),u(Er,{text:T===void 0?"":\`Newes\
-t offset: \${T}.\`,everyMs:2e4})]})}function wp(e){let{from:t="",key:n=""}=C\
+lass:_===void 0?"split":"split open",children:[_!==void 0&&u(zu,{log:e,offse\
+t:_}),u(Ne,{id:"records",title:r?"Newest records":"Records",tools:k,children\
+:[u("div",{class:"toolbar",children:[u(Rp,{}),u(Cp,{log:e,page:h})]}),u(Ee,{\
+of:p,what:"the records"}),u(Mt,{title:r?"Records, newest first":"Records, ol\
+dest first",columns:Mp,rows:r?h?.records.toReversed():h?.records,idOf:({offs\
+et:M})=>M,chosenId:_,empty:r?"There are no records yet.":"There are no recor\
+ds on this page.",hasFailed:g!==void 0})]}),u(Vr,{text:T===void 0?"":\`Newes\
+t offset: \${T}.\`,everyMs:2e4})]})}function Cp(e){let{from:t="",key:n=""}=b\
 e.value.query,{log:o,page:r}=e,l=r?.records[0]?.offset??Math.min(r?.next??0,\
 o.endOffset),s=\`before:\${l}\`,a=r?.next??1/0;return u("nav",{class:"row","\
-aria-label":"Pages of records",children:[n!==""&&u(Fe,{to:ce({key:"",from:""\
-}),children:["Clear key ",J(n,30)]}),u(Fe,{to:t!=="earliest"&&ce({from:"earl\
-iest"}),children:"Oldest"}),u(Fe,{to:n===""&&l>o.startOffset&&ce({from:s}),c\
-hildren:"Older"}),u(Fe,{to:t!==""&&a<o.endOffset&&ce({from:a}),children:"New\
-er"}),u(Fe,{to:t!==""&&ce({from:""}),children:"Follow"})]})}function vp(e,t)\
-{if(e==="Key")return ce({key:t,from:"",record:""});if(e==="Offset"){let o=Bo\
-(t);return o===void 0?void 0:ce({key:"",from:o,record:o})}let n=new Date(t);\
-if(!Number.isNaN(n.getTime()))return ce({from:\`timestamp:\${n.toISOString()\
-}\`,record:""})}function kp(){let[e,t]=Ne(Ce.value.query.key?"Key":"Offset")\
-,[n,o]=Ne(!1),r=s=>{let a=vp(e,Wt(s,"place"));o(a===void 0),a!==void 0&&Pr(a\
+aria-label":"Pages of records",children:[n!==""&&u(De,{to:le({key:"",from:""\
+}),children:["Clear key ",z(n,30)]}),u(De,{to:t!=="earliest"&&le({from:"earl\
+iest"}),children:"Oldest"}),u(De,{to:n===""&&l>o.startOffset&&le({from:s}),c\
+hildren:"Older"}),u(De,{to:t!==""&&a<o.endOffset&&le({from:a}),children:"New\
+er"}),u(De,{to:t!==""&&le({from:""}),children:"Follow"})]})}function Tp(e,t)\
+{if(e==="Key")return le({key:t,from:"",record:""});if(e==="Offset"){let o=Qo\
+(t);return o===void 0?void 0:le({key:"",from:o,record:o})}let n=new Date(t);\
+if(!Number.isNaN(n.getTime()))return le({from:\`timestamp:\${n.toISOString()\
+}\`,record:""})}function Rp(){let[e,t]=$e(be.value.query.key?"Key":"Offset")\
+,[n,o]=$e(!1),r=s=>{let a=Tp(e,Wt(s,"place"));o(a===void 0),a!==void 0&&Mr(a\
 )},l={name:"place","aria-label":e,"aria-invalid":n};return u("form",{class:"\
 row",autocomplete:"off",onSubmit:s=>{s.preventDefault(),r(s.currentTarget)},\
 children:[u("select",{"aria-label":"Jump to",value:e,onChange:s=>{t(s.curren\
@@ -1605,149 +1609,194 @@ lue:s,children:s}))}),e==="Time"?u("input",{...l,type:"datetime-local",step:\
 1},e):u("input",{...l,type:"text",placeholder:e==="Key"?"order-7":"0"},e),u(\
 "button",{type:"submit",children:"Go"}),n&&u("p",{class:"fault",role:"alert"\
 ,children:e==="Time"?"Enter a day and a time.":"An offset is a whole number \
-from 0."})]})}function Wu({name:e}){let t=Ye(["logs",e]),n=Te(t,async(h,g)=>\
-Nr([await h.json(t)],g)),o=el(e),r=n.problem?.code==="unknown-log",l=n.value\
-?.logs[0],s=r?void 0:l,[,a,f]=/^(.+)~(\\d+)$/.exec(e)??[],p=Ce.value.query.a\
-ppend!==void 0;return u(Y,{children:[u(kt,{title:e,above:[["Logs",je([])]],b\
-eside:a&&u(ct,{children:["Partition ",f," of a Kafka topic"]}),children:s&&u\
-("a",{class:"button primary",href:ce({append:p?"":1}),"aria-expanded":p,chil\
-dren:"Append a record"})}),u(Ie,{of:r?{problem:n.problem}:n,what:"this log"}\
-),u(tl,{reason:o}),p&&l&&u($u,{log:l,refusal:o}),s&&u(Sp,{log:s,refusal:o},s\
-.id)]})}function Sp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,l=T\
-e(n,async h=>h.list("logs",n,"cursors")),s=nr(n),a=Ce.value.query.tab,f=["cu\
-rsors","queues","settings"].find(h=>h===a)??"records",p=l.value?.length?Math\
-.max(...l.value.map(h=>h.lag)):void 0;return u(Y,{children:[u(ut,{as:"tiles"\
-,facts:[["Records/s",He(t.rate,yn)],["Records",W(r-o)],["Size",bn(t.bytes)],\
-["Start offset",W(o)],["End offset",W(r)],["Largest lag",He(p,W)]]}),u(Dr,{c\
-urrent:f,tabs:[["records","Records"],["cursors","Cursors",He(l.value?.length\
-,W)],["queues","Queues",He(s.value?.length,W)],["settings","Settings"]]}),f=\
-=="records"&&u(Iu,{log:t}),f==="cursors"&&u(ju,{...e,cursors:l}),f==="queues\
-"&&u(bs,{queues:s}),f==="settings"&&u(xp,{log:t})]})}function xp({log:e}){le\
-t{id:t,retentionMs:n,retentionBytes:o,keys:r}=e;return u(Oe,{title:"Settings\
-",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["Rete\
-ntion by age",n===0?"no limit":at(n)],["Retention by size",o===0?"no limit":\
-bn(o)],["Index by key",r===!0?"on":"off"],["Id",t]]})})})}var zu=\`
+from 0."})]})}var Lp=50,Qu=30,Np=Object.entries({h:36e5,min:6e4,s:1e3});func\
+tion Ju(e){let{log:t}=e,{from:n}=be.value.query,o={logId:t.id,after:n,limit:\
+Lp},r=Ae(["logs",t.name,"schedules"],o),l=we(r,async f=>f.json(r)),s=[{title\
+:"Name",cell:f=>u(Dp,{...f})},{title:"Rule",kind:"wide",cell:f=>u(Op,{...f})\
+},{title:"Next run",kind:"tight",cell:({nextMs:f})=>Uu(f)},{title:"Last run"\
+,kind:"tight",cell:({lastMs:f})=>Uu(f)},{title:"Last record",kind:"number",c\
+ell:({lastOffset:f})=>f===null?"\\u2013":u("a",{href:Oe(["logs",t.name],{fro\
+m:f,record:f}),children:j(f)})},{title:"Actions",kind:"actions",cell:({name:\
+f})=>u(Ep,{...e,name:f})}],a=l.value?.next??void 0;return u(Ne,{id:"schedule\
+s",title:"Schedules",children:[u(Ee,{of:l,what:"the schedules"}),u(Mt,{title\
+:"Schedules",columns:s,rows:l.value?.schedules,hasFailed:l.problem!==void 0,\
+idOf:({name:f})=>f,empty:\`This log has no \${n===void 0?"":"more "}schedule\
+s.\`}),(n!==void 0||a!==void 0)&&u("div",{class:"card-foot",children:[u(De,{\
+to:n!==void 0&&le({from:""}),children:"First"}),u(De,{to:a!==void 0&&le({fro\
+m:a}),children:"Next"})]})]})}function Uu(e){return e===null?"\\u2013":u(nn,\
+{at:new Date(e).toISOString()})}function Dp({name:e,key:t}){let n=z(t,Qu)+(t\
+.length>Qu?"\\u2026":"");return u(K,{children:[z(e)," ",t!==e&&u("span",{cla\
+ss:"sub",children:["key ",n]})]})}function Ap(e){let[t,n]=Np.find(([,o])=>e%\
+o===0)??["ms",1];return\`\${j(e/n)} \${t}\`}function Op({cron:e,timeZone:t="\
+UTC",everyMs:n=0}){return e===void 0?u(K,{children:["every ",Ap(n)]}):u(K,{c\
+hildren:[u("code",{children:z(e,200)})," ",u("span",{class:"sub",children:z(\
+t)})]})}function Ep({log:e,refusal:t,name:n}){let o=z(n),r=async()=>{let s=A\
+e(["logs",e.name,"schedules",n],{logId:e.id});return await Sn(s,{method:"DEL\
+ETE"}),\`Deleted the schedule \${o}.\`},l=u("p",{children:"Its records stay \
+in the log. A program that declares it at its start will create it again."})\
+;return u(dn,{change:r,refusal:t,label:\`Delete \${o}\`,question:{title:\`De\
+lete the schedule \${o}?\`,body:l,verb:"Delete"},isDangerous:!0,children:"De\
+lete"})}function Gu({name:e}){let t=Ae(["logs",e]),n=we(t,async(h,g)=>Ar([aw\
+ait h.json(t)],g)),o=tl(e),r=n.problem?.code==="unknown-log",l=n.value?.logs\
+[0],s=r?void 0:l,[,a,f]=/^(.+)~(\\d+)$/.exec(e)??[],p=be.value.query.append!\
+==void 0;return u(K,{children:[u(xt,{title:e,above:[["Logs",Oe([])]],beside:\
+a&&u(ct,{children:["Partition ",f," of a Kafka topic"]}),children:s&&u("a",{\
+class:"button primary",href:le({append:p?"":1}),"aria-expanded":p,children:"\
+Append a record"})}),u(Ee,{of:r?{problem:n.problem}:n,what:"this log"}),u(nl\
+,{reason:o}),p&&l&&u(Hu,{log:l,refusal:o}),s&&u(Vp,{log:s,refusal:o},s.id)]}\
+)}function Vp(e){let{log:t}=e,{name:n,startOffset:o,endOffset:r}=t,l=we(n,as\
+ync h=>h.list("logs",n,"cursors")),s=or(n),a=be.value.query.tab,f=["cursors"\
+,"queues","schedules","settings"].find(h=>h===a)??"records",p=l.value?.lengt\
+h?Math.max(...l.value.map(h=>h.lag)):void 0;return u(K,{children:[u(ut,{as:"\
+tiles",facts:[["Records/s",qe(t.rate,wn)],["Records",j(r-o)],["Size",vn(t.by\
+tes)],["Start offset",j(o)],["End offset",j(r)],["Largest lag",qe(p,j)]]}),u\
+(Er,{current:f,tabs:[["records","Records"],["cursors","Cursors",qe(l.value?.\
+length,j)],["queues","Queues",qe(s.value?.length,j)],["schedules","Schedules\
+"],["settings","Settings"]]}),f==="records"&&u(Bu,{log:t}),f==="cursors"&&u(\
+qu,{...e,cursors:l}),f==="queues"&&u(ws,{queues:s}),f==="schedules"&&u(Ju,{.\
+..e}),f==="settings"&&u($p,{log:t})]})}function $p({log:e}){let{id:t,retenti\
+onMs:n,retentionBytes:o,keys:r}=e;return u(Ne,{title:"Settings",children:u("\
+div",{class:"card-body",children:u(ut,{as:"list",facts:[["Retention by age",\
+n===0?"no limit":tt(n)],["Retention by size",o===0?"no limit":vn(o)],["Index\
+ by key",r===!0?"on":"off"],["Id",t]]})})})}var Oo=1440*60*1e3,Ku={activeMax\
+:0,startsMax:0,startsPerMs:1e3,only:"all"},ny={attempts:5,backoffMs:1e3,back\
+offMsMax:6e5,leaseMs:1e4,deadMs:14*Oo,order:"key",paused:!1},oy={attempts:{m\
+inimum:1,maximum:1e3},backoffMs:{minimum:0,maximum:Oo},backoffMsMax:{minimum\
+:0,maximum:Oo},leaseMs:{minimum:100,maximum:36e5},deadMs:{minimum:1,maximum:\
+36500*Oo},activeMax:{minimum:0,maximum:1e6},startsMax:{minimum:0,maximum:1e9\
+},startsPerMs:{minimum:1,maximum:Oo},delayMs:{minimum:0,maximum:366*Oo},max:\
+{minimum:0,maximum:1e3},concurrency:{minimum:1,maximum:1e3},waitMs:{minimum:\
+0,maximum:6e4},limit:{minimum:1,maximum:1e3},items:{minimum:0,maximum:1e4}};\
+var Yu=\`
 --
-\`;function qu(e){let t=e?.lastIndexOf(zu)??-1;return e===null||t<0?{error:e\
-}:{error:e.slice(0,t),errorDetails:e.slice(t+zu.length)}}function Bu({error:\
+\`;function Zu(e){let t=e?.lastIndexOf(Yu)??-1;return e===null||t<0?{error:e\
+}:{error:e.slice(0,t),errorDetails:e.slice(t+Yu.length)}}function Xu({error:\
 e,errorDetails:t=""}){let[n=""]=(e??"").trim().split(/\\r?\\n/,1),o=t.split(\
 \`
 \`),[r="",l=""]=/\\[(.+)\\]$/.exec(o[0]??"")??[],s=o.findLast(f=>f.startsWit\
 h("caused by ")),a=n.includes(l)?n:\`\${n} \${r}\`;return s===void 0||s.ends\
-With(n)?a:\`\${a}, \${s}\`}var Pp=25,Gu={dead:{title:"Dead jobs",time:"Died"\
+With(n)?a:\`\${a}, \${s}\`}var jp=25,Cs={dead:{title:"Dead jobs",time:"Died"\
 ,run:"Retry",route:"retry"},delayed:{title:"Delayed jobs",time:"Due",run:"Ru\
-n",route:"run"}};function Qu(e){let{queue:t,state:n}=e,{from:o}=Ce.value.que\
-ry,r={id:t.id,from:o,limit:Pp},l=Ye(["logs",t.log,"queues",t.name,n],r),s=Te\
-(l,async g=>Tr(await g.text(l))),{title:a,time:f}=Gu[n],p=[{title:"Offset",k\
-ind:"tight",cell:({offset:g})=>u("a",{href:je(["logs",t.log],{from:g,record:\
-g}),children:W(g)})},{title:"Key",cell:g=>u(or,{record:g})},{title:"Value an\
-d last error",kind:"wide",cell:g=>u(Y,{children:[u(rr,{record:g}),g.error!=n\
-ull&&u(Cp,{text:g.error})]})},{title:"Attempts",kind:"number",cell:({attempt\
-:g=0})=>W(g)},{title:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(Sn,{at:g\
-??b})},{title:"Actions",kind:"actions",cell:({offset:g})=>u(Uu,{...e,offset:\
-g})}],h=s.value?.next??void 0;return u(Oe,{id:"jobs",title:a,tools:t[n]>0&&u\
-(Uu,{...e}),children:[u(Ie,{of:s,what:"the jobs"}),u(Ut,{title:a,columns:p,r\
-ows:s.value?.records,hasFailed:s.problem!==void 0,idOf:({offset:g})=>g,empty\
-:\`There are no \${o===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==vo\
-id 0)&&u("div",{class:"card-foot",children:[u(Fe,{to:o!==void 0&&ce({from:""\
-}),children:"First"}),u(Fe,{to:h!==void 0&&ce({from:h}),children:"Next"})]})\
-]})}function Uu({queue:e,state:t,refusal:n,offset:o}){let{run:r,route:l}=Gu[\
-t],s=o===void 0,a=s?\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues\
-",e.name,t],p=async(y,S)=>{let T=await vo(Ye(S,{id:e.id,offsets:o}),{method:\
-y});return tn(JSON.parse(await T.text()).count,"job")},h=s?\`The queue has \$\
-{tn(e[t],\`\${t} job\`)}. \`:"",g=u("p",{children:[h,"Workers get them as so\
-on as they are free."]}),b=u("p",{children:[h,"A dropped job never runs agai\
-n. Its record stays in the log."]});return u(Y,{children:[u(Zn,{change:async\
-()=>\`\${await p("POST",[...f,l])} will run now.\`,refusal:n,label:\`\${r} \$\
-{a}\`,...s&&{question:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:s?\`\$\
-{r} all\`:r}),u(Zn,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,ref\
-usal:n,label:\`Drop \${a}\`,question:{title:\`Drop \${a}?\`,body:b,verb:"Dro\
-p"},isDangerous:!0,children:s?"Drop all":"Drop"})]})}function Cp({text:e}){l\
-et t=Bu(qu(e));return u(Y,{children:[u("code",{class:"error",children:J(t)})\
-,t!==e&&u("details",{children:[u("summary",{children:"Show the whole error"}\
-),u("code",{class:"error",children:J(e)})]})]})}var Tp=[["Waiting","blue"],[\
-"Active","green"],["Delayed","amber"],["Dead","red"]];function Mp(e,t){let n\
-=t?.queue.id===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:l,delayed:s,de\
-ad:a,done:f}=e,p=Uo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));retur\
-n{queue:e,jobs:Wn(n?.jobs,{atMs:o,values:[r,l,s,a]}),rates:Wn(n?.rates,{atMs\
-:o,values:[p]})}}function Ku({log:e,name:t}){let n=Ye(["logs",e,"queues",t])\
-,o=Te(n,async(h,g)=>Mp(await h.json(n),g)),r=el(e),l=o.problem?.code.startsW\
-ith("unknown-")===!0,s=l?void 0:o.value,a=s?.queue,f=async()=>{let h=JSON.st\
-ringify({id:a?.id,paused:!a?.paused});return await vo(n,{method:"PUT",body:h\
-}),a?.paused?"The queue runs again.":"The queue is paused. Active jobs finis\
-h."},p=[["Queues",je(["queues"])],[e,je(["logs",e],{tab:"queues"})]];return \
-u(Y,{children:[u(kt,{title:t,above:p,beside:a&&u(kn,{of:Oo(a)}),children:a&&\
-u(Zn,{change:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ie,{of:l?{\
-problem:o.problem}:o,what:"this queue"}),u(tl,{reason:r}),s&&u(Rp,{...s,refu\
-sal:r},a?.id)]})}function Rp(e){let{queue:t,refusal:n}=e,o=Ce.value.query.ta\
-b,r=["delayed","workers","settings"].find(s=>s===o)??"dead",l=t.waiting===0?\
-"\\u2013":at(t.oldestMs);return u(Y,{children:[u(ut,{as:"tiles",facts:[...ys\
-([t]).slice(0,-1),["Oldest waiting",l]]}),u("div",{class:"pair",children:[u(\
-Jn,{title:"Jobs",lines:Tp,points:e.jobs,format:yn}),u(Jn,{title:"Done",lines\
-:[["Jobs/s","green"]],points:e.rates,format:yn})]}),u(Dr,{current:r,tabs:[["\
-dead","Dead",W(t.dead)],["delayed","Delayed",W(t.delayed)],["workers","Worke\
-rs",W(t.workers.length)],["settings","Settings"]]}),(r==="dead"||r==="delaye\
-d")&&u(Qu,{queue:t,state:r,refusal:n}),r==="workers"&&u(Oe,{title:"Workers",\
-children:u(Ut,{title:"Workers",columns:[{title:"Name",cell:({name:s})=>J(s)}\
-,{title:"Active jobs",kind:"number",cell:({active:s})=>W(s)}],rows:t.workers\
-.map((s,a)=>({...s,at:a})),idOf:({at:s})=>s,empty:"No worker is connected."}\
-)}),r==="settings"&&u(Lp,{queue:t})]})}function Lp({queue:e}){return u(Oe,{t\
-itle:"Settings",children:u("div",{class:"card-body",children:u(ut,{as:"list"\
-,facts:[["Attempts",W(e.attempts)],["First backoff",at(e.backoffMs)],["Longe\
-st backoff",at(e.backoffMsMax)],["Lease",at(e.leaseMs)],["Dead jobs stay",at\
-(e.deadMs)],["Order",e.order==="key"?"by key":"none"],["Id",e.id]]})})})}fun\
-ction Ju(e){let t=$e(null);return en(()=>{document.title=\`\${e.server}: Tok\
-en needed \\xB7 proglog\`,t.current?.focus()},[e.server]),u("main",{class:"s\
-ign-in",children:u("form",{class:"card card-body",autocomplete:"off",onSubmi\
-t:n=>{n.preventDefault(),$i(Wt(n.currentTarget,"token").trim())},children:[u\
-("img",{src:"dashboard/icon.svg",alt:"",width:"40",height:"40"}),u("h1",{chi\
-ldren:[e.server," needs a token"]}),u("p",{class:"note",id:"token-note",chil\
-dren:"A token is a secret from the cluster's access file. This page keeps it\
- until you close the tab."}),u("label",{children:["Token",u("input",{ref:t,n\
-ame:"token",type:"password",autocomplete:"off",required:!0,"aria-invalid":e.\
-isRefused,"aria-describedby":"token-fault token-note"})]}),e.isRefused&&u("p\
-",{id:"token-fault",class:"fault",children:"The node doesn't accept this tok\
-en."}),u("button",{type:"submit",class:"primary",children:"Continue"})]})})}\
-var Ap=[["Logs",[],"M4 6h16M4 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4\
- 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4z\
-M4 14h16v7H4zM8 7.5h.1M8 17.5h.1"]];function Np(){let{state:e,token:t}=Fn(an\
-),n=Fn(wo);return e!=="open"?u(Ju,{server:n,isRefused:e==="refused"}):u(Op,{\
-server:n,hasToken:t!==""})}function Op(e){let{path:t}=Fn(Ce),n=Te("cluster",\
-async f=>f.json("cluster",{timeoutMs:5e3})),o=n.value&&Or(n.value),r=n.probl\
-em!==void 0,l=$e(null),s=t.join("/"),a=$e(s);return Nt(()=>{let f=r?"No answ\
-er":\`\${e.server}: \${o?.title??"Connecting"}\`;document.title=[f,...t.slic\
-e(-1),"proglog"].join(" \\xB7 "),a.current!==s&&(a.current=s,l.current?.focu\
-s(),scrollTo(0,0))}),u("div",{class:r?"frame stale":"frame",children:[u("but\
-ton",{type:"button",class:"skip",onClick:()=>l.current?.focus(),children:"Sk\
-ip to the content"}),u(Ep,{...e,cluster:n,verdict:o}),u("main",{ref:l,tabInd\
-ex:-1,children:[r&&u(Vp,{cluster:n}),!r&&o&&o.tone!=="good"&&s!=="cluster"&&\
-u("p",{class:\`notice \${o.tone}\`,children:[u("strong",{children:[o.title,"\
-."]})," ",J(o.text)]}),u(Dp,{status:n.value})]}),u("footer",{children:["clus\
-ter","metrics","readyz?verbose","openapi.json"].map(f=>u("a",{href:f,onClick\
-:Lr,children:["/",f.replace("?verbose","")]}))}),u(Vu,{}),u(Er,{text:o&&!r?\`\
-\${o.title}. \${o.text}\`:"",everyMs:4e3})]})}function Dp({status:e}){let{pa\
-th:t}=Ce.value,[n,o,r,l]=t,s=Te("logs",async(a,f)=>Nr(await a.list("logs"),f\
-),{hasRates:!0,isPaused:o!==void 0||n==="queues"});if(o===void 0){if(n===voi\
-d 0||n==="logs")return u(Au,{logs:s});if(n==="queues")return u(Ru,{});if(n==\
-="cluster")return u(Nu,{status:e,logs:s})}else if(n==="logs"){let a=t.join("\
-/");if(r===void 0)return u(Wu,{name:o},a);if(r==="queues"&&l)return u(Ku,{lo\
-g:o,name:l},a)}return u(kt,{title:"There is no such page",above:[["Logs",je(\
-[])]]})}function Ep(e){let{path:t}=Ce.value,{problem:n,atMs:o}=e.cluster,r=t\
-[2]??(t[0]==="logs"?void 0:t[0]),l=o===void 0?"No answer":\`As of \${wn(o)}\`\
-;return u("header",{children:[u("a",{class:"brand",href:je([]),children:[u("\
-img",{src:"dashboard/icon.svg",alt:"",width:"28",height:"28"})," proglog"]})\
-,u("nav",{"aria-label":"Sections",children:Ap.map(([s,a,f])=>u("a",{href:je(\
-a),"aria-current":a[0]===r?"page":void 0,children:[u("svg",{viewBox:"0 0 24 \
-24","aria-hidden":"true",children:u("path",{d:f})}),s]}))}),u("div",{class:"\
-server",children:[u("span",{id:"server",children:e.server}),u("span",{id:"he\
-alth",children:n===void 0?u(ct,{tone:e.verdict?.tone??"plain",children:e.ver\
-dict?\`Cluster: \${e.verdict.title}\`:"Connecting"}):u(ct,{tone:"bad",childr\
-en:l})}),e.hasToken&&u("button",{type:"button",onClick:ji,children:"Forget t\
-he token"})]})]})}function Vp({cluster:{atMs:e,problem:t}}){return u("div",{\
-class:"notice bad banner",role:"alert",children:[u("p",{children:[u("strong"\
-,{children:e===void 0?"No answer.":"Connection lost."})," ",J(t?.message??""\
-,500)," The page keeps asking."," ",e!==void 0&&\`It shows data from \${wn(e\
-)}.\`]}),u("button",{type:"button",onClick:zn,children:"Retry now"})]})}mi(u\
-(Np,{}),document.getElementById("app")??document.body);
+n",route:"run"},waiting:{title:"Waiting jobs",time:"Due",run:void 0,route:""\
+},active:{title:"Active jobs",time:"Due",run:void 0,route:""}},Ts=Object.key\
+s(Cs),Ip={title:"Worker",cell:({worker:e="\\u2013"})=>z(e)};function tc(e){l\
+et{queue:t,state:n}=e,{from:o}=be.value.query,r={id:t.id,from:o,limit:jp},l=\
+Ae(["logs",t.log,"queues",t.name,n],r),s=we(l,async g=>Tr(await g.text(l))),\
+{title:a,time:f}=Cs[n],p=[{title:"Offset",kind:"tight",cell:({offset:g})=>u(\
+"a",{href:Oe(["logs",t.log],{from:g,record:g}),children:j(g)})},{title:"Key"\
+,cell:g=>u(rr,{record:g})},{title:"Value and last error",kind:"wide",cell:g=\
+>u(K,{children:[u(lr,{record:g}),g.error!=null&&u(Fp,{text:g.error})]})},...\
+n==="active"?[Ip]:[],{title:"Attempts",kind:"number",cell:({attempt:g=0})=>j\
+(g)},{title:f,kind:"tight",cell:({diedAt:g,dueAt:b=""})=>u(nn,{at:g??b})},{t\
+itle:"Actions",kind:"actions",cell:({offset:g})=>u(ec,{...e,offset:g})}],h=s\
+.value?.next??void 0;return u(Ne,{id:"jobs",title:a,tools:t[n]>0&&u(ec,{...e\
+}),children:[u(Ee,{of:s,what:"the jobs"}),u(Mt,{title:a,columns:p,rows:s.val\
+ue?.records,hasFailed:s.problem!==void 0,idOf:({offset:g})=>g,empty:\`There \
+are no \${o===void 0?"":"more "}\${n} jobs.\`}),(o!==void 0||h!==void 0)&&u(\
+"div",{class:"card-foot",children:[u(De,{to:o!==void 0&&le({from:""}),childr\
+en:"First"}),u(De,{to:h!==void 0&&le({from:h}),children:"Next"})]})]})}funct\
+ion ec({queue:e,state:t,refusal:n,offset:o}){let{run:r,route:l}=Cs[t],s=o===\
+void 0,a=s?\`all \${t} jobs\`:\`job \${o}\`,f=["logs",e.log,"queues",e.name,\
+t],p=async(k,T)=>{let M=await Sn(Ae(T,{id:e.id,offsets:o}),{method:k});retur\
+n tn(JSON.parse(await M.text()).count,"job")},h=s?\`The queue has \${tn(e[t]\
+,\`\${t} job\`)}. \`:"",g=u("p",{children:[h,"Workers get them as soon as th\
+ey are free."]}),_=u("p",{children:[h,t==="active"&&"The worker is told to s\
+top, but may have done the work. ","A dropped job never runs again. Its reco\
+rd stays in the log."]});return u(K,{children:[r&&u(dn,{change:async()=>\`\$\
+{await p("POST",[...f,l])} will run now.\`,refusal:n,label:\`\${r} \${a}\`,.\
+..s&&{question:{title:\`\${r} \${a}?\`,body:g,verb:r}},children:s?\`\${r} al\
+l\`:r}),u(dn,{change:async()=>\`Dropped \${await p("DELETE",f)}.\`,refusal:n\
+,label:\`Drop \${a}\`,question:{title:\`Drop \${a}?\`,body:_,verb:"Drop"},is\
+Dangerous:!0,children:s?"Drop all":"Drop"})]})}function Fp({text:e}){let t=X\
+u(Zu(e));return u(K,{children:[u("code",{class:"error",children:z(t)}),t!==e\
+&&u("details",{children:[u("summary",{children:"Show the whole error"}),u("c\
+ode",{class:"error",children:z(e)})]})]})}var Hp=[["Waiting","blue"],["Activ\
+e","green"],["Delayed","amber"],["Dead","red"]];function qp(e,t){let n=t?.qu\
+eue.id===e.id?t:void 0,o=Ze.wallNow(),{waiting:r,active:l,delayed:s,dead:a,d\
+one:f}=e,p=Uo(f-(n?.queue.done??0),o-(n?.rates.at(-1)?.atMs??o));return{queu\
+e:e,jobs:zn(n?.jobs,{atMs:o,values:[r,l,s,a]}),rates:zn(n?.rates,{atMs:o,val\
+ues:[p]})}}function nc({log:e,name:t}){let n=Ae(["logs",e,"queues",t]),o=we(\
+n,async(h,g)=>qp(await h.json(n),g)),r=tl(e),l=o.problem?.code.startsWith("u\
+nknown-")===!0,s=l?void 0:o.value,a=s?.queue,f=async()=>{let h=JSON.stringif\
+y({id:a?.id,paused:!a?.paused});return await Sn(n,{method:"PUT",body:h}),a?.\
+paused?"The queue runs again.":"The queue is paused. Active jobs finish."},p\
+=[["Queues",Oe(["queues"])],[e,Oe(["logs",e],{tab:"queues"})]];return u(K,{c\
+hildren:[u(xt,{title:t,above:p,beside:a&&u(Pn,{of:Ao(a)}),children:a&&u(dn,{\
+change:f,refusal:r,children:a.paused?"Resume":"Pause"})}),u(Ee,{of:l?{proble\
+m:o.problem}:o,what:"this queue"}),u(nl,{reason:r}),s&&u(Wp,{...s,refusal:r}\
+,a?.id)]})}function Wp(e){let{queue:t,refusal:n}=e,o=be.value.query.tab,r=[.\
+..Ts,"workers","settings"].find(a=>a===o)??"dead",l=Ts.find(a=>a===r),s=t.wa\
+iting===0?"\\u2013":tt(t.oldestMs);return u(K,{children:[u(ut,{as:"tiles",fa\
+cts:[...bs([t]).slice(0,-1),["Oldest waiting",s]]}),u("div",{class:"pair",ch\
+ildren:[u(Zn,{title:"Jobs",lines:Hp,points:e.jobs,format:wn}),u(Zn,{title:"D\
+one",lines:[["Jobs/s","green"]],points:e.rates,format:wn})]}),u(Er,{current:\
+r,tabs:[["dead","Dead",j(t.dead)],["delayed","Delayed",j(t.delayed)],["waiti\
+ng","Waiting",j(t.waiting)],["active","Active",j(t.active)],["workers","Work\
+ers",j(t.workers.length)],["settings","Settings"]]}),l&&u(tc,{queue:t,state:\
+l,refusal:n}),r==="workers"&&u(Ne,{title:"Workers",children:u(Mt,{title:"Wor\
+kers",columns:[{title:"Name",cell:({name:a})=>z(a)},{title:"Active jobs",kin\
+d:"number",cell:({active:a})=>j(a)}],rows:t.workers.map((a,f)=>({...a,at:f})\
+),idOf:({at:a})=>a,empty:"No worker is connected."})}),r==="settings"&&u(zp,\
+{queue:t})]})}function zp({queue:e}){let{only:t,activeMax:n,startsMax:o,star\
+tsPerMs:r}={...Ku,...e},l=\`\${j(o)} in \${tt(r)}\`;return u(Ne,{title:"Sett\
+ings",children:u("div",{class:"card-body",children:u(ut,{as:"list",facts:[["\
+Attempts",j(e.attempts)],["First backoff",tt(e.backoffMs)],["Longest backoff\
+",tt(e.backoffMsMax)],["Lease",tt(e.leaseMs)],["Dead jobs stay",tt(e.deadMs)\
+],["Order",e.order==="key"?"by key":"none"],["Jobs of a key",t==="newest"?"o\
+nly the newest":"all"],["Most active jobs",n===0?"no limit":j(n)],["Most sta\
+rts",o===0?"no limit":l],["Id",e.id]]})})})}function oc(e){let t=He(null);re\
+turn en(()=>{document.title=\`\${e.server}: Token needed \\xB7 proglog\`,t.c\
+urrent?.focus()},[e.server]),u("main",{class:"sign-in",children:u("form",{cl\
+ass:"card card-body",autocomplete:"off",onSubmit:n=>{n.preventDefault(),Fi(W\
+t(n.currentTarget,"token").trim())},children:[u("img",{src:"dashboard/icon.s\
+vg",alt:"",width:"40",height:"40"}),u("h1",{children:[e.server," needs a tok\
+en"]}),u("p",{class:"note",id:"token-note",children:"A token is a secret fro\
+m the cluster's access file. This page keeps it until you close the tab."}),\
+u("label",{children:["Token",u("input",{ref:t,name:"token",type:"password",a\
+utocomplete:"off",required:!0,"aria-invalid":e.isRefused,"aria-describedby":\
+"token-fault token-note"})]}),e.isRefused&&u("p",{id:"token-fault",class:"fa\
+ult",children:"The node doesn't accept this token."}),u("button",{type:"subm\
+it",class:"primary",children:"Continue"})]})})}var Bp=[["Logs",[],"M4 6h16M4\
+ 12h16M4 18h10"],["Queues",["queues"],"M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 17\
+l9 4 9-4"],["Cluster",["cluster"],"M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5\
+h.1"]];function Qp(){let{state:e,token:t}=qn(un),n=qn(vo);return e!=="open"?\
+u(oc,{server:n,isRefused:e==="refused"}):u(Up,{server:n,hasToken:t!==""})}fu\
+nction Up(e){let{path:t}=qn(be),n=we("cluster",async f=>f.json("cluster",{ti\
+meoutMs:5e3})),o=n.value&&Or(n.value),r=n.problem!==void 0,l=He(null),s=t.jo\
+in("/"),a=He(s);return At(()=>{let f=r?"No answer":\`\${e.server}: \${o?.tit\
+le??"Connecting"}\`;document.title=[f,...t.slice(-1),"proglog"].join(" \\xB7\
+ "),a.current!==s&&(a.current=s,l.current?.focus(),scrollTo(0,0))}),u("div",\
+{class:r?"frame stale":"frame",children:[u("button",{type:"button",class:"sk\
+ip",onClick:()=>l.current?.focus(),children:"Skip to the content"}),u(Gp,{..\
+.e,cluster:n,verdict:o}),u("main",{ref:l,tabIndex:-1,children:[r&&u(Kp,{clus\
+ter:n}),!r&&o&&o.tone!=="good"&&s!=="cluster"&&u("p",{class:\`notice \${o.to\
+ne}\`,children:[u("strong",{children:[o.title,"."]})," ",z(o.text)]}),u(Jp,{\
+status:n.value})]}),u("footer",{children:["cluster","metrics","readyz?verbos\
+e","openapi.json"].map(f=>u("a",{href:f,onClick:Nr,children:["/",f.replace("\
+?verbose","")]}))}),u(Fu,{}),u(Vr,{text:o&&!r?\`\${o.title}. \${o.text}\`:""\
+,everyMs:4e3})]})}function Jp({status:e}){let{path:t}=be.value,[n,o,r,l]=t,s\
+=we("logs",async(a,f)=>Ar(await a.list("logs"),f),{hasRates:!0,isPaused:o!==\
+void 0||n==="queues"});if(o===void 0){if(n===void 0||n==="logs")return u(Eu,\
+{logs:s});if(n==="queues")return u(Au,{});if(n==="cluster")return u(Vu,{stat\
+us:e,logs:s})}else if(n==="logs"){let a=t.join("/");if(r===void 0)return u(G\
+u,{name:o},a);if(r==="queues"&&l)return u(nc,{log:o,name:l},a)}return u(xt,{\
+title:"There is no such page",above:[["Logs",Oe([])]]})}function Gp(e){let{p\
+ath:t}=be.value,{problem:n,atMs:o}=e.cluster,r=t[2]??(t[0]==="logs"?void 0:t\
+[0]),l=o===void 0?"No answer":\`As of \${xn(o)}\`;return u("header",{childre\
+n:[u("a",{class:"brand",href:Oe([]),children:[u("img",{src:"dashboard/icon.s\
+vg",alt:"",width:"28",height:"28"})," proglog"]}),u("nav",{"aria-label":"Sec\
+tions",children:Bp.map(([s,a,f])=>u("a",{href:Oe(a),"aria-current":a[0]===r?\
+"page":void 0,children:[u("svg",{viewBox:"0 0 24 24","aria-hidden":"true",ch\
+ildren:u("path",{d:f})}),s]}))}),u("div",{class:"server",children:[u("span",\
+{id:"server",children:e.server}),u("span",{id:"health",children:n===void 0?u\
+(ct,{tone:e.verdict?.tone??"plain",children:e.verdict?\`Cluster: \${e.verdic\
+t.title}\`:"Connecting"}):u(ct,{tone:"bad",children:l})}),e.hasToken&&u("but\
+ton",{type:"button",onClick:Hi,children:"Forget the token"})]})]})}function \
+Kp({cluster:{atMs:e,problem:t}}){return u("div",{class:"notice bad banner",r\
+ole:"alert",children:[u("p",{children:[u("strong",{children:e===void 0?"No a\
+nswer.":"Connection lost."})," ",z(t?.message??"",500)," The page keeps aski\
+ng."," ",e!==void 0&&\`It shows data from \${xn(e)}.\`]}),u("button",{type:"\
+button",onClick:Bn,children:"Retry now"})]})}yi(u(Qp,{}),document.getElement\
+ById("app")??document.body);
 `,
 };

@@ -554,6 +554,63 @@ describe("every page", () => {
   });
 });
 
+describe("schedules, and jobs in any state", () => {
+  test("schedules are paged, and deleted after a question", async () => {
+    await stage.makeLog("planned");
+    const path = "logs/planned/schedules";
+    const daily = { cron: "0 6 * * *", timeZone: "Europe/Berlin", message: "x", key: hostile };
+    await stage.send("PUT", `${path}/daily`, daily);
+    await stage.send("PUT", `${path}/poll`, { everyMs: 1000, message: "tick" });
+    const yearly = { cron: "@yearly", message: "x" };
+    const names = Array.from({ length: 50 }, (_, at) => `yearly-${at + 10}`);
+    await Promise.all(names.map(async (name) => stage.send("PUT", `${path}/${name}`, yearly)));
+    await stage.open("logs/planned");
+    await stage.press(stage.link("Schedules"));
+    const rows = "#schedules tbody tr";
+    await stage.shows(
+      rows,
+      /^daily\s+key <\/code><script>.*0 6 \* \* \*\s+Europe\/Berlin\s+20\d\d-/s,
+    );
+    await stage.shows(`${rows}:nth-child(2)`, /^poll\s+every 1 s\s/);
+    await stage.shows(`${rows}:nth-child(2) a`, /^\d+$/);
+    expect(await stage.texts(rows)).toHaveLength(50);
+    await stage.expectFit(360, 800);
+    await stage.agree("Delete poll");
+    await stage.shows("#result", /^Deleted the schedule poll\./);
+    await stage.shows(`${rows}:nth-child(2)`, /^yearly-10/);
+    expect((await stage.send("GET", path)).schedules).toHaveLength(51);
+    await stage.press(stage.link("Next"));
+    await stage.shows("#schedules tbody", /^yearly-59\s[^y]+yearly\s+UTC[^y]+$/);
+    stage.expectQuiet();
+  });
+
+  test("a queue shows its limits, and its waiting and active jobs can be dropped", async () => {
+    await stage.send("PUT", "logs/limited", { keys: true });
+    await stage.send("POST", "logs/limited/data", { messages: numbered(4) });
+    const queue = "logs/limited/queues/senders";
+    const limits = { activeMax: 1, startsMax: 100, startsPerMs: 60_000, only: "newest" };
+    await stage.send("PUT", queue, { ...limits, leaseMs: 600_000 });
+    const worker = { worker: "w", workerName: hostile, max: 1, waitMs: 1000 };
+    await until("a job", async () => (await stage.send("POST", `${queue}/take`, worker)).jobs[0]);
+    await stage.open(`${queue}?tab=settings`);
+    await stage.shows("main", /only the newest\s+Most active jobs\s+1\s+Most starts\s+100 in 60 s/);
+    await stage.press(stage.link("Active 1"));
+    await stage.shows("#jobs tbody tr", hostileShown);
+    await stage.expectFit(360, 800);
+    await stage.agree("Drop job 0");
+    await stage.shows("#result", /^Dropped 1 job\./);
+    expect(await stage.send("GET", `${queue}/jobs/0`)).toMatchObject({ state: "finished" });
+    await stage.press(stage.link("Waiting 3"));
+    await stage.shows("#jobs tbody tr", /^1\s.*record 1/s);
+    await stage.agree("Drop job 2");
+    await stage.shows("#jobs tbody tr:nth-child(2)", /^3\s/);
+    await stage.agree("Drop all waiting jobs");
+    await stage.shows("#result", /^Dropped 2 jobs\./);
+    await stage.shows("#jobs", /There are no waiting jobs/);
+    stage.expectQuiet();
+  });
+});
+
 describe("during a failure", () => {
   test.each(["follower", "gateway"])(
     "a page on a %s makes every change after the leader has died",

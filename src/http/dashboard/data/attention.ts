@@ -31,7 +31,7 @@ export interface LogRow extends RatedLog {
 
 /** What needs attention in these queues together, most serious first. */
 export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
-  const { paused, unserved, slow, ...failed } = queuesByConcern(queues);
+  const { paused, unserved, slow, limited, ...failed } = queuesByConcern(queues);
   const dead = sumOf(failed.dead, (queue) => queue.dead);
   const skipped = sumOf(failed.skipped, (queue) => queue.skipped);
   const concerns: Concern[] = [];
@@ -42,6 +42,10 @@ export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
   if (slow.length > 0) {
     const oldestMs = Math.max(...slow.map((queue) => queue.oldestMs));
     concerns.push({ tone: "warn", text: `Jobs wait ${duration(oldestMs)}` });
+  }
+  if (limited.length > 0) {
+    const oldestMs = Math.max(...limited.map((queue) => queue.oldestMs));
+    concerns.push({ tone: "plain", text: `Limited: jobs wait ${duration(oldestMs)}` });
   }
   return concerns;
 }

@@ -28,6 +28,7 @@ export interface SentRecord {
   readonly producedAtMs?: number;
   readonly attempt?: number;
   readonly error?: string | null;
+  readonly worker?: string;
   readonly diedAt?: string;
   readonly dueAt?: string;
 }

@@ -1,5 +1,5 @@
 /**
- * The dead or the delayed jobs of a queue, in pages, with the buttons that run or drop them.
+ * The jobs of a queue that are in one state, in pages, with the buttons that run or drop them.
  * The page asks before it drops a job, and before it changes all jobs at once.
  */
 import type { VNode } from "preact";
@@ -23,7 +23,17 @@ const pageJobs = 25;
 const states = {
   dead: { title: "Dead jobs", time: "Died", run: "Retry", route: "retry" },
   delayed: { title: "Delayed jobs", time: "Due", run: "Run", route: "run" },
+  waiting: { title: "Waiting jobs", time: "Due", run: undefined, route: "" },
+  active: { title: "Active jobs", time: "Due", run: undefined, route: "" },
 } as const;
+
+/** The states whose jobs can be listed. */
+export const listedStates = Object.keys(states) as (keyof typeof states)[];
+
+const workerColumn: Column<ShownRecord> = {
+  title: "Worker",
+  cell: ({ worker = "–" }) => visible(worker),
+};
 
 interface JobsProps {
   readonly queue: QueueStatus;
@@ -58,6 +68,7 @@ export function Jobs(props: JobsProps): VNode {
         </>
       ),
     },
+    ...(state === "active" ? [workerColumn] : []),
     { title: "Attempts", kind: "number", cell: ({ attempt = 0 }) => count(attempt) },
     { title: time, kind: "tight", cell: ({ diedAt, dueAt = "" }) => <Time at={diedAt ?? dueAt} /> },
     {
@@ -107,17 +118,25 @@ function Buttons({
   };
   const there = isAll ? `The queue has ${counted(queue[state], `${state} job`)}. ` : "";
   const runs = <p>{there}Workers get them as soon as they are free.</p>;
-  const drops = <p>{there}A dropped job never runs again. Its record stays in the log.</p>;
+  const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
+  const drops = (
+    <p>
+      {there}
+      {stops}A dropped job never runs again. Its record stays in the log.
+    </p>
+  );
   return (
     <>
-      <Action
-        change={async () => `${await send("POST", [...path, route])} will run now.`}
-        refusal={refusal}
-        label={`${run} ${which}`}
-        {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}
-      >
-        {isAll ? `${run} all` : run}
-      </Action>
+      {run && (
+        <Action
+          change={async () => `${await send("POST", [...path, route])} will run now.`}
+          refusal={refusal}
+          label={`${run} ${which}`}
+          {...(isAll && { question: { title: `${run} ${which}?`, body: runs, verb: run } })}
+        >
+          {isAll ? `${run} all` : run}
+        </Action>
+      )}
       <Action
         change={async () => `Dropped ${await send("DELETE", path)}.`}
         refusal={refusal}

@@ -1,5 +1,5 @@
 /**
- * The page of one log: its records, cursors, queues and settings.
+ * The page of one log: its records, cursors, queues, schedules and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
@@ -18,6 +18,7 @@ import { AppendForm } from "./append.js";
 import { CursorList } from "./cursors.js";
 import { QueueList, useQueues } from "./queues.js";
 import { Records } from "./records.js";
+import { Schedules } from "./schedules.js";
 
 /** The page of the log with this name. */
 export function LogPage({ name }: { readonly name: string }): VNode {
@@ -64,7 +65,8 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
   );
   const queues = useQueues(name);
   const named = address.value.query.tab;
-  const tab = ["cursors", "queues", "settings"].find((one) => one === named) ?? "records";
+  const tab =
+    ["cursors", "queues", "schedules", "settings"].find((one) => one === named) ?? "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
   return (
     <>
@@ -85,12 +87,14 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
           ["records", "Records"],
           ["cursors", "Cursors", known(cursors.value?.length, count)],
           ["queues", "Queues", known(queues.value?.length, count)],
+          ["schedules", "Schedules"],
           ["settings", "Settings"],
         ]}
       />
       {tab === "records" && <Records log={log} />}
       {tab === "cursors" && <CursorList {...props} cursors={cursors} />}
       {tab === "queues" && <QueueList queues={queues} />}
+      {tab === "schedules" && <Schedules {...props} />}
       {tab === "settings" && <Settings log={log} />}
     </>
   );

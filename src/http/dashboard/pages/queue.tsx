@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 
 import { webClock } from "../../../client/core/web-system.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
+import { newerQueueDefaults } from "../../../common/api/queues.js";
 import { address, linkTo, pathOf } from "../data/address.js";
 import { queueConcerns } from "../data/attention.js";
 import { count, duration, short } from "../data/format.js";
@@ -18,7 +19,7 @@ import { Action, Refusal, useRefusal } from "../parts/actions.js";
 import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
 import { Plot } from "../parts/plot.js";
 import { Table } from "../parts/table.js";
-import { Jobs } from "./jobs.js";
+import { Jobs, listedStates } from "./jobs.js";
 import { countsOf } from "./queues.js";
 
 const jobLines = [
@@ -87,7 +88,8 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
 function Parts(props: History & { readonly refusal: string | undefined }): VNode {
   const { queue, refusal } = props;
   const named = address.value.query.tab;
-  const tab = ["delayed", "workers", "settings"].find((one) => one === named) ?? "dead";
+  const tab = [...listedStates, "workers", "settings"].find((one) => one === named) ?? "dead";
+  const state = listedStates.find((one) => one === tab);
   const oldest = queue.waiting === 0 ? "–" : duration(queue.oldestMs);
   return (
     <>
@@ -101,13 +103,13 @@ function Parts(props: History & { readonly refusal: string | undefined }): VNode
         tabs={[
           ["dead", "Dead", count(queue.dead)],
           ["delayed", "Delayed", count(queue.delayed)],
+          ["waiting", "Waiting", count(queue.waiting)],
+          ["active", "Active", count(queue.active)],
           ["workers", "Workers", count(queue.workers.length)],
           ["settings", "Settings"],
         ]}
       />
-      {(tab === "dead" || tab === "delayed") && (
-        <Jobs queue={queue} state={tab} refusal={refusal} />
-      )}
+      {state && <Jobs queue={queue} state={state} refusal={refusal} />}
       {tab === "workers" && (
         <Card title="Workers">
           <Table
@@ -128,6 +130,8 @@ function Parts(props: History & { readonly refusal: string | undefined }): VNode
 }
 
 function Settings({ queue }: { readonly queue: QueueStatus }): VNode {
+  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
+  const starts = `${count(startsMax)} in ${duration(startsPerMs)}`;
   return (
     <Card title="Settings">
       <div class="card-body">
@@ -140,6 +144,9 @@ function Settings({ queue }: { readonly queue: QueueStatus }): VNode {
             ["Lease", duration(queue.leaseMs)],
             ["Dead jobs stay", duration(queue.deadMs)],
             ["Order", queue.order === "key" ? "by key" : "none"],
+            ["Jobs of a key", only === "newest" ? "only the newest" : "all"],
+            ["Most active jobs", activeMax === 0 ? "no limit" : count(activeMax)],
+            ["Most starts", startsMax === 0 ? "no limit" : starts],
             ["Id", queue.id],
           ]}
         />
