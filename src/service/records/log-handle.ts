@@ -10,7 +10,7 @@ import type { Span } from "../../observability/tracing.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { CommitLog } from "../../storage/commit-log/commit-log.js";
-import { DamageError } from "../../storage/damage.js";
+import type { DamageError } from "../../storage/damage.js";
 import type { ReadOptions } from "../api.js";
 import type { PeerCalls } from "../peer-calls.js";
 import { waitFor } from "../waiting.js";
