@@ -31,8 +31,9 @@ export const scheduleMutants: readonly Mutant[] = [
     rule: "R-L13",
     why: "a new leader gives out activeMax jobs beside those that still run",
     file: "src/service/queues/throttle.ts",
-    find: "holders.areKnown ? activeMax - holders.leases.size : 0",
-    replace: "activeMax - holders.leases.size",
+    find: "activeMax - holders.leases.size",
+    replace:
+      "activeMax - [...holders.leases.values()].filter(({ key }) => key !== undefined).length",
   },
   {
     name: "limit-forgets-earlier-starts",
