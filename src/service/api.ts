@@ -239,7 +239,7 @@ export interface LogChanges {
    * @throws ProglogError invalid-request, too-many-logs, unsafe-change if a member doesn't support
    *   named logs, no-leader, no-quorum, outcome-unknown.
    */
-  put(name: string, settings: LogSettings): Promise<PutLog>;
+  put(name: string, settings: LogSettings, ifNew?: boolean): Promise<PutLog>;
   /**
    * Deletes a log with all its records.
    *

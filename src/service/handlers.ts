@@ -100,7 +100,7 @@ const handlers: Handlers<NodeServices> = {
     await services.catchUp.beforeList();
     return sharedHandlers.listLogs(services, request, context);
   },
-  putLog: async ({ logs }, { log, settings }) => logs.put(log, settings),
+  putLog: async ({ logs }, { log, settings, ifNew }) => logs.put(log, settings, ifNew),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;

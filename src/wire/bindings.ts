@@ -139,8 +139,8 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
   putLog: bind(
     log.putLog,
     [
-      (asked) => ({ name: asked.log, ...settingsToWire(asked.settings) }),
-      (wire) => ({ log: wire.name, settings: settingsFromWire(wire) }),
+      (asked) => ({ name: asked.log, ifNew: asked.ifNew, ...settingsToWire(asked.settings) }),
+      (wire) => ({ log: wire.name, ifNew: wire.ifNew, settings: settingsFromWire(wire) }),
     ],
     [
       (put) => ({ log: logToWire(put.log), created: put.isNew }),

@@ -117,7 +117,9 @@ export class LogLookup {
           if (this.#id !== undefined) return this.#id;
           const { newSettings: settings } = this;
           if (settings === undefined || use === undefined) throw error;
-          return (await calls.ask("putLog", { log: name, settings }, limits)).log.id;
+          // Somebody else may create the log meanwhile, with other settings.
+          const ifNew = Object.keys(settings).length > 0 ? { ifNew: true } : {};
+          return (await calls.ask("putLog", { log: name, settings, ...ifNew }, limits)).log.id;
         });
       // Another call may have found the log first.
       this.#id ??= found;

@@ -88,7 +88,12 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     take: (json) => ({ logs: listIn(json, "logs"), hasMore: "next" in json && json.next !== null }),
   },
   putLog: {
-    send: ({ log, settings }) => ["PUT", logPath(log), settings],
+    // A server that gives no tickets would refuse `ifNew`.
+    send: ({ log, settings, ifNew, ticket }) => [
+      "PUT",
+      logPath(log),
+      { ...settings, ifNew: ticket === undefined ? undefined : ifNew },
+    ],
     take: (json, { status }) => {
       if (!("id" in json)) throw notOfNode();
       return { log: json as LogDescription, isNew: status === 201 };

@@ -71,7 +71,15 @@ interface Shapes {
   takeTicket: [{ readonly log?: string | undefined }, { readonly ticket: string }];
   findLog: [{ readonly log: string }, LogDescription];
   listLogs: [Partial<LogsRequest>, LogsPage];
-  putLog: [{ readonly log: string; readonly settings: LogSettings } & Ticketed, PutLog];
+  /** With `ifNew`, a log that exists keeps its settings. */
+  putLog: [
+    {
+      readonly log: string;
+      readonly settings: LogSettings;
+      readonly ifNew?: boolean | undefined;
+    } & Ticketed,
+    PutLog,
+  ];
   deleteLog: [InLog & Ticketed, undefined];
   /** Replaces a topic's settings, if they are still those that `before` stands for. */
   changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];

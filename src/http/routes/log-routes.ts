@@ -65,6 +65,7 @@ const put = jsonRoute({
       retentionBytes: integer,
       retentionMs: integer,
       keys: { type: "boolean", description: "Keep an index by key" },
+      ifNew: { type: "boolean", description: "Leave the settings of an existing log as they are" },
     },
   },
   responses: {
@@ -72,8 +73,8 @@ const put = jsonRoute({
     201: { description: "Created", content: json(schema("Log")) },
   },
   problems: [...changeProblems, "record-too-large", "unsupported-media-type"],
-  async answer(exchange, { ticket, ...settings }, name = "") {
-    const { log, isNew } = await exchange.call("putLog", { log: name, settings, ticket });
+  async answer(exchange, { ticket, ifNew, ...settings }, name = "") {
+    const { log, isNew } = await exchange.call("putLog", { log: name, settings, ifNew, ticket });
     return [isNew ? 201 : 200, log];
   },
 });

@@ -105,7 +105,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(found.id)} now.`);
   }
 
-  async put(name: string, settings: LogSettings): Promise<PutLog> {
+  async put(name: string, settings: LogSettings, ifNew = false): Promise<PutLog> {
     checkName(name);
     checkSettings(settings);
     if (topicOf(name) !== name) return this.#putPartition(name, settings);
@@ -113,7 +113,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     if (!replica.isLeader) throw noLeaderError(replica);
     await this.catchUp();
     const isFull = replica.logTable.size >= this.#parts.logsMax;
-    if (isFull || this.#has(name, settings)) await this.confirmLead();
+    if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
     const isNew = this.#describe(name) === undefined && (await this.create(name, settings));
     const log = this.#describe(name);
@@ -123,7 +123,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     }
     // Even a new log may have different settings from the requested ones, because somebody else may
     // have created it at the same time.
-    if (!this.#has(name, settings)) {
+    if (!ifNew && !this.#has(name, settings)) {
       if (settings.keys === false) this.#checkKeysUnused(log.id);
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
     }

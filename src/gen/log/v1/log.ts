@@ -235,6 +235,10 @@ export interface PutLogRequest {
   keys?:
     | boolean
     | undefined;
+  /** Leave the settings of an existing log as they are. Releases before 0.4.0 ignore this. */
+  ifNew?:
+    | boolean
+    | undefined;
   /** From TakeTicket. */
   ticket?: string | undefined;
 }
@@ -2303,7 +2307,14 @@ export const GetLogResponse: MessageFns<GetLogResponse> = {
 };
 
 function createBasePutLogRequest(): PutLogRequest {
-  return { name: "", retentionBytes: undefined, retentionMs: undefined, keys: undefined, ticket: undefined };
+  return {
+    name: "",
+    retentionBytes: undefined,
+    retentionMs: undefined,
+    keys: undefined,
+    ifNew: undefined,
+    ticket: undefined,
+  };
 }
 
 export const PutLogRequest: MessageFns<PutLogRequest> = {
@@ -2325,6 +2336,9 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
     }
     if (message.keys !== undefined) {
       writer.uint32(32).bool(message.keys);
+    }
+    if (message.ifNew !== undefined) {
+      writer.uint32(40).bool(message.ifNew);
     }
     if (message.ticket !== undefined) {
       writer.uint32(122).string(message.ticket);
@@ -2375,6 +2389,14 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
             }
 
             message.keys = reader.bool();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.ifNew = reader.bool();
             continue;
           }
           case 15: {

@@ -56,6 +56,17 @@ describe.each(["Client", "HttpClient"])("%s", (kind) => {
     expect(() => client().log("x", { create: { key: true } as never })).toThrow("key");
   });
 
+  test("doesn't change a log that somebody creates at the same time", async () => {
+    const name = `race-${kind}`;
+    await Promise.all([
+      node.client.createLog(name, { retentionMs: 7_000_000 }),
+      client()
+        .log(name, { create: { retentionMs: 60_000 } })
+        .produce("x"),
+    ]);
+    expect(await client().logs({ prefix: name })).toMatchObject([{ retentionMs: 7_000_000 }]);
+  });
+
   test("ends a loop before an offset, even one that follows, has a key or has a cursor", async () => {
     const { log } = await logWith("a", "b", "a", "b");
     expect(await offsets(log.consume({ to: 2 }))).toEqual([0, 1]);
