@@ -6,7 +6,13 @@
  * that isn't finished has its record in the log. A change that is repeated changes nothing.
  */
 import type { QueueSettings } from "../../common/api/queues.js";
-import type { ParkedJob, QueueRow, Rows, WorkerRow } from "../../storage/checkpoint/rows.js";
+import type {
+  EarlierStarts,
+  ParkedJob,
+  QueueRow,
+  Rows,
+  WorkerRow,
+} from "../../storage/checkpoint/rows.js";
 import { JobPages } from "./job-pages.js";
 
 /** These limits decide what an entry does, so changing one requires a new disk format. */
@@ -32,8 +38,12 @@ export type QueueChange =
       | { readonly type: "done"; readonly offsets: readonly number[] }
       /** Finishes jobs in any state, without counting them as done (format 4). */
       | { readonly type: "cancel"; readonly offsets: readonly number[] }
-      /** Sets `reserved` (format 4). */
-      | { readonly type: "reserve"; readonly count: number }
+      /** Sets `reserved` and `earlier` (format 4). */
+      | {
+          readonly type: "reserve";
+          readonly count: number;
+          readonly earlier?: readonly EarlierStarts[];
+        }
       /** Parks jobs that are open. */
       | { readonly type: "park"; readonly jobs: readonly ParkedJob[] }
       /** Parks each job whose attempt with this number is still to be settled. */
@@ -69,6 +79,7 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   done: number;
   skipped: number;
   reserved?: number | undefined;
+  earlier?: readonly EarlierStarts[] | undefined;
   readonly jobs: JobPages;
   readonly workers: Map<string, WorkerRow>;
   /** Called after a job has changed, and without an offset after the queue has. */
@@ -131,10 +142,12 @@ export class QueueTable {
   capture(): Pick<Rows, "queues" | "workers" | "jobPages"> {
     const all = this.all();
     return {
-      queues: all.map(({ queue, log, name, settings, jobs, done, skipped, reserved = 0 }) => {
-        const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
-        return reserved > 0 ? { ...row, reserved } : row;
-      }),
+      queues: all.map(
+        ({ queue, log, name, settings, jobs, done, skipped, reserved = 0, earlier }) => {
+          const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
+          return { ...row, ...(reserved > 0 && { reserved }), ...(earlier && { earlier }) };
+        },
+      ),
       workers: all.flatMap(({ workers }) =>
         [...workers.values()].sort((one, other) => (one.worker < other.worker ? -1 : 1)),
       ),
@@ -198,6 +211,7 @@ export class QueueTable {
         });
       case "reserve":
         queue.reserved = change.count;
+        queue.earlier = change.earlier;
         return 1;
       case "park":
         return each(

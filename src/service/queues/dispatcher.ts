@@ -339,6 +339,8 @@ export class Dispatcher {
       if (later !== undefined) await later;
       const [read] = await Promise.all([this.#jobsOf(leases), leases.length > 0 && this.confirm()]);
       this.#checkOpen();
+      if (read.length < leases.length)
+        this.#throttle.unsent(leases.length - read.length, grantedMs);
       signal?.throwIfAborted();
       jobs = read.filter(({ lease: text }) => {
         const lease = this.holders.held(worker, text);

@@ -70,7 +70,8 @@ export async function changeJobs(
   const { backlog } = dispatcher;
   const { state, action } = request;
   const range = { from: 0, to: Math.min(to, endOf(dispatcher)) };
-  if (state === "waiting" || state === "active") await whenKnown(dispatcher);
+  // A worker whose lease isn't known yet would hear of the change only when it renews that.
+  if (state !== "dead" && state !== "delayed") await whenKnown(dispatcher);
   let count = 0;
   try {
     for await (const selected of selectJobs(dispatcher, request, range)) {

@@ -4,15 +4,20 @@
  *
  * A new leader doesn't know when jobs have started. So a leader reserves its starts in the table
  * before it uses them, and gives back what it doesn't need. The next leader counts the reserved
- * starts as if they had all happened at its election.
+ * starts as if they had all happened at its election. It stores that time with them, because they
+ * would never get old if each leader dated them anew.
  *
- * Invariant: the table never has fewer reserved starts than the last period has had.
+ * Invariant: the table never has fewer starts than the last period has had.
  */
 import { newerQueueDefaults } from "../../common/api/queues.js";
+import type { EarlierStarts } from "../../storage/checkpoint/rows.js";
 import type { BacklogParts } from "./backlog.js";
 import type { Holders } from "./holders.js";
 
-export interface ThrottleParts extends Pick<BacklogParts, "clock" | "queue" | "change" | "tasks"> {
+export interface ThrottleParts extends Pick<
+  BacklogParts,
+  "replica" | "clock" | "queue" | "change" | "tasks"
+> {
   readonly holders: Pick<Holders, "leases" | "areKnown">;
 }
 
@@ -21,25 +26,52 @@ interface Burst {
   readonly firstMs: number;
   lastMs: number;
   count: number;
+  /** For the starts of an earlier term: the cluster's time by which they had happened. */
+  readonly atMs?: number;
 }
 
 /** A period has at most this many bursts. */
 const burstsMax = 100;
 /** How long unused starts stay reserved. */
 const spareMs = 1000;
+/** The table keeps the starts of this many terms apart. */
+const termsMax = 16;
+/** Leaders' times may differ by this much. */
+const toleranceMs = 5000;
 
 export class Throttle {
   readonly #parts: ThrottleParts;
   /** The starts of the last period, oldest first. */
   readonly #bursts: Burst[] = [];
   #count = 0;
-  /** The lowest number that an entry may still reserve. */
-  #proposed = Infinity;
+  /** How many of them were in earlier terms. */
+  #earlierCount = 0;
+  /** The lowest number that an entry may still reserve. A term begins without any. */
+  #proposed = 0;
   #proposedMs = -Infinity;
 
   constructor(parts: ThrottleParts) {
     this.#parts = parts;
-    this.#add(parts.queue.reserved ?? 0);
+    this.#inherit();
+  }
+
+  #inherit(): void {
+    const { replica, clock, queue } = this.#parts;
+    const nowMs = Math.ceil(replica.nowMs());
+    const terms = [...(queue.earlier ?? [])];
+    const merged = terms.splice(termsMax - 1).reduce((sum, { count }) => sum + count, 0);
+    terms.push({ atMs: nowMs, count: merged + (queue.reserved ?? 0) });
+    for (const { atMs, count } of terms) {
+      if (count === 0) continue;
+      const lastMs = clock.now() - Math.max(0, nowMs - atMs - toleranceMs);
+      this.#bursts.push({ firstMs: -Infinity, lastMs, count, atMs: Math.min(atMs, nowMs) });
+      this.#count += count;
+      this.#earlierCount += count;
+    }
+  }
+
+  get #ownCount(): number {
+    return this.#count - this.#earlierCount;
   }
 
   get #limits(): typeof newerQueueDefaults {
@@ -61,15 +93,26 @@ export class Throttle {
     if (startsMax === 0) return count;
     this.#forgetOld();
     const allowed = Math.max(0, Math.min(count, startsMax - this.#count));
-    const needed = this.#count + allowed;
+    const needed = this.#ownCount + allowed;
     if (allowed === 0 || needed <= Math.min(queue.reserved ?? 0, this.#proposed)) return allowed;
-    this.#reserve(Math.min(startsMax, needed + Math.ceil(startsMax / 10)));
+    this.#reserve(Math.min(startsMax - this.#earlierCount, needed + Math.ceil(startsMax / 10)));
     return 0;
   }
 
   /** Notes that jobs have started. */
   started(count: number): void {
     if (this.#limits.startsMax > 0) this.#add(count);
+  }
+
+  /** Takes back starts of this moment whose jobs were never sent to a worker. */
+  unsent(count: number, startedMs: number): void {
+    const burst = this.#bursts.find(
+      ({ atMs, lastMs }) => atMs === undefined && lastMs >= startedMs,
+    );
+    if (burst === undefined) return;
+    const taken = Math.min(count, burst.count);
+    burst.count -= taken;
+    this.#count -= taken;
   }
 
   #add(count: number): void {
@@ -86,18 +129,23 @@ export class Throttle {
   #forgetOld(): void {
     const { startsMax, startsPerMs } = this.#limits;
     const oldMs = startsMax === 0 ? Infinity : this.#parts.clock.now() - startsPerMs;
-    while ((this.#bursts[0]?.lastMs ?? Infinity) < oldMs)
-      this.#count -= this.#bursts.shift()?.count ?? 0;
+    while ((this.#bursts[0]?.lastMs ?? Infinity) < oldMs) {
+      const { count = 0, atMs } = this.#bursts.shift() ?? {};
+      this.#count -= count;
+      if (atMs !== undefined) this.#earlierCount -= count;
+    }
   }
 
   /** Gives back starts that aren't used. @returns When to call again, by the monotonic clock. */
   tidy(): number {
     const { queue, clock } = this.#parts;
-    if ((queue.reserved ?? 0) === 0) return Infinity;
+    if ((queue.reserved ?? 0) === 0 && queue.earlier === undefined) return Infinity;
     this.#forgetOld();
     const spareUntilMs = this.#proposedMs + spareMs;
-    const hasSpare = (queue.reserved ?? 0) > this.#count;
-    if (hasSpare && clock.now() >= spareUntilMs) this.#reserve(this.#count);
+    const hasSpare =
+      (queue.reserved ?? 0) > this.#ownCount ||
+      (queue.earlier !== undefined && this.#earlierCount === 0);
+    if (hasSpare && clock.now() >= spareUntilMs) this.#reserve(this.#ownCount);
     const oldMs = (this.#bursts[0]?.lastMs ?? Infinity) + this.#limits.startsPerMs + 1;
     return hasSpare && clock.now() < spareUntilMs ? Math.min(oldMs, spareUntilMs) : oldMs;
   }
@@ -107,7 +155,11 @@ export class Throttle {
     tasks.start("starts", async () => {
       this.#proposed = Math.min(this.#proposed, count);
       this.#proposedMs = clock.now();
-      await change({ type: "reserve", queue: queue.queue, count }, 1);
+      const earlier = this.#bursts.flatMap(({ atMs, count: own }): EarlierStarts[] =>
+        atMs === undefined ? [] : [{ atMs, count: own }],
+      );
+      const more = earlier.length > 0 && { earlier };
+      await change({ type: "reserve", queue: queue.queue, count, ...more }, 1 + earlier.length);
       [this.#proposed, this.#proposedMs] = [Infinity, clock.now()];
     });
   }

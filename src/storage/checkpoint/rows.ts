@@ -79,8 +79,16 @@ export interface QueueRow {
   readonly floor: number;
   readonly done: number;
   readonly skipped: number;
-  /** Format 4, if it isn't 0: no more jobs than this have started in the last `startsPerMs`. */
+  /** Format 4, if it isn't 0: the most starts in the last `startsPerMs`, beside `earlier`. */
   readonly reserved?: number | undefined;
+  /** Format 4, if there are any: the starts under earlier leaders that still count, oldest first. */
+  readonly earlier?: readonly EarlierStarts[] | undefined;
+}
+
+/** At most `count` jobs have started, none of them after `atMs`. */
+export interface EarlierStarts {
+  readonly atMs: number;
+  readonly count: number;
 }
 
 /** A worker that may hold jobs of a queue. */
@@ -227,6 +235,7 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     isRow: (row) =>
       isText(row.name) &&
       isCount(row.reserved ?? 0) &&
+      Array.isArray(row.earlier ?? []) &&
       [row.queue, row.log, row.floor, row.done, row.skipped, row.settings?.leaseMs].every(isCount),
   },
   workers: {

@@ -40,7 +40,7 @@ export const scheduleMutants: readonly Mutant[] = [
     rule: "R-L13",
     why: "a new leader begins with an empty period",
     file: "src/service/queues/throttle.ts",
-    find: "this.#add(parts.queue.reserved ?? 0);",
+    find: "this.#inherit();",
     replace: "",
   },
   {
