@@ -45,7 +45,9 @@ export class TestClient extends PartedClient {
     const hold = new Hold();
     // Waits take no real time, so nothing has to keep the program alive.
     hold.release();
-    const onCall = (name: string): void => void (name === "putLog" && parts.onPutLog());
+    const onCall = (name: string): void => {
+      if (name === "putLog") parts.onPutLog();
+    };
     super(
       { ...given, servers: given.servers ?? servers, clock: process, random },
       {

@@ -353,9 +353,12 @@ export class LogBase<
     data: Planned,
     options: ScheduleOptions = {},
   ): Promise<Schedule> {
-    const { untyped, inputOf } = this.#transport;
+    const transport = this.#transport;
     // In a typed view, `Planned` is `Value`.
-    const value = untyped === undefined ? untypedValueOf(data) : inputOf(data as never).value;
+    const value =
+      transport.untyped === undefined
+        ? untypedValueOf(data)
+        : transport.inputOf(data as never).value;
     return putSchedule(this.#log, { name, rule, value }, options);
   }
 

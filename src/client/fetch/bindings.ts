@@ -39,7 +39,8 @@ export function newerNamesOf([, path]: Sent): readonly string[] {
  */
 export function isOlderRefusal(error: unknown): boolean {
   if (!hasCode(error, "invalid-request")) return hasCode(error, "not-found");
-  return Object.hasOwn(newerQueueDefaults, String(error.fields["field"]));
+  const { field } = error.fields;
+  return typeof field === "string" && Object.hasOwn(newerQueueDefaults, field);
 }
 
 const cursorRoutes = {

@@ -166,11 +166,14 @@ export class Dispatcher {
    */
   async until(offset: number | undefined, holds: () => boolean, limits: WaitLimits): Promise<void> {
     const subscribe = (end: () => void): (() => void) => {
-      const look = (): void => void ((this.#ended !== undefined || holds()) && end());
+      const look = (): void => {
+        if (this.#ended !== undefined || holds()) end();
+      };
       const watchers = this.#watchers.get(offset) ?? new Set();
       this.#watchers.set(offset, watchers.add(look));
-      return () =>
-        void (watchers.delete(look) && watchers.size === 0 && this.#watchers.delete(offset));
+      return () => {
+        if (watchers.delete(look) && watchers.size === 0) this.#watchers.delete(offset);
+      };
     };
     this.#checkOpen();
     if (!holds() && limits.timeoutMs !== 0) await waitForCall(this.parts.clock, subscribe, limits);

@@ -77,6 +77,7 @@ export class LogAppends {
     const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
     if (job instanceof ProglogError) throw job;
     const copies = copiesOf(this.#replica, request, log);
+    const read: LogHandle["records"]["read"] = async (...range) => this.#log.records.read(...range);
     return new Promise((resolve, reject) => {
       const append = { log, records, count, expectedOffset, producer, cursor, job, schedule };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
@@ -98,11 +99,7 @@ export class LogAppends {
           return;
         }
         const limits = { deadline: startMs + timeoutMs, signal: options.signal };
-        checkRepeated(
-          { read: async (...range) => this.#log.records.read(...range) },
-          append,
-          result,
-        )
+        checkRepeated({ read }, append, result)
           .then(async () => (isPlain ? result : whenCopied(this.#replica, copies, limits, result)))
           .then(resolve, reject);
       };

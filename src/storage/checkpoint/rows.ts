@@ -81,7 +81,9 @@ export interface QueueRow {
   readonly skipped: number;
   /** Format 4, if it isn't 0: the most starts in the last `startsPerMs`, beside `earlier`. */
   readonly reserved?: number | undefined;
-  /** Format 4, if there are any: the starts under earlier leaders that still count, oldest first. */
+  /**
+   * Format 4, if there are any: the starts under earlier leaders that still count, oldest first.
+   */
   readonly earlier?: readonly EarlierStarts[] | undefined;
 }
 

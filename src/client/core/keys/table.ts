@@ -144,7 +144,9 @@ export class Table<Row> {
           forget();
           resolve();
         };
-        const look = (): void => void ((offset < this.#next || this.#hasEnded) && end());
+        const look = (): void => {
+          if (offset < this.#next || this.#hasEnded) end();
+        };
         const timer = clock.setTimer(deadlineMs - clock.now(), end);
         const forget = onAbort(signal, end);
         this.#waiting.add(look);

@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await Promise.resolve(http.close());
+  http.close();
   await node.close();
   await rm(directory, { recursive: true, force: true });
 });
