@@ -17,14 +17,16 @@ test("other keys run behind a million jobs of one key, in one queue and in a tho
   const bulk = Array.from({ length: 10_000 }, () => ({ value: "import a row", key: "big" }));
   for (const queueCount of [1, 1000]) {
     const log = client.log(`jobs-${queueCount}`, { create: true });
+    const queues = Array.from({ length: queueCount }, (_, nth) => log.queue(`q${nth}`));
+    await Promise.all(queues.map(async (queue) => queue.configure({ leaseMs: 600_000 })));
     for (let batch = 0; batch < 100; batch += 1) await log.produceBatch(bulk);
     await log.produce("reset my password", { key: "ada" });
     const pid = node.pid ?? 0;
     const peak = new ResidentPeak(pid);
     const [beforeMiB, beforeCpuMs, startMs] = [peak.mebibytes, processorMs(pid), performance.now()];
     let ranCount = 0;
-    for (let nth = 0; nth < queueCount; nth += 1) {
-      log.queue(`q${nth}`, { leaseMs: 600_000 }).work(
+    for (const queue of queues) {
+      queue.work(
         async ({ key, signal }) => {
           if (key === "ada") ranCount += 1;
           else await new Promise((resolve) => signal.addEventListener("abort", resolve));
