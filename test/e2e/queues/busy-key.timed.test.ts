@@ -18,7 +18,7 @@ test("other keys run behind a million jobs of one key, in one queue and in a tho
   for (const queueCount of [1, 1000]) {
     const log = client.log(`jobs-${queueCount}`, { create: true });
     const queues = Array.from({ length: queueCount }, (_, nth) => log.queue(`q${nth}`));
-    await Promise.all(queues.map(async (queue) => queue.configure({ leaseMs: 600_000 })));
+    await Promise.all(queues.map(async (queue) => queue.set({ leaseMs: 600_000 })));
     for (let batch = 0; batch < 100; batch += 1) await log.produceBatch(bulk);
     await log.produce("reset my password", { key: "ada" });
     const pid = node.pid ?? 0;
