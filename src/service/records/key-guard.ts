@@ -149,6 +149,8 @@ export class KeyGuard {
   }
 
   async #waitFor(blocker: Blocker, { deadline, signal }: GuardedAppend): Promise<void> {
+    // The append may have run out of time, so that nobody waits for the work.
+    if (typeof blocker !== "function") blocker.catch(() => undefined);
     if (deadline <= this.#clock.now() || signal?.aborted === true) {
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
       throw new ProglogError("unavailable", detail);
@@ -177,8 +179,8 @@ export class KeyGuard {
    */
   async #track(log: number, settings: Settings | undefined): Promise<void> {
     const tracked = this.#tracked;
-    const result = await proposeVoid(this.#replica, { log }, trackMs);
-    this.#tracking.delete(log);
+    const forget = (): boolean => this.#tracking.delete(log);
+    const result = await proposeVoid(this.#replica, { log }, trackMs).finally(forget);
     if (result instanceof ProglogError) throw result;
     if (settings !== undefined) tracked.set(log, settings);
   }
@@ -230,12 +232,9 @@ class Confirmation {
   }
 
   asked(): Promise<void> {
-    if (this.#asked !== undefined) return this.#asked;
-    this.#asked = this.#replica.confirm().then(() => {
+    this.#asked ??= this.#replica.confirm().then(() => {
       this.isDone = true;
     });
-    // The append may have run out of time, so that nobody waits.
-    this.#asked.catch(() => undefined);
     return this.#asked;
   }
 }

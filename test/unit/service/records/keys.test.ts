@@ -5,6 +5,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 
 import type { KeyCondition } from "../../../../src/common/api/keys.js";
+import { ProglogError } from "../../../../src/common/errors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import type { AppendDone } from "../../../../src/replica/proposals.js";
@@ -362,4 +363,22 @@ test("an append with many keys to check looks at each of them only a few times",
   const conditions = Array.from({ length: 1000 }, (_, nth) => only(`k${String(nth)}`, null)).flat();
   await log.produce(appendOf(["b"], conditions));
   expect(looks.mock.calls.length).toBeLessThan(10 * conditions.length);
+});
+
+test("an append that meets a full leader after its deadline fails alone", async () => {
+  await keyedLog();
+  const replica = net.replica("n1");
+  const guard = new KeyGuard(replica, systemClock);
+  const propose = async (timeoutMs: number): Promise<void> => {
+    const append = { ...appendOf(["a"]), log: 1, producer: undefined, signal: undefined };
+    const terms = { ifUnchanged: only("a", null), deadline: systemClock.now() + timeoutMs };
+    await guard.propose({ ...append, ...terms }, vi.fn(), vi.fn());
+  };
+  vi.spyOn(replica, "propose").mockImplementationOnce(() => {
+    throw new ProglogError("overloaded", "Too many bytes are waiting to be committed.");
+  });
+  await expect(propose(0)).rejects.toMatchObject({ code: "unavailable" });
+  // A rejection that nobody handles would fail the run here.
+  await new Promise(setImmediate);
+  await expect(propose(20_000)).resolves.toBeUndefined();
 });
