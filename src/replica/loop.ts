@@ -61,6 +61,8 @@ export interface ReplicaParts {
   readonly logger: Logger;
   readonly options: ReplicaOptions;
   readonly observer?: ReplicaObserver;
+  /** The time of the last entry on disk at the start. It may not be applied yet. */
+  readonly storedMs?: number;
 }
 
 export class ReplicaLoop {
@@ -115,7 +117,7 @@ export class ReplicaLoop {
     this.clockWatch = new ClockWatch({
       ...parts,
       isLeader: () => this.raft.role === "leader",
-      timestampMs: () => this.applier.machine.timestampMs,
+      timestampMs: () => Math.max(this.applier.machine.timestampMs, parts.storedMs ?? 0),
       patienceMs: parts.options.clockPatienceMs,
     });
     const limits = { pendingBytesMax, entryBytesMax };

@@ -113,7 +113,8 @@ export async function openReplica(parts: OpenReplicaParts): Promise<Replica> {
   if (opened.tornBytes > 0) parts.logger.warn({ bytes: opened.tornBytes }, "torn-tail-zeroed");
   const { needless: files } = opened;
   if (files.length > 0) parts.logger.warn({ files }, "raft-log-files-dropped");
-  const replica = new Replica({ ...parts, raft, raftLog: opened.log, logs, machine });
+  const { log: raftLog, timestampMs: storedMs } = opened;
+  const replica = new Replica({ ...parts, raft, raftLog, logs, machine, storedMs });
   failing.catch((error: unknown) => {
     replica.ioFailed(error as Error);
   });

@@ -112,4 +112,19 @@ export const keptSeeds: readonly KeptSeed[] = [
     steps: 7000,
     bug: "the slow check of a member's former address replaced the address that it had told since",
   },
+  {
+    seed: 6_001_031,
+    steps: 7000,
+    bug: "a leader that had just started took the time of its only voter, whose clock was behind",
+  },
+  {
+    seed: 7_001_247,
+    steps: 7000,
+    bug: "a late append with conditions ended the process of a leader that was overloaded",
+  },
+  {
+    seed: 8_001_196,
+    steps: 7000,
+    bug: "after all nodes had restarted, a record got a time before that of earlier entries",
+  },
 ];

@@ -22,7 +22,7 @@ const delayMsMax = 5000;
 export interface ClusterTimeParts {
   readonly clock: Clock;
   readonly isLeader: () => boolean;
-  /** Timestamp of the newest record. */
+  /** Timestamp of the newest record, or of the last entry that the node found at its start. */
   readonly timestampMs: () => number;
   /** How long a jump of the wall clock must last before the node believes it. */
   readonly patienceMs: number;

@@ -48,6 +48,8 @@ export interface FoundLog {
   coveredIndex: number;
   /** The configuration entries in the log, oldest first: the index and the frame's body. */
   readonly configurations: { readonly index: number; readonly body: Buffer }[];
+  /** The time of the last command that was written; 0 if there is none. */
+  timestampMs: number;
   /** Size of the torn tail in the active file, to be zeroed. 0 if there is none. */
   tornBytes: number;
   /** Highest barrier of the frames in the active file. */
@@ -107,6 +109,7 @@ function nothingFound(): FoundLog {
     places: new EntryPlaces(),
     coveredIndex: 0,
     configurations: [],
+    timestampMs: 0,
     tornBytes: 0,
     barrier: raftFileHeaderBytes,
     needless: [],
@@ -273,6 +276,7 @@ class Replay {
     const { sequence } = file;
     places.set(index, { sequence, position, bytes: frameBytesOf(header), term: header.term });
     file.lastIndex = Math.max(file.lastIndex, index);
+    if (header.timestampMs > 0) this.#found.timestampMs = header.timestampMs;
     if (header.kind === frameKinds.configuration) {
       configurations.push({ index, body: Buffer.from(frameBody(bytes, position, header)) });
     }

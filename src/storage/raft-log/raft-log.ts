@@ -101,7 +101,7 @@ interface QueuedFrame {
 /** What was in the log when it was opened. */
 export type OpenedRaftLog = Pick<
   FoundLog,
-  "hardState" | "configurations" | "tornBytes" | "coveredIndex" | "needless"
+  "hardState" | "configurations" | "timestampMs" | "tornBytes" | "coveredIndex" | "needless"
 > & { readonly log: RaftLogStore };
 
 export class RaftLogStore {
@@ -157,8 +157,8 @@ export class RaftLogStore {
     checkReaches(found, options.reachesFile);
     const log = new RaftLogStore(ports, options, onFailed, found);
     await log.#openFiles(found);
-    const { hardState, configurations, tornBytes, coveredIndex, needless } = found;
-    return { log, hardState, configurations, tornBytes, coveredIndex, needless };
+    const { hardState, configurations, timestampMs, tornBytes, coveredIndex, needless } = found;
+    return { log, hardState, configurations, timestampMs, tornBytes, coveredIndex, needless };
   }
 
   private constructor(
