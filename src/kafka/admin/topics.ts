@@ -124,8 +124,12 @@ async function create(
 }
 
 export function createPartitionsApi(parts: AdminParts): Api {
-  const assignments = fixed(list(struct({ brokers: list(int32) })));
-  const grow = async (name: string, count: number, isTrial: boolean): Promise<void> => {
+  const assignment = struct({ brokers: list(int32) });
+  const topic = struct({ name: string, count: int32, assignments: list(assignment) });
+  const grow = async (
+    { name, count, assignments }: ValueOf<typeof topic>,
+    isTrial: boolean,
+  ): Promise<void> => {
     const { topics, logs } = parts.services;
     await logs.confirm();
     const current = topics.get(name)?.partitions.length;
@@ -133,6 +137,10 @@ export function createPartitionsApi(parts: AdminParts): Api {
     if (count <= current) {
       const detail = `The topic already has ${current} partitions. Their number can only grow.`;
       throw new KafkaError("invalidPartitions", detail);
+    }
+    if (assignments.length > 0 && assignments.length !== count - current) {
+      const detail = `Give one assignment for each of the ${count - current} new partitions, or none.`;
+      throw new KafkaError("invalidReplicaAssignment", detail);
     }
     await parts.services.call("growTopic", { log: name, partitions: count, isTrial }, context);
   };
@@ -142,7 +150,7 @@ export function createPartitionsApi(parts: AdminParts): Api {
     versions: [0, 3],
     flexibleFrom: 2,
     request: struct({
-      topics: list(struct({ name: string, count: int32, assignments })),
+      topics: list(topic),
       timeoutMs,
       isTrial: boolean,
     }),
@@ -151,9 +159,9 @@ export function createPartitionsApi(parts: AdminParts): Api {
       results: list(struct({ name: string, errorCode: int16, errorMessage: nullableString })),
     }),
     handle: async ({ topics, isTrial }, call) => ({
-      results: await mapChanges(parts, topics, call, async ({ name, count }) => ({
-        name,
-        ...(await changeTopic(parts, call, name, async () => grow(name, count, isTrial))),
+      results: await mapChanges(parts, topics, call, async (asked) => ({
+        name: asked.name,
+        ...(await changeTopic(parts, call, asked.name, async () => grow(asked, isTrial))),
       })),
     }),
   });

@@ -112,6 +112,12 @@ test("a topic is created once, grows, and is deleted with all its partitions", a
   await expect(
     admin.createPartitions({ topicPartitions: [{ topic: "orders", count: 2 }] }),
   ).rejects.toMatchObject({ type: "INVALID_PARTITIONS" });
+  await expect(
+    admin.createPartitions({
+      topicPartitions: [{ topic: "orders", count: 7, assignments: [[1]] }],
+    }),
+  ).rejects.toMatchObject({ type: "INVALID_REPLICA_ASSIGNMENT" });
+  expect(await partitionsOf("orders")).toBe(5);
   expect(await admin.listTopics()).toEqual(expect.arrayContaining(["default", "orders"]));
   expect(await admin.listTopics()).not.toContain("orders~1");
   await admin.deleteTopics({ topics: ["orders"] });
