@@ -8,7 +8,8 @@ import { LogScope } from "../../../src/security/log-scope.js";
 import { anybody, servicesOf } from "./calls.js";
 import { ClusterWorld, memberOf } from "./cluster-world.js";
 
-const request = { log: "orders" } as In<Name>;
+/** With these fields, no request needs the check for an older leader. */
+const request = { log: "orders", settings: {}, state: "dead" } as In<Name>;
 const atLeader = operationNames.filter((name) => operations[name].at === "leader");
 
 /** A follower of `b`, without logs or cursors. */

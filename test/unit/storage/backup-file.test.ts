@@ -25,6 +25,7 @@ import type {
   BackupOrigin,
   BackupSummary,
 } from "../../../src/storage/backup-file.js";
+import { formatVersionMax } from "../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import { readWholeFile, writeAll } from "../../../src/storage/disk/disk.js";
 import {
@@ -284,7 +285,7 @@ describe("a backup of a cluster", () => {
   test("is refused if it has a newer disk format", async () => {
     const bytes = await written();
     const description = bytes.subarray(backupHeaderBytes);
-    description.writeUInt16BE(description.readUInt16BE(2) + 1, 2);
+    description.writeUInt16BE(formatVersionMax + 1, 2);
     description.writeUInt32BE(crc32(description.subarray(0, 12)), 12);
     await expect(readCluster(bytes)).rejects.toThrow("newer version");
   });

@@ -125,7 +125,7 @@ test("format 3 has its rows in short lines, which may arrive cut anywhere", () =
 test("older formats are one text, in the form that their releases read", () => {
   const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
   const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...newer } = checkpoint;
-  const { groups: _4, groupMembers: _5, ...rest } = newer;
+  const { groups: _4, groupMembers: _5, schedules: _6, ...rest } = newer;
   expect(JSON.parse(text)).toEqual({
     ...rest,
     segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
