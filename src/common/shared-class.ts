@@ -11,7 +11,12 @@ export function shareClass(kind: { readonly prototype: object }, name: string): 
     value(this: unknown, value: unknown): boolean {
       // A subclass inherits this method, but has only its own instances.
       if (this !== kind) return Function.prototype[Symbol.hasInstance].call(this, value);
-      return typeof value === "object" && value !== null && mark in value;
+      try {
+        return typeof value === "object" && value !== null && mark in value;
+      } catch {
+        // A program's handler may throw anything, even a revoked proxy.
+        return false;
+      }
     },
   });
 }
