@@ -49,7 +49,8 @@ export async function sendUnlessOlder<N extends Name>(
   }
 }
 
-function unsent(cause: unknown): never {
+/** Throws the error of a call that had to come before a change, as the error of that change. */
+export function unsent(cause: unknown): never {
   if (!(cause instanceof ProglogError)) throw cause;
   const { code, message, retryable, fields } = cause;
   throw new ProglogError(code, message, { outcome: "not_applied", retryable, fields, cause });

@@ -14,6 +14,7 @@ import { openProduceBatch } from "../../client/grpc/channel.js";
 import { operations, subjectOf, ticketOf, waitMsOf } from "../../common/api/operations.js";
 import type { In, Name, Out } from "../../common/api/operations.js";
 import type { Clock, Timer } from "../../common/clock.js";
+import { unsent } from "../../common/api/older-servers.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LeaderHint } from "../../common/errors.js";
 import { ClusterServiceService as methods } from "../../gen/cluster/v1/cluster.js";
@@ -217,11 +218,14 @@ export class GrpcPeerCalls implements PeerCalls {
    * while this process stood still, and would now undo later changes. The end of the caller's
    * connection is read only after its request, so wait for one round trip.
    *
-   * @throws the signal's reason.
+   * @throws ProglogError `unavailable`; the signal's reason.
    */
   async #requireCaller(rpcAddr: string, { signal }: PeerTerms): Promise<void> {
     if (signal === undefined) return;
-    await this.call(rpcAddr, "status", { isLocal: true }, { signal }).catch(() => undefined);
+    await this.call(rpcAddr, "status", { isLocal: true }, { signal }).catch((error: unknown) => {
+      // The change would wait for the same silent node, long after another one leads.
+      if (error instanceof ProglogError && error.code === "unavailable") unsent(error);
+    });
     signal.throwIfAborted();
   }
 

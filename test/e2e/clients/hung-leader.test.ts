@@ -67,9 +67,10 @@ test("appends, reads and workers go on, and nothing is appended twice", async ()
   await until("an election", async () => (await cluster.leader()) !== leader || undefined);
   const electedMs = performance.now();
   await Promise.all(calls);
-  for (const answer of await Promise.all([...plain, ...changes])) {
-    expect(problemOf(answer).outcome).toBe("unknown");
-  }
+  for (const answer of await Promise.all(plain)) expect(problemOf(answer).outcome).toBe("unknown");
+  // A relay sends a change only after the leader has answered another call.
+  const outcomes = (await Promise.all(changes)).map((answer) => problemOf(answer).outcome);
+  expect(outcomes).toEqual(["not_applied", "not_applied"]);
   await until("the second jobs", async () => done.size >= 6 || undefined);
   expect(performance.now() - electedMs).toBeLessThan(afterElectionMsMax);
 
