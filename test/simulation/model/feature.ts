@@ -19,6 +19,8 @@ export interface Scene {
   readonly moves: Moves;
   /** Every call that may delete a log is noted here. */
   readonly deletions: { readonly name: string; readonly call: Call }[];
+  /** The calls of `createLog`. To Kafka's clients, such a log is a topic with one partition. */
+  readonly creations: { readonly name: string; readonly call: Call }[];
   /** For the summary of the run. */
   readonly tally: { reads: number };
 }

@@ -89,6 +89,7 @@ class Keeper {
     const mayBeFor = (log: TrueLog): boolean =>
       log.name === name && log.id === (call.answer?.value.id ?? log.id);
     this.#settings.calls.push({ values: settings, call, mayBeFor });
+    this.#scene.creations.push({ name, call });
     await call.ended;
     const { answer, beganAt } = call;
     if (answer === undefined) return false;

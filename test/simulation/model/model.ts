@@ -58,7 +58,15 @@ export class Model {
     const ledger = new Ledger(world.simulation);
     const writes = new Writes(world, ledger, plan.limits.producers?.named ?? Infinity);
     const moves = new Moves(world, ledger);
-    const scene = { world, ledger, writes, moves, deletions: [], tally: { reads: 0 } };
+    const scene = {
+      world,
+      ledger,
+      writes,
+      moves,
+      deletions: [],
+      creations: [],
+      tally: { reads: 0 },
+    };
     this.plan = plan;
     this.ledger = ledger;
     this.#scene = scene;

@@ -64,7 +64,9 @@ export class TopicKeeper {
   }
 
   judge(): void {
-    const { ledger, world } = this.#scene;
+    const { ledger, world, creations } = this.#scene;
+    const plain = creations.map(({ name, call }) => ({ topic: name, count: 1, call }));
+    const asked = [...this.#asked, ...plain];
     for (const topic of this.#plan.topics) {
       const lives: TrueLog[][] = [];
       for (const log of ledger.logs.values()) {
@@ -74,7 +76,7 @@ export class TopicKeeper {
       for (const logs of lives) {
         for (const [nth, log] of logs.entries()) {
           const isLast = logs[nth + 1]?.createdAt !== log.createdAt;
-          const isAsked = this.#asked.some(
+          const isAsked = asked.some(
             (one) =>
               one.topic === topic && one.count === nth + 1 && mayActAt(one.call, log.createdAt),
           );
