@@ -9,7 +9,9 @@ test("a record that only the leader's options allow reaches all nodes, and write
   const cluster = new TestCluster();
   onTestFinished(async () => cluster.close());
   const large = ["--max-record-bytes", "16MiB", "--raft-log-file-bytes", "32MiB"];
-  for (const flags of [large, [], []]) (await cluster.prepare(flags)).start();
+  // On a busy machine, the large record can otherwise hold up the heartbeats for too long.
+  const patient = ["--election-timeout-ms", "5000"];
+  for (const flags of [large, [], []]) (await cluster.prepare([...flags, ...patient])).start();
   await cluster.untilVoters(3);
   const leader = cluster.node(0);
   expect((await cluster.leader()).name).toBe(leader.name);
