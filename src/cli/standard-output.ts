@@ -13,9 +13,18 @@ export interface StandardOutput {
   readonly syncStdout?: () => void;
 }
 
+function isFile(descriptor: number): boolean {
+  try {
+    return fstatSync(descriptor).isFile();
+  } catch {
+    // On Windows, a handle that may only append can't be examined.
+    return false;
+  }
+}
+
 /** The standard output of this process. */
 export function standardOutput(): StandardOutput {
-  if (!fstatSync(1).isFile()) return { stdout: process.stdout };
+  if (!isFile(1)) return { stdout: process.stdout };
   const stdout = new Writable({
     write(chunk: Buffer, _encoding, done) {
       try {
