@@ -139,7 +139,7 @@ export function createPartitionsApi(parts: AdminParts): Api {
       throw new KafkaError("invalidPartitions", detail);
     }
     if (assignments.length > 0 && assignments.length !== count - current) {
-      const detail = `Give one assignment for each of the ${count - current} new partitions, or none.`;
+      const detail = `Give ${count - current} assignments, one for each new partition, or none.`;
       throw new KafkaError("invalidReplicaAssignment", detail);
     }
     await parts.services.call("growTopic", { log: name, partitions: count, isTrial }, context);
