@@ -7,7 +7,7 @@
  */
 import { Channels } from "../client/grpc/channel.js";
 import type { LeaderHint } from "../common/errors.js";
-import { systemClock, systemRandom } from "../common/system.js";
+import { systemBudget, systemClock, systemRandom } from "../common/system.js";
 import { formatTraceparent } from "../common/traceparent.js";
 import { gatewayCall } from "../gateway/call.js";
 import { GatewayCluster } from "../gateway/cluster.js";
@@ -65,7 +65,7 @@ export async function startGateway(
   const traceparent = (): string | undefined => (tracer === undefined ? undefined : untraced);
   const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
   const { nodeName, requestTimeoutMs, join } = options;
-  const ports = { channels, clock, random: systemRandom };
+  const ports = { channels, clock, budget: systemBudget, random: systemRandom };
   const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
   const members: GatewayMembers = new GatewayMembers({ ...ports, join, logger, onLeaderLost });
   const metrics = new GatewayMetrics(() => {
@@ -86,6 +86,7 @@ export async function startGateway(
     cluster,
     metrics: async () => metrics.text(),
     clock,
+    budget: systemBudget,
     logger,
     access,
     tls,

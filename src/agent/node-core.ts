@@ -9,6 +9,7 @@ import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
 import type { Random } from "../common/random.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { ProducerLimits } from "../machine/producers.js";
 import { Autopilot } from "../membership/autopilot.js";
 import { OwnMembership } from "../membership/own-membership.js";
@@ -111,6 +112,7 @@ export interface NodeCoreParts {
   /** Finds all addresses behind one address of `--join`. */
   readonly resolve: (address: string) => Promise<readonly string[]>;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly random: Random;
   readonly logger: Logger;
   readonly observer: NodeObserver;
@@ -227,7 +229,7 @@ export class NodeCore {
     this.log = this.logs.default;
     this.topics = new Topics(replica, this.logs, parts.options);
     this.waits = new LogWaits(replica, parts.clock, parts.options);
-    this.gapless = new GaplessAppends(replica, this.logs, parts.clock);
+    this.gapless = new GaplessAppends(replica, this.logs);
     const queueLimits = parts.limits?.queues;
     this.queues = new Queues({ ...parts, replica, logs: this.logs, queueLimits });
     const recordBytesMax = parts.options.maxRecordBytes;
@@ -539,6 +541,7 @@ async function openNodeReplica(parts: NodeCoreParts): Promise<Replica> {
     nodeId,
     transport,
     clock,
+    budget: parts.budget,
     random,
     logger,
     observer,

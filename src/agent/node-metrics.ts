@@ -5,7 +5,7 @@
  */
 import type { QueueStatus } from "../common/api/queues.js";
 import type { Clock } from "../common/clock.js";
-import type { Steps } from "../common/read-budget.js";
+import type { Steps } from "../common/work-budget.js";
 import { boundedText, emptyReading, seriesPerQueue } from "../observability/bounded-gauges.js";
 import type { CursorReading, LogReading } from "../observability/bounded-gauges.js";
 import type { FollowerReading, NodeReading } from "../observability/metrics.js";
@@ -68,9 +68,9 @@ export async function boundedReadingOf(
   seriesMax: number,
 ): Promise<string> {
   const { replica } = core;
-  const turns = replica.keys.readTurns;
+  const lane = replica.budget.lane("background");
   // A new leader that still applies earlier entries would show logs that are too short.
-  if (!replica.isLeader || !replica.hasAppliedInTerm) return turns.run(boundedText(emptyReading));
+  if (!replica.isLeader || !replica.hasAppliedInTerm) return lane.run(boundedText(emptyReading));
   let queues: readonly QueueStatus[] = [];
   const reading = core.queues.readings(Math.floor(seriesMax / seriesPerQueue)).then((readings) => {
     queues = readings;
@@ -78,9 +78,7 @@ export async function boundedReadingOf(
   await waitFor(clock, reading, { timeoutMs: queuesWaitMs });
   const unreadQueueCount = Math.max(0, replica.queues.all().length - queues.length);
   const ofQueues = { queues, unreadQueueCount };
-  return turns.run(
-    boundedText({ seriesMax, ...ofQueues, ...(await turns.run(readLogs(replica))) }),
-  );
+  return lane.run(boundedText({ seriesMax, ...ofQueues, ...(await lane.run(readLogs(replica))) }));
 }
 
 /** A log that is deleted between two steps is left out. */

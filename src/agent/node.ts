@@ -10,7 +10,8 @@ import { Listeners, textOfThrown } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
-import { systemClock, systemRandom } from "../common/system.js";
+import { systemBudget, systemClock, systemRandom } from "../common/system.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import { HttpServer } from "../http/server.js";
 import type { Logger } from "../observability/logger.js";
 import { Metrics } from "../observability/metrics.js";
@@ -53,6 +54,7 @@ const drainTimeShare = 0.5;
 
 interface Ports {
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly random: Random;
 }
 
@@ -76,7 +78,8 @@ export async function startNode(
   logger: Logger,
   signal?: AbortSignal,
 ): Promise<RunningNode> {
-  const node = new Node(options, logger, { clock: systemClock, random: systemRandom });
+  const ports = { clock: systemClock, budget: systemBudget, random: systemRandom };
+  const node = new Node(options, logger, ports);
   const stop = (): void => {
     node.stopReplacing();
   };
@@ -403,6 +406,7 @@ class Node implements RunningNode {
     const { clock } = this.#ports;
     const options = this.#options;
     const services = {
+      budget: this.#ports.budget,
       logs: core.logs,
       call: core.call,
       cluster: core.cluster,

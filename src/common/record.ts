@@ -365,13 +365,13 @@ export function* slicesOf(batch: RecordBatch, countMax: number): Generator<Recor
   yield rest;
 }
 
-/** The cost of a header, in the units of `Turns`. */
+/** The cost of a header, in the units of `WorkBudget`. */
 const headerWork = 1 / 4;
 const fewHeaders = 16;
 /** The sizes of decoded headers that are more than a few. Counting them again would take long. */
 const headerCounts = new WeakMap<object, number>();
 
-/** How much work it is to decode and convert a well-formed batch, in the units of `Turns`. */
+/** How much work it is to decode and convert a well-formed batch, in the units of `WorkBudget`. */
 export function batchWork({ count, records }: Pick<RecordBatch, "count" | "records">): number {
   let headerCount = 0;
   for (let at = 0; at < records.length; at = nextRecordPosition(records, at)) {

@@ -9,6 +9,7 @@ import { clearTimeout as clearReal, setTimeout as setReal } from "node:timers";
 
 import type { Clock, EventLoop } from "./clock.js";
 import type { Random } from "./random.js";
+import { WorkBudget } from "./work-budget.js";
 
 export const systemClock: Clock = {
   now: () => performance.now(),
@@ -26,6 +27,9 @@ export const systemClock: Clock = {
     setImmediate(run);
   },
 };
+
+/** All nodes and gateways of a process share its event loop. */
+export const systemBudget = /* @__PURE__ */ new WorkBudget(systemClock);
 
 /** A test may replace these functions later with fake timers. */
 const real = { nextTick, setTimeout: setReal, clearTimeout: clearReal };

@@ -20,7 +20,7 @@ import { sleep } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
-import type { Turns } from "../common/read-budget.js";
+import type { Lane } from "../common/work-budget.js";
 import type { LogRecord, RecordBatch } from "../common/record.js";
 import type { ProducerSequence } from "../machine/producers.js";
 import { isCommitted } from "../service/api.js";
@@ -52,7 +52,7 @@ export interface GatewayLogParts {
   readonly clock: Clock;
   readonly random: Random;
   /** Shared by the pages of all logs. */
-  readonly turns: Turns;
+  readonly lane: Lane;
   /** The node name that the gateway puts in its answers. */
   readonly nodeName: string;
   /** How long to wait for an append or a read, unless the request says otherwise. */
@@ -280,7 +280,7 @@ export class GatewayLog implements LogService {
       await this.#checkKeys(request);
       for await (const batch of reader.batches()) {
         this.#bounds.noteEnd(batch.offset + batch.count);
-        await this.#parts.turns.run(page.add([batch]));
+        await this.#parts.lane.run(page.add([batch]));
         if (page.isFull) break;
       }
       if (reader.next > this.#bounds.endOffset) await this.#learnEnd(reader.next, request);

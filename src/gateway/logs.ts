@@ -9,7 +9,7 @@ import { endOf, LogReads } from "../client/grpc/consume/log-reads.js";
 import type { WhichLog } from "../client/grpc/node-calls.js";
 import type { In, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
-import { Turns } from "../common/read-budget.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type {
   LogDescription,
   LogService,
@@ -21,7 +21,9 @@ import { KnownBounds } from "./known-bounds.js";
 import { GatewayLog } from "./log.js";
 import type { GatewayLogParts } from "./log.js";
 
-export type GatewayLogsParts = Omit<GatewayLogParts, "named" | "turns">;
+export interface GatewayLogsParts extends Omit<GatewayLogParts, "named" | "lane"> {
+  readonly budget: WorkBudget;
+}
 
 /** How many logs to remember. The members are asked again about a forgotten log. */
 const knownMax = 1000;
@@ -46,7 +48,7 @@ export class GatewayLogs implements LogsService {
 
   constructor(parts: GatewayLogsParts) {
     const { members, requestTimeoutMs: patienceMs } = parts;
-    this.#parts = { ...parts, turns: new Turns(parts.clock) };
+    this.#parts = { ...parts, lane: parts.budget.lane("gateway-reads") };
     this.default = new GatewayLog(this.#parts);
     this.#reads = new LogReads({ ...parts, servers: members.servers, gateway: { patienceMs } });
   }

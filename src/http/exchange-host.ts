@@ -5,7 +5,7 @@
 import type { Call } from "../common/api/operations.js";
 import type { Clock } from "../common/clock.js";
 import { ConcurrencyLimit } from "../common/concurrency-limit.js";
-import { Turns } from "../common/read-budget.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
@@ -32,6 +32,7 @@ export interface HttpServices {
   readonly call: Call<Context>;
   readonly cluster: ClusterService;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   /** Never log a record's bytes, a key or a query string. */
   readonly logger: Logger;
   /** Without it, requests aren't traced. */
@@ -61,11 +62,11 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
     /** True once the HTTP server is stopping. Answers then close their connection. */
     isClosing,
     /** Divides the event loop's time between exchanges that write many records, or large ones. */
-    turns: new Turns(services.clock),
+    lane: services.budget.lane("http-reads"),
     /** The same for appends with large bodies, so that readers don't delay them. */
-    appendTurns: new Turns(services.clock),
+    appendLane: services.budget.lane("http-appends"),
     /** The same for starting and answering requests, of which thousands may come at once. */
-    callTurns: new Turns(services.clock),
+    callLane: services.budget.lane("http-calls"),
     /** Bytes of large answers that wait for their readers. */
     answerBytes: new Budget(options.answerBytesInFlightMax),
     /** Bytes of request bodies in memory. */

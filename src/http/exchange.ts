@@ -13,7 +13,7 @@ import { assert } from "../common/assert.js";
 import type { Caller } from "../common/caller.js";
 import type { Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { callWork } from "../common/read-budget.js";
+import { callWork } from "../common/work-budget.js";
 import { defaultLogName } from "../machine/log-table.js";
 import type { Span } from "../observability/tracing.js";
 import { unknownLog } from "../replica/refusals.js";
@@ -325,7 +325,7 @@ export class Exchange {
     } else if (this.isHead) {
       this.response.end();
     } else {
-      const turn = this.host.callTurns.take(callWork);
+      const turn = this.host.callLane.take(callWork);
       if (turn === undefined) this.response.end(payload);
       else void turn.then(() => this.response.end(payload));
     }

@@ -13,7 +13,7 @@ import type { Duplex } from "node:stream";
 
 import type { Caller } from "../common/caller.js";
 import { ProglogError } from "../common/errors.js";
-import { callWork } from "../common/read-budget.js";
+import { callWork } from "../common/work-budget.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
 import { tlsByte, TlsListener } from "../wire/tls/tls-listener.js";
 import { createHost } from "./exchange-host.js";
@@ -254,7 +254,7 @@ export class HttpServer {
     const later = async (): Promise<void> => {
       if (!exchange.isClosed && !exchange.request.destroyed) await this.#routes.dispatch(exchange);
     };
-    return this.#host.callTurns.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
+    return this.#host.callLane.take(callWork)?.then(later) ?? this.#routes.dispatch(exchange);
   }
 
   #track(connection: Connection, exchange: Exchange): void {

@@ -4,6 +4,7 @@
  */
 import type { Clock } from "../common/clock.js";
 import type { Random } from "../common/random.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Right } from "../security/access.js";
@@ -40,6 +41,7 @@ export interface ApiParts<Services> {
   readonly brokers: Leadership;
   readonly limits: KafkaLimits;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly random: Random;
   readonly logger: Logger;
   /** Undefined if traces are off. */

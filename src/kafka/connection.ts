@@ -11,8 +11,8 @@ import type { Duplex } from "node:stream";
 
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { callWork } from "../common/read-budget.js";
-import type { Turns } from "../common/read-budget.js";
+import { callWork } from "../common/work-budget.js";
+import type { Lane } from "../common/work-budget.js";
 import type { Api, KafkaCall } from "./api.js";
 import { Input } from "./input.js";
 import type { SharedMemory } from "./memory.js";
@@ -33,9 +33,9 @@ export interface ConnectionParts {
   readonly answerMemory: SharedMemory;
   readonly produceBytesMax: number;
   /** For reading requests. */
-  readonly turns: Turns;
+  readonly lane: Lane;
   /** For the work of handlers, so that small requests don't wait behind it. */
-  readonly handlerTurns: Turns;
+  readonly handlerLane: Lane;
   readonly clock: Clock;
   readonly onRequest: (api: string) => void;
   readonly onClose: (cause: CloseCause, detail: string, host: string) => void;
@@ -212,7 +212,7 @@ export class Connection {
 
   /** Reads a request, and waits until the one after it may start. @returns False at the end. */
   async #next(): Promise<boolean> {
-    const { requestMemory, clock, turns } = this.#parts;
+    const { requestMemory, clock, lane } = this.#parts;
     const { signal } = this.#ending;
     const start = await this.#input.read(startBytes);
     if (start === undefined) return false;
@@ -232,7 +232,7 @@ export class Connection {
     const bytes = await this.#input.read(size, start.subarray(4));
     this.#receiving = undefined;
     // Records are only sliced here. Other requests may have an item in each byte.
-    await turns.take(callWork + (isProduce(start) ? Math.min(size / 1024, 500) : size / 64));
+    await lane.take(callWork + (isProduce(start) ? Math.min(size / 1024, 500) : size / 64));
     if (bytes === undefined || signal.aborted) {
       release();
       return false;
@@ -311,7 +311,7 @@ export class Connection {
   }
 
   #callOf(decoded: Decoded<Api | SessionApi>, exchange: Exchange, proceed: () => void): KafkaCall {
-    const { answerMemory, handlerTurns } = this.#parts;
+    const { answerMemory, handlerLane } = this.#parts;
     const { signal } = this.#ending;
     return {
       version: decoded.version,
@@ -321,7 +321,7 @@ export class Connection {
       may: (right, topic) => this.#session.may(right, topic),
       proceed,
       shareBytes: () => answerMemory.shareBytes,
-      turn: (work) => handlerTurns.take(work),
+      turn: (work) => handlerLane.take(work),
       async reserve(bytes) {
         const more = bytes - exchange.sharedBytes;
         if (more > 0) {

@@ -10,7 +10,7 @@ import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import { LogThrottle } from "../common/log-throttle.js";
 import type { Random } from "../common/random.js";
-import { Turns } from "../common/read-budget.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { Logger } from "../observability/logger.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Access } from "../security/access.js";
@@ -37,6 +37,7 @@ export interface KafkaListenerParts extends AbsenceSources {
   readonly limits: KafkaLimits;
   readonly connectionsMax: number;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly random: Random;
   readonly logger: Logger;
   readonly tracer: Tracer | undefined;
@@ -79,8 +80,8 @@ export class KafkaListener {
       answerMemory: new SharedMemory(sharedBytes),
       // A request with too large a batch should get an answer that says so.
       produceBytesMax: Math.max(produceBytesMax, limits.appendBytesMax + mebibyte),
-      turns: new Turns(clock),
-      handlerTurns: new Turns(clock),
+      lane: parts.budget.lane("kafka-calls"),
+      handlerLane: parts.budget.lane("kafka-handlers"),
       clock,
       onRequest,
       onClose: (cause, detail, host) => this.#report(cause, detail, host),

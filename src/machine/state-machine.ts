@@ -82,14 +82,14 @@ export interface Dropped {
 }
 
 /** The append's producer allows no gaps, and must go on with another sequence. */
-interface OutOfTurn {
-  readonly type: "out-of-turn";
+interface OutOfSequence {
+  readonly type: "out-of-sequence";
   readonly nextSequence: number;
 }
 
 /** Why an append with a producer isn't its next one. */
 export type Repeat =
-  | OutOfTurn
+  | OutOfSequence
   /** It is already in the log. */
   | { readonly type: "duplicate"; readonly original: Remembered }
   /**
@@ -277,7 +277,7 @@ export class StateMachine {
     }
     if (verdict === "too-old") {
       if (isGapless(producer.id)) {
-        return { type: "out-of-turn", nextSequence: producers.nextSequence(producer.id) };
+        return { type: "out-of-sequence", nextSequence: producers.nextSequence(producer.id) };
       }
       return { type: "too-old", mayBeApplied: producers.mayHaveApplied(producer) };
     }
@@ -529,7 +529,7 @@ export class StateMachine {
     const repeat = producer === undefined ? undefined : this.#repeatOf(producer, terms);
     if (repeat !== undefined) return repeat;
     if (producer && this.#producers.leavesGap(producer, (other) => !this.#logs.has(other))) {
-      return { type: "out-of-turn", nextSequence: this.#producers.nextSequence(producer.id) };
+      return { type: "out-of-sequence", nextSequence: this.#producers.nextSequence(producer.id) };
     }
     if (expectedOffset !== undefined && expectedOffset !== offset) {
       return { type: "mismatch", actualOffset: offset };

@@ -7,7 +7,7 @@
  */
 import type { QueueStatus } from "../common/api/queues.js";
 import { jobStates } from "../common/api/queues.js";
-import type { Steps } from "../common/read-budget.js";
+import type { Steps } from "../common/work-budget.js";
 
 export const boundedGaugeTable = {
   proglog_per_log_end_offset: {

@@ -7,7 +7,7 @@
  */
 import { Counter } from "prom-client";
 
-import { finish } from "../common/read-budget.js";
+import { finish } from "../common/work-budget.js";
 import { boundedText, emptyReading } from "./bounded-gauges.js";
 import { certificateGauge, MetricsPage } from "./gauges.js";
 import type { GaugeTable } from "./gauges.js";

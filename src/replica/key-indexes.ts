@@ -8,7 +8,7 @@
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
-import { Turns } from "../common/read-budget.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { RecordBatch } from "../common/record.js";
 import type { Logger } from "../observability/logger.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
@@ -19,6 +19,7 @@ export interface KeyIndexesParts {
   readonly disk: Disk;
   readonly logs: Pick<CommitLogs, "has" | "at" | "default" | "onRecords">;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "warn">;
   /** Numbers of the logs that keep an index by key; 0 is the default log. */
   readonly kept: () => readonly number[];
@@ -46,10 +47,6 @@ interface Opened {
 }
 
 export class KeyIndexes {
-  /** The time that all reads by key share. */
-  readonly readTurns: Turns;
-  /** The time that all indexes share, so that readers don't delay them. */
-  readonly #turns: Turns;
   readonly #parts: KeyIndexesParts;
   readonly #opened = new Map<number, Opened>();
   readonly #opening = new Map<number, Promise<KeyIndex>>();
@@ -65,8 +62,6 @@ export class KeyIndexes {
 
   constructor(parts: KeyIndexesParts) {
     this.#parts = parts;
-    this.readTurns = new Turns(parts.clock);
-    this.#turns = new Turns(parts.clock);
   }
 
   start(): void {
@@ -175,7 +170,7 @@ export class KeyIndexes {
           read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
         },
         recentMax: this.#parts.options.recentKeysMax,
-        turns: this.#turns,
+        lane: this.#parts.budget.lane("key-indexes"),
         onFault: (error) => {
           this.#warn(error);
         },

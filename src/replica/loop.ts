@@ -11,6 +11,7 @@
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
 import type { Random } from "../common/random.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import type { Applied, StateMachine } from "../machine/state-machine.js";
 import type { Logger } from "../observability/logger.js";
 import type {
@@ -57,6 +58,7 @@ export interface ReplicaParts {
   readonly transport: Transport;
   readonly disk: Disk;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly random: Random;
   readonly logger: Logger;
   readonly options: ReplicaOptions;

@@ -435,7 +435,7 @@ export function repeatAnswer(repeat: Repeat): Appended | ProglogError {
       const { offset, count, timestampMs } = repeat.original;
       return { offset, count, timestampMs, isDuplicate: true };
     }
-    case "out-of-turn":
+    case "out-of-sequence":
       return new ProglogError("sequence-too-old", "The producer's next sequence is another one.", {
         outcome: "not_applied",
         fields: { nextSequence: repeat.nextSequence },

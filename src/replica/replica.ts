@@ -6,6 +6,7 @@
  */
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
+import type { WorkBudget } from "../common/work-budget.js";
 import { encodeCommand } from "../machine/command.js";
 import type { Append } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
@@ -66,6 +67,8 @@ export class Replica {
   readonly addresses: AddressBook;
   /** Where records with a key are, for logs that keep an index by key. */
   readonly keys: KeyIndexes;
+  /** The time of the event loop, which all long work of the process shares. */
+  readonly budget: WorkBudget;
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #leading: Leading;
@@ -86,6 +89,7 @@ export class Replica {
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
+    this.budget = parts.budget;
     this.#loop = new ReplicaLoop(parts);
     this.failed = this.#loop.failed;
     this.copies = this.#loop.copies;

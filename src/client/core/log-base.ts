@@ -87,7 +87,7 @@ export interface LogParts<Item, Terms extends KeyTerms> {
   readonly log: LogLookup;
   readonly calls: Calls;
   readonly transport: RecordTransport<Item, never, Terms>;
-  readonly turns: KeyLock;
+  readonly keyLock: KeyLock;
 }
 
 const allParts = new WeakMap<object, unknown>();
@@ -128,18 +128,18 @@ export class LogBase<
   readonly #log: LogLookup;
   readonly #calls: Calls;
   readonly #transport: RecordTransport<Item, Value, Terms>;
-  readonly #turns: KeyLock;
+  readonly #keyLock: KeyLock;
 
   constructor(
     log: LogLookup,
     transport: RecordTransport<Item, Value, Terms>,
-    turns = new KeyLock(log.calls.parts.clock),
+    keyLock = new KeyLock(log.calls.parts.clock),
   ) {
     this.#log = log;
     this.#calls = log.calls;
     this.#transport = transport;
-    this.#turns = turns;
-    allParts.set(this, { log, calls: log.calls, transport, turns });
+    this.#keyLock = keyLock;
+    allParts.set(this, { log, calls: log.calls, transport, keyLock });
   }
 
   /**
@@ -291,7 +291,7 @@ export class LogBase<
   stream(key: string): KeyStream<Item, Value, Terms> {
     return new KeyStream(key, {
       calls: this.#calls,
-      turns: this.#turns,
+      keyLock: this.#keyLock,
       transport: this.#transport,
       consume: (options, last) => this.#loop(options, { last }),
     });

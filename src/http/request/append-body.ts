@@ -11,7 +11,7 @@ import type { KeyCondition } from "../../common/api/keys.js";
 import { delayHeaders, queueRanges } from "../../common/api/queues.js";
 import type { JobFinish } from "../../common/api/queues.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
-import type { Steps } from "../../common/read-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import {
   encodeAlike,
   encodeRecords,
@@ -85,7 +85,7 @@ type Envelope = Pick<NewContent, "key" | "headers">;
 const eachNames: ReadonlySet<string> = new Set(["key", "headers", "encoding"]);
 const [quote, backslash, openBrace] = [0x22, 0x5c, 0x7b];
 const nothing = Buffer.alloc(0);
-/** Work below this, in the units of `Turns`, isn't worth a step of its own. */
+/** Work below this, in the units of `WorkBudget`, isn't worth a step of its own. */
 const stepWorkMin = 50;
 
 /** The options that decide whether an append is applied, and when it is answered. */

@@ -7,8 +7,8 @@ import { isUtf8 } from "node:buffer";
 
 import { withoutByteOrderMark } from "../../common/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
-import { finish } from "../../common/read-budget.js";
-import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import type { IntegerRange } from "../openapi/description.js";
 import { jsonDepthMax, scanJson } from "./json-scan.js";
 import type { JsonVisitor } from "./json-scan.js";

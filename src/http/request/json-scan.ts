@@ -4,7 +4,7 @@
  * JSON.parse can't do this job. It builds every value in one long step, it turns 9007199254740993
  * into ...992 and 1.0 into 1, and not every version of Node.js says where a fault is.
  */
-import type { Steps } from "../../common/read-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 
 /** Maximum number of nested arrays and objects, including the outermost. */
 export const jsonDepthMax = 64;
@@ -27,7 +27,7 @@ export interface JsonVisitor {
 }
 
 const stepBytes = 32 * 1024;
-/** The cost of a step, in the units of `Turns`. */
+/** The cost of a step, in the units of `WorkBudget`. */
 const stepWork = 200;
 
 const [quote, comma, colon, backslash] = [0x22, 0x2c, 0x3a, 0x5c];

@@ -8,8 +8,8 @@
 import { isUtf8 } from "node:buffer";
 
 import type { RecordHeader } from "../../common/api/record-details.js";
-import { finish } from "../../common/read-budget.js";
-import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import { listedWork, recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import { scanJson } from "../request/json-scan.js";
@@ -18,7 +18,7 @@ import type { JsonFault } from "../request/json-scan.js";
 /** The bytes of a value that are converted in one step. Base64 needs a multiple of 3. */
 const pieceBytes = 96 * 1024;
 const pieceHeaders = 1024;
-/** The cost of such a step, in the units of `Turns`. */
+/** The cost of such a step, in the units of `WorkBudget`. */
 const pieceWork = 150;
 
 /** RFC 3339 in UTC, with milliseconds. */

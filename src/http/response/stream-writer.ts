@@ -21,7 +21,7 @@ export type StreamType = "application/x-ndjson" | "text/event-stream";
 
 /** Large enough to make writes cheap, and small enough to keep a slow reader cheap. */
 const chunkLengthMin = 32 * 1024;
-/** How much work a write is in addition to its records, in the units of `Turns`. */
+/** How much work a write is in addition to its records, in the units of `WorkBudget`. */
 const writeWork = 4;
 const bytesPerWork = 8 * 1024;
 /** The most records that are converted at once. */
@@ -96,8 +96,8 @@ export class StreamWriter {
   /** Like `add`, for a record that takes long to convert. It's written whole, or not at all. */
   async addLarge(record: LogRecord, signal: AbortSignal): Promise<boolean> {
     const { host, response } = this.#exchange;
-    const parts = await host.turns.run(recordJsonInSteps(record), signal);
-    const json = await host.turns.run(joinInSteps(parts), signal);
+    const parts = await host.lane.run(recordJsonInSteps(record), signal);
+    const json = await host.lane.run(joinInSteps(parts), signal);
     if (this.#isEvents) this.#chunk += `id: ${String(record.offset)}\ndata: `;
     this.flush();
     response.write(json);
@@ -108,8 +108,8 @@ export class StreamWriter {
   /** Writes records that other readers get too. If the reader is behind, waits for it. */
   async addRound(round: Round, signal: AbortSignal): Promise<void> {
     const { host, response } = this.#exchange;
-    const bytes = await round.encoded(this.#isEvents ? asEvents : asLines, host.turns);
-    const turn = host.turns.take(writeWork + bytes.length / bytesPerWork);
+    const bytes = await round.encoded(this.#isEvents ? asEvents : asLines, host.lane);
+    const turn = host.lane.take(writeWork + bytes.length / bytesPerWork);
     if (turn !== undefined) await turn;
     signal.throwIfAborted();
     this.flush();
@@ -122,7 +122,7 @@ export class StreamWriter {
    * without ever waiting for I/O could delay Raft's heartbeats.
    */
   async turn(batch: RecordBatch, signal: AbortSignal): Promise<void> {
-    const turn = this.#exchange.host.turns.take(writeWork + batchWork(batch));
+    const turn = this.#exchange.host.lane.take(writeWork + batchWork(batch));
     if (turn !== undefined) await turn;
     signal.throwIfAborted();
   }

@@ -32,7 +32,7 @@ const streamNames: ReadonlySet<string> = new Set([
  * an error comes in this time, the answer still has the error's status.
  */
 const firstBatchMs = 100;
-/** How much work it is to open a stream, in the units of `Turns`. */
+/** How much work it is to open a stream, in the units of `WorkBudget`. */
 const openWork = 20;
 
 interface StreamPlan {
@@ -55,7 +55,7 @@ interface StreamSource {
 
 /** Answers with a stream; resolves when it has ended. */
 export async function serveStream(exchange: Exchange, type: StreamType): Promise<void> {
-  const { clock, streams, turns } = exchange.host;
+  const { clock, streams, lane } = exchange.host;
   const plan = planOf(exchange, type);
   const start = plan.isEventSource ? undefined : await plan.find();
   const refusal = refusalOf(exchange);
@@ -71,7 +71,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
   };
   exchange.signal.addEventListener("abort", gone, { once: true });
   const { signal } = stop;
-  const turn = turns.take(openWork);
+  const turn = lane.take(openWork);
   if (turn !== undefined) await turn;
   const request = { ...plan.request, signal };
   const batches =

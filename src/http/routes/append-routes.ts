@@ -4,7 +4,7 @@
  * An append takes a slot only when its body has arrived, so that slow senders don't occupy slots.
  */
 import { ProglogError } from "../../common/errors.js";
-import { finish } from "../../common/read-budget.js";
+import { finish } from "../../common/work-budget.js";
 import { isCommitted, isPatient } from "../../service/api.js";
 import type { AppendAnswer, AppendRequest } from "../../service/api.js";
 import type { Exchange } from "../exchange.js";
@@ -168,7 +168,7 @@ async function inLine<Result>(connection: object, work: Promise<Result>): Promis
 }
 
 async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
-  const { options, appendTurns } = exchange.host;
+  const { options, appendLane } = exchange.host;
   const contentType = exchange.request.headers["content-type"];
   const key = idempotencyKeyOf(exchange.request);
   const isJson = isJsonType(contentType);
@@ -180,7 +180,7 @@ async function parseAppend(exchange: Exchange): Promise<ParsedAppend> {
     if (isJson) {
       const steps = parseJsonAppend(body.bytes, key, options);
       if (earlier === undefined && body.bytes.length <= smallBodyBytes) return finish(steps);
-      const run = async (): Promise<ParsedAppend> => appendTurns.run(steps);
+      const run = async (): Promise<ParsedAppend> => appendLane.run(steps);
       return await inLine(socket, earlier?.then(run, run) ?? run());
     }
     if (earlier !== undefined) await inLine(socket, Promise.allSettled([earlier]));

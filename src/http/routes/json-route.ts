@@ -171,7 +171,7 @@ async function readFields(exchange: Exchange, schemas: Schemas, bytesMax: number
     if (body.bytes.length === 0) return {};
     const texts: Values = {};
     const scanning = scanJsonObject(body.bytes, keepingTexts(schemas, texts));
-    const text = await exchange.host.turns.run(scanning, exchange.signal);
+    const text = await exchange.host.lane.run(scanning, exchange.signal);
     const fields = JSON.parse(text.toString()) as Values;
     checkFields(fields, schemas);
     return { ...fields, ...texts };

@@ -5,7 +5,7 @@
 import type { JobRecord } from "../../common/api/queues.js";
 import { queueRanges } from "../../common/api/queues.js";
 import type { ErrorCode } from "../../common/errors.js";
-import type { Steps } from "../../common/read-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import { logRecordOf, recordWork } from "../../common/record.js";
 import type { Exchange } from "../exchange.js";
 import {
@@ -291,7 +291,7 @@ type Jobs = readonly { readonly record: JobRecord }[];
 
 /** The JSON of an answer with jobs. Other requests get their turns while it is written. */
 async function withJobs({ host, signal }: Exchange, jobs: Jobs, rest: object): Promise<Buffer> {
-  return host.turns.run(jobsJson(jobs, rest), signal);
+  return host.lane.run(jobsJson(jobs, rest), signal);
 }
 
 function* jobsJson(jobs: Jobs, rest: object): Steps<Buffer> {

@@ -6,8 +6,8 @@
  * it, and a new cluster may get the same address.
  */
 import { lastMax } from "../../common/api/keys.js";
-import { finish } from "../../common/read-budget.js";
-import type { Steps } from "../../common/read-budget.js";
+import { finish } from "../../common/work-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import { recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
@@ -35,7 +35,7 @@ const pageNames: ReadonlySet<string> = new Set([
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
 const pageBytesMax = 4 * 1024 * 1024;
-/** The work of one step for a page, in the units of `Turns`. */
+/** The work of one step for a page, in the units of `WorkBudget`. */
 const stepWork = 100;
 
 const read: Route = {
@@ -195,13 +195,13 @@ async function serveLargeRecord(
   const { signal, host } = exchange;
   await host.largeReads.run(signal, async () => {
     const record = held ?? (await exchange.log.read(offset, { consistency, signal }));
-    await host.turns.run(answerRecord(exchange, record), signal);
+    await host.lane.run(answerRecord(exchange, record), signal);
   });
 }
 
 async function servePage(exchange: Exchange): Promise<void> {
   const { log } = exchange;
-  const { largeReads, confirmedPages, turns } = exchange.host;
+  const { largeReads, confirmedPages, lane } = exchange.host;
   const given = new Query(exchange.query, (name) => {
     if (name === "follow") {
       throw invalid("To follow the log, accept application/x-ndjson or text/event-stream.", name);
@@ -221,7 +221,7 @@ async function servePage(exchange: Exchange): Promise<void> {
   const queue = request.consistency === "local" ? largeReads : confirmedPages;
   await queue.run(signal, async () => {
     const page = await log.list(request);
-    exchange.sendJson(200, await turns.run(pageJson(page), signal), { Vary: "Accept" });
+    exchange.sendJson(200, await lane.run(pageJson(page), signal), { Vary: "Accept" });
   });
 }
 

@@ -33,7 +33,7 @@ const electionMsMax = 5000;
 const lookEveryMs = 50;
 /** How many changes of one request are under way at once. */
 const togetherMax = 32;
-/** Even an item that is refused at once takes this long, in the units of `Turns`. */
+/** Even an item that is refused at once takes this long, in the units of `WorkBudget`. */
 const itemWork = 4;
 
 /** Waits briefly until this node knows all acknowledged changes. @returns False if it may not. */

@@ -6,7 +6,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import type { Steps, Turns } from "../../common/read-budget.js";
+import type { Steps, Lane } from "../../common/work-budget.js";
 import {
   nullHeaderBytes,
   recordAttributes,
@@ -50,7 +50,7 @@ export interface Conversion {
   readonly times?: TimeRange | undefined;
   /** The limit of the decompressed records, and of the converted ones. */
   readonly bytesMax: number;
-  readonly turns: Turns;
+  readonly lane: Lane;
 }
 
 /** The time of a batch's first record, and the range for the times of all. */
@@ -89,16 +89,16 @@ export async function decodeRecords(
     keepsTime,
     times: { fromMs, toMs } = { fromMs: 0, toMs: Infinity },
     bytesMax,
-    turns,
+    lane,
   }: Conversion,
 ): Promise<Buffer> {
-  await turns.run(checkCrc(batch));
-  const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, turns });
+  await lane.run(checkCrc(batch));
+  const plain = await decompress(batch.subarray(batchAt.records), { codec, bytesMax, lane });
   if (count < 1 || count * kafkaRecordBytesMin > plain.length)
     throw malformed("its count is wrong");
   const firstMs = keepsTime ? Number(batch.readBigInt64BE(batchAt.firstTime)) : -Infinity;
   const sink = new Sink({ expected: plain.length + growthBytes * count, max: bytesMax });
-  await turns.run(convertAll(new Source(plain), sink, { count, times: { firstMs, fromMs, toMs } }));
+  await lane.run(convertAll(new Source(plain), sink, { count, times: { firstMs, fromMs, toMs } }));
   return sink.written;
 }
 

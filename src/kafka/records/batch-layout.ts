@@ -48,7 +48,7 @@ export const batchAttributes = { codec: 7, appendTime: 8, transactional: 16, con
 /** The most stored records that are worked through in one step. */
 export const sliceCount = 4096;
 
-/** The work of converting records in either direction, in the units of `Turns`. */
+/** The work of converting records in either direction, in the units of `WorkBudget`. */
 export function convertWork(count: number, bytes: number): number {
   return 1 + count / 32 + bytes / 2048;
 }

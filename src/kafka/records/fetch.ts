@@ -11,7 +11,7 @@
  */
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { randomInteger } from "../../common/random.js";
-import { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
@@ -90,7 +90,7 @@ const [versionMin, versionWithIds] = [4, 13];
 const answerBytesMax = 8 * 1024 * 1024;
 const smallBatchBytes = 64 * 1024;
 const waitMsMax = 300_000;
-/** The work of looking at a partition, and of starting to read it, in the units of `Turns`. */
+/** The work of looking at a partition, and of starting to read it, in the units of `WorkBudget`. */
 const [lookWork, readWork] = [0.5, 4];
 /** A read takes whole stored batches from the disk, however little its request asks for. */
 const readsMax = 16;
@@ -98,14 +98,14 @@ const nothing = Buffer.alloc(0);
 
 /** What all requests share. */
 interface Shared {
-  readonly turns: Turns;
+  readonly lane: Lane;
   readonly reads: ConcurrencyLimit;
 }
 
 export function fetchApi(parts: RecordParts): Api {
   // Each connection waits for at most one read.
   const reads = new ConcurrencyLimit({ placesMax: readsMax, waitingMax: Infinity });
-  const shared = { turns: new Turns(parts.clock), reads };
+  const shared = { lane: parts.budget.lane("kafka-fetch"), reads };
   return api({
     key: 1,
     name: "Fetch",
@@ -137,7 +137,7 @@ interface Place {
 
 class FetchCall {
   readonly #parts: RecordParts;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   readonly #reads: ConcurrencyLimit;
   readonly #request: Request;
   readonly #call: KafkaCall;
@@ -145,9 +145,9 @@ class FetchCall {
   readonly #places: readonly Place[];
   #countedBytes = 0;
 
-  constructor(parts: RecordParts, { turns, reads }: Shared, asked: Request, call: KafkaCall) {
+  constructor(parts: RecordParts, { lane, reads }: Shared, asked: Request, call: KafkaCall) {
     this.#parts = parts;
-    this.#turns = turns;
+    this.#lane = lane;
     this.#reads = reads;
     this.#request = asked;
     this.#call = call;
@@ -178,7 +178,7 @@ class FetchCall {
   async #look(step: () => Promise<void>): Promise<boolean> {
     const checkLeader = await onLeader(this.#parts, step);
     for (const place of this.#places) {
-      const turn = this.#turns.take(lookWork);
+      const turn = this.#lane.take(lookWork);
       if (turn !== undefined) await turn;
       try {
         if (this.#call.version < versionMin) throw new KafkaError("unsupportedVersion");
@@ -195,7 +195,7 @@ class FetchCall {
         place.errorCode = codes.none;
       } catch (error) {
         fail(place, error);
-        await this.#turns.take(readWork);
+        await this.#lane.take(readWork);
       }
     }
     return this.#places.every(({ found }) => found !== undefined);
@@ -225,7 +225,7 @@ class FetchCall {
       const grown = this.#places.filter((place) => place.countedTo < endOf(place));
       const limits = { timeoutMs: deadlineMs - clock.now(), signal };
       if (grown.length === 0 && (await services.waits.forChange(logs, limits)) !== "done") return;
-      await this.#turns.take(lookWork * logs.length);
+      await this.#lane.take(lookWork * logs.length);
       // Any record is enough for most requests.
       if (grown.length > 0 && bytesMin === 1) return;
       for (const place of grown) if (!(await this.#count(place, bytesMin))) return;
@@ -239,7 +239,7 @@ class FetchCall {
     try {
       await this.#reads.run(this.#call.signal, async () => {
         for await (const batch of batchesFrom(found.service, place.countedTo)) {
-          await this.#turns.take(1 + batch.records.length / 8192);
+          await this.#lane.take(1 + batch.records.length / 8192);
           place.countedTo = batch.offset + batch.count;
           this.#countedBytes += batch.records.length;
           if (this.#countedBytes >= bytesMin) break;
@@ -283,7 +283,7 @@ class FetchCall {
     if (found === undefined || signal.aborted) return false;
     let isCut = false;
     const read = async (span: Span | undefined): Promise<void> => {
-      await this.#turns.take(readWork);
+      await this.#lane.take(readWork);
       for await (const batch of batchesFrom(found.service, offset, span)) {
         const hasEnough = !(await this.#add(batch, encoder));
         isCut = hasEnough && offset + encoder.count < endOf(place);
@@ -306,7 +306,7 @@ class FetchCall {
   async #add(batch: RecordBatch, encoder: BatchEncoder): Promise<boolean> {
     encoder.expect(batch);
     for (const slice of slicesOf(batch, sliceCount)) {
-      const turn = this.#turns.take(convertWork(slice.count, slice.records.length));
+      const turn = this.#lane.take(convertWork(slice.count, slice.records.length));
       if (turn !== undefined) await turn;
       if (!encoder.add(slice)) return false;
     }

@@ -9,7 +9,7 @@
  * Versions 3 and 5 only change how clients handle throttling and errors.
  */
 import { ProglogError } from "../../common/errors.js";
-import { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
 import { codes, failureOf, KafkaError } from "../wire/codes.js";
@@ -83,13 +83,13 @@ function resultOf(index: number, errorCode: number, found: TimedOffset): ValueOf
 
 class Offsets {
   readonly #parts: RecordParts;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   /** By the number of their log. */
   readonly #indexes = new Map<number, TimeIndex>();
 
   constructor(parts: RecordParts) {
     this.#parts = parts;
-    this.#turns = new Turns(parts.clock);
+    this.#lane = parts.budget.lane("kafka-fetch");
   }
 
   async list(asked: ValueOf<typeof request>, call: KafkaCall): Promise<ValueOf<typeof response>> {
@@ -102,7 +102,7 @@ class Offsets {
       const results: ValueOf<typeof result>[] = [];
       topics.push({ name, partitions: results });
       for (const { index, timeMs } of partitions) {
-        await this.#turns.take(2);
+        await this.#lane.take(2);
         try {
           checkLeader();
           const log = logOf(this.#parts, call, "read", { topic: name, index });
@@ -144,7 +144,7 @@ class Offsets {
     for (const other of this.#indexes.keys()) {
       if (topics.partitionOf(other) === undefined) this.#indexes.delete(other);
     }
-    const index = new TimeIndex(logs.records(log), this.#turns);
+    const index = new TimeIndex(logs.records(log), this.#lane);
     this.#indexes.set(log, index);
     return index;
   }

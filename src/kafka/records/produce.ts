@@ -10,7 +10,7 @@
  * idempotent producers, 4 the code for a failed disk, 5 the start of the log, 7 zstd, and 8 an
  * error's message. Version 9 is flexible. Version 6 only changes throttling.
  */
-import { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import type { Span } from "../../observability/tracing.js";
 import type { AppendReceipt } from "../../service/api.js";
 import { gaplessProducer } from "../../service/records/producer.js";
@@ -76,12 +76,12 @@ const defaultTimeoutMs = 30_000;
 
 /** What all requests share. */
 interface Shared {
-  readonly turns: Turns;
+  readonly lane: Lane;
   readonly chains: BatchChains;
 }
 
 export function produceApi(parts: RecordParts): Api {
-  const shared = { turns: new Turns(parts.clock), chains: new BatchChains() };
+  const shared = { lane: parts.budget.lane("kafka-produce"), chains: new BatchChains() };
   return api({
     key: 0,
     name: "Produce",
@@ -109,7 +109,7 @@ interface Proposed {
 
 class ProduceCall {
   readonly #parts: RecordParts;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   readonly #chains: BatchChains;
   readonly #request: Request;
   readonly #call: KafkaCall;
@@ -118,9 +118,9 @@ class ProduceCall {
   readonly #rules = new Map<string, TopicRules>();
   #checkLeader: () => void = () => undefined;
 
-  constructor(parts: RecordParts, { turns, chains }: Shared, asked: Request, call: KafkaCall) {
+  constructor(parts: RecordParts, { lane, chains }: Shared, asked: Request, call: KafkaCall) {
     this.#parts = parts;
-    this.#turns = turns;
+    this.#lane = lane;
     this.#chains = chains;
     this.#request = asked;
     this.#call = call;
@@ -176,7 +176,7 @@ class ProduceCall {
   async #prepare(partition: Partition, batch: Buffer): Promise<Prepared> {
     const { services, limits } = this.#parts;
     // A request may have thousands of partitions that are refused at once.
-    await this.#turns.take(2);
+    await this.#lane.take(2);
     this.#checkRequest();
     this.#checkLeader();
     // A small request can hold thousands of batches that each decompress to the limit.
@@ -198,7 +198,7 @@ class ProduceCall {
       keepsTime,
       times,
       bytesMax,
-      turns: this.#turns,
+      lane: this.#lane,
     });
     return { log, records, count: header.count, producer, rules };
   }

@@ -4,7 +4,7 @@
  * Producers' times can run backwards, so a binary search doesn't work. Instead, the index keeps the
  * highest time of each MiB. It is only in memory, and grows when a search needs more of the log.
  */
-import type { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService } from "../../service/api.js";
@@ -29,15 +29,15 @@ export interface TimedOffset {
 
 export class TimeIndex {
   readonly #records: LogService;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   #stretches: Stretch[] = [];
   /** The step that is under way. All searches share it. */
   #growing: Promise<void> | undefined;
   #isCompleting = false;
 
-  constructor(records: LogService, turns: Turns) {
+  constructor(records: LogService, lane: Lane) {
     this.#records = records;
-    this.#turns = turns;
+    this.#lane = lane;
   }
 
   /**
@@ -139,7 +139,7 @@ export class TimeIndex {
     const offset = Math.max(from, this.#records.bounds().startOffset);
     for await (const batch of batchesFrom(this.#records, offset)) {
       for (const slice of slicesOf(batch, sliceCount)) {
-        await this.#turns.take(1 + slice.count / 128 + slice.records.length / 16_384);
+        await this.#lane.take(1 + slice.count / 128 + slice.records.length / 16_384);
         yield slice;
       }
     }

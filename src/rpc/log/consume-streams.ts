@@ -14,7 +14,7 @@ import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { formatWithDetails, olderBatches } from "../../common/older-records.js";
-import type { Steps, Turns } from "../../common/read-budget.js";
+import type { Steps, Lane } from "../../common/work-budget.js";
 import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type {
@@ -39,7 +39,7 @@ import { allowFramed, Framed } from "../server/grpc-internals.js";
 const waitMs = 60_000;
 /** The pause before a read is repeated, in case reads return without waiting for `waitMs`. */
 const pauseMs = 100;
-/** The cost of opening a stream, of a message, and of its bytes, in the units of `Turns`. */
+/** The cost of opening a stream, of a message, and of its bytes, in the units of `WorkBudget`. */
 const openWork = 20;
 const messageWork = 5;
 const bytesPerWork = 8 * 1024;
@@ -51,7 +51,7 @@ export interface ConsumeParts {
   readonly recordsIn: (log: LogFields, scope: LogScope) => LogService;
   readonly clock: Clock;
   /** Shared by all streams of the node. */
-  readonly turns: Turns;
+  readonly lane: Lane;
   readonly tails: Tails;
   /** Maximum bytes that may be buffered for one reader. */
   readonly readerBytesMax: number;
@@ -104,7 +104,7 @@ class Reader<Response> {
   readonly #call: ServerWritableStream<unknown, Response | Framed>;
   readonly #signal: AbortSignal;
   readonly #bytesMax: number;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   readonly #takesFramed: boolean;
   #bytes = 0;
   /** The number of records so far. */
@@ -113,20 +113,20 @@ class Reader<Response> {
   constructor(
     call: ServerWritableStream<unknown, Response | Framed>,
     signal: AbortSignal,
-    { readerBytesMax, turns }: ConsumeParts,
+    { readerBytesMax, lane }: ConsumeParts,
   ) {
     this.#call = call;
     this.#signal = signal;
     this.#bytesMax = readerBytesMax;
-    this.#turns = turns;
+    this.#lane = lane;
     this.#takesFramed = allowFramed(call);
   }
 
   /** Writes a round at once, as all its readers do. @returns The batches that are left to write. */
   async writeShared(delivery: Delivery, encode: Encoder): Promise<readonly RecordBatch[]> {
     if (!(delivery instanceof Round && this.#takesFramed)) return batchesOf(delivery);
-    const bytes = await delivery.encoded(encode, this.#turns);
-    const turn = this.#turns.take(messageWork + bytes.length / bytesPerWork);
+    const bytes = await delivery.encoded(encode, this.#lane);
+    const turn = this.#lane.take(messageWork + bytes.length / bytesPerWork);
     if (turn !== undefined) await turn;
     this.#signal.throwIfAborted();
     await this.write(new Framed(bytes), bytes.length, delivery.count);
@@ -206,7 +206,7 @@ async function* batchesFrom(
   follow: boolean,
 ): AsyncGenerator<Delivery, void, undefined> {
   const { which, log, offset, consistency, match, signal, span } = request;
-  const turn = parts.turns.take(openWork);
+  const turn = parts.lane.take(openWork);
   if (turn !== undefined) await turn;
   if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
   const from = { kind: "offset", offset } as const;
@@ -232,13 +232,13 @@ export function consumeStream(parts: ConsumeParts) {
       for await (const delivery of batchesFrom(parts, from, true)) {
         const batches = await reader.writeShared(delivery, asRecords);
         for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
-          const turn = parts.turns.take(messageWork * slice.count + batchWork(slice));
+          const turn = parts.lane.take(messageWork * slice.count + batchWork(slice));
           if (turn !== undefined) await turn;
           signal.throwIfAborted();
           const meanBytes = slice.records.length / slice.count;
           for (const record of decodeBatch(slice)) {
             // Decoding many headers has used up this turn.
-            if (record.headers !== undefined) await parts.turns.take(recordWork(record));
+            if (record.headers !== undefined) await parts.lane.take(recordWork(record));
             const taken = reader.write({ record: recordToWire(record) }, meanBytes);
             if (taken !== undefined) await taken;
           }
@@ -287,7 +287,7 @@ export function consumeBatches(parts: ConsumeParts) {
         )) {
           for (const batch of isOlder ? olderBatches(stored) : [stored]) {
             const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
-            const turn = parts.turns.take(messageWork + work);
+            const turn = parts.lane.take(messageWork + work);
             if (turn !== undefined) await turn;
             signal.throwIfAborted();
             const taken = reader.write(batch, batch.records.length, batch.count);

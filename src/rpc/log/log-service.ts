@@ -7,7 +7,7 @@
  */
 import type { Server, ServiceDefinition } from "@grpc/grpc-js";
 
-import { Turns } from "../../common/read-budget.js";
+import type { WorkBudget } from "../../common/work-budget.js";
 import { LogService as logDefinition } from "../../gen/log/v1/log.js";
 import type {
   ConsumeRequest,
@@ -69,6 +69,7 @@ const serverDefinition: ServiceDefinition = {
 };
 
 export interface LogServiceParts extends ProduceParts {
+  readonly budget: WorkBudget;
   readonly cluster: ClusterService;
 }
 
@@ -110,9 +111,9 @@ export function addLogService(server: Server, parts: LogServiceParts): void {
   const { cluster, clock, gate, options } = parts;
   const { readerBytesMax } = options;
   const recordsIn = (log: LogFields, scope: LogScope): LogService => recordsOf(parts, log, scope);
-  const turns = new Turns(clock);
+  const lane = parts.budget.lane("grpc-reads");
   const tails = new Tails(clock);
-  const consumeParts: ConsumeParts = { recordsIn, clock, turns, tails, readerBytesMax };
+  const consumeParts: ConsumeParts = { recordsIn, clock, lane, tails, readerBytesMax };
   addMethods(server, serverDefinition, {
     produce: gate.unary("Produce", (request: ProduceRequest, context) =>
       produce(parts, request, context),

@@ -23,8 +23,8 @@ import type {
 import { status } from "@grpc/grpc-js";
 
 import { ProglogError } from "../../common/errors.js";
-import { callWork } from "../../common/read-budget.js";
-import type { Turns } from "../../common/read-budget.js";
+import { callWork } from "../../common/work-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Span, Tracer } from "../../observability/tracing.js";
 import type { LogScope } from "../../security/log-scope.js";
@@ -104,7 +104,7 @@ interface GateExtras {
   readonly scopes?: CallScopes;
   readonly tracer?: Tracer | undefined;
   /** If thousands of calls come at once, only some start or end in each turn of the event loop. */
-  readonly turns?: Turns;
+  readonly lane?: Lane;
 }
 
 /** grpc-js reports the end of every call as a cancellation. A new error for each would be slow. */
@@ -116,7 +116,7 @@ export class CallGate {
   readonly #identify: () => NodeIdentity;
   readonly #scopes: CallScopes;
   readonly #tracer: Tracer | undefined;
-  readonly #turns: Turns | undefined;
+  readonly #lane: Lane | undefined;
   readonly #streams = new Set<AbortController>();
   /** Number of open streams of each kind. No kind can crowd out another. */
   readonly #streamCounts = { reads: 0, appends: 0, relays: 0 };
@@ -136,14 +136,14 @@ export class CallGate {
     options: RpcOptions,
     logger: Pick<Logger, "error">,
     identify: () => NodeIdentity,
-    { scopes = new CallScopes(undefined), tracer, turns }: GateExtras = {},
+    { scopes = new CallScopes(undefined), tracer, lane }: GateExtras = {},
   ) {
     this.#options = options;
     this.#logger = logger;
     this.#identify = identify;
     this.#scopes = scopes;
     this.#tracer = tracer;
-    this.#turns = turns;
+    this.#lane = lane;
   }
 
   /** The number of open streams. */
@@ -203,7 +203,7 @@ export class CallGate {
         const context = this.#contextOf(call, controller.signal, span);
         const request = requireDecoded(call.request);
         const response = await this.#inTurn(() => handle(request, context), context.signal);
-        await this.#turns?.take(callWork);
+        await this.#lane?.take(callWork);
         return response;
       };
       this.#callsInFlight += 1;
@@ -341,7 +341,7 @@ export class CallGate {
       signal.throwIfAborted();
       return start();
     };
-    return this.#turns?.take(callWork)?.then(later) ?? start();
+    return this.#lane?.take(callWork)?.then(later) ?? start();
   }
 
   #contextOf({ metadata }: AnyCall, signal: AbortSignal, span?: Span): CallContext {

@@ -12,7 +12,7 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 import type { Call } from "../../common/api/operations.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { Turns } from "../../common/read-budget.js";
+import type { WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Tracer } from "../../observability/tracing.js";
 import type { Access } from "../../security/access.js";
@@ -44,6 +44,7 @@ export interface RpcServerSettings extends LogSources {
   /** Without it, the server doesn't send backups. */
   readonly backups?: ClusterBackups;
   readonly clock: Clock;
+  readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "info" | "warn" | "error">;
   readonly options: GivenRpcOptions;
   /** Decides what each caller may do. Without it, anyone may do anything. */
@@ -80,7 +81,7 @@ export class RpcServer {
       onRefused: (address, reason) => logger.warn({ address, reason }, "rpc-connection-refused"),
     });
     const scopes = new CallScopes(access);
-    const extras = { scopes, tracer: settings.tracer, turns: new Turns(clock) };
+    const extras = { scopes, tracer: settings.tracer, lane: settings.budget.lane("grpc-calls") };
     this.#gate = new CallGate(options, logger, () => cluster.identify(), extras);
     this.#server = new Server({
       ...serverChannelOptions(options),

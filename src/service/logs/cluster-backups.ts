@@ -28,7 +28,7 @@ const pieceBytesMax = 1024 * 1024;
 const stallMsMax = 5 * 60_000;
 
 export interface ClusterBackupsParts {
-  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow" | "keys">;
+  readonly replica: Pick<Replica, "confirm" | "appliedIndex" | "logs" | "isDiskLow" | "budget">;
   readonly sending: Pick<SnapshotSending, "send">;
   readonly clock: Clock;
   readonly random: Random;
@@ -82,7 +82,7 @@ export class ClusterBackups {
       const texts: Buffer[] = [];
       for (const text of checkpointTexts(state)) {
         texts.push(Buffer.from(text));
-        await replica.keys.readTurns.take(text.length / 1024);
+        await replica.budget.lane("background").take(text.length / 1024);
       }
       const checkpoint = Buffer.concat(texts);
       const { format } = state;

@@ -259,7 +259,7 @@ export class Backlog {
     this.#stepsLeft -= 1;
     if (this.#stepsLeft >= 0) return true;
     if (this.#tasks.has("turn")) return false;
-    const turn = this.#parts.replica.keys.readTurns.take(search.work);
+    const turn = this.#parts.replica.budget.lane("queues").take(search.work);
     if (turn === undefined) this.#stepsLeft = search.steps;
     else
       this.#tasks.start("turn", async () => {

@@ -20,9 +20,9 @@ export async function countJobs(
 ): Promise<QueueCounts & { readonly oldestMs: number }> {
   const { replica } = sources;
   const { jobs, log } = queue;
-  await replica.keys.readTurns.take(
-    2 + (jobs.parkedCount - jobs.deadCount) / 2000 + held.size / 100,
-  );
+  await replica.budget
+    .lane("queues")
+    .take(2 + (jobs.parkedCount - jobs.deadCount) / 2000 + held.size / 100);
   let oldestAtMs = await firstOpenAtMs(sources, queue, held).catch(() => Infinity);
   const nowMs = replica.nowMs();
   let dueCount = 0;

@@ -15,7 +15,7 @@ import type { Clock, Timer } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { callWork } from "../../common/read-budget.js";
+import { callWork } from "../../common/work-budget.js";
 import { recordBytes } from "../../common/record.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Queue, QueueChange } from "../../machine/queues/queue-table.js";
@@ -338,7 +338,7 @@ export class Dispatcher {
     let jobs: api.LeasedJob[] = [];
     try {
       // A thousand workers may get their jobs at the same moment.
-      const later = leases.length > 0 ? replica.keys.readTurns.take(callWork) : undefined;
+      const later = leases.length > 0 ? replica.budget.lane("queues").take(callWork) : undefined;
       if (later !== undefined) await later;
       const [read] = await Promise.all([this.#jobsOf(leases), leases.length > 0 && this.confirm()]);
       this.#checkOpen();

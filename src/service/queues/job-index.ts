@@ -94,9 +94,9 @@ export class JobIndex {
         const to = Math.min(end, (Math.floor(next / blockJobs) + 1) * blockJobs);
         const part = cutOut(batch, next, to) ?? batch;
         const work = 1 + part.count / 32 + part.records.length / 4096;
-        const turn = this.#replica.keys.readTurns.take(work);
+        const turn = this.#replica.budget.lane("queues").take(work);
         if (turn !== undefined) await turn;
-        if (this.#add(log, part)) await this.#replica.keys.readTurns.take(part.count / 4);
+        if (this.#add(log, part)) await this.#replica.budget.lane("queues").take(part.count / 4);
         next = to;
       }
     }

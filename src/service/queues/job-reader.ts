@@ -78,7 +78,7 @@ export class JobReader {
    * @throws ProglogError `data-damaged`, `unknown-log`
    */
   async *records(log: number, offsets: readonly number[]): AsyncGenerator<LogRecord[], void> {
-    const { logs, keys } = this.#replica;
+    const { logs, budget } = this.#replica;
     let at = 0;
     const next = (): number => offsets[at] ?? Infinity;
     while (at < offsets.length) {
@@ -93,7 +93,9 @@ export class JobReader {
           while (next() < slice.offset) at += 1;
           if (next() >= batch.offset + batch.count) break;
           if (next() >= slice.offset + slice.count) continue;
-          const turn = keys.readTurns.take(1 + slice.count / 8 + slice.records.length / 1024);
+          const turn = budget
+            .lane("queues")
+            .take(1 + slice.count / 8 + slice.records.length / 1024);
           if (turn !== undefined || records.length >= 500) {
             yield records;
             records = [];

@@ -104,7 +104,7 @@ async function* candidates(
   }
   for (let next = Math.max(floor, from); next < to;) {
     const [first, end] = [next, (pageOf(next) + 1) * pageJobs];
-    await parts.replica.keys.readTurns.take(4);
+    await parts.replica.budget.lane("queues").take(4);
     yield Array.from({ length: end - first }, (_, at) => first + at);
     next = end;
   }

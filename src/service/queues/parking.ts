@@ -121,7 +121,7 @@ export class Parking {
         if (block.timed !== undefined && !(await this.parkTimed(block))) return false;
         next = this.#scanned = end;
       }
-      const turn = replica.keys.readTurns.take(0.1);
+      const turn = replica.budget.lane("queues").take(0.1);
       if (turn !== undefined) await turn;
       next = queue.jobs.nextOpen(next);
     }

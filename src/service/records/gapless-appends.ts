@@ -12,9 +12,8 @@
  * Invariant: a receipt means that every record of the batch has been in the log. Records that can't
  * be compared count as other records, so they may be stored twice, but are never lost.
  */
-import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { distance, sequenceAfter } from "../../machine/kafka-sequences.js";
@@ -62,12 +61,12 @@ interface Logs {
 export class GaplessAppends {
   readonly #replica: Replica;
   readonly #logs: Logs;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
 
-  constructor(replica: Replica, logs: Logs, clock: Clock) {
+  constructor(replica: Replica, logs: Logs) {
     this.#replica = replica;
     this.#logs = logs;
-    this.#turns = new Turns(clock);
+    this.#lane = replica.budget.lane("conditions");
   }
 
   orderOf(batch: GaplessBatch): Order {
@@ -184,7 +183,7 @@ export class GaplessAppends {
   }
 
   async #digestOf({ records, count }: GaplessBatch): Promise<number> {
-    return this.#turns.run(digestOf([{ records, count, offset: 0, timestampMs: 0 }]));
+    return this.#lane.run(digestOf([{ records, count, offset: 0, timestampMs: 0 }]));
   }
 
   /** @returns Undefined if the records are trimmed. */
@@ -201,7 +200,7 @@ export class GaplessAppends {
       if (isTrimmedError(error)) return undefined;
       throw error;
     }
-    return this.#turns.run(digestOf(found));
+    return this.#lane.run(digestOf(found));
   }
 }
 

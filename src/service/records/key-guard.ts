@@ -17,7 +17,7 @@ import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { rawKeyOf } from "../../common/record.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 import { repeatAnswer } from "../../replica/proposals.js";
@@ -52,7 +52,7 @@ const learntAtOnce = 8;
 export class KeyGuard {
   readonly #replica: Replica;
   readonly #clock: Clock;
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   /** For appends that were proposed in `#term`. */
   #underway: UnderwayKeys;
   /**
@@ -69,8 +69,8 @@ export class KeyGuard {
   constructor(replica: Replica, clock: Clock) {
     this.#replica = replica;
     this.#clock = clock;
-    this.#turns = new Turns(clock);
-    this.#underway = new UnderwayKeys(this.#turns);
+    this.#lane = replica.budget.lane("conditions");
+    this.#underway = new UnderwayKeys(this.#lane);
   }
 
   /**
@@ -189,7 +189,7 @@ export class KeyGuard {
     const { term } = this.#replica;
     if (term !== this.#term) {
       this.#term = term;
-      this.#underway = new UnderwayKeys(this.#turns);
+      this.#underway = new UnderwayKeys(this.#lane);
       this.#tracked = new Map();
     }
     return this.#underway;

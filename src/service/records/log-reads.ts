@@ -26,7 +26,7 @@ import { invalid, isOffset } from "./log-handle.js";
 import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
 
 const streamReadBytes = 256 * 1024;
-/** A record that is more work than this, in the units of `Turns`, waits for its turn. */
+/** A record that is more work than this, in the units of `WorkBudget`, waits for its turn. */
 const quickWorkMax = 32;
 /** How often a stream reports its progress while nothing matches. */
 const progressMs = 1000;
@@ -61,7 +61,7 @@ export class LogReads {
     if (batch === undefined) throw outOfRange(offset, this.#log.end);
     const records = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
     const work = batchWork({ count: 1, records });
-    if (work > quickWorkMax) await this.#replica.keys.readTurns.take(work);
+    if (work > quickWorkMax) await this.#replica.budget.lane("reads").take(work);
     return { offset, timestampMs: batch.timestampMs, ...decodeRecord(records, 0) };
   }
 
@@ -166,7 +166,7 @@ export class LogReads {
         next = this.#startAgain(request.from, next);
         continue;
       }
-      await this.#replica.keys.readTurns.run(page.add(batches));
+      await this.#replica.budget.lane("reads").run(page.add(batches));
       next = page.next ?? next;
     }
     return this.#page(page.records, next);
@@ -175,7 +175,7 @@ export class LogReads {
   async #listMatching(request: ListRequest): Promise<ListPage> {
     const page = new PageFill(request);
     for await (const batch of this.stream({ ...request, follow: false })) {
-      await this.#replica.keys.readTurns.run(page.add([batch]));
+      await this.#replica.budget.lane("reads").run(page.add([batch]));
       if (page.isFull) break;
     }
     return this.#page(page.records, page.next ?? (await this.#startOf(request.from)));
@@ -260,7 +260,7 @@ export class LogReads {
   /** With `last`, moves the start of a read to the newest records of the key. */
   async #skipOlder(match: KeyMatch, from: number, end: number): Promise<number> {
     if (!("key" in match) || match.last === undefined) return from;
-    const parts = { index: await this.#openIndex(), turns: this.#replica.keys.readTurns };
+    const parts = { index: await this.#openIndex(), lane: this.#replica.budget.lane("reads") };
     const range = { from, to: Math.min(end, this.#log.end) };
     return startOfNewest(parts, { ...match, last: match.last }, range).catch((error: unknown) => {
       throw this.#reported(error, "The log");
@@ -271,7 +271,7 @@ export class LogReads {
     return new MatchReader({
       match,
       index: async () => this.#openIndex(),
-      turns: this.#replica.keys.readTurns,
+      lane: this.#replica.budget.lane("reads"),
       read: async (offset, bytesMax) => this.#readUnlessTrimmed(offset, bytesMax),
     });
   }

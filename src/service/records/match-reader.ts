@@ -10,7 +10,7 @@
 import { deltaBytes } from "../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../common/api/gapped-batch.js";
 import type { KeyMatch } from "../../common/api/keys.js";
-import type { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
@@ -21,7 +21,7 @@ export interface MatchReaderParts {
   /** Reads the batches from an offset on; undefined if the offset has been trimmed. */
   readonly read: (offset: number, bytesMax: number) => Promise<RecordBatch[] | undefined>;
   /** Shared by all readers of a node. */
-  readonly turns: Pick<Turns, "take">;
+  readonly lane: Pick<Lane, "take">;
 }
 
 /** If more than 1 / `denseShare` of the records match, the whole range is read. */
@@ -30,7 +30,7 @@ const denseShare = 8;
 const readsMax = 8;
 /** Number of records after which a call returns, even in the middle of a batch. */
 const scanCount = 1024;
-/** The cost of a look-up in the index, and of looking at a record, in the units of `Turns`. */
+/** The cost of a look-up in the index, and of looking at a record, in the units of `WorkBudget`. */
 const findWork = 50;
 const recordWork = 1 / 8;
 const nothing = Buffer.alloc(0);
@@ -69,7 +69,7 @@ export class MatchReader {
     for (; taken < batches.length && count < scanCount; taken += 1) {
       count += batches[taken]?.count ?? 0;
     }
-    await this.#parts.turns.take(1 + count * recordWork);
+    await this.#parts.lane.take(1 + count * recordWork);
     const rest = batches.slice(taken);
     this.#rest = { batches: rest, to };
     const pick = this.#parts.match.gaps === true ? gappedMatchesIn : matchesIn;
@@ -87,12 +87,12 @@ export class MatchReader {
   }
 
   async #find(offset: number): Promise<KeyMatches> {
-    const { match, index: indexOf, turns } = this.#parts;
+    const { match, index: indexOf, lane } = this.#parts;
     const known = this.#found;
     if (known !== undefined && known.from <= offset && offset < known.to) {
       return { ...known, offsets: known.offsets?.filter((found) => found >= offset) };
     }
-    await turns.take("key" in match ? 1 : findWork);
+    await lane.take("key" in match ? 1 : findWork);
     const index = await indexOf();
     if (offset >= index.to) return { offsets: undefined, to: offset };
     this.#found = { ...(await index.find(match, offset)), from: offset };

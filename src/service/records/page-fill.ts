@@ -2,7 +2,7 @@
  * Fills a page with records until a limit is reached. The first record is always added, whatever
  * its size.
  */
-import type { Steps } from "../../common/read-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import { batchWork, decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { ListRequest } from "../api.js";

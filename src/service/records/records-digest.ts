@@ -6,7 +6,7 @@
  */
 import { createHash } from "node:crypto";
 
-import type { Steps } from "../../common/read-budget.js";
+import type { Steps } from "../../common/work-budget.js";
 import {
   nextRecordPosition,
   recordAttributes,

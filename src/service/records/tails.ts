@@ -11,7 +11,7 @@
  * that falls behind goes back to a stream of its own. A tail without readers is closed.
  */
 import type { Clock, Timer } from "../../common/clock.js";
-import type { Steps, Turns } from "../../common/read-budget.js";
+import type { Steps, Lane } from "../../common/work-budget.js";
 import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, StreamRequest } from "../api.js";
@@ -50,8 +50,8 @@ export class Round {
   }
 
   /** Runs each encoder once. So readers that need the same bytes must pass the same function. */
-  encoded(encode: Encoder, turns: Turns): Promise<Buffer> {
-    const bytes = this.#encoded.get(encode) ?? turns.run(encode(this.batches));
+  encoded(encode: Encoder, lane: Lane): Promise<Buffer> {
+    const bytes = this.#encoded.get(encode) ?? lane.run(encode(this.batches));
     this.#encoded.set(encode, bytes);
     return bytes;
   }

@@ -4,7 +4,7 @@
  * Reading the keys of a large append takes long. So they are read only if a condition needs them,
  * and then in steps. Invariant: an append is either in `#byKey` or in `#large` until it's settled.
  */
-import type { Steps, Turns } from "../../common/read-budget.js";
+import type { Steps, Lane } from "../../common/work-budget.js";
 import { countStoredRecords, eachKey, slicesOf } from "../../common/record.js";
 
 /** Something to wait for: a function that subscribes a listener, or a promise. */
@@ -14,7 +14,7 @@ export type Blocker = ((listener: () => void) => () => void) | Promise<unknown>;
 const smallBytesMax = 16 * 1024;
 const byKeyMax = 8192;
 const sliceCount = 4096;
-/** The cost of a key, in the units of `Turns`. */
+/** The cost of a key, in the units of `WorkBudget`. */
 const keyWork = 1 / 16;
 
 interface Underway {
@@ -25,7 +25,7 @@ interface Underway {
 }
 
 export class UnderwayKeys {
-  readonly #turns: Turns;
+  readonly #lane: Lane;
   /** By log and key. */
   readonly #byKey = new Map<string, Set<Underway>>();
   /** The other appends, with their keys once these are read. One huge Set would grow slowly. */
@@ -33,8 +33,8 @@ export class UnderwayKeys {
   /** By log. */
   readonly #reading = new Map<number, Promise<void>>();
 
-  constructor(turns: Turns) {
-    this.#turns = turns;
+  constructor(lane: Lane) {
+    this.#lane = lane;
   }
 
   /** @returns The function to call once it's certain whether the append is applied. */
@@ -75,7 +75,7 @@ export class UnderwayKeys {
   async #read(log: number): Promise<void> {
     const reading =
       this.#reading.get(log) ??
-      this.#turns.run(this.#readAll(log)).finally(() => this.#reading.delete(log));
+      this.#lane.run(this.#readAll(log)).finally(() => this.#reading.delete(log));
     this.#reading.set(log, reading);
     return reading;
   }

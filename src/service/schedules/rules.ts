@@ -72,7 +72,7 @@ export class Rules {
     throw invalid('timeZone must be a name such as "Europe/Berlin" or "UTC".');
   }
 
-  /** The cost of `next` for this rule, in the units of `Turns`. */
+  /** The cost of `next` for this rule, in the units of `WorkBudget`. */
   workOf({ cron, timeZone }: ScheduleRule, afterMs: number): number {
     return cron === undefined || this.#known(`${timeZone} ${cron}`, afterMs) !== undefined
       ? 0.2

@@ -28,7 +28,7 @@ export interface RunnerParts {
 
 /** Maximum number of runs that are under way, or wait to be repeated. */
 const openMax = 1000;
-/** The cost of a run, in the units of `Turns`. */
+/** The cost of a run, in the units of `WorkBudget`. */
 const runWork = 5;
 const retryMs = 1000;
 /** The time may be corrected, above all just after an election. So the runner looks this often. */
@@ -113,7 +113,7 @@ export class Runner {
       if (row.nextMs > nowMs || this.#open.size >= openMax) break;
       this.#coming.pop();
       this.#open.add(row);
-      const turn = replica.keys.readTurns.take(runWork + rules.workOf(row.rule, nowMs));
+      const turn = replica.budget.lane("schedules").take(runWork + rules.workOf(row.rule, nowMs));
       if (turn !== undefined) await turn;
       if (this.#signal.aborted) return;
       void this.#run(row);
@@ -172,7 +172,7 @@ export class Runner {
     let moves: Promise<unknown>[] = [];
     for (const { schedule, rule, nextMs: fromMs, last } of replica.schedules.rows()) {
       const afterMs = Math.max(replica.nowMs() + toleranceMs, last?.atMs ?? 0);
-      const turn = replica.keys.readTurns.take(rules.workOf(rule, afterMs));
+      const turn = replica.budget.lane("schedules").take(rules.workOf(rule, afterMs));
       if (turn !== undefined) await turn;
       if (signal.aborted) return;
       const move = async (): Promise<void> => {

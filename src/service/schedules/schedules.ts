@@ -73,7 +73,7 @@ export class Schedules {
     const { name } = request;
     checkName(name, "schedule");
     const record = this.#recordOf(request);
-    await replica.keys.readTurns.take(2 + this.#rules.workOf(request, replica.nowMs()));
+    await replica.budget.lane("schedules").take(2 + this.#rules.workOf(request, replica.nowMs()));
     const rule = this.#rules.check(request, replica.nowMs());
     const log = await this.#lead(request);
     const known = replica.schedules.find(log, name);
@@ -143,7 +143,7 @@ export class Schedules {
     // Without a leader, nothing runs, and operators still want to see the schedules.
     if (leaderHint(replica) !== undefined) await logs.confirm();
     const { id: log } = await logs.find(request.log, request.logId);
-    await replica.keys.readTurns.take(Math.min(limit, replica.schedules.size) / 2);
+    await replica.budget.lane("schedules").take(Math.min(limit, replica.schedules.size) / 2);
     const names = replica.schedules.namesOf(log);
     const first = names.findLastIndex((name) => name <= after) + 1;
     const page = names.slice(first, first + limit);

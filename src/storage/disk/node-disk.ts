@@ -195,7 +195,7 @@ function bytesOf(buffers: readonly Buffer[]): number {
 class NodeDiskFile implements DiskFile {
   readonly path: string;
   readonly #descriptor: number;
-  readonly #turns: ReadTurns;
+  readonly #lane: ReadTurns;
   /** The file is at least this large. */
   #bytesKnown = 0;
   #inFlightCount = 0;
@@ -206,8 +206,8 @@ class NodeDiskFile implements DiskFile {
    */
   #syncError: DiskError | undefined;
 
-  constructor(path: string, descriptor: number, turns: ReadTurns) {
-    this.#turns = turns;
+  constructor(path: string, descriptor: number, lane: ReadTurns) {
+    this.#lane = lane;
     this.path = path;
     this.#descriptor = descriptor;
   }
@@ -271,7 +271,7 @@ class NodeDiskFile implements DiskFile {
     assertSafe(bytes, "a count of bytes to read");
     return await this.#run<Buffer>("read", (resolveRead, reject) => {
       const target = Buffer.allocUnsafe(bytes);
-      this.#turns.take((release) => {
+      this.#lane.take((release) => {
         readInto(this.#descriptor, target, { filled: 0, position }, (error, filled) => {
           release();
           if (error !== null) reject(error);
@@ -388,7 +388,7 @@ export class NodeDisk implements Disk {
   readonly rootDirectory: string;
   readonly #openFlags: number;
   readonly #assertFile: (path: string) => void;
-  readonly #turns = new ReadTurns();
+  readonly #lane = new ReadTurns();
 
   /**
    * @param use With "read", existing files are opened without asking for the right to write.
@@ -497,7 +497,7 @@ export class NodeDisk implements Disk {
         else reject(diskError(operation, path, error));
       });
     });
-    return new NodeDiskFile(path, descriptor, this.#turns);
+    return new NodeDiskFile(path, descriptor, this.#lane);
   }
 
   async #makeRoot(): Promise<void> {

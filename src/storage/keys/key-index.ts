@@ -9,7 +9,7 @@
  */
 import type { KeyMatch } from "../../common/api/keys.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Turns } from "../../common/read-budget.js";
+import type { Lane } from "../../common/work-budget.js";
 import { rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
@@ -30,7 +30,7 @@ export interface KeyIndexParts {
   /** Maximum number of records whose keys are in memory only. */
   readonly recentMax: number;
   /** Shared by all indexes of a node. */
-  readonly turns: Pick<Turns, "take" | "takeNow">;
+  readonly lane: Pick<Lane, "take" | "takeNow">;
 }
 
 /** Matching records in a range of offsets. */
@@ -56,7 +56,7 @@ const learntMax = 16 * 1024;
 const matchesMax = 4096;
 /** Maximum number of records that are indexed at once. */
 const sliceCount = 4096;
-/** The cost of adding, sorting or writing a row, in the units of `Turns`. */
+/** The cost of adding, sorting or writing a row, in the units of `WorkBudget`. */
 const rowWork = 1 / 8;
 /** The cost of reading a page of a run. */
 const pageWork = 10;
@@ -116,7 +116,7 @@ export class KeyIndex {
    */
   add(batch: RecordBatch): void {
     const isNext = batch.offset === this.to && batch.count <= sliceCount;
-    if (isNext && this.#parts.turns.takeNow(batch.count * rowWork)) this.#add(batch);
+    if (isNext && this.#parts.lane.takeNow(batch.count * rowWork)) this.#add(batch);
   }
 
   #add(batch: RecordBatch): void {
@@ -151,7 +151,7 @@ export class KeyIndex {
 
   async #addInTurns(batch: RecordBatch): Promise<void> {
     for (const slice of slicesOf(batch, sliceCount)) {
-      const turn = this.#parts.turns.take(slice.count * rowWork);
+      const turn = this.#parts.lane.take(slice.count * rowWork);
       if (turn !== undefined) await turn;
       this.#refuseClosed();
       if (this.#isFull) await this.write();
@@ -165,10 +165,10 @@ export class KeyIndex {
 
   /** Passes rows on, a few in each turn. @param sortedCount Rows to sort before the first part. */
   async *#inTurns(rows: KeyRows, sortedCount: number): AsyncGenerator<readonly KeyRow[]> {
-    const { turns } = this.#parts;
-    await turns.take(sortedCount * rowWork);
+    const { lane } = this.#parts;
+    await lane.take(sortedCount * rowWork);
     for await (const part of rows) {
-      await turns.take(part.length * rowWork);
+      await lane.take(part.length * rowWork);
       yield part;
     }
   }
@@ -347,7 +347,7 @@ export class KeyIndex {
   async learnLast(rawKey: string): Promise<void> {
     const key = indexedKey(rawKey);
     // Without runs, nothing below waits for the disk.
-    await this.#parts.turns.take(1 + rawKey.length / 256 + this.#runs.length * pageWork);
+    await this.#parts.lane.take(1 + rawKey.length / 256 + this.#runs.length * pageWork);
     for (;;) {
       const last = await this.#reading(async (runs) => {
         const all = await Promise.all(runs.map(async (run) => lastIn(run, key)));

@@ -8,6 +8,7 @@ import type { NodeLimits, NodeObserver } from "../../agent/node-core.js";
 import { NodeDirectory } from "../../agent/node-directory.js";
 import type { NodeOptions } from "../../agent/options/options.js";
 import { replaceDamaged } from "../../agent/replacement.js";
+import { WorkBudget } from "../../common/work-budget.js";
 import { silentLogger } from "../../observability/logger.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
@@ -189,6 +190,7 @@ export class SimulatedNode {
       segments: simulatedSegments({ network, host, process }),
       resolve: async (address) => Promise.resolve([address]),
       clock: process,
+      budget: new WorkBudget(process),
       observer: this.#parts.observer ?? silentObserver,
       membershipLookMs: this.#parts.membershipLookMs ?? membershipLookMs,
       limits: this.#parts.limits ?? {},

@@ -5,7 +5,7 @@ import { recordOf } from "../../../src/client/fetch/record.js";
 import { ConsumedRecord, rowOf } from "../../../src/client/grpc/record.js";
 import { withDetails } from "../../../src/common/api/record-details.js";
 import { olderBatches } from "../../../src/common/older-records.js";
-import { finish } from "../../../src/common/read-budget.js";
+import { finish } from "../../../src/common/work-budget.js";
 import {
   countRecords,
   countStoredRecords,

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
 import { gatewayCall } from "../../../src/gateway/call.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
@@ -34,7 +34,7 @@ async function begin(changeCursor: NonNullable<Answers["changeCursor"]>) {
   onTestFinished(() => members.close());
   await expect.poll(() => members.answeringCount).toBe(3);
   const parts = { ...common, members, nodeName: "gw", requestTimeoutMs: 500 };
-  const logs = new GatewayLogs({ ...parts, peers: world });
+  const logs = new GatewayLogs({ budget: systemBudget, ...parts, peers: world });
   world.answers.changeCursor = changeCursor;
   const cluster = {} as ClusterService;
   return { world, call: gatewayCall({ logs, cluster, members, peers: world }) };

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { ProglogError } from "../../../src/common/errors.js";
 import { encodeRecords, recordBytes } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
 import { gatewayCall } from "../../../src/gateway/call.js";
 import { GatewayCluster } from "../../../src/gateway/cluster.js";
 import type { GatewayLog } from "../../../src/gateway/log.js";
@@ -37,6 +37,7 @@ async function begin(world: GatewayWorld, join = ["cluster:1"]): Promise<Scene> 
     options: { askMs: 20, urgentAskMs: 5, joinMs: 40 },
   });
   const logs = new GatewayLogs({
+    budget: systemBudget,
     members,
     peers: world,
     channels: world,

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 import type { WhichLog } from "../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import { systemClock, systemRandom } from "../../../src/common/system.js";
+import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
 import { GatewayLogs } from "../../../src/gateway/logs.js";
 import { GatewayMembers } from "../../../src/gateway/members.js";
 import type { LogDescription } from "../../../src/service/api.js";
@@ -36,7 +36,14 @@ async function begin(findLog: () => Promise<LogDescription>) {
   members.start();
   onTestFinished(() => members.close());
   await expect.poll(() => members.answeringCount, { timeout: 10_000 }).toBe(1);
-  const parts = { ...common, members, nodeName: "gw", requestTimeoutMs: 5000, peers: world };
+  const parts = {
+    budget: systemBudget,
+    ...common,
+    members,
+    nodeName: "gw",
+    requestTimeoutMs: 5000,
+    peers: world,
+  };
   return { logs: new GatewayLogs(parts), named };
 }
 

@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { NodeCalls } from "../../../src/client/grpc/node-calls.js";
 import { ProglogError } from "../../../src/common/errors.js";
-import { Turns } from "../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import type { LogRecord } from "../../../src/common/record.js";
 import { KnownBounds } from "../../../src/gateway/known-bounds.js";
 import { GatewayLog } from "../../../src/gateway/log.js";
@@ -56,7 +56,7 @@ async function begin(memberCount = 1, named?: KnownBounds): Promise<Scene> {
     members,
     peers: world,
     nodeName: "gw",
-    turns: new Turns(clock),
+    lane: new WorkBudget(clock).lane("reads"),
     requestTimeoutMs,
     named: named && { id: 7, bounds: named, check: async () => Promise.resolve() },
   });

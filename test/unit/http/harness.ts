@@ -7,7 +7,7 @@ import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { afterEach, expect } from "vitest";
 
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import type { HttpOptions } from "../../../src/http/options.js";
 import { openApi } from "../../../src/http/routes/routes.js";
 import { HttpServer } from "../../../src/http/server.js";
@@ -55,6 +55,7 @@ export async function startGateway(
   const warnings: string[] = [];
   const ignore = (): void => undefined;
   const gateway = new HttpServer({
+    budget: systemBudget,
     ...memoryServices(node),
     clock,
     access,

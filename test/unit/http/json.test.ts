@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { finish } from "../../../src/common/read-budget.js";
-import type { Steps } from "../../../src/common/read-budget.js";
+import { finish } from "../../../src/common/work-budget.js";
+import type { Steps } from "../../../src/common/work-budget.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { parseJsonAppend } from "../../../src/http/request/append-body.js";
 import { scanJson } from "../../../src/http/request/json-scan.js";

@@ -7,7 +7,7 @@ import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 
 import type { LogDescription } from "../../../src/common/api/log-description.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
 import { LogClient } from "../../../src/gen/log/v1/log.js";
 import type { GetLogResponse, ListLogsResponse } from "../../../src/gen/log/v1/log.js";
@@ -227,6 +227,7 @@ test("a node that is behind asks the leader before it says that an id is wrong",
     return Promise.resolve({ name, id, ...bounds, retentionBytes: 0, retentionMs: 0 });
   };
   const gateway = new HttpServer({
+    budget: systemBudget,
     ...servicesOf(memory.world, { logs: { find, records: () => memory } }),
     clock: systemClock,
     logger: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() },

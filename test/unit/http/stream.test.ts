@@ -3,8 +3,7 @@ import { getEventListeners } from "node:events";
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
-import { Turns } from "../../../src/common/read-budget.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { eventBatches } from "../../../src/http/response/event-source.js";
 import { HandClock, turns } from "../client/hand-clock.js";
 import {
@@ -47,7 +46,7 @@ describe("NDJSON", () => {
   test("counts large records as more work, so that they don't hold up the event loop", async () => {
     const gateway = await startGateway();
     add(gateway, 3, Buffer.alloc(1_000_000, "x"));
-    const take = vi.spyOn(Turns.prototype, "take");
+    const take = vi.spyOn(systemBudget.lane("http-reads"), "take");
     onTestFinished(() => {
       take.mockRestore();
     });

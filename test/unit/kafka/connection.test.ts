@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 
 import { present } from "../../../src/common/assert.js";
 import { plainCaller } from "../../../src/common/caller.js";
-import { Turns } from "../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { mapEach } from "../../../src/kafka/admin/parts.js";
 import { api } from "../../../src/kafka/api.js";
 import type { Answer, KafkaCall } from "../../../src/kafka/api.js";
@@ -94,8 +94,8 @@ function world({ proceeds = true } = {}) {
     },
     answerMemory: new SharedMemory(100 * kibibyte),
     produceBytesMax: 4096 * kibibyte,
-    turns: new Turns(clock),
-    handlerTurns: new Turns(clock),
+    lane: new WorkBudget(clock).lane("reads"),
+    handlerLane: new WorkBudget(clock).lane("reads"),
     clock,
     onRequest: () => undefined,
     onClose: (cause: string) => causes.push(cause),

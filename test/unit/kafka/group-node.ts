@@ -2,6 +2,7 @@
 import { present } from "../../../src/common/assert.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock, systemRandom } from "../../../src/common/system.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import type { Api, KafkaCall } from "../../../src/kafka/api.js";
 import { groupApis } from "../../../src/kafka/groups/apis.js";
 import type { GroupLimits } from "../../../src/kafka/groups/coordinator.js";
@@ -68,7 +69,13 @@ export class Node {
       term: () => replica.term,
       leader: () => (replica.status().leaderId === null ? undefined : leader),
     };
-    const parts = { services: this, brokers, clock, random: systemRandom };
+    const parts = {
+      services: this,
+      brokers,
+      clock,
+      budget: new WorkBudget(clock),
+      random: systemRandom,
+    };
     this.#apis = groupApis({ ...parts, stopping: this.stopping.signal }, limits);
   }
 

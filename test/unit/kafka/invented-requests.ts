@@ -1,4 +1,5 @@
 /** Well-formed requests with random contents, for every API and version that a listener offers. */
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { Brokers } from "../../../src/kafka/brokers.js";
 import { offeredApis } from "../../../src/kafka/offer.js";
 import type { Tables } from "../../../src/kafka/wire/messages.js";
@@ -23,6 +24,7 @@ export function tablesWith(brokers: Brokers): ReadonlyMap<number, Tables> {
     brokers,
     limits: { recordBytesMax: 1024, appendBytesMax: 4096 },
     clock: new HandClock(),
+    budget: new WorkBudget(new HandClock()),
     random: new SeededRandom(1),
     logger: silentLogger,
     stopping: new AbortController().signal,

@@ -67,9 +67,9 @@ describe.each([false, true])("with restarts: %s", (restarts) => {
   test("an unknown producer of Kafka starts at 0, until one may have been forgotten", async () => {
     const { append } = await start(3, restarts);
     expect([append("p/own"), append("q/1"), append("q/2")]).toEqual(Array(3).fill(undefined));
-    expect(append("q/3", 5)).toEqual({ type: "out-of-turn", nextSequence: 0 });
+    expect(append("q/3", 5)).toEqual({ type: "out-of-sequence", nextSequence: 0 });
     expect([append("q/3"), append("q/4", 5), append("q/1", 1)]).toEqual(Array(3).fill(undefined));
-    expect(append("q/4", 7)).toEqual({ type: "out-of-turn", nextSequence: 6 });
+    expect(append("q/4", 7)).toEqual({ type: "out-of-sequence", nextSequence: 6 });
     expect(append("p/own")).toMatchObject({ type: "duplicate" });
   });
 

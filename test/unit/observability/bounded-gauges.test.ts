@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import { queueDefaults } from "../../../src/common/api/queues.js";
-import { finish } from "../../../src/common/read-budget.js";
+import { finish } from "../../../src/common/work-budget.js";
 import { boundedText, emptyReading } from "../../../src/observability/bounded-gauges.js";
 import type { BoundedReading } from "../../../src/observability/bounded-gauges.js";
 

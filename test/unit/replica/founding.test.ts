@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { Member } from "../../../src/raft/index.js";
 import { openReplica } from "../../../src/replica/open-replica.js";
@@ -41,6 +42,7 @@ async function open(disk: SimulatedDisk): Promise<Replica> {
       close: async () => undefined,
     },
     clock: systemClock,
+    budget: new WorkBudget(systemClock),
     random: disk.random,
     logger: {
       debug: () => undefined,

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 
 import { encodeRecords } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { KeyIndexes, keysDirectory } from "../../../src/replica/key-indexes.js";
 import type { KeyIndexesParts } from "../../../src/replica/key-indexes.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../storage/simulated.js";
@@ -35,6 +36,7 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
   const warn = (fields: object): void => void warnings.push(fields);
   const { disk: counting, openCount } = countingOpenFiles(disk);
   const indexes = new KeyIndexes({
+    budget: new WorkBudget(clock),
     ...{ disk: counting, clock, logger: { warn }, options: { recentKeysMax } },
     logs: logs as unknown as KeyIndexesParts["logs"],
     kept: () => [...kept],

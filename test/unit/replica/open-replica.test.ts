@@ -1,6 +1,7 @@
 /** How a node starts from its Raft log and its checkpoint, whichever entries each of them has. */
 import { describe, expect, test } from "vitest";
 
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { Configuration, Entry } from "../../../src/raft/index.js";
 import { frameOf } from "../../../src/replica/entry-frame.js";
@@ -65,6 +66,7 @@ async function open(disk: Disk, checkpoint: Checkpoint, acceptsDamage = false): 
       close: later,
     },
     clock: manualClock(),
+    budget: new WorkBudget(manualClock()),
     random: randomFrom(2),
     logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
     raftOptions: raftDefaults,

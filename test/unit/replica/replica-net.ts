@@ -6,6 +6,7 @@ import type { ProglogError } from "../../../src/common/errors.js";
 import type { Random } from "../../../src/common/random.js";
 import { decodeBatch, encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
+import { WorkBudget } from "../../../src/common/work-budget.js";
 import { raftDefaults } from "../../../src/raft/index.js";
 import type { Member, Message } from "../../../src/raft/index.js";
 import { openReplica } from "../../../src/replica/open-replica.js";
@@ -175,6 +176,7 @@ export class ReplicaNet {
       checkpoints: host.checkpoints,
       transport: host.transport,
       clock: systemClock,
+      budget: new WorkBudget(systemClock),
       random: this.#random,
       logger: silent,
       raftOptions: raftDefaults,

@@ -4,7 +4,7 @@
  * it running.
  */
 import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { GrpcPeerCalls } from "../../../src/rpc/peer/peer-calls.js";
 import { RpcServer } from "../../../src/rpc/server/server.js";
 import { MemoryLog } from "../../support/memory-log.js";
@@ -17,7 +17,13 @@ const services = servicesOf(new ClusterWorld({ clock: systemClock }), {
 });
 const silent = { info: () => undefined, warn: () => undefined, error: () => undefined };
 const options = { recordBytesMax: 1000, streamsMax: 10 };
-const server = new RpcServer({ ...services, clock: systemClock, logger: silent, options });
+const server = new RpcServer({
+  budget: systemBudget,
+  ...services,
+  clock: systemClock,
+  logger: silent,
+  options,
+});
 const { port } = await server.listen("127.0.0.1", 0);
 const rpcAddr = `127.0.0.1:${port}`;
 const calls = new GrpcPeerCalls({ clock: systemClock });

@@ -10,7 +10,7 @@ import { onTestFinished } from "vitest";
 
 import type { Clock } from "../../../src/common/clock.js";
 import { encodeRecords } from "../../../src/common/record.js";
-import { systemClock } from "../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../src/common/system.js";
 import { ClusterServiceClient } from "../../../src/gen/cluster/v1/cluster.js";
 import { ErrorInfo, RetryInfo } from "../../../src/gen/google/rpc/error_details.js";
 import { Status } from "../../../src/gen/google/rpc/status.js";
@@ -97,6 +97,7 @@ export async function startLoopback(settings: LoopbackSettings = {}): Promise<Lo
     return logs.records(id, name);
   };
   const server = new RpcServer({
+    budget: systemBudget,
     ...servicesOf(world, { logs: { ...logs, records }, cursors, logNameOf }),
     clock,
     logger: { info: write("info"), warn: write("warn"), error: write("error") },

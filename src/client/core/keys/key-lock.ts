@@ -2,19 +2,19 @@
  * Lets the updates of one key run one after the other, because concurrent updates would only make
  * each other start again.
  *
- * Taking turns only saves work. It isn't needed for safety, because the cluster checks each append
+ * The lock only saves work. It isn't needed for safety, because the cluster checks each append
  * anyway. So an update waits only briefly for an earlier update that hangs, and never waits past
  * its own deadline.
  */
 import type { Clock } from "../../../common/clock.js";
 
-/** Maximum length of a turn. After this time, the next update starts anyway. */
-const turnMs = 1000;
+/** How long an update may hold the lock. After this time, the next update starts anyway. */
+const holdMsMax = 1000;
 
 export class KeyLock {
   readonly #clock: Clock;
   /**
-   * For each key, a promise that resolves when the last update has ended or has run for `turnMs`.
+   * For each key, a promise that resolves when the last update has ended or has run for `holdMsMax`.
    */
   readonly #last = new Map<string, Promise<void>>();
 
@@ -25,7 +25,7 @@ export class KeyLock {
   /**
    * Waits for earlier updates of the key.
    *
-   * @returns A function that ends the turn.
+   * @returns A function that releases the lock.
    * @throws the signal's reason.
    */
   async take(
@@ -37,13 +37,13 @@ export class KeyLock {
     const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
-    const turn = ended.then(async () => before);
-    this.#last.set(key, turn);
-    void turn.then(() => {
-      if (this.#last.get(key) === turn) this.#last.delete(key);
+    const released = ended.then(async () => before);
+    this.#last.set(key, released);
+    void released.then(() => {
+      if (this.#last.get(key) === released) this.#last.delete(key);
     });
     if (before !== undefined) await this.#wait(before, signal, waitMs);
-    const timer = this.#clock.setTimer(turnMs, end);
+    const timer = this.#clock.setTimer(holdMsMax, end);
     const leave = (): void => {
       timer.cancel();
       end();

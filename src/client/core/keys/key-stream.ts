@@ -88,7 +88,7 @@ export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
   readonly consume: (options: KeyOptions & KeyReadOptions, last?: number) => AsyncIterable<Item>;
   readonly transport: KeyAppends<Value, Terms>;
   /** Shared by all streams of the log. */
-  readonly turns: KeyLock;
+  readonly keyLock: KeyLock;
   readonly calls: Calls;
 }
 
@@ -255,7 +255,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     move: Promise<AfterStep> | undefined,
   ): Promise<KeyReceipt | undefined> {
     checkTimeout({ ...options });
-    const { turns, calls } = this.#parts;
+    const { keyLock, calls } = this.#parts;
     const { attend } = calls;
     const { clock, random, deliveryTimeoutMs } = calls.parts;
     const { timeoutMs = deliveryTimeoutMs } = { ...options };
@@ -269,7 +269,7 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
     try {
       if (move !== undefined) await attend(this.#within(move, signal, timeoutMs));
       const waitMs = Math.max(1, deadlineMs - clock.now());
-      leave = await attend(turns.take(this.key, { signal, waitMs }));
+      leave = await attend(keyLock.take(this.key, { signal, waitMs }));
       for (let tries = 0; ; tries += 1) {
         const state = await this.read({ signal, timeoutMs: leftMs() });
         const readMs = clock.now();

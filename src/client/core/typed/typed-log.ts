@@ -55,8 +55,8 @@ export class TypedView<Input, Output, K extends Kinds> extends LogBase<
   readonly #values: Values<Input, Output>;
 
   constructor(plain: PlainLog<K>, values: Values<Input, Output>) {
-    const { log, transport, turns } = partsOf<K["item"], K["streamTerms"]>(plain);
-    super(log, typed(transport, values), turns);
+    const { log, transport, keyLock } = partsOf<K["item"], K["streamTerms"]>(plain);
+    super(log, typed(transport, values), keyLock);
     this.#plain = plain;
     this.#values = values;
   }

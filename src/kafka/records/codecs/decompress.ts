@@ -7,7 +7,7 @@
 import { promisify } from "node:util";
 import { gunzip, gunzipSync } from "node:zlib";
 
-import type { Turns } from "../../../common/read-budget.js";
+import type { Lane } from "../../../common/work-budget.js";
 import { KafkaError } from "../../wire/codes.js";
 import { malformed, Sink, Source, tooLarge } from "../bytes.js";
 import { unlz4 } from "./lz4.js";
@@ -30,12 +30,12 @@ const gzipBytesPerWork = 2048;
 export interface Decompression {
   readonly codec: number;
   readonly bytesMax: number;
-  readonly turns: Turns;
+  readonly lane: Lane;
 }
 
 /** @throws KafkaError `invalidRecord`, `messageTooLarge`, `unsupportedCompressionType` */
 export async function decompress(input: Buffer, terms: Decompression): Promise<Buffer> {
-  const { codec, bytesMax, turns } = terms;
+  const { codec, bytesMax, lane } = terms;
   if (codec === codecs.none) return input;
   if (codec === codecs.gzip) return ungzip(input, terms);
   const decode = decoders.get(codec);
@@ -43,16 +43,16 @@ export async function decompress(input: Buffer, terms: Decompression): Promise<B
     throw new KafkaError("unsupportedCompressionType", `The codec ${codec} is unknown.`);
   }
   const sink = new Sink({ expected: 4 * input.length, max: bytesMax });
-  await turns.run(decode(new Source(input), sink));
+  await lane.run(decode(new Source(input), sink));
   return sink.written;
 }
 
-async function ungzip(input: Buffer, { bytesMax, turns }: Decompression): Promise<Buffer> {
+async function ungzip(input: Buffer, { bytesMax, lane }: Decompression): Promise<Buffer> {
   try {
     if (input.length <= inline.inputBytesMax) {
       const output = gunzipIfSmall(input, Math.min(bytesMax, inline.outputBytesMax));
       // Only now is it known how much work this was.
-      await turns.take((output?.length ?? inline.outputBytesMax) / gzipBytesPerWork);
+      await lane.take((output?.length ?? inline.outputBytesMax) / gzipBytesPerWork);
       if (output !== undefined) return output;
     }
     return await promisify(gunzip)(input, { maxOutputLength: bytesMax });

@@ -5,7 +5,7 @@
  *     blocks: u32 size, whose top bit means "not compressed"; the bytes; a checksum if flagged
  *     u32 0, and a checksum if flagged
  */
-import type { Steps } from "../../../common/read-budget.js";
+import type { Steps } from "../../../common/work-budget.js";
 import { malformed } from "../bytes.js";
 import type { Sink, Source } from "../bytes.js";
 import { decodeWork, stepBytes } from "./step.js";

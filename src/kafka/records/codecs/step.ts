@@ -1,5 +1,5 @@
 /**
- * How the decoders divide their work into steps, in the units of `Turns`. Between steps, the event
+ * How the decoders divide their work into steps, in the units of `WorkBudget`. Between steps, the event
  * loop can do other work.
  */
 

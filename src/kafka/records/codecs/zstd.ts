@@ -5,7 +5,7 @@
  * Matches refer to the output itself, so the window that a frame asks for costs no memory. Every
  * sequence writes at least three bytes, so the limit of the output bounds the work too.
  */
-import type { Steps } from "../../../common/read-budget.js";
+import type { Steps } from "../../../common/work-budget.js";
 import { malformed, Source } from "../bytes.js";
 import type { Sink } from "../bytes.js";
 import { decodeWork } from "./step.js";
@@ -20,7 +20,7 @@ import type { Table } from "./zstd-entropy.js";
 
 const magic = 0xfd2fb528;
 const blockBytesMax = 128 * 1024;
-/** The work of building a block's tables, in the units of `Turns`. */
+/** The work of building a block's tables, in the units of `WorkBudget`. */
 const tablesWork = 10;
 /** How blocks and literals are stored. */
 const kinds = { plain: 0, run: 1, compressed: 2 } as const;

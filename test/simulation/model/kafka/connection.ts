@@ -29,6 +29,7 @@ function apisOf(world: World, { core, process }: CallEndpoint): readonly Api[] {
       leader: () => undefined,
     },
     clock: process,
+    budget: replica.budget,
     random: new SeededRandom(world.plan.seed, `listener ${world.simulation.stepCount}`),
     stopping: new AbortController().signal,
   };

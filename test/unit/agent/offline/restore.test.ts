@@ -381,7 +381,7 @@ describe("a backup of a cluster", () => {
     const { replica, snapshots } = life.core;
     return new ClusterBackups({
       replica: {
-        keys: replica.keys,
+        budget: replica.budget,
         confirm: async () => replica.confirm(),
         get appliedIndex() {
           return replica.appliedIndex;

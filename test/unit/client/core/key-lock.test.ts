@@ -73,7 +73,7 @@ test("updates of a key follow each other without a pause, even after one that fa
   const { clock, keyTurns } = start();
   const records: { readonly offset: number }[] = [];
   const stream = new KeyStream<{ readonly offset: number }, number, object>("a", {
-    turns: keyTurns,
+    keyLock: keyTurns,
     calls: callsOf(clock, {}),
     async *consume() {
       await Promise.resolve();

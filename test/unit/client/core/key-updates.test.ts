@@ -30,7 +30,7 @@ function start(...errors: Error[]) {
   const reads: KeyUpdateOptions[] = [];
   const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
   const stream = new KeyStream<{ readonly offset: number }, unknown, Terms>("a", {
-    turns: new KeyLock(clock),
+    keyLock: new KeyLock(clock),
     calls: callsOf(clock, {}, { random: { ...randomFrom(1), next: () => 1 } }),
     async *consume(options) {
       reads.push(options);

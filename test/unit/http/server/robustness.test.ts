@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
-import { systemClock } from "../../../../src/common/system.js";
+import { systemBudget, systemClock } from "../../../../src/common/system.js";
 import { Exchange } from "../../../../src/http/exchange.js";
 import { resolveHttpOptions } from "../../../../src/http/options.js";
 import { problemAnswer } from "../../../../src/http/response/problem.js";
@@ -362,6 +362,7 @@ describe("close", () => {
   test("ends at once if the gateway never listened", async () => {
     const node = new MemoryNode();
     const gateway = new HttpServer({
+      budget: systemBudget,
       ...memoryServices(node),
       clock: systemClock,
       logger: console,
@@ -403,6 +404,7 @@ describe("start", () => {
     const gateway = await startGateway();
     const node = new MemoryNode();
     const second = new HttpServer({
+      budget: systemBudget,
       ...memoryServices(node),
       clock: systemClock,
       logger: console,

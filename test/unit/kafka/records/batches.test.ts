@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { countStoredRecords, decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -17,12 +17,12 @@ import { batchOf, recordsIn, recordWith, sealed } from "../../../support/kafka-b
 import type { KafkaRecord } from "../../../support/kafka-batches.js";
 import { damaged, forSeeds, fuzzing, outcomeOf, randomBytes } from "./seeds.js";
 
-const turns = new Turns(systemClock);
+const lane = new WorkBudget(systemClock).lane("reads");
 const bytesMax = 2 ** 20;
 const appendedMs = 77;
 
 async function decode(batch: Buffer, keepsTime = true): Promise<Buffer> {
-  return decodeRecords(batch, readBatchHeader(batch), { keepsTime, bytesMax, turns });
+  return decodeRecords(batch, readBatchHeader(batch), { keepsTime, bytesMax, lane });
 }
 
 function stored(records: Buffer): RecordBatch {

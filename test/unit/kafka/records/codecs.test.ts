@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import type { TestContext } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { codecs, decompress } from "../../../../src/kafka/records/codecs/decompress.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";
@@ -14,11 +14,11 @@ import { unsigned } from "../../../support/kafka-batches.js";
 import { skipWithout } from "../../../support/needs.js";
 import { damaged, forSeeds, fuzzing, outcomeOf, randomBytes } from "./seeds.js";
 
-const turns = new Turns(systemClock);
+const lane = new WorkBudget(systemClock).lane("reads");
 const limit = 2 ** 20;
 
 async function outcome(codec: number, input: Buffer, bytesMax = limit): Promise<Buffer | number> {
-  return outcomeOf(async () => decompress(input, { codec, bytesMax, turns }));
+  return outcomeOf(async () => decompress(input, { codec, bytesMax, lane }));
 }
 
 /** Noise, text, runs and repeats, which make a compressor use all its kinds of blocks. */

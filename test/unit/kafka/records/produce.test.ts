@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
-import { finish } from "../../../../src/common/read-budget.js";
+import { finish } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { batchFailure } from "../../../../src/kafka/records/produce-codes.js";
 import { codes } from "../../../../src/kafka/wire/codes.js";

@@ -91,6 +91,7 @@ export class RecordNode {
       }),
       limits: { recordBytesMax: mebibyte, appendBytesMax: 4 * mebibyte },
       clock: process,
+      budget: core.replica.budget,
       random: new SeededRandom(5),
       logger: silentLogger,
       stopping: new AbortController().signal,

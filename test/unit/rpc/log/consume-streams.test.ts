@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { recordAttributes } from "../../../../src/common/record.js";
 import { Consistency } from "../../../../src/gen/log/v1/log.js";
 import type { ConsumeBatchesResponse } from "../../../../src/gen/log/v1/log.js";
@@ -40,7 +40,7 @@ describe.each([
     for (let count = 0; count < 20; count += 1) await log.produce({ records });
     const clock = new HandClock();
     const readerBytesMax = 3 * records.length;
-    const shared = { turns: new Turns(clock), tails: new Tails(clock) };
+    const shared = { lane: new WorkBudget(clock).lane("reads"), tails: new Tails(clock) };
     const parts = { recordsIn: () => log, clock, ...shared, readerBytesMax };
     const gone = new AbortController();
     onTestFinished(() => gone.abort());

@@ -9,7 +9,7 @@ import { loadSync } from "@grpc/proto-loader";
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../../src/common/errors.js";
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { ProduceRequest } from "../../../../src/gen/log/v1/log.js";
@@ -459,7 +459,7 @@ test("keys and headers count toward the limit of unread bytes", async () => {
   const parts = {
     recordsIn: () => log,
     clock: systemClock,
-    turns: new Turns(systemClock),
+    lane: new WorkBudget(systemClock).lane("reads"),
     tails: new Tails(systemClock),
     readerBytesMax: 300_000,
   };
@@ -493,7 +493,7 @@ test.each([consumeStream, consumeBatches])(
     const parts = {
       recordsIn: () => log,
       clock: systemClock,
-      turns: new Turns(systemClock),
+      lane: new WorkBudget(systemClock).lane("reads"),
       tails: new Tails(systemClock),
       readerBytesMax: 1,
     };
@@ -522,7 +522,7 @@ test.each([consumeStream, consumeBatches])(
     const parts = {
       recordsIn: () => log,
       clock: systemClock,
-      turns: new Turns(systemClock),
+      lane: new WorkBudget(systemClock).lane("reads"),
       tails: new Tails(systemClock),
       readerBytesMax: 1000,
     };

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test, vi } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { resolveRpcOptions } from "../../../../src/rpc/options.js";
 import { CallGate } from "../../../../src/rpc/server/call-gate.js";
@@ -14,8 +14,8 @@ import { nodeLimits } from "../loopback.js";
 const numbers = Array.from({ length: 1000 }, (_, at) => at);
 
 function newGate(): CallGate {
-  const turns = new Turns(systemClock);
-  return new CallGate(resolveRpcOptions(nodeLimits), { error: vi.fn() }, vi.fn(), { turns });
+  const lane = new WorkBudget(systemClock).lane("reads");
+  return new CallGate(resolveRpcOptions(nodeLimits), { error: vi.fn() }, vi.fn(), { lane });
 }
 
 function callOf(request: number) {

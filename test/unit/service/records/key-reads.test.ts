@@ -2,7 +2,7 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { cutOut, encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -33,7 +33,11 @@ class Log {
 }
 
 async function indexOf(log: Log, recentMax = 32 * 1024): Promise<KeyIndex> {
-  const parts = { disk: quickDisk(), directory: "keys", turns: new Turns(systemClock) };
+  const parts = {
+    disk: quickDisk(),
+    directory: "keys",
+    lane: new WorkBudget(systemClock).lane("reads"),
+  };
   const onFault = (error: Error): void => expect.unreachable(error.message);
   const index = await KeyIndex.open({ ...parts, log, recentMax, onFault });
   onTestFinished(async () => index.close());
@@ -45,7 +49,7 @@ function readerOf(log: Log, index: KeyIndex, match: KeyMatch): MatchReader {
     match,
     index: async () => index,
     read: async (offset) => (offset < log.startOffset ? undefined : log.read(offset)),
-    turns: new Turns(systemClock),
+    lane: new WorkBudget(systemClock).lane("reads"),
   });
 }
 

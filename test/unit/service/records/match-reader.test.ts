@@ -64,7 +64,7 @@ function readerOf(
     reader: new MatchReader({
       match,
       index: async () => index,
-      turns: { take: () => undefined },
+      lane: { take: () => undefined },
       read: async (offset) => {
         reads.push(offset);
         if (offset < world.startOffset) return undefined;

@@ -1,7 +1,7 @@
 /** A page has consecutive records: once one doesn't fit, no later one is on it. */
 import { expect, test } from "vitest";
 
-import { finish } from "../../../../src/common/read-budget.js";
+import { finish } from "../../../../src/common/work-budget.js";
 import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { PageFill } from "../../../../src/service/records/page-fill.js";

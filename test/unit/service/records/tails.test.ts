@@ -1,8 +1,8 @@
 /** Readers that share the end of a log, with a clock that the test controls. */
 import { expect, onTestFinished, test } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
-import type { Steps } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
+import type { Steps } from "../../../../src/common/work-budget.js";
 import type { StreamRequest } from "../../../../src/service/api.js";
 import { batchesOf, Round, Tails } from "../../../../src/service/records/tails.js";
 import type { Delivery } from "../../../../src/service/records/tails.js";
@@ -97,7 +97,7 @@ test("a round runs each encoder once", async () => {
         return Buffer.from(name);
       },
   );
-  const budget = new Turns(new HandClock());
+  const budget = new WorkBudget(new HandClock()).lane("reads");
   const encoded = [one, other, one].flatMap((encode) =>
     encode ? round.encoded(encode, budget) : [],
   );

@@ -1,7 +1,7 @@
 /** The leader knows which keys are under way, without reading a large append in one turn. */
 import { expect, test, vi } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { UnderwayKeys } from "../../../../src/service/records/underway-keys.js";
@@ -15,9 +15,9 @@ test.each([
   ["one large append", 1, 40_000],
   ["many small appends", 400, 100],
 ])("the keys of %s are read in steps, once a condition needs them", async (_, appends, count) => {
-  const turns = new Turns(systemClock);
-  const take = vi.spyOn(turns, "take");
-  const keys = new UnderwayKeys(turns);
+  const lane = new WorkBudget(systemClock).lane("reads");
+  const take = vi.spyOn(lane, "take");
+  const keys = new UnderwayKeys(lane);
   const settles = Array.from({ length: appends }, (__, at) =>
     keys.add(1, recordsOf(at * count, count)),
   );

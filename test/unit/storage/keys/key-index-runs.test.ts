@@ -1,7 +1,7 @@
 /** The files of an index by key: large or damaged ones, and those that change during a read. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -46,9 +46,9 @@ class Log {
 }
 
 async function open(disk: Disk, log: Log, recentMax = 100_000): Promise<KeyIndex> {
-  const turns = new Turns(systemClock);
+  const lane = new WorkBudget(systemClock).lane("reads");
   const onFault = (error: Error): unknown => log.faults.push(error);
-  const index = await KeyIndex.open({ disk, directory, log, onFault, recentMax, turns });
+  const index = await KeyIndex.open({ disk, directory, log, onFault, recentMax, lane });
   onTestFinished(async () => {
     await outcomeOf(index.close());
   });

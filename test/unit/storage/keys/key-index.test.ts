@@ -4,7 +4,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
-import { Turns } from "../../../../src/common/read-budget.js";
+import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
@@ -59,9 +59,9 @@ let log: Log;
 let faults: Error[];
 
 async function open(recentMax = 20): Promise<KeyIndex> {
-  const turns = new Turns(systemClock);
+  const lane = new WorkBudget(systemClock).lane("reads");
   const onFault = (error: Error): unknown => faults.push(error);
-  return KeyIndex.open({ disk, directory, log, onFault, recentMax, turns });
+  return KeyIndex.open({ disk, directory, log, onFault, recentMax, lane });
 }
 
 /** All offsets that the index finds from an offset on. */
