@@ -9,24 +9,16 @@ import {
   nullHeaderBytes,
   recordAttributes,
   recordHeaderBytes,
-  recordTimeBytes,
   textBytesAt,
-  timeAt,
   valuePosition,
 } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { recordTime } from "../../common/record-time.js";
 import { batchAt, batchAttributes, batchVersion } from "./batch-layout.js";
 import { signedBytes, Sink, Source } from "./bytes.js";
 import { crc32c } from "./crc32c.js";
 
 const { hasKey, hasHeaders, hasHeaderList, isNull, hasTime } = recordAttributes;
-
-/** The time of the record at a position, as Kafka's clients see it. */
-export function recordTime({ records, timestampMs }: RecordBatch, position: number): number {
-  if (((records[position + 4] ?? 0) & hasTime) === 0) return timestampMs;
-  const valueAt = valuePosition(records, position, records.length);
-  return timeAt(records, valueAt - recordTimeBytes);
-}
 
 export interface Room {
   readonly bytesMax: number;

@@ -7,8 +7,8 @@
 import type { Lane } from "../../common/work-budget.js";
 import { nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import { latestTimeOf, recordTime } from "../../common/record-time.js";
 import type { LogService } from "../../service/api.js";
-import { recordTime } from "./batch-encoder.js";
 import { sliceCount } from "./batch-layout.js";
 import { batchesFrom } from "./partitions.js";
 
@@ -82,7 +82,7 @@ export class TimeIndex {
     let highestMs = others.reduce((ms, one) => Math.max(ms, one.highestMs), -Infinity);
     // The first stretch may have its time from a record that is trimmed.
     for await (const slice of this.#slices(startOffset)) {
-      highestMs = Math.max(highestMs, highestIn(slice));
+      highestMs = Math.max(highestMs, latestTimeOf(slice));
       if (slice.offset + slice.count >= first.to) break;
     }
     const found = await this.find(highestMs, mayGoOn);
@@ -129,7 +129,7 @@ export class TimeIndex {
       }
       last.to = slice.offset + slice.count;
       last.bytes += slice.records.length;
-      last.highestMs = Math.max(last.highestMs, highestIn(slice));
+      last.highestMs = Math.max(last.highestMs, latestTimeOf(slice));
       if (last.bytes >= stretchBytes) return;
     }
   }
@@ -144,12 +144,4 @@ export class TimeIndex {
       }
     }
   }
-}
-
-function highestIn(slice: RecordBatch): number {
-  let highestMs = -Infinity;
-  for (let at = 0; at < slice.records.length; at = nextRecordPosition(slice.records, at)) {
-    highestMs = Math.max(highestMs, recordTime(slice, at));
-  }
-  return highestMs;
 }
