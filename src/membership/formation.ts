@@ -85,6 +85,8 @@ const roundMs = 150;
 const restMsMax = 1000;
 /** A candidate that hasn't sent anything for this long counts as gone. */
 const heardMsMax = 3000;
+/** On a busy machine, answers come late. So a candidate may also be silent for this many rounds. */
+const silentRoundsMax = 8;
 /**
  * Maximum number of other nodes to form a cluster with. Without a limit, other nodes could fill
  * this node's memory.
@@ -109,11 +111,13 @@ export class Formation {
    */
   #foundId: string | null = null;
   /**
-   * `text` lists the view and the silent addresses. `sinceMs` is the last time at which `text`
-   * changed or another node had a different view.
+   * `text` lists the view and the silent addresses of unknown nodes. `sinceMs` is the last time at
+   * which `text` changed or another node had a different view.
    */
   #standing: { readonly text: string; readonly sinceMs: number } = { text: "", sinceMs: 0 };
   #reportedMs: number;
+  /** How long a slow round of requests takes. One quick round lowers it only a little. */
+  #roundMs = 0;
   /** Settles when the last decision about a pledge is durable. Decisions are made one at a time. */
   #deciding: Promise<unknown> = Promise.resolve();
 
@@ -189,7 +193,9 @@ export class Formation {
   async #round(): Promise<string | undefined> {
     const { clock, self } = this.#parts;
     const { addresses, unresolved, isSpare } = await this.#resolveAll();
+    const startMs = clock.now();
     const asked = await this.#askAll(addresses);
+    this.#roundMs = Math.max(clock.now() - startMs, this.#roundMs * 0.9);
     const unanswered = new Set(asked.silent);
     const silent = [
       ...unresolved,
@@ -197,13 +203,15 @@ export class Formation {
     ];
     const hasCluster = this.#hasCluster(asked.heard);
     const view = this.#view();
-    const text = JSON.stringify([viewText(view), silent]);
+    // A known node that answers late once doesn't start the wait again. It must still pledge.
+    const unknown = silent.filter((address) => !view.some(({ rpcAddr }) => rpcAddr === address));
+    const text = JSON.stringify([viewText(view), unknown]);
     if (text !== this.#standing.text) this.#standing = { text, sinceMs: clock.now() };
     const isFirst = view.every(({ id }) => id >= self.id);
     if (hasCluster || !isFirst) await this.#decide(async () => this.#release());
     const nodes = view.map(({ name }) => name);
     this.#report({ silent, nodes, hasCluster, ...this.#foreignPledges(asked.heard) });
-    const isReady = this.#isSettled(view) && silent.length === 0 && !hasCluster && isFirst;
+    const isReady = this.#isSettled(view) && unknown.length === 0 && !hasCluster && isFirst;
     return isReady ? this.#propose(view) : undefined;
   }
 
@@ -355,7 +363,7 @@ export class Formation {
 
   /** The new nodes that currently exist, this one included, sorted by id. */
   #view(): Member[] {
-    const sinceMs = this.#parts.clock.now() - heardMsMax;
+    const sinceMs = this.#parts.clock.now() - Math.max(heardMsMax, silentRoundsMax * this.#roundMs);
     for (const [id, { atMs }] of this.#candidates) {
       if (atMs < sinceMs) this.#candidates.delete(id);
     }

@@ -71,7 +71,7 @@ const silenceMs = 1000;
 
 const peerCallDefaults: PeerCallOptions = Object.freeze({
   callMsMax: 2000,
-  formMsMax: 1000,
+  formMsMax: 2000,
   changeMsMax: 10_000,
   addressesMax: 64,
   idleMsMax: 60_000,

@@ -221,6 +221,16 @@ test("many nodes form one cluster on a machine that is too slow for requests fro
   }
 });
 
+test("seven nodes form one cluster while every tenth answer comes too late", async () => {
+  for (let seed = 1; seed <= 10; seed += 1) {
+    const made = world(seed, 7);
+    made.loss = 0.05;
+    startAll(made, settleMs);
+    await runUntil(made.simulation, 40_000);
+    expectOne(made, `seed ${seed}`);
+  }
+});
+
 test("five nodes form one cluster despite lost and late messages and killed nodes", async () => {
   for (let seed = 1; seed <= 100; seed += 1) {
     const made = world(seed, 5);
