@@ -18,6 +18,7 @@ import type {
   Effect,
   Entry,
   Event,
+  Member,
   Message,
   NodeId,
   Persist,
@@ -410,8 +411,9 @@ export class ReplicaLoop {
     const members = [...configuration.voters, ...configuration.learners];
     const peers = this.addresses.peers(members);
     this.#parts.transport.setPeers(peers.filter((member) => member.id !== id));
-    const voters = configuration.voters.map((voter) => voter.id);
-    this.clockWatch.time.setOtherVoters(voters.filter((voter) => voter !== id));
+    const others = (some: readonly Member[]): NodeId[] =>
+      some.map((member) => member.id).filter((other) => other !== id);
+    this.clockWatch.setOthers(others(configuration.voters), others(configuration.learners));
     for (const listener of this.changeListeners) listener();
   }
 

@@ -37,6 +37,12 @@ export class ClockWatch {
     this.time = new ClusterTime(parts);
   }
 
+  /** Call this when the members change. That may change the time, so all are told it again. */
+  setOthers(voters: readonly NodeId[], learners: readonly NodeId[]): void {
+    this.time.setOthers(voters, learners);
+    this.#told.clear();
+  }
+
   /** An outgoing message, with the time if its receiver needs it. */
   timed(message: Message): TimedMessage {
     const { type, to, term } = message;

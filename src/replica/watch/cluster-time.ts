@@ -18,6 +18,8 @@ import type { NodeId } from "../../raft/index.js";
 const toleranceMs = 1000;
 /** A message that was held up makes its sender's time look earlier, but not for this long. */
 const delayMsMax = 5000;
+/** No message arrives after one that was sent this much later. */
+const overtakenMsMax = 60_000;
 
 export interface ClusterTimeParts {
   readonly clock: Clock;
@@ -31,15 +33,20 @@ export interface ClusterTimeParts {
 export class ClusterTime {
   readonly #parts: ClusterTimeParts;
   readonly #own: SteadyOffset;
-  /** The times of the voters that have answered this node since it last followed a leader. */
-  readonly #voters = new Map<NodeId, SteadyOffset>();
+  /**
+   * The times of the members that have answered this node since it last followed a leader. That of
+   * a learner counts from the moment of its promotion.
+   */
+  readonly #members = new Map<NodeId, SteadyOffset>();
   #otherVoters: readonly NodeId[] = [];
+  #others: readonly NodeId[] = [];
   /** The cluster's time so far. undefined until this node has heard the time of another one. */
   #agreed: SteadyOffset | undefined;
 
   constructor(parts: ClusterTimeParts) {
     this.#parts = parts;
-    this.#own = new SteadyOffset(parts.clock.wallNow() - parts.clock.now());
+    const now = parts.clock.now();
+    this.#own = new SteadyOffset(parts.clock.wallNow() - now, now);
   }
 
   /** The cluster's time, in whole milliseconds since 1970. It falls only if it has been wrong. */
@@ -68,29 +75,31 @@ export class ClusterTime {
     this.#agreed ??= this.#heard(undefined, clusterMs);
   }
 
-  /** Call this when the members change. */
-  setOtherVoters(ids: readonly NodeId[]): void {
-    this.#otherVoters = ids;
-    for (const id of this.#voters.keys()) if (!ids.includes(id)) this.#voters.delete(id);
+  /** Call this when the members change. The lists don't include this node. */
+  setOthers(voters: readonly NodeId[], learners: readonly NodeId[]): void {
+    this.#otherVoters = voters;
+    this.#others = [...voters, ...learners];
+    for (const id of this.#members.keys()) if (!this.#others.includes(id)) this.#members.delete(id);
   }
 
   /** Notes the `ownMs` of a member. */
   hearMember(id: NodeId, wallMs: number): void {
-    if (this.#otherVoters.includes(id))
-      this.#voters.set(id, this.#heard(this.#voters.get(id), wallMs));
+    if (this.#others.includes(id))
+      this.#members.set(id, this.#heard(this.#members.get(id), wallMs));
   }
 
   /** Notes the `nowMs` of the leader. */
   hearLeader(wallMs: number): void {
     this.#agreed = this.#heard(this.#agreed, wallMs);
-    this.#voters.clear();
+    this.#members.clear();
   }
 
   #heard(known: SteadyOffset | undefined, wallMs: number): SteadyOffset {
     const now = this.#parts.clock.now();
     const offsetMs = wallMs - now;
-    if (known === undefined) return new SteadyOffset(offsetMs);
-    known.observe(offsetMs, { now, patienceMs: offsetMs < known.offsetMs ? delayMsMax : 0 });
+    if (known === undefined) return new SteadyOffset(offsetMs, now);
+    const mayBeLate = offsetMs < known.offsetMs && wallMs > known.believedMs - overtakenMsMax;
+    known.observe(offsetMs, { now, patienceMs: mayBeLate ? delayMsMax : 0 });
     return known;
   }
 
@@ -104,9 +113,12 @@ export class ClusterTime {
 
   /** undefined if no other voter tells its time. Releases before 0.4.0 don't. */
   #median(own: number, now: number): number | undefined {
-    if (this.#voters.size === 0) return undefined;
     const offsets = [own];
-    for (const { offsetMs } of this.#voters.values()) offsets.push(offsetMs);
+    for (const id of this.#otherVoters) {
+      const heard = this.#members.get(id);
+      if (heard !== undefined) offsets.push(heard.offsetMs);
+    }
+    if (offsets.length === 1) return undefined;
     offsets.sort((one, other) => one - other);
     const low = offsets[(offsets.length - 1) >> 1] ?? own;
     const high = offsets[offsets.length >> 1] ?? own;
@@ -114,7 +126,7 @@ export class ClusterTime {
     const median = Math.min(Math.max(this.#agreed?.offsetMs ?? low, low), high);
     // But a time before the newest record is wrong, or else the record's time was.
     const least = this.#parts.timestampMs() - now - toleranceMs;
-    this.#agreed = new SteadyOffset(median < least && least <= high ? high : median);
+    this.#agreed = new SteadyOffset(median < least && least <= high ? high : median, now);
     return this.#agreed.offsetMs;
   }
 }
@@ -122,11 +134,14 @@ export class ClusterTime {
 /** An offset that follows small changes at once, and a jump only when the jump has lasted. */
 class SteadyOffset {
   offsetMs: number;
+  /** The last time that was believed. */
+  believedMs: number;
   /** Where the offset has jumped to, and since when, by the monotonic clock. */
   #jump: { readonly offsetMs: number; readonly since: number } | undefined;
 
-  constructor(offsetMs: number) {
+  constructor(offsetMs: number, now: number) {
     this.offsetMs = offsetMs;
+    this.believedMs = now + offsetMs;
   }
 
   observe(offsetMs: number, terms: { readonly now: number; readonly patienceMs: number }): void {
@@ -135,7 +150,9 @@ class SteadyOffset {
     const since = jump !== undefined && isNear(jump.offsetMs, offsetMs) ? jump.since : now;
     const isBelieved = isNear(this.offsetMs, offsetMs) || now - since >= patienceMs;
     this.#jump = isBelieved ? undefined : { offsetMs, since };
-    if (isBelieved) this.offsetMs = offsetMs;
+    if (!isBelieved) return;
+    this.offsetMs = offsetMs;
+    this.believedMs = now + offsetMs;
   }
 }
 

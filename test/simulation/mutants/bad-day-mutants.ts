@@ -56,7 +56,7 @@ export const badDayMutants: readonly Mutant[] = [
     rule: "R-L10",
     why: "a leader that has started with a wrong clock decides by that clock",
     file: "src/replica/watch/cluster-time.ts",
-    find: "if (this.#voters.size === 0) return undefined;",
+    find: "if (offsets.length === 1) return undefined;",
     replace: "return undefined;",
   },
   {

@@ -17,7 +17,7 @@ function node(startsAheadMs = 0) {
     timestampMs: () => state.timestampMs,
     patienceMs: 65_000,
   });
-  time.setOtherVoters(["b", "c"]);
+  time.setOthers(["b", "c"], ["learner", "other"]);
   const offMs = (afterMs = 0): number => {
     real.advance(afterMs);
     return time.nowMs() - real.wallNow();
@@ -63,6 +63,36 @@ test("one wrong voter and any number of learners don't outvote the leader", () =
   const { offMs, hear } = node();
   hear("b", 0);
   for (const id of ["c", "learner", "other"]) hear(id, hourMs);
+  expect(offMs()).toBe(0);
+});
+
+test("the time of a learner counts from the moment of its promotion", () => {
+  const { real, state, time, offMs, hear } = node(hourMs);
+  state.timestampMs = real.wallNow() + hourMs;
+  time.setOthers(["b"], ["c"]);
+  hear("b", 0);
+  hear("c", -hourMs);
+  expect(offMs()).toBe(hourMs);
+  time.setOthers(["b", "c"], []);
+  expect(offMs()).toBe(0);
+});
+
+test("a follower believes at once that the leader's time went back by an hour", () => {
+  const { real, state, time, offMs } = node();
+  state.isLeader = false;
+  time.hearLeader(real.wallNow() + hourMs);
+  expect(offMs(500)).toBe(hourMs);
+  time.hearLeader(real.wallNow());
+  expect(offMs()).toBe(0);
+});
+
+test("a message that waited for an hour, while this node was paused, changes nothing", () => {
+  const { real, state, time, offMs } = node();
+  state.isLeader = false;
+  const sentMs = real.wallNow();
+  time.hearLeader(sentMs);
+  real.advance(hourMs);
+  time.hearLeader(sentMs + 500);
   expect(offMs()).toBe(0);
 });
 
