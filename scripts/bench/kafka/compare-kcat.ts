@@ -4,10 +4,8 @@
  *
  * kcat's times include its start and its connections.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { brokersOf, startKafkaCluster } from "../../../test/e2e/kafka/kafka-cluster.js";
@@ -17,11 +15,9 @@ import { usageOf } from "../machine/usage.js";
 import { markdownTable } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
 import { nodeFlags } from "../points/stage.js";
+import { consumeFlags, hasKcat, produceFlags, recordCount, runKcat } from "./kcat.js";
 
-const recordCount = 1_000_000;
 const idle = { waitMs: 500, forMs: 5000 };
-/** With its usual queue, librdkafka stops fetching for a second whenever the queue is full. */
-const queueFlags = ["-X", "queued.min.messages=2000000", "-X", "queued.max.messages.kbytes=400000"];
 
 interface Round {
   readonly perSecond: number;
@@ -45,11 +41,7 @@ class Kcat {
   /** Runs kcat to its end, which comes after `count` records. */
   async measure(words: readonly string[], count: number, leader: number): Promise<Round> {
     const [startMs, before] = [performance.now(), usageOf(leader)];
-    const child = spawn("kcat", [...this.#words, ...words], {
-      stdio: ["ignore", "ignore", "inherit"],
-    });
-    const [code] = await once(child, "exit");
-    if (code !== 0) throw new Error(`kcat ${words.join(" ")} ended with ${String(code)}`);
+    await runKcat([...this.#words, ...words]);
     return roundOf(count, (performance.now() - startMs) / 1000, leader, before.cpuMicroseconds);
   }
 
@@ -105,28 +97,21 @@ export async function compareKcat(
   options: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
-  if (spawnSync("kcat", ["-V"]).status !== 0) {
+  if (!hasKcat()) {
     throw new Error("--kafka needs the program kcat. On Debian: apt-get install kcat");
   }
   const cluster = await startKafkaCluster({ within: options.within, flags: nodeFlags });
   const servers = cluster.nodes.map(({ rpcAddr }) => rpcAddr);
   const client = new ClientProcess({ system: "proglog", servers });
   try {
-    const file = join(cluster.directory, "lines");
-    const lines = `${"a".repeat(128)}\n`.repeat(recordCount / 100);
-    for (let part = 0; part < 100; part += 1) appendFileSync(file, lines);
     const kcat = new Kcat(brokersOf(cluster));
     const { pid } = await cluster.leader();
     const rows: Row[] = [];
     // Our own client reads up to three million records, too.
     const readCount = Math.min(3, options.rounds + 1) * recordCount;
     for (const [use, total, words] of [
-      ["produce", recordCount, ["-P", "-X", "acks=all", "-l", file]],
-      [
-        "consume",
-        readCount,
-        ["-C", "-q", "-o", "beginning", "-c", String(readCount), ...queueFlags],
-      ],
+      ["produce", recordCount, produceFlags(cluster.directory)],
+      ["consume", readCount, consumeFlags("beginning", readCount)],
     ] as const) {
       const [theirs, ours]: [Round[], Round[]] = [[], []];
       // The first run warms the nodes up.

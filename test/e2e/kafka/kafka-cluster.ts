@@ -17,12 +17,14 @@ process.env["KAFKAJS_NO_PARTITIONER_WARNING"] = "1";
 
 /** Starts a cluster as `TestCluster.start` does. Each node keeps its Kafka port in a restart. */
 export async function startKafkaCluster(options: ClusterOptions = {}): Promise<TestCluster> {
-  const { nodeCount = 3, flags = [] } = options;
+  const { nodeCount = 3, flags = [], checkout } = options;
   const cluster = new TestCluster(options);
   try {
     for (let at = 0; at < nodeCount; at += 1) {
       const address = `127.0.0.1:${await freePort()}`;
-      (await cluster.prepare([...flags, "--kafka-addr", address])).start();
+      (
+        await cluster.prepare([...flags, "--kafka-addr", address], { launch: { checkout } })
+      ).start();
     }
     await cluster.untilVoters(nodeCount);
   } catch (error) {
