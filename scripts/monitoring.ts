@@ -109,6 +109,12 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       unit: "short",
       lines: { "{{outcome}}": `sum by (outcome) (${rate("proglog_append_seconds_count")})` },
     },
+    {
+      title: "Oldest idempotency key",
+      description: "A repeat of an older append isn't recognized.",
+      unit: "s",
+      lines: { age: `min(proglog_idempotency_key_oldest_seconds{${cluster}})` },
+    },
   ],
   "Logs and cursors": [
     {
@@ -236,6 +242,12 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
   ],
   Processes: [
     {
+      title: "Busy time of the event loop",
+      description: "Above 90 %, the leader is saturated.",
+      unit: "percentunit",
+      lines: { "{{instance}}": `proglog_event_loop_busy_ratio{${nodes}}` },
+    },
+    {
       title: "Delay of the event loop",
       description: "99 % of the delays are shorter.",
       unit: "s",
@@ -261,13 +273,15 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
 
 const datasource = { type: "prometheus", uid: "${datasource}" };
 /** Grafana's grid has 24 columns. */
-const panelWidth = 6;
+const gridWidth = 24;
+/** A row with more panels takes several lines. */
+const linePanelsMax = 4;
 
 function dashboard(): object {
   const panels: object[] = [];
   let y = 0;
   for (const [title, content] of Object.entries(rows)) {
-    const gridPos = { x: 0, y, w: 24, h: 1 };
+    const gridPos = { x: 0, y, w: gridWidth, h: 1 };
     panels.push({
       id: panels.length + 1,
       type: "row",
@@ -278,11 +292,19 @@ function dashboard(): object {
     });
     y += 1;
     const height = content.every(({ kind }) => kind !== undefined) ? 4 : 8;
+    const lineCount = Math.ceil(content.length / linePanelsMax);
+    const perLine = Math.ceil(content.length / lineCount);
+    const w = gridWidth / perLine;
     for (const [at, panel] of content.entries()) {
-      const place = { x: at * panelWidth, y, w: panelWidth, h: height };
+      const place = {
+        x: (at % perLine) * w,
+        y: y + Math.floor(at / perLine) * height,
+        w,
+        h: height,
+      };
       panels.push({ id: panels.length + 1, ...grafanaPanel(panel), gridPos: place });
     }
-    y += height;
+    y += lineCount * height;
   }
   return {
     title: "proglog",

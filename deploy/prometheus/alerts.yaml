@@ -99,6 +99,27 @@ groups:
           summary: The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for a sync.
           description: Writes are slow, and the cluster may lose its leader.
           runbook_url: docs/troubleshooting.md#writes-time-out
+      - alert: ProglogLeaderSaturated
+        expr: |
+          max by (namespace, job) (proglog_event_loop_busy_ratio and proglog_raft_is_leader == 1) > 0.9
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The leader of {{ $labels.job }} is busy {{ $value | humanizePercentage }} of the time.
+          description: Requests wait for each other. Append in batches, or move readers to other nodes.
+          runbook_url: docs/troubleshooting.md#a-node-is-overloaded
+      - alert: ProglogKeysForgotten
+        # Below this number of keys, none is forgotten, however young the oldest is.
+        expr: |
+          min by (namespace, job) (proglog_idempotency_key_oldest_seconds and proglog_idempotency_keys >= 32768) < 120
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} forgets idempotency keys after {{ $value | humanizeDuration }}."
+          description: A later repeat is appended again. Find the program that uses so many keys.
+          runbook_url: docs/troubleshooting.md#repeats-are-appended-again
       - alert: ProglogRestarts
         expr: |
           changes(process_start_time_seconds[30m]) > 3

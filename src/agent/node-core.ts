@@ -121,6 +121,8 @@ export interface NodeCoreParts {
   readonly membershipLookMs: number;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: () => ExpiringCertificate | undefined;
+  /** The share of the recent time in which the event loop was busy. A simulation has none. */
+  readonly busyShare?: () => number;
   /** Overrides limits that no option sets. The simulator makes them small. */
   readonly limits?: NodeLimits;
 }
@@ -293,6 +295,11 @@ export class NodeCore {
     return this.#repair?.damagedCount ?? 0;
   }
 
+  /** The share of the recent time in which the event loop was busy, from 0 to 1. */
+  get busyShare(): number {
+    return this.#parts.busyShare?.() ?? 0;
+  }
+
   /** Starts the node. It joins a cluster, or makes sure that the members know its address. */
   start(): void {
     this.replica.start(this.#snapshotReceiving());
@@ -358,6 +365,7 @@ export class NodeCore {
         votersMax: options.voters,
         certificate: this.#parts.certificate,
         damagedCount: () => this.damagedCount,
+        busyShare: () => this.busyShare,
         readers: async () =>
           readerFacts({
             replica,

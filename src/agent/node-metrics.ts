@@ -28,6 +28,7 @@ export function readingOf(
   const { term, role, leaderId, commitIndex, lastIndex } = replica.status();
   const { startOffset, endOffset } = replica.logs.at(0);
   const { appliedIndex, raftLogBytes, pendingAppendBytes, isDiskLow, diskFreeBytes } = replica;
+  const { keyMemory } = replica;
   return {
     term,
     commitIndex,
@@ -41,6 +42,9 @@ export function readingOf(
     pendingAppendBytes,
     isDiskLow,
     damagedCount,
+    busyShare: core.busyShare,
+    idempotencyKeyCount: keyMemory.count,
+    idempotencyKeyOldestMs: keyMemory.oldestAgeMs,
     copyWaitCount: replica.copies.count,
     isLeader: role === "leader",
     hasLeader: leaderId !== null,

@@ -10,10 +10,11 @@ import { Listeners, textOfThrown } from "../common/callbacks.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
 import type { Random } from "../common/random.js";
-import { systemBudget, systemClock, systemRandom } from "../common/system.js";
+import { systemActiveMs, systemBudget, systemClock, systemRandom } from "../common/system.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import { HttpServer } from "../http/server.js";
 import type { Logger } from "../observability/logger.js";
+import { LoopLoad } from "../observability/loop-load.js";
 import { Metrics } from "../observability/metrics.js";
 import type { KafkaReading } from "../observability/metrics.js";
 import type { Tracer } from "../observability/tracing.js";
@@ -370,6 +371,8 @@ class Node implements RunningNode {
     observer: NodeObserver,
   ): Promise<NodeCore> {
     const peers = this.#openPeers(() => this.clusterId);
+    const load = new LoopLoad(this.#ports.clock, systemActiveMs);
+    this.#undo.push(() => load.close());
     const core = await NodeCore.open({
       limits: { raft: { campaignsSoon: true } },
       ...this.#ports,
@@ -385,6 +388,7 @@ class Node implements RunningNode {
       options: this.#options,
       membershipLookMs,
       certificate: this.#security.expiring,
+      busyShare: () => load.busyShare,
     });
     this.#undo.push(async () => core.replica.close());
     this.#undo.push(async () => peers.close());

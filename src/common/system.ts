@@ -31,6 +31,11 @@ export const systemClock: Clock = {
 /** All nodes and gateways of a process share its event loop. */
 export const systemBudget = /* @__PURE__ */ new WorkBudget(systemClock);
 
+/** The total time in which the event loop didn't wait for events, in milliseconds. */
+export function systemActiveMs(): number {
+  return performance.eventLoopUtilization().active;
+}
+
 /** A test may replace these functions later with fake timers. */
 const real = { nextTick, setTimeout: setReal, clearTimeout: clearReal };
 const resolved = Promise.resolve();

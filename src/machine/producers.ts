@@ -130,6 +130,15 @@ export interface Standing {
   readonly mayBeLost: boolean;
 }
 
+/** How far back the remembered idempotency keys reach. */
+export interface KeyMemory {
+  readonly count: number;
+  /** 0 without keys. */
+  readonly oldestAgeMs: number;
+  /** True if new keys have pushed out old ones, or may have before this node started. */
+  readonly hasForgotten: boolean;
+}
+
 /** Everything that is remembered about producers. */
 export class Producers {
   readonly #limits: ProducerLimits;
@@ -204,6 +213,11 @@ export class Producers {
   get countMin(): number {
     const { named, clients, keys } = this.#limits;
     return Math.min(named, clients, keys);
+  }
+
+  /** Only for people: no entry depends on it. @param nowMs The cluster's time. */
+  keyMemory(nowMs: number): KeyMemory {
+    return this.#keys.memory(nowMs);
   }
 
   /**
@@ -373,6 +387,19 @@ class Kind {
     const oldest = this.#firstOlder();
     const known = oldest === undefined ? undefined : this.#known.get(oldest);
     return (known === undefined ? this.#lastPosition : positionOf(known.row)) + 1;
+  }
+
+  memory(nowMs: number): KeyMemory {
+    const id = this.#firstOlder() ?? this.#last[0];
+    const oldest = id === undefined ? undefined : this.#known.get(id);
+    // The timestamp outlasts a restart. This node's own time is right even if timestamps are ahead.
+    const stampedMs = nowMs - (oldest?.row.appends.at(-1)?.timestampMs ?? nowMs);
+    const heldMs = oldest === undefined ? 0 : this.#clock.now() - oldest.learntMs;
+    return {
+      count: this.#known.size,
+      oldestAgeMs: Math.max(stampedMs, heldMs),
+      hasForgotten: this.#forgottenMs > -Infinity,
+    };
   }
 
   has(id: string): boolean {

@@ -33,6 +33,7 @@ import { LogTable } from "./log-table.js";
 import type { LogChanges } from "./log-table.js";
 import { Producers, idIn, isGapless } from "./producers.js";
 import type {
+  KeyMemory,
   ProducerLimits,
   ProducerSequence,
   Remembered,
@@ -289,6 +290,11 @@ export class StateMachine {
   /** This many appends can make the machine forget a producer. */
   get producerCountMin(): number {
     return this.#producers.countMin;
+  }
+
+  /** @param nowMs The cluster's time. */
+  keyMemory(nowMs: number): KeyMemory {
+    return this.#producers.keyMemory(nowMs);
   }
 
   /** The cluster's id from the settings entry, or empty before that. */

@@ -32,6 +32,10 @@ export interface NodeReading {
   readonly diskFreeBytes: number | undefined;
   readonly pendingAppendBytes: number;
   readonly copyWaitCount: number;
+  readonly idempotencyKeyCount: number;
+  readonly idempotencyKeyOldestMs: number;
+  /** The share of the recent time in which the event loop was busy. */
+  readonly busyShare: number;
   readonly isDiskLow: boolean;
   readonly memberCount: number;
   readonly aliveMemberCount: number;
@@ -117,6 +121,18 @@ export const gaugeTable: GaugeTable<NodeReading> = {
   proglog_copy_waits: {
     help: "Committed appends that wait for more copies than a majority.",
     read: (node) => node.copyWaitCount,
+  },
+  proglog_idempotency_keys: {
+    help: "Idempotency keys that the cluster remembers.",
+    read: (node) => node.idempotencyKeyCount,
+  },
+  proglog_idempotency_key_oldest_seconds: {
+    help: "Age of the oldest remembered idempotency key; 0 without keys.",
+    read: (node) => node.idempotencyKeyOldestMs / 1000,
+  },
+  proglog_event_loop_busy_ratio: {
+    help: "Share of the last 30 seconds in which the event loop was busy.",
+    read: (node) => node.busyShare,
   },
   proglog_disk_free_bytes: {
     help: "Free bytes on the disk of the data directory.",

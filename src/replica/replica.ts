@@ -10,7 +10,7 @@ import type { WorkBudget } from "../common/work-budget.js";
 import { encodeCommand } from "../machine/command.js";
 import type { Append } from "../machine/command.js";
 import type { LogChanges, LogTrim } from "../machine/log-table.js";
-import type { ProducerSequence, Settlement, Standing } from "../machine/producers.js";
+import type { KeyMemory, ProducerSequence, Settlement, Standing } from "../machine/producers.js";
 import type { Applied, Repeat, StateMachine } from "../machine/state-machine.js";
 import { tableEntries } from "../machine/table.js";
 import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
@@ -213,6 +213,11 @@ export class Replica {
   /** What the entries applied here say about one of Kafka's producers. */
   standingOf(producer: ProducerSequence, log: number): Standing {
     return this.#loop.applier.machine.standingOf(producer, log);
+  }
+
+  /** The idempotency keys of the entries applied here. */
+  get keyMemory(): KeyMemory {
+    return this.#loop.applier.machine.keyMemory(this.nowMs());
   }
 
   /** Kafka's leader epoch. Unlike the term, it also rises over a restore. */

@@ -10,6 +10,8 @@ import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
 import { explainAddresses } from "./addresses.js";
 import type { MemberAddress } from "./addresses.js";
+import { explainLoad } from "./load-findings.js";
+import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
 import { explainReaders } from "./reader-findings.js";
 import { bySeverity, counted, countedEntries, joined, timeText } from "./types.js";
@@ -46,6 +48,7 @@ export interface ExplainFacts {
   readonly waitingIndex: number;
   readonly addresses: readonly MemberAddress[];
   readonly refusals: readonly VoteRefusal[];
+  readonly load: LoadFacts;
   /** Only the leader knows them. */
   readonly readers?: ReaderFacts | undefined;
   /** The entries that this node must apply before it's ready. */
@@ -77,6 +80,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...status.members.flatMap((member) => explainMember(facts, member)),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
+    ...(facts.raft.role === "leader" ? explainLoad(facts.load, node) : []),
     ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
   ];
   const findings = bySeverity(found);

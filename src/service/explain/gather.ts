@@ -35,6 +35,8 @@ export interface ExplainingParts {
   readonly votersMax: number;
   /** Number of sealed segments that are known to be damaged. */
   readonly damagedCount: () => number;
+  /** The share of the recent time in which the event loop was busy. */
+  readonly busyShare: () => number;
   readonly readers?: () => Promise<ReaderFacts | undefined>;
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
@@ -104,6 +106,7 @@ export class Explaining {
       isDiskLow: replica.isDiskLow,
       damagedCount: damagedCount(),
       certificate: this.#parts.certificate?.(),
+      load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
       readers,
       catchUpCount: isDone ? 0 : entriesLeft,
       clockOffMs: clock.wallNow() - replica.nowMs(),

@@ -18,6 +18,8 @@ export const findingTable = {
   "cut-off": "a member answers, but knows no leader or a different one",
   "leader-not-ready": "the leader hasn't committed an entry of its term yet",
   "commit-stalled": "entries are waiting for voters that don't have them",
+  "leader-saturated": "the leader's event loop has been busy almost all the time",
+  "keys-forgotten": "idempotency keys are forgotten after less than two minutes",
   "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
   "data-damaged": "a node has damaged segments and is repairing them from other members",
   "clock-behind": "the leader's clock is behind the newest record, so timestamps stand still",

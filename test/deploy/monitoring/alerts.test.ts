@@ -49,6 +49,10 @@ const atRest: Series = {
   process_start_time_seconds: everywhere("1000+0"),
   proglog_raft_term: everywhere("3+0"),
   proglog_raft_has_leader: everywhere("1+0"),
+  proglog_raft_is_leader: ["1+0", "0+0", "0+0"],
+  proglog_event_loop_busy_ratio: everywhere("0.5+0"),
+  proglog_idempotency_keys: everywhere("32768+0"),
+  proglog_idempotency_key_oldest_seconds: everywhere("600+0"),
   proglog_members: everywhere("3+0"),
   proglog_members_alive: everywhere("3+0"),
   proglog_lag_seconds: ["0+0", "0.2+0", "0+0"],
@@ -141,6 +145,25 @@ const situations: Readonly<
   "a disk syncs slowly": {
     differs: { [syncs("0.01")]: ["0+600", "0+300", "0+600"] },
     fires: { ProglogSlowSyncs: 1 },
+  },
+  "the leader is always busy": {
+    differs: { proglog_event_loop_busy_ratio: ["0.97+0", "0.5+0", "0.5+0"] },
+    fires: { ProglogLeaderSaturated: 1 },
+  },
+  "a follower is always busy, and the leader for some minutes": {
+    differs: { proglog_event_loop_busy_ratio: ["0.5+0x84 1+0x5", "1+0", "0.5+0"] },
+    fires: {},
+  },
+  "idempotency keys are forgotten after half a minute": {
+    differs: { proglog_idempotency_key_oldest_seconds: everywhere("30+0") },
+    fires: { ProglogKeysForgotten: 1 },
+  },
+  "no program uses idempotency keys": {
+    differs: {
+      proglog_idempotency_keys: everywhere("0+0"),
+      proglog_idempotency_key_oldest_seconds: everywhere("0+0"),
+    },
+    fires: {},
   },
   "a node restarts every few minutes": {
     differs: { process_start_time_seconds: ["1000+0", "1000+0", "1000+60"] },

@@ -60,6 +60,9 @@ function nodeMetrics(): Metrics {
     diskFreeBytes: undefined,
     pendingAppendBytes: 0,
     copyWaitCount: 0,
+    idempotencyKeyCount: 9,
+    idempotencyKeyOldestMs: 2500,
+    busyShare: 0.25,
     isDiskLow: false,
     memberCount: 3,
     aliveMemberCount: 2,
@@ -104,6 +107,8 @@ test("a node's scrape has each metric with its value", async () => {
   expect(body).toContain("\nproglog_damage_total 1\n");
   expect(body).toContain("\nproglog_certificate_expiry_timestamp_seconds 2000000000\n");
   expect(body).toContain("\nproglog_schedules 2\n");
+  expect(body).toContain("\nproglog_idempotency_key_oldest_seconds 2.5\n");
+  expect(body).toContain("\nproglog_event_loop_busy_ratio 0.25\n");
   expect(body).toContain("\nproglog_schedule_run_delay_seconds_sum 0.25\n");
   const stages = { wait: "0.001", sync: "0.003", replicate: "0.002", apply: "0.002" };
   for (const [stage, seconds] of Object.entries(stages)) {

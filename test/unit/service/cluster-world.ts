@@ -60,6 +60,7 @@ export function clusterOn(
       votes: new VoteNotes(clock),
       votersMax: 5,
       damagedCount: () => 0,
+      busyShare: () => 0,
       promotionBlock: () => "soon",
       resolve: async (address) => Promise.resolve([address]),
     },

@@ -1,0 +1,53 @@
+/**
+ * The findings about a load that is more than one cluster can take.
+ *
+ * Only the leader makes them, so that an explanation has each once, whichever node is asked.
+ */
+import type { KeyMemory } from "../../machine/producers.js";
+import { loadWindowMs } from "../../observability/loop-load.js";
+import { timeText } from "./types.js";
+import type { Finding, NamedMember } from "./types.js";
+
+/** What a node knows about its load. */
+export interface LoadFacts {
+  /** The share of the recent time in which the event loop was busy. */
+  readonly busyShare: number;
+  readonly keys: KeyMemory;
+}
+
+/** Above this share, requests mostly wait for each other. */
+const busyShareMax = 0.9;
+/** A program that restarts needs about this long to repeat its appends. */
+const keyAgeMsMin = 120_000;
+
+/** Explains the load of the leader. */
+export function explainLoad({ busyShare, keys }: LoadFacts, leader: NamedMember): Finding[] {
+  const findings: Finding[] = [];
+  if (busyShare > busyShareMax) {
+    findings.push({
+      code: "leader-saturated",
+      severity: "warning",
+      member: leader,
+      detail:
+        `The event loop of the leader ${leader.name} was busy for ` +
+        `${Math.round(busyShare * 100)} % of the last ${timeText(loadWindowMs)}, so requests wait.`,
+      action:
+        "Append in batches, move readers to other nodes, or give the leader a faster core of " +
+        "its own. If that isn't enough, divide the logs among several clusters.",
+    });
+  }
+  if (keys.hasForgotten && keys.oldestAgeMs < keyAgeMsMin) {
+    findings.push({
+      code: "keys-forgotten",
+      severity: "warning",
+      member: null,
+      detail:
+        `Idempotency keys are forgotten after ${timeText(keys.oldestAgeMs)}, because the cluster ` +
+        `remembers only the newest ${keys.count}. A later repeat is appended again.`,
+      action:
+        "Let the busiest programs use one key for each batch, or a producer with an id. To " +
+        "append something only once, permanently, use ifUnchanged.",
+    });
+  }
+  return findings;
+}

@@ -1,0 +1,49 @@
+/** Runs the snippets about appending once and about several clusters as printed, in simulations. */
+import { createHash } from "node:crypto";
+
+import { expect, onTestFinished, test } from "vitest";
+
+import { TestCluster } from "../../../src/testing/index.js";
+import { read } from "../../repo/tidy/tree.js";
+
+const AsyncFunction = Object.getPrototypeOf(async () => {}).constructor as new (
+  ...parts: string[]
+) => (...values: unknown[]) => Promise<void>;
+
+/** Runs the first JavaScript snippet of a page, and returns what it has printed. */
+async function run(page: string, names: Readonly<Record<string, unknown>>): Promise<unknown[]> {
+  const [, text = ""] = /^```js\n([^]*?)^```$/m.exec(read(page)) ?? [];
+  const printed: unknown[] = [];
+  const given = { ...names, console: { log: (line: unknown) => printed.push(line) } };
+  const body = text.replace(/^import .*$/gm, "");
+  await new AsyncFunction(...Object.keys(given), body)(...Object.values(given));
+  return printed;
+}
+
+async function start(): Promise<TestCluster> {
+  const cluster = await TestCluster.start({ nodes: 1 });
+  onTestFinished(async () => cluster.close());
+  return cluster;
+}
+
+test("ifUnchanged appends a record once, even for another client after a restart", async () => {
+  const page = "docs/guide/typed-values.md";
+  const cluster = await start();
+  expect(await run(page, { client: cluster.client() })).toEqual([true, false]);
+  await cluster.nodes[0]?.restart();
+  expect(await run(page, { client: cluster.client() })).toEqual([false, false]);
+  expect(await cluster.client().log("payments").endOffset()).toBe(1);
+});
+
+test("a program spreads its keys over two clusters, and finds them again", async () => {
+  const [a, b] = [await start(), await start()];
+  function Client({ servers }: { readonly servers: readonly string[] }): object {
+    return (servers[0] === "a1:8400" ? a : b).client();
+  }
+  const printed = await run("docs/operate/several-clusters.md", { Client, createHash });
+  expect(printed).toEqual(["first order of acme"]);
+  const inA = await a.client().log("orders").endOffset();
+  const inB = await b.client().log("orders").endOffset();
+  expect(inA + inB).toBe(4);
+  expect(Math.min(inA, inB)).toBeGreaterThan(0);
+});
