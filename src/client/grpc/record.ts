@@ -62,7 +62,7 @@ export class ConsumedRecord {
   readonly headers: Readonly<Record<string, string>>;
   /**
    * Its bytes. Small values share their memory with others. To keep a value for a long time, copy
-   * it with `Buffer.from(value)`. Otherwise, all records that arrived with it stay in memory.
+   * it with `new Uint8Array(value)`. Otherwise, all records that arrived with it stay in memory.
    */
   readonly value: Buffer;
   /** True if it was appended as JSON. */
@@ -98,15 +98,34 @@ export class ConsumedRecord {
   }
 }
 
-/** Copies a record for a table, which must not keep its whole batch in memory. */
+/**
+ * Copies a record for a table. The copy shares its memory with nothing, because a key that rarely
+ * changes would keep all of that memory alive. Until the row is used, its value is a string, which
+ * is smaller and faster to make than a buffer of its own.
+ */
 export function rowOf(record: ConsumedRecord): (() => ConsumedRecord) | undefined {
-  const { offset, timestampMs, key = "", headers, value, isJson } = record;
-  if (value.length === 0 || (isJson && /^\s*null\s*$/.test(value.toString("latin1", 0, 64))))
-    return undefined;
-  const own = { value: Buffer.from(value), ...(isJson && { json: true as const }) };
-  const copy = withDetails(
-    new ConsumedRecord({ offset, timestampMs, key, headers, ...own }),
-    record,
-  );
-  return () => copy;
+  const { offset, timestampMs, key = "", headers, isJson, producedAtMs } = record;
+  let row: string | ConsumedRecord = record.value.toString("latin1");
+  if (row === "" || (isJson && /^\s*null\s*$/.test(row.slice(0, 64)))) return undefined;
+  const headerList = record.headerList?.map(ownHeader);
+  return () => {
+    if (typeof row !== "string") return row;
+    const value = Buffer.alloc(row.length, row, "latin1");
+    const own = {
+      offset,
+      timestampMs,
+      key,
+      headers,
+      value,
+      ...(isJson && { json: true as const }),
+    };
+    row = withDetails(new ConsumedRecord(own), { headerList, producedAtMs });
+    return row;
+  };
+}
+
+/** Unlike `Buffer.from`, `Buffer.alloc` never uses the pool that Node.js has for small buffers. */
+function ownHeader(header: RecordHeader): RecordHeader {
+  const { name, value } = header;
+  return value instanceof Uint8Array ? { name, value: Buffer.alloc(value.length, value) } : header;
 }
