@@ -14,6 +14,7 @@ import type { QueueStatus } from "../common/api/queues.js";
 import { backoffMs } from "../common/random.js";
 import { isAddress } from "../wire/addresses.js";
 import { credentialsWith } from "../wire/credentials.js";
+import { SharedBuffer } from "./core/buffer/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { Attend, CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
@@ -92,7 +93,9 @@ export class Client extends ClientLog implements AsyncDisposable {
     const reads = LogReads.of(resolved, channels);
     const transport = new GrpcTransport(reads, channels);
     const calls = new Calls({ ...resolved, transport, hold: rest.hold, attend });
-    const shared = { ...rest, reader, options: resolved, reads, producers: new Set<Producer>() };
+    const buffer = new SharedBuffer(resolved.bufferedBytesMax);
+    const producers = new Set<Producer>();
+    const shared = { ...rest, reader, options: resolved, reads, buffer, producers };
     const lookup = new LogLookup(defaultLogName, calls);
     super(lookup, { ...shared, keys: new KeysCheck(reads, channels) });
     this.#channels = channels;

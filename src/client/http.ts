@@ -18,6 +18,7 @@ import type { Random } from "../common/random.js";
 import { shownValue } from "../common/shown-value.js";
 import { traceSourceOf } from "./core/active-trace.js";
 import type { TraceOption } from "./core/active-trace.js";
+import { SharedBuffer } from "./core/buffer/shared-buffer.js";
 import { Calls } from "./core/calls.js";
 import type { CallOptions } from "./core/calls.js";
 import { ClusterAdmin } from "./core/cluster-admin.js";
@@ -106,8 +107,8 @@ export interface HttpClientOptions {
   /** How long a read is tried, in milliseconds; default 10 000. */
   readonly readTimeoutMs?: number;
   /**
-   * Maximum number of appends that wait to be sent; default 10 000. Further appends throw
-   * `overloaded`.
+   * Maximum number of appends that wait to be sent, in all logs together; default 10 000. Further
+   * appends throw `overloaded`. Logs with few waiting appends may use an eighth more.
    */
   readonly appendsWaitingMax?: number;
   /** Your own `fetch`, for extra headers or certificates. Default: the platform's. */
@@ -174,7 +175,7 @@ export class HttpClient extends HttpLog {
       servers,
       known: { position: 0 },
       pending: new Map<Promise<unknown>, LogLookup>(),
-      appendsWaitingMax: options.appendsWaitingMax ?? 10_000,
+      buffer: new SharedBuffer(options.appendsWaitingMax ?? 10_000),
     };
     const lookup = new LogLookup(defaultLogName, new Calls(shared));
     super(lookup, parts);

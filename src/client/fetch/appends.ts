@@ -14,6 +14,7 @@ import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
 import { tracesOfCalls } from "../core/active-trace.js";
+import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
 import { closedError, invalid, notApplied } from "../core/errors.js";
 import type { LogLookup } from "../core/log-lookup.js";
 import { onAbort, signalOf } from "../core/on-abort.js";
@@ -75,7 +76,8 @@ export interface HttpAppendsParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly deliveryTimeoutMs: number;
-  readonly appendsWaitingMax: number;
+  /** Counts the appends in all queues of the client. */
+  readonly buffer: SharedBuffer;
   /** Shared by all queues of the client: a position that the cluster has reached, or 0. */
   readonly known: { position: number };
 }
@@ -243,11 +245,11 @@ export class HttpAppends {
     checkTerms(options);
     const records = withDelay(given.map(copyOf), options, this.#parts.clock);
     if (records.length === 0) throw invalid("A batch must have at least one record.");
-    const { log, clock, appendsWaitingMax, deliveryTimeoutMs } = this.#parts;
+    const { log, clock, buffer, deliveryTimeoutMs } = this.#parts;
     const { timeoutMs = deliveryTimeoutMs } = options;
     const signal = signalOf(options.signal);
     if (log.calls.isClosed) throw closedError("not_applied");
-    if (this.#queue.size >= appendsWaitingMax) {
+    if (!buffer.hasRoom(1, { own: this.#queue.size })) {
       throw new ProglogError(
         "overloaded",
         "Too many appends are waiting in this client (appendsWaitingMax).",
@@ -258,6 +260,7 @@ export class HttpAppends {
     const append = new Append(records, options, deadlineMs, move);
     append.traceparent = this.#parts.servers.traceparent();
     this.#queue.add(append);
+    buffer.take(1);
     append.timer = clock.setTimer(timeoutMs, () => {
       this.#expire(append);
     });
@@ -266,9 +269,13 @@ export class HttpAppends {
     return append.promise;
   }
 
+  #leave(append: Append): void {
+    if (this.#queue.delete(append)) this.#parts.buffer.giveBack(1);
+  }
+
   #listen(append: Append, signal: AbortSignal): void {
     const abort = (): void => {
-      this.#queue.delete(append);
+      this.#leave(append);
       const { sending } = append;
       append.settle(abortedError(sending?.isOpen === true, signal));
       if (sending?.isWanted === false) sending.givenUp.abort();
@@ -283,8 +290,10 @@ export class HttpAppends {
     while (this.#queue.size > 0 && !this.#parts.log.calls.isClosed) {
       await this.#send(new Sending(this.#take(), this.#number()));
     }
-    for (const append of this.#queue) append.settle(closedError("not_applied"));
-    this.#queue.clear();
+    for (const append of this.#queue) {
+      this.#leave(append);
+      append.settle(closedError("not_applied"));
+    }
     this.#isSending = false;
   }
 
@@ -315,7 +324,7 @@ export class HttpAppends {
       taken.push(append);
       if (append.isAlone) break;
     }
-    for (const append of taken) this.#queue.delete(append);
+    for (const append of taken) this.#leave(append);
     return taken;
   }
 
@@ -360,7 +369,7 @@ export class HttpAppends {
    * that may be applied: it ends when the request does, with the request's error.
    */
   #expire(append: Append): void {
-    this.#queue.delete(append);
+    this.#leave(append);
     const { sending } = append;
     if (sending === undefined) append.settle(notSent());
     else if (!sending.isOpen) append.settle(sending.last);
@@ -429,6 +438,7 @@ export class HttpAppends {
         append.sending = undefined;
       }
       this.#queue = new Set([...open, ...this.#queue]);
+      this.#parts.buffer.take(open.length);
       return;
     }
     // `key-changed` means that no earlier try was applied. Otherwise, the node would have

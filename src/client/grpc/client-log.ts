@@ -7,6 +7,7 @@
  */
 import { logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
+import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { CursorRecord } from "../core/cursors/cursor-record.js";
 import { closedError } from "../core/errors.js";
@@ -80,6 +81,8 @@ export interface ClientLogParts {
   readonly hold: Hold;
   /** Like `attend`, for each loop over records. */
   readonly attendLoop?: ((loop: RecordLoop, options: ConsumeOptions) => RecordLoop) | undefined;
+  /** The `bufferedBytesMax` of all logs together. */
+  readonly buffer: SharedBuffer;
   /** All open producers of the client. */
   readonly producers: Set<Producer>;
 }
@@ -195,8 +198,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   /**
    * Resolves when the buffer has room for an append as large as the largest so far, and fewer than
    * 4096 calls wait for their answer. If you don't await your calls of `produce`, await `ready`
-   * before each of them. Calls with `ifUnchanged`, or with a `w` other than `majority`, don't use
-   * this buffer.
+   * before each of them. All logs of the client share the buffer, but each counts its own calls.
    */
   ready(options: { readonly signal?: AbortSignal | undefined } = noOptions): Promise<void> {
     return promised(() => this.#producer().ready(options));
@@ -213,7 +215,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
    * @throws ProglogError `invalid-request`; `unavailable` if the client is closed.
    */
   producer(options: ProducerOptions = {}): Producer {
-    const { options: own, reads, keys, hold, producers } = this.#parts;
+    const { options: own, reads, keys, hold, buffer, producers } = this.#parts;
     if (this.#log.calls.isClosed) throw closedError("not_applied");
     const { clock, random, traceparent } = own;
     const producer = new Producer(options, resolveProducerLimits(own, options), {
@@ -225,6 +227,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       log: this.#log,
       keys,
       hold,
+      buffer,
       onClose: () => producers.delete(producer),
     });
     producers.add(producer);

@@ -38,7 +38,10 @@ export interface ProducerLimits {
    * earlier sequence after a later one.
    */
   readonly appendsInFlightMax: number;
-  /** Maximum bytes of records that wait for an answer; default 32 MiB. */
+  /**
+   * Maximum bytes of records that wait for an answer, in all logs together; default 32 MiB. Logs
+   * with few waiting records may use an eighth more, so that a stuck log doesn't stop them.
+   */
   readonly bufferedBytesMax: number;
   /**
    * What `produce` does when `bufferedBytesMax` is reached: `wait` for room (the default), or

@@ -5,12 +5,13 @@
  * called a frame. An entry that isn't in a frame yet is in the buffer, or waits for room in it.
  *
  * Invariants: entries keep the order of their calls. The entries in the buffer, and those in frames
- * without an answer, take at most `bufferedBytesMax` bytes. At most `waitingMax` entries wait for
- * room.
+ * without an answer, count towards the `SharedBuffer`. At most `waitingMax` entries of all its
+ * producers wait for room.
  */
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable } from "../../../common/record.js";
+import { SharedBuffer } from "../../core/buffer/shared-buffer.js";
 import { EncodedRecords } from "./encoded-records.js";
 import type { ProduceCall } from "./produce-call.js";
 
@@ -28,6 +29,15 @@ export interface BacklogLimits {
   readonly whenFull: "wait" | "reject";
 }
 
+export interface BacklogParts {
+  /** The buffer of the client. Default: one of `bufferedBytesMax` for this backlog alone. */
+  readonly buffer?: SharedBuffer | undefined;
+  /** Delays the call that wakes the callers of `onRoom`. */
+  readonly defer?: Clock["defer"];
+  /** Called when an entry that has waited enters the buffer. */
+  readonly onAdmit?: () => void;
+}
+
 interface FrameLimits {
   readonly batchBytesMax: number;
   readonly batchRecordsMax: number;
@@ -35,25 +45,32 @@ interface FrameLimits {
 
 export class Backlog {
   readonly #limits: BacklogLimits;
+  readonly #buffer: SharedBuffer;
   readonly #defer: Clock["defer"];
+  readonly #onAdmit: BacklogParts["onAdmit"];
   readonly #encoded = new EncodedRecords();
   /** The entries in the buffer, in order, from `#next` on. Entries that have left are skipped. */
   #queue: ProduceCall[] = [];
   #next = 0;
   #queuedCount = 0;
   readonly #waiting = new Set<ProduceCall>();
+  /** The first waiting entry, once it has been looked up, and an iterator over the later ones. */
+  #waitingFirst: ProduceCall | undefined;
+  #waitingOrder: Iterator<ProduceCall, undefined> | undefined;
   readonly #onRoom = new Set<() => void>();
   #isWaking = false;
+  #isClosed = false;
   /** Number and size of the entries in the buffer and in frames without an answer. */
   #count = 0;
   #bytes = 0;
   /** The size of the largest entry so far. */
   #bytesLargest = 1;
 
-  /** @param defer Delays the call that wakes the callers of `onRoom`. */
-  constructor(limits: BacklogLimits, defer: Clock["defer"] = (run) => run()) {
+  constructor(limits: BacklogLimits, { buffer, defer, onAdmit }: BacklogParts = {}) {
     this.#limits = limits;
-    this.#defer = defer;
+    this.#buffer = buffer ?? new SharedBuffer(limits.bufferedBytesMax);
+    this.#defer = defer ?? ((run) => run());
+    this.#onAdmit = onAdmit;
   }
 
   get isEmpty(): boolean {
@@ -62,9 +79,13 @@ export class Backlog {
 
   /** True if a program should wait before its next call. */
   get isFull(): boolean {
-    const { bufferedBytesMax } = this.#limits;
-    const hasRoom = this.#bytes + this.#bytesLargest <= bufferedBytesMax;
+    const hasRoom = this.#buffer.hasRoom(this.#bytesLargest, { own: this.#bytes });
     return this.#waiting.size > 0 || !hasRoom || this.#count >= plentyCount;
+  }
+
+  /** A held entry leaves the reserve alone, because the append that it waits for may need it. */
+  #hasRoomFor({ bytes, isHeld }: ProduceCall): boolean {
+    return isHeld ? this.#buffer.fits(bytes) : this.#buffer.hasRoom(bytes, { own: this.#bytes });
   }
 
   /** Adds an entry. @throws ProglogError `record-too-large`, `overloaded`, `invalid-request` */
@@ -77,18 +98,19 @@ export class Backlog {
       });
     }
     this.#bytesLargest = Math.max(this.#bytesLargest, entry.bytes);
-    const hasRoom = this.#waiting.size === 0 && this.#bytes + entry.bytes <= bufferedBytesMax;
-    if (hasRoom) {
+    if (this.#waiting.size === 0 && this.#hasRoomFor(entry)) {
       this.#admit(entry);
       return;
     }
-    if (whenFull === "reject" || this.#waiting.size >= waitingMax) {
+    if (whenFull === "reject" || this.#buffer.waitingCount >= waitingMax) {
       const detail = "The client's buffer is full: records come faster than they are acknowledged.";
       throw new ProglogError("overloaded", detail);
     }
     // The entry is encoded later, when it's too late to throw an error. So check it now.
     for (const content of entry.contents) checkEncodable(content);
     this.#waiting.add(entry);
+    this.#buffer.waitingCount += 1;
+    this.#buffer.joinLine(this.#turn);
   }
 
   #admit(entry: ProduceCall): void {
@@ -99,6 +121,7 @@ export class Backlog {
     this.#queuedCount += 1;
     this.#count += 1;
     this.#bytes += entry.bytes;
+    this.#buffer.take(entry.bytes);
   }
 
   /** Removes an entry that was settled before it was in a frame. */
@@ -108,7 +131,9 @@ export class Backlog {
       this.#tidy();
       this.release([entry]);
     } else {
-      this.#waiting.delete(entry);
+      const wasFirst = this.#firstWaiting() === entry;
+      this.#stopWaiting(entry);
+      if (wasFirst) this.review();
     }
   }
 
@@ -119,32 +144,77 @@ export class Backlog {
 
   /** Frees the space of answered entries, and moves waiting entries into the buffer. */
   release(entries: readonly ProduceCall[]): void {
+    if (this.#isClosed) return;
+    let bytes = 0;
+    for (const entry of entries) bytes += entry.bytes;
     this.#count -= entries.length;
-    for (const entry of entries) this.#bytes -= entry.bytes;
-    for (const entry of this.#waiting) {
-      if (this.#bytes + entry.bytes > this.#limits.bufferedBytesMax) break;
-      this.#waiting.delete(entry);
-      this.#admit(entry);
+    this.#bytes -= bytes;
+    this.#buffer.giveBack(bytes);
+  }
+
+  /** Looks for room again, because a waiting entry has left or isn't held any more. */
+  review(): void {
+    if (this.#waiting.size + this.#onRoom.size > 0) this.#buffer.giveBack(0);
+  }
+
+  /** Takes room for one waiting entry. If none waits, wakes the callers of `onRoom`. */
+  readonly #turn = (): void => {
+    const entry = this.#firstWaiting();
+    if (entry === undefined ? this.#onRoom.size > 0 && this.isFull : !this.#hasRoomFor(entry))
+      return;
+    this.#buffer.leaveLine(this.#turn);
+    if (entry === undefined) {
+      this.#wakeLater();
+      return;
     }
-    if (this.#onRoom.size === 0 || this.isFull || this.#isWaking) return;
-    // Let the next frame leave first. The program then fills the buffer while the nodes work.
+    this.#stopWaiting(entry);
+    this.#admit(entry);
+    this.#buffer.joinLine(this.#turn);
+    this.#onAdmit?.();
+  };
+
+  /** Keeps its iterator, because a new one would have to skip all entries that have left. */
+  #firstWaiting(): ProduceCall | undefined {
+    if (this.#waiting.size === 0) return undefined;
+    this.#waitingOrder ??= this.#waiting.values();
+    return (this.#waitingFirst ??= this.#waitingOrder.next().value);
+  }
+
+  #stopWaiting(entry: ProduceCall): void {
+    if (this.#waiting.delete(entry)) this.#buffer.waitingCount -= 1;
+    if (this.#waitingFirst === entry) this.#waitingFirst = undefined;
+    if (this.#waiting.size === 0) this.#waitingOrder = undefined;
+  }
+
+  /** Lets the next frame leave first. The program then fills the buffer while the nodes work. */
+  #wakeLater(): void {
+    if (this.#onRoom.size === 0 || this.#isWaking) return;
     this.#isWaking = true;
     this.#defer(() => {
       this.#isWaking = false;
-      this.close();
+      this.#wake();
     });
   }
 
-  /** Wakes all callers of `onRoom`. */
-  close(): void {
+  #wake(): void {
     const waiting = [...this.#onRoom];
     this.#onRoom.clear();
     for (const wake of waiting) wake();
   }
 
+  /** Wakes all callers of `onRoom`, and frees the space of the frames that have no answer. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#buffer.leaveLine(this.#turn);
+    this.#buffer.giveBack(this.#bytes);
+    this.#wake();
+  }
+
   /** Calls `wake` once, when there is room. Returns a function that cancels the call. */
   onRoom(wake: () => void): () => void {
     this.#onRoom.add(wake);
+    this.#buffer.joinLine(this.#turn);
     return () => this.#onRoom.delete(wake);
   }
 

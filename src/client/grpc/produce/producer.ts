@@ -17,6 +17,7 @@ import { ProglogError } from "../../../common/errors.js";
 import { recordBytes } from "../../../common/record.js";
 import type { NewContent } from "../../../common/record.js";
 import type { TraceSource } from "../../core/active-trace.js";
+import type { SharedBuffer } from "../../core/buffer/shared-buffer.js";
 import type { Calls } from "../../core/calls.js";
 import { CursorRecord } from "../../core/cursors/cursor-record.js";
 import { invalid } from "../../core/errors.js";
@@ -59,7 +60,10 @@ export interface ProduceOptions extends AppendOptions {
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
-/** Options of `client.producer()`. All limits default to those of the client. */
+/**
+ * Options of `client.producer()`. All limits default to those of the client. The producer shares
+ * the client's buffer, unless it gets a `bufferedBytesMax` of its own.
+ */
 export interface ProducerOptions extends OwnLimits {
   /**
    * A name of 1 to 126 bytes, for a program that must be able to repeat an append after a restart.
@@ -77,6 +81,7 @@ export interface ProducerOptions extends OwnLimits {
 export interface ProducerParts extends Omit<LinkParts, "limits" | "id"> {
   /** Only for the default log. */
   readonly keys?: KeysCheck | undefined;
+  readonly buffer: SharedBuffer;
   readonly hold: Hold;
   readonly onClose: () => void;
   /** Finds the trace of a call. */
@@ -114,8 +119,7 @@ function receiptOf({ offset, timestampMs, duplicate }: BatchReceipt): Receipt {
 }
 
 /**
- * Appends records in the order of the calls, with its own buffer and limits. Made by
- * `client.producer()`.
+ * Appends records in the order of the calls, with its own limits. Made by `client.producer()`.
  */
 export class Producer implements AsyncDisposable {
   /** The given id, or a random one. */
@@ -150,7 +154,11 @@ export class Producer implements AsyncDisposable {
     this.#calls = parts.log.calls;
     this.#onClose = parts.onClose;
     this.#traceparent = parts.traceparent;
-    this.#backlog = new Backlog(limits, (run) => parts.clock.defer(run));
+    this.#backlog = new Backlog(limits, {
+      buffer: options.bufferedBytesMax === undefined ? parts.buffer : undefined,
+      defer: (run) => parts.clock.defer(run),
+      onAdmit: () => this.#link.wake(),
+    });
     const link = { ...parts, limits: this.#limits, id: this.id };
     this.#link = new ProducerLink(link, this.#backlog, (entry, result) =>
       this.#settle(entry, result),
@@ -322,6 +330,7 @@ export class Producer implements AsyncDisposable {
       if (check !== undefined) await passBeforeAppend(check, limits);
       entry.step = await move;
       entry.isHeld = false;
+      if (!entry.isQueued) this.#backlog.review();
       this.#link.wake();
     } catch (error) {
       this.#settle(entry, ProglogError.from(error));
