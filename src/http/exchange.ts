@@ -23,6 +23,7 @@ import type { LogScope } from "../security/log-scope.js";
 import type { LogService } from "../service/api.js";
 import type { ExchangeHost } from "./exchange-host.js";
 import { allowReading } from "./request/cors.js";
+import { compressed, gzipBytesMin, paysForCaller } from "./response/gzip.js";
 
 /** The client has closed its connection, so an answer would reach nobody. */
 export class ClientGoneError extends Error {
@@ -293,13 +294,34 @@ export class Exchange {
     return headers;
   }
 
-  /** Answers with JSON text. */
+  /**
+   * Answers with JSON text. A long answer to a read may be compressed, unless it has a tag, which
+   * stands for its plain bytes.
+   *
+   * @throws the errors of `send`.
+   */
   sendJson(status: number, text: string | Buffer, headers: OutgoingHttpHeaders = {}): void {
-    this.send(
-      status,
-      { "Content-Type": "application/json", "Cache-Control": "no-store", ...headers },
-      text,
-    );
+    const all: OutgoingHttpHeaders = {
+      "Content-Type": "application/json",
+      "Cache-Control": "no-store",
+      ...headers,
+    };
+    const isPage = text.length >= gzipBytesMin && this.isRead && !("ETag" in all);
+    if (isPage) all["Vary"] = [all["Vary"] ?? [], "Accept-Encoding"].flat().join(", ");
+    if (isPage && paysForCaller(this.request)) this.#sendCompressed(status, all, text);
+    else this.send(status, all, text);
+  }
+
+  #sendCompressed(status: number, headers: OutgoingHttpHeaders, text: string | Buffer): void {
+    const page = typeof text === "string" ? Buffer.from(text) : text;
+    if (!this.#begin(page.length)) return;
+    const all = this.headers(headers);
+    void compressed(page, this.signal).then((smaller) => {
+      if (this.#isClosed) return;
+      if (smaller !== undefined) all["Content-Encoding"] = "gzip";
+      all["Content-Length"] = (smaller ?? page).length;
+      this.#write(status, all, smaller ?? page);
+    });
   }
 
   /**
@@ -308,17 +330,30 @@ export class Exchange {
    * @throws ProglogError `overloaded` if too many large answers wait for their readers.
    */
   send(status: number, headers: OutgoingHttpHeaders, body: string | Buffer): void {
-    assert(!this.response.headersSent, "an exchange is answered once");
-    if (this.#isClosed) return;
     const bytes = typeof body === "string" ? Buffer.byteLength(body) : body.length;
-    const isLarge = bytes > largeAnswerBytes && !this.isHead;
-    if (isLarge) this.#guardLargeAnswer(bytes);
+    if (!this.#begin(bytes)) return;
     // While a string waits to be written, Node.js reserves three times its length in memory. So a
     // large string is converted to bytes.
-    const payload = isLarge && typeof body === "string" ? Buffer.from(body) : body;
+    const payload = this.#isLarge(bytes) && typeof body === "string" ? Buffer.from(body) : body;
     const all = this.headers(headers);
     if (status !== 204 && status !== 304) all["Content-Length"] = bytes;
-    this.response.writeHead(status, all);
+    this.#write(status, all, payload);
+  }
+
+  #isLarge(bytes: number): boolean {
+    return bytes > largeAnswerBytes && !this.isHead;
+  }
+
+  /** Makes room for an answer. @returns False if nobody waits for it any more. */
+  #begin(bytes: number): boolean {
+    assert(!this.response.headersSent, "an exchange is answered once");
+    if (this.#isClosed) return false;
+    if (this.#isLarge(bytes)) this.#guardLargeAnswer(bytes);
+    return true;
+  }
+
+  #write(status: number, headers: OutgoingHttpHeaders, payload: string | Buffer): void {
+    this.response.writeHead(status, headers);
     if (this.#isBodyUnread()) {
       if (!this.isHead) this.response.write(payload);
       this.#linger();

@@ -1,5 +1,5 @@
 /**
- * Chooses the media type of an answer by the request's Accept header.
+ * Chooses the media type and the encoding of an answer by the request's headers.
  *
  * The first type that a route offers is its default. A client that accepts none of the types gets
  * the default, not an error.
@@ -22,6 +22,22 @@ export function preferredType<T extends string>(
     }
   }
   return best;
+}
+
+/**
+ * What an Accept-Encoding header says about gzip (RFC 9110 §12.5.3). It is `wanted` if the header
+ * allows no other compression, and `accepted` if it's one of several.
+ */
+export function gzipWish(acceptEncoding: string): "refused" | "accepted" | "wanted" {
+  const codings = acceptEncoding.split(",", 32).map(parseRange);
+  const isGzip = ({ type }: MediaRange): boolean => type === "gzip" || type === "x-gzip";
+  const any = codings.find(({ type }) => type === "*");
+  const gzip = (codings.find(isGzip) ?? any)?.quality ?? 0;
+  const plain = (codings.find(({ type }) => type === "identity") ?? any)?.quality ?? 0;
+  if (gzip === 0 || gzip < plain) return "refused";
+  const isOther = (one: MediaRange): boolean =>
+    one.quality > 0 && !isGzip(one) && one.type !== "identity";
+  return codings.some(isOther) ? "accepted" : "wanted";
 }
 
 interface MediaRange {
