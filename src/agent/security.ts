@@ -9,15 +9,10 @@ import type { Access } from "../security/access.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { credentialsWith } from "../wire/credentials.js";
 import { TlsFiles } from "../wire/tls/tls-files.js";
-import { readAccess } from "./options/access-file.js";
-import type { NodeOptions } from "./options/options.js";
+import { accessOf } from "./options/access-file.js";
+import type { SecurityOptions } from "./options/access-file.js";
 import { UsageError } from "./options/usage-error.js";
 import { StartError } from "./start-error.js";
-
-export type SecurityOptions = Pick<
-  NodeOptions,
-  "accessFile" | "tls" | "tlsCert" | "tlsKey" | "tlsCa"
->;
 
 export interface Security {
   /** Undefined if anyone may do anything. */
@@ -36,7 +31,7 @@ export interface Security {
 export function openSecurity(options: SecurityOptions, clock: Clock): Security {
   const tls = openTls(options, clock);
   const requiresTls = options.tls === "require";
-  const access = readAccess(options.accessFile, tls === undefined ? undefined : { requiresTls });
+  const access = accessOf(options);
   const token = access?.nodeToken;
   return {
     access,

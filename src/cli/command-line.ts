@@ -12,7 +12,7 @@ import { flagOf, optionKeys } from "../agent/options/options.js";
 import { UsageError } from "../agent/options/usage-error.js";
 import { certsOptions, certsTable, runCerts } from "./proglog-node/certs/certs.js";
 import { clusterOptions, clusterTable, runCluster } from "./proglog-node/cluster.js";
-import { printOptions } from "./proglog-node/config.js";
+import { runConfig } from "./proglog-node/config.js";
 import { addFlags, addNodeFlags, optionsFrom } from "./proglog-node/node-flags.js";
 import { addRecoverFlags, recoverOptions, runRecover } from "./proglog-node/recover.js";
 import { exitCodes } from "./surroundings.js";
@@ -175,7 +175,7 @@ function addCommands(parser: Argv, { surroundings, choose, isHelpAsked }: Decisi
         }),
       (split) => {
         const resolved = optionsFrom(split, surroundings);
-        choose(async () => printOptions(resolved, split.json === true, surroundings));
+        choose(async () => runConfig(resolved, split.json === true, surroundings));
       },
     )
     .command(

@@ -8,8 +8,21 @@ import { ProglogError } from "../../common/errors.js";
 import { mayHoldSecret } from "../../common/secret-text.js";
 import { Access } from "../../security/access.js";
 import type { AccessTerms } from "../../security/access.js";
+import type { NodeOptions } from "./options.js";
 import { readSettings } from "./settings-file.js";
 import { UsageError } from "./usage-error.js";
+
+export type SecurityOptions = Pick<
+  NodeOptions,
+  "accessFile" | "tls" | "tlsCert" | "tlsKey" | "tlsCa"
+>;
+
+/** Reads the access file as a node or a gateway with these options does. @throws UsageError */
+export function accessOf(options: SecurityOptions): Access | undefined {
+  const { accessFile, tls, tlsCert, tlsKey, tlsCa } = options;
+  const usesTls = tls !== "off" && ![tlsCert, tlsKey, tlsCa].includes(undefined);
+  return readAccess(accessFile, usesTls ? { requiresTls: tls === "require" } : undefined);
+}
 
 /**
  * @param terms What callers must prove. Undefined if the node doesn't use TLS.

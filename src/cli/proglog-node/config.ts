@@ -1,7 +1,9 @@
 /**
  * `proglog-node config`: prints the value of every option and where it was set. It starts nothing,
- * so you can check the options of a node before you start it. It never prints a secret.
+ * so you can check the options of a node before you start it. It also checks the access
+ * file. It never prints a secret.
  */
+import { accessOf } from "../../agent/options/access-file.js";
 import {
   defaultText,
   plainText,
@@ -16,12 +18,27 @@ import type { OptionKey } from "../../agent/options/options.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 
+/**
+ * Prints the options first, because they show where the path of a wrong file was set.
+ *
+ * @throws UsageError that a start would throw for the access file.
+ */
+export function runConfig(
+  resolved: ResolvedOptions,
+  asJson: boolean,
+  surroundings: Surroundings,
+): number {
+  printOptions(resolved, asJson, surroundings);
+  accessOf(resolved.values);
+  return exitCodes.asAsked;
+}
+
 /** Prints a table, or a JSON object with `{value, source, name?, path?}` for each key. */
-export function printOptions(
+function printOptions(
   resolved: ResolvedOptions,
   asJson: boolean,
   { print, complain }: Surroundings,
-): number {
+): void {
   for (const warning of resolved.warnings) complain(warning);
   const rows = optionKeys.map((key) => ({
     name: flagOf(key),
@@ -35,14 +52,13 @@ export function printOptions(
       return [key, { value, ...sourceFields(source) }];
     });
     print(JSON.stringify(Object.fromEntries(entries), null, 2));
-    return exitCodes.asAsked;
+    return;
   }
   const nameWidth = Math.max(...rows.map(({ name }) => name.length));
   const valueWidth = Math.min(60, Math.max(...rows.map(({ value }) => value.length)));
   for (const { name, value, source } of rows) {
     print(`${name.padEnd(nameWidth)}  ${value.padEnd(valueWidth)}  ${source}`);
   }
-  return exitCodes.asAsked;
 }
 
 function sourceFields(source: ResolvedOptions["sources"][OptionKey]): object {

@@ -88,6 +88,26 @@ describe("config", () => {
     expect(stderr).toBe("proglog-node: There is no option PROGLOG_X. It is ignored.\n");
   });
 
+  test("refuses a wrong access file as a node and a gateway do, and accepts a good one", async () => {
+    const file = join(directory, "access.json");
+    const entry = { name: "n", right: "node", token: "a-token-for-this-test" };
+    writeFileSync(file, JSON.stringify({ tokens: [{ ...entry, right: "wirte" }] }));
+    const flags = ["--access-file", file, "--log-level", "silent"];
+    const config = await proglogNode(["config", ...flags]);
+    expect(config.code).toBe(2);
+    expect(config.stdout).toContain("flag --access-file");
+    expect(config.stderr).toContain("needs a right in entry 1");
+    for (const words of [
+      ["--data-dir", join(directory, "data")],
+      ["gateway", "--join", "127.0.0.1:1"],
+    ]) {
+      const { code, stderr } = await proglogNode([...words, ...flags]);
+      expect({ code, stderr }).toEqual({ code: 2, stderr: config.stderr });
+    }
+    writeFileSync(file, JSON.stringify({ tokens: [entry] }));
+    expect(await proglogNode(["config", ...flags])).toMatchObject({ code: 0, stderr: "" });
+  });
+
   test("prints JSON for programs", async () => {
     const { stdout } = await proglogNode(["config", "--json", "--join", "b:1", "--join", "c:1"]);
     expect(JSON.parse(stdout)).toMatchObject({
