@@ -39,6 +39,8 @@ import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.j
 import { RoundTrips } from "../service/cluster/round-trips.js";
 import { VoteNotes } from "../service/cluster/vote-notes.js";
 import { Cursors } from "../service/cursors/cursors.js";
+import { GroupResets } from "../service/cursors/group-resets.js";
+import { Groups } from "../service/cursors/groups.js";
 import type { ExpiringCertificate } from "../service/explain/findings.js";
 import { nodeCall } from "../service/handlers.js";
 import type { Context } from "../service/handlers.js";
@@ -175,6 +177,8 @@ export class NodeCore {
   readonly waits: LogWaits;
   readonly gapless: GaplessAppends;
   readonly cursors: Cursors;
+  readonly groups: Groups;
+  readonly groupResets: GroupResets;
   readonly queues: Queues;
   readonly schedules: Schedules;
   readonly tickets: Tickets;
@@ -237,13 +241,16 @@ export class NodeCore {
     const recordBytesMax = parts.options.maxRecordBytes;
     const onRun = (lateMs: number): void => parts.observer.scheduleRan?.(lateMs);
     this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax, onRun });
-    this.cursors = new Cursors({
-      ...parts,
+    const { claimMs, cursorsMax } = parts.limits ?? {};
+    this.cursors = new Cursors({ ...parts, replica, logs: this.logs, claimMs, cursorsMax });
+    const ofGroups = {
       replica,
       logs: this.logs,
-      claimMs: parts.limits?.claimMs,
-      cursorsMax: parts.limits?.cursorsMax,
-    });
+      topics: this.topics,
+      offsets: this.cursors.groups,
+    };
+    this.groups = new Groups(ofGroups);
+    this.groupResets = new GroupResets(ofGroups);
     this.tickets = new Tickets(replica);
     this.history = new MembershipHistory(parts.clock.wallNow());
     const confirm = async (): Promise<void> => this.logs.confirm();

@@ -119,6 +119,11 @@ export interface HttpClientOptions {
    * OpenTelemetry.
    */
   readonly traceparent?: TraceOption | undefined;
+  /**
+   * Hears of a likely mistake, such as a loop that reads only the first partition of a Kafka topic.
+   * Default: `console.warn`.
+   */
+  readonly onWarning?: ((message: string) => void) | undefined;
   /** Replaces the platform's clock, for tests and simulators. */
   readonly clock?: Clock;
   /** Replaces the platform's random numbers, for tests and simulators. */
@@ -135,7 +140,7 @@ export interface HttpClientStatus extends ClusterStatus {
 
 const clientNames = [
   ...["servers", "token", "deliveryTimeoutMs", "readTimeoutMs", "appendsWaitingMax"],
-  ...["fetch", "clock", "random", "traceparent"],
+  ...["fetch", "clock", "random", "traceparent", "onWarning"],
 ];
 
 /**
@@ -167,7 +172,7 @@ export class HttpClient extends HttpLog {
       // Browsers don't allow `fetch` to be called as a method of another object.
       fetch: async (input, init) => (options.fetch ?? fetch)(input, withToken(init, options.token)),
     });
-    const { readTimeoutMs = 10_000, deliveryTimeoutMs = 30_000 } = options;
+    const { readTimeoutMs = 10_000, deliveryTimeoutMs = 30_000, onWarning } = options;
     const transport = new FetchTransport({ servers, clock, random });
     const shared = { transport, clock, random, readTimeoutMs, deliveryTimeoutMs };
     const parts = {
@@ -177,7 +182,7 @@ export class HttpClient extends HttpLog {
       pending: new Map<Promise<unknown>, LogLookup>(),
       buffer: new SharedBuffer(options.appendsWaitingMax ?? 10_000),
     };
-    const lookup = new LogLookup(defaultLogName, new Calls(shared));
+    const lookup = new LogLookup(defaultLogName, new Calls({ ...shared, onWarning }));
     super(lookup, parts);
     this.#calls = lookup.calls;
     this.#pending = parts.pending;

@@ -106,3 +106,9 @@ export class Breaks {
     return nextTurn(this.#clock).then(() => void (this.#dueMs = this.#clock.now() + stretchMs));
   }
 }
+
+/** Shows a warning of a client whose program has no `onWarning`. */
+export function printWarning(message: string): void {
+  // eslint-disable-next-line no-console -- nothing else would show the warning
+  console.warn(`proglog: ${message}`);
+}

@@ -79,6 +79,8 @@ export class Exchange {
    */
   #wanted: { readonly name: string; readonly id: string | undefined } | undefined;
   #logId: number | undefined;
+  /** Only if the log is one of several partitions of a topic: how many the topic has. */
+  #partitions: number | undefined;
   /** The name of a log that doesn't exist, but that the append may create. */
   #missing: { readonly name: string; readonly error: ProglogError } | undefined;
   readonly #expectsContinue: boolean;
@@ -124,18 +126,25 @@ export class Exchange {
     const { name, id: wanted } = this.#wanted;
     const hasId = wanted !== undefined;
     try {
-      let id = this.host.logs.idOf?.(name) ?? (await this.host.logs.find(name)).id;
-      if (hasId && Number(wanted) > id) {
+      const { logs } = this.host;
+      const known = logs.idOf?.(name);
+      let found =
+        known === undefined
+          ? await logs.find(name)
+          : { id: known, partitions: logs.partitionsOf?.(name) };
+      if (hasId && Number(wanted) > found.id) {
         // Ids only rise, so the request means a newer log with this name, which this node may not
         // know yet. Ask where the default log ends: before the node answers, it applies everything
         // that is committed, and so learns of the newer log.
         await this.host.log.list({ from: { kind: "latest" }, limit: 1, bytesMax: 1 });
-        ({ id } = await this.host.logs.find(name));
+        found = await logs.find(name);
       }
+      const { id, partitions } = found;
       if (hasId && wanted !== String(id)) {
         throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(id)} now.`);
       }
       this.#setLog(id);
+      this.#partitions = partitions;
     } catch (thrown) {
       const isMissing = thrown instanceof ProglogError && thrown.code === "unknown-log";
       if (!isMissing || !isAppend || hasId) throw thrown;
@@ -288,6 +297,7 @@ export class Exchange {
   headers(own: OutgoingHttpHeaders): OutgoingHttpHeaders {
     const headers = addPosition(own, this.log);
     if (this.#logId !== undefined) headers["X-Proglog-Log"] = this.#logId;
+    if (this.#partitions !== undefined) headers["X-Proglog-Partitions"] = this.#partitions;
     headers["X-Content-Type-Options"] = "nosniff";
     allowReading(headers, this.request, this.host.options.allowedOrigins);
     if (this.host.isClosing() || this.#isBodyUnread()) headers["Connection"] = "close";

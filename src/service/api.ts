@@ -221,6 +221,8 @@ export interface LogsService {
   find(name: string): Promise<LogDescription>;
   /** The id that `find` would return, if it's known at once. This costs far less than `find`. */
   idOf?(name: string): number | undefined;
+  /** With `idOf`: the field `partitions` that `find` would return. */
+  partitionsOf?(name: string): number | undefined;
   /**
    * The records of the log with this number. If there is no such log, every call of the returned
    * service fails with `unknown-log`.

@@ -21,6 +21,8 @@ import type {
   LogsService,
 } from "./api.js";
 import type { CatchUp } from "./cluster/catch-up.js";
+import type { GroupResets } from "./cursors/group-resets.js";
+import type { Groups, Sight } from "./cursors/groups.js";
 import { notLeaderError } from "./leader.js";
 import { recordsOf } from "./log-sources.js";
 import type { LogSources } from "./log-sources.js";
@@ -52,7 +54,9 @@ export interface SharedServices {
 /** The services of a node. */
 export interface NodeServices extends LogSources {
   readonly logs: LogsService & LogChanges;
-  readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf">;
+  readonly topics: Pick<Topics, "change" | "create" | "grow" | "trim" | "logOf" | "list" | "find">;
+  readonly groups: Groups;
+  readonly groupResets: GroupResets;
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly schedules: Schedules;
@@ -116,6 +120,19 @@ const handlers: Handlers<NodeServices> = {
   growTopic: async ({ topics }, { log, partitions, isTrial }) =>
     topics.grow(log, partitions, { isTrial }).then(nothing),
   trimPartition: async ({ topics }, { logId, offset }) => topics.trim(logId, offset),
+  async listTopics({ topics, catchUp }, request, { scope }) {
+    await catchUp.beforeList();
+    return topics.list(request, visibleTo(request, scope));
+  },
+  async findTopic({ topics, catchUp }, { log }) {
+    await catchUp.beforeLookup();
+    return topics.find(log);
+  },
+  listGroups: async ({ groups }, request, { scope }) =>
+    groups.list(request, sightOf(request, scope)),
+  findGroup: async ({ groups }, request, { scope }) =>
+    groups.find(request.name, sightOf(request, scope)),
+  resetGroup: async ({ groupResets }, request, { signal }) => groupResets.reset(request, signal),
   findCursor: async ({ cursors }, { log, name, logId }) => cursors.find(log, name, logId),
   async listCursors({ cursors, catchUp }, { log, logId }) {
     await catchUp.beforeList();
@@ -167,6 +184,10 @@ export function checkScope(request: In<Name>, scope: LogScope): void {
 
 function visibleTo({ within }: Listing, scope: LogScope): (log: string) => boolean {
   return (log) => scope.has(log) && within?.some((pattern) => fits(log, pattern)) !== false;
+}
+
+function sightOf(request: Listing, scope: LogScope): Sight {
+  return { has: visibleTo(request, scope), isWhole: scope.isWhole && request.within === undefined };
 }
 
 /** The request as it is passed on. The next server doesn't know the original caller's logs. */

@@ -30,6 +30,7 @@ import {
 import * as queues from "./queues.js";
 import * as schedules from "./schedules.js";
 import { offsetFrom } from "./records.js";
+import * as topics from "./topics.js";
 
 /**
  * An operation as bytes. A decoder throws if the bytes are malformed. It returns a function that
@@ -178,6 +179,39 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
       (start) => ({ startOffset: BigInt(start) }),
       (wire) => offsetFrom(wire.startOffset, "start_offset"),
     ],
+  ),
+  listTopics: bind(log.listTopics, queues.listing, [
+    (page) => ({ topics: page.topics.map(topics.topicToWire), next: page.next ?? undefined }),
+    (page) => ({ topics: page.topics.map(topics.topicFromWire), next: page.next ?? null }),
+  ]),
+  findTopic: bind(
+    log.getTopic,
+    [(asked) => ({ name: asked.log }), ({ name }) => ({ log: name })],
+    [(found) => ({ topic: topics.topicToWire(found) }), (wire) => topics.topicFromWire(wire.topic)],
+  ),
+  listGroups: bind(
+    log.listGroups,
+    [
+      (asked) => ({ ...asked, within: queues.listToWire(asked.within), topic: asked.log }),
+      ({ topic, within, ...page }) => ({ ...page, within: within?.items, log: topic }),
+    ],
+    [
+      (page) => ({ groups: page.groups.map(topics.summaryToWire), next: page.next ?? undefined }),
+      (page) => ({ groups: page.groups.map(topics.summaryFromWire), next: page.next ?? null }),
+    ],
+  ),
+  findGroup: bind(
+    log.getGroup,
+    [
+      ({ name, within }) => ({ name, within: queues.listToWire(within) }),
+      ({ name, within }) => ({ name, within: within?.items }),
+    ],
+    [topics.groupToWire, topics.groupFromWire],
+  ),
+  resetGroup: bind(
+    log.resetGroup,
+    [topics.resetToWire, topics.resetFromWire],
+    [topics.resultToWire, topics.resultFromWire],
   ),
   findCursor: bind(
     log.getCursor,

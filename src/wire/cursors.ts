@@ -20,13 +20,14 @@ export function cursorToWire(cursor: CursorDescription): Cursor {
 /** @throws ProglogError */
 export function cursorFromWire(wire: Cursor | undefined): CursorDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no cursor.");
-  const { deleted, ...rest } = wire;
+  const { deleted, group, ...rest } = wire;
   return {
     ...rest,
     offset: offsetFrom(wire.offset, "offset"),
     lag: offsetFrom(wire.lag, "lag"),
     ...(deleted !== undefined && { deleted: offsetFrom(deleted, "deleted") }),
     holder: wire.holder === "" ? null : wire.holder,
+    ...(group !== undefined && { group }),
   };
 }
 

@@ -22,6 +22,7 @@ export function logToWire(log: LogDescription): WireLog {
     retentionBytes: BigInt(log.retentionBytes),
     retentionMs: BigInt(log.retentionMs),
     keys: log.keys === true,
+    partitions: log.partitions,
   };
 }
 
@@ -37,6 +38,7 @@ export function logFromWire(wire: WireLog | undefined): LogDescription {
     retentionBytes: offsetFrom(wire.retentionBytes, "retention_bytes"),
     retentionMs: offsetFrom(wire.retentionMs, "retention_ms"),
     ...(wire.keys ? { keys: true } : {}),
+    ...(wire.partitions !== undefined && { partitions: wire.partitions }),
   };
 }
 

@@ -215,6 +215,8 @@ async function runChosen(
       discovery,
       readTimeoutMs: timeoutMs,
       deliveryTimeoutMs: timeoutMs,
+      // The commands have notes of their own, which name their flags.
+      onWarning: () => undefined,
       // A script's tracing tool sets these variables for the commands that it runs.
       traceparent: traceparent && withState(traceparent, tracestate),
     });

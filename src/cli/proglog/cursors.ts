@@ -13,6 +13,7 @@ import type { ProglogCommand, RunCommand } from "./command.js";
 import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logFlag } from "./flags.js";
+import { notePartition } from "./partition-notes.js";
 import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 
@@ -25,6 +26,8 @@ type Action =
       readonly reset: boolean;
     }
   | { readonly type: "delete"; readonly name: string };
+
+const groupsAdvice = "To see or reset a group as a whole, use proglog groups.";
 
 export const cursorsCommand: ProglogCommand = {
   usage: "cursors [action] [name] [offset]",
@@ -82,13 +85,17 @@ function actionOf(split: SplitArguments): Action {
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
-  return async ({ client, logName, timeoutMs, stopping: signal, output, surroundings }) => {
+  return async (session) => {
+    const { client, logName, timeoutMs, stopping: signal, output, surroundings } = session;
     const limits = { timeoutMs, signal };
     const log = client.log(logName);
     if (action.type === "list") {
       const cursors = await (action.isAll ? client.allCursors(limits) : log.cursors(limits));
       const lines = isJsonPrinted ? [JSON.stringify(cursors)] : cursorLines(cursors, action.isAll);
       for (const line of lines) await output.line(harmless(line));
+      if (action.isAll && !isJsonPrinted && cursors.some(({ group }) => group !== undefined)) {
+        surroundings.complain(`A Kafka group has a cursor in each partition. ${groupsAdvice}`);
+      }
     } else if (action.type === "set") {
       const { name, offset, reset } = action;
       const all = await log.cursors(limits).catch(noneIfForbidden);
@@ -107,6 +114,7 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       await log.deleteCursor(action.name, limits);
       if (!isJsonPrinted) await output.line(`deleted ${action.name}`);
     }
+    if (action.type !== "list" || !action.isAll) await notePartition(session, groupsAdvice);
     return exitCodes.done;
   };
 }
@@ -114,11 +122,13 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
 function cursorLines(cursors: readonly CursorDescription[], hasLogs: boolean): string[] {
   const hasDeleted = cursors.some(({ deleted }) => deleted !== undefined);
   const ifDeleted = (cell: string): string[] => (hasDeleted ? [cell] : []);
-  const rows = cursors.map(({ log, name, offset, lag, deleted = 0, holder, movedAt }) => [
+  const hasGroups = cursors.some(({ group }) => group !== undefined);
+  const ifGroups = (cell: string): string[] => (hasGroups ? [cell] : []);
+  const rows = cursors.map(({ log, name, offset, lag, deleted = 0, holder, movedAt, group }) => [
     ...[log, name, String(offset), String(lag), ...ifDeleted(String(deleted))],
-    ...[holder ?? "-", movedAt],
+    ...[holder ?? "-", movedAt, ...ifGroups(group ?? "-")],
   ]);
   const titles = ["LOG", "NAME", "OFFSET", "LAG", ...ifDeleted("DELETED"), "HOLDER", "MOVED"];
-  const table = [titles, ...rows];
+  const table = [[...titles, ...ifGroups("GROUP")], ...rows];
   return tableLines(table.map((row) => row.slice(hasLogs ? 0 : 1)));
 }

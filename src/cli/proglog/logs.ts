@@ -12,6 +12,7 @@ import { optionTable } from "../../agent/options/option-table.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
+import { partitionOf, topicOf } from "../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
@@ -19,6 +20,7 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, textFlag, textOf } from "./flags.js";
+import { partitionCounts } from "./partition-notes.js";
 import { tableLines } from "./table.js";
 
 type Action =
@@ -108,9 +110,15 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       const logs = await client.logs({ ...limits, prefix: action.prefix });
       const lines = isJsonPrinted ? [JSON.stringify(logs)] : logLines(logs);
       for (const line of lines) await output.line(line);
+      if (!isJsonPrinted && logs.some(isPartition)) {
+        surroundings.complain("Some logs are partitions. For whole topics, run proglog topics.");
+      }
     } else {
-      const { log, what } = await change(action, client, limits);
+      const { log, what, partitions = 1 } = await change(action, client, limits);
       await output.line(isJsonPrinted ? JSON.stringify(log) : `${what} ${log.name} (${log.id})`);
+      if (partitions > 1 && what !== "kept") {
+        surroundings.complain(`This covers all ${partitions} partitions of the topic ${log.name}.`);
+      }
       if (what === "kept") {
         const why = action.type === "create" ? "exists" : "has these settings";
         surroundings.complain(`Nothing changed: the log ${log.name} already ${why}.`);
@@ -120,42 +128,56 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
   };
 }
 
-/** @returns The log, and what was done with it. */
+/** @returns The log, what was done with it, and the number of partitions of its topic. */
 async function change(
   action: Exclude<Action, { readonly type: "list" }>,
   client: Client,
   limits: AdminOptions,
-): Promise<{ readonly log: LogDescription; readonly what: string }> {
+): Promise<{
+  readonly log: LogDescription;
+  readonly what: string;
+  readonly partitions?: number | undefined;
+}> {
   const { type, name } = action;
   const logs = await client.logs({ ...limits, prefix: name });
   const known = logs.find((log) => log.name === name);
   if (known === undefined && type !== "create") {
     throw new ProglogError("unknown-log", `There is no log ${JSON.stringify(name)}.`);
   }
+  const partitions = partitionCounts(logs).get(name);
   if (type === "delete") {
     await client.deleteLog(name, limits);
-    return { log: present(known, "the log was listed"), what: "deleted" };
+    return { log: present(known, "the log was listed"), what: "deleted", partitions };
   }
   const log = await client.createLog(name, { ...action.settings, ...limits });
   if (known === undefined) return { log, what: "created" };
   const isSame = retentionText(log) === retentionText(known) && hasKeys(log) === hasKeys(known);
-  return { log, what: isSame ? "kept" : "changed" };
+  return { log, what: isSame ? "kept" : "changed", partitions };
 }
 
 function hasKeys({ keys }: LogSettings): boolean {
   return keys === true;
 }
 
+function isPartition({ name }: LogDescription): boolean {
+  return topicOf(name) !== name;
+}
+
 function logLines(logs: readonly LogDescription[]): string[] {
+  const topics = new Set(logs.filter(isPartition).map(({ name }) => topicOf(name)));
+  const ifTopics = (cell: string): string[] => (topics.size > 0 ? [cell] : []);
   const rows = logs.map(({ name, id, startOffset, endOffset, bytes, ...kept }) => [
     ...[name, id, startOffset, endOffset, bytes].map(String),
     retentionText(kept),
     hasKeys(kept) ? "yes" : "-",
+    ...ifTopics(topics.has(topicOf(name)) ? `${partitionOf(name)} of ${topicOf(name)}` : "-"),
   ]);
-  return tableLines([["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"], ...rows]);
+  const titles = ["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"];
+  return tableLines([[...titles, ...ifTopics("PARTITION")], ...rows]);
 }
 
-function retentionText({ retentionBytes = 0, retentionMs = 0 }: LogSettings): string {
+/** What a log or a topic keeps, for a table. */
+export function retentionText({ retentionBytes = 0, retentionMs = 0 }: LogSettings): string {
   const parts = [
     ...(retentionBytes === 0 ? [] : [formatBytes(retentionBytes)]),
     ...(retentionMs === 0 ? [] : [formatDuration(retentionMs)]),

@@ -24,6 +24,7 @@ import {
   textOf,
   textsOf,
 } from "./flags.js";
+import { notePartition, noteQueues } from "./partition-notes.js";
 import {
   harmless,
   jobJson,
@@ -104,7 +105,13 @@ export const queuesCommand: ProglogCommand = {
           await session.output.line(harmless(line));
         }
       };
-      await run(plan, session, print);
+      const hasLog = plan.hasLog || (session.surroundings.env["PROGLOG_LOG"] ?? "") !== "";
+      if (plan.action === "list" && (plan.isAll || !hasLog)) {
+        await listAll(session, print);
+      } else {
+        await run(plan, session, print);
+        await notePartition(session);
+      }
       return exitCodes.done;
     };
   },
@@ -200,14 +207,20 @@ function settingsOf(split: SplitArguments): Partial<QueueSettings> {
 type Plan = ReturnType<typeof planOf>;
 type Print = (json: string, lines: readonly string[]) => Promise<void>;
 
+async function listAll(session: Session, print: Print): Promise<void> {
+  const { client, timeoutMs, stopping: signal } = session;
+  const queues = await client.allQueues({ timeoutMs, signal });
+  await print(JSON.stringify(queues), queueLines(queues));
+  await noteQueues(session, queues);
+}
+
 async function run(plan: Plan, session: Session, print: Print): Promise<void> {
   const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
   const { action, name, settings, from } = plan;
   const limits = { timeoutMs, signal };
   const log = client.log(logName);
   if (action === "list") {
-    const hasLog = plan.hasLog || (surroundings.env["PROGLOG_LOG"] ?? "") !== "";
-    const queues = await (hasLog && !plan.isAll ? log.queues(limits) : client.allQueues(limits));
+    const queues = await log.queues(limits);
     return print(JSON.stringify(queues), queueLines(queues));
   }
   const before = (await log.queues(limits)).find((known) => known.name === name);

@@ -18,6 +18,7 @@ import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { durationOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
 import { isJson } from "./json-lines.js";
+import { notePartition } from "./partition-notes.js";
 import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 
@@ -57,6 +58,7 @@ export const schedulesCommand: ProglogCommand = {
       for (const line of isOn(split, "json") ? [JSON.stringify(result)] : lines) {
         await session.output.line(harmless(line));
       }
+      await notePartition(session);
       return exitCodes.done;
     };
   },

@@ -11,6 +11,7 @@ import { counted, countedEntries } from "../../service/explain/types.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn } from "./flags.js";
+import { harmless } from "./queue-lines.js";
 import { memberLines } from "./members/member-lines.js";
 
 /** How long the status waits for the list of logs. */
@@ -81,7 +82,7 @@ export function explanationLines(explanation: Explanation): string[] {
   const { summary, findings, refusals, ifStopped, leader } = explanation;
   const lines = [summary];
   for (const { severity, code, detail, action } of findings) {
-    lines.push("", `${severity}: ${detail} (${code})`);
+    lines.push("", harmless(`${severity}: ${detail} (${code})`));
     if (action !== "") lines.push(`  ${action}`);
   }
   if (leader === null && refusals.length > 0) lines.push("", "Votes refused in the last minute:");

@@ -45,8 +45,11 @@ export interface Transport {
   /** Makes one try. @throws ProglogError; the signal's reason. */
   call<N extends ClientName>(server: string, name: N, request: In<N>, one: Try): Promise<Out<N>>;
   /** Finds the id of a log, with retries. Unless the read is `local`, the leader confirms it. */
-  idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number>;
+  idOf(log: string, consistency: Consistency, limits: Deadline, hear?: Hear): Promise<number>;
 }
+
+/** Hears how many partitions the topic of a log has. */
+export type Hear = (partitions: number) => void;
 
 /**
  * Wraps the promise of each call. A simulation uses it to advance time while a caller waits. With
@@ -62,6 +65,7 @@ export interface CallsParts {
   readonly deliveryTimeoutMs: number;
   readonly hold?: Hold | undefined;
   readonly attend?: Attend | undefined;
+  readonly onWarning?: ((message: string) => void) | undefined;
 }
 
 type OwnRules = Pick<Partial<Rules>, "repeat" | "tryMsMax">;

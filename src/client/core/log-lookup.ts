@@ -5,8 +5,10 @@
  * log gets its name, nothing that was meant for the old log reaches the new one. Requests carry the
  * name too, because a new cluster at the same addresses may give the id to another log.
  */
+import { topicOf } from "../../common/api/log-description.js";
 import type { LogSettings } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
+import { callSafely, printError, printWarning } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Calls } from "./calls.js";
 import { hasCode } from "./errors.js";
@@ -21,6 +23,9 @@ export class LogLookup {
   readonly calls: Calls;
   /** If defined, the first append or loop creates a missing log with these settings. */
   newSettings: LogSettings | undefined;
+  /** True if the program shouldn't be told that the log is only the first partition of a topic. */
+  knowsOfPartitions = false;
+  #partitions = 1;
   #id: number | undefined;
   /** True once the leader has confirmed that the log exists. */
   #isConfirmed = false;
@@ -105,12 +110,12 @@ export class LogLookup {
     use?: "append" | "loop",
   ): Promise<number> {
     const isLocal = consistency === "local";
-    if (this.isSure || (isLocal && this.#id !== undefined)) return this.id;
+    if (this.isSure || (isLocal && this.#id !== undefined)) return this.#idFor(use);
     const { name, calls } = this;
     const wasFound = this.#id !== undefined;
     try {
       const found = await calls.parts.transport
-        .idOf(name, consistency, limits)
+        .idOf(name, consistency, limits, (count) => (this.#partitions = count))
         .catch(async (error: unknown) => {
           if (wasFound || !hasCode(error, "unknown-log")) throw error;
           // Another call may have created the log since this one asked.
@@ -127,11 +132,28 @@ export class LogLookup {
       if (!wasFound && found < this.#id) return this.#id;
       if (found !== this.#id) throw this.#replaced();
       if (!isLocal) this.#isConfirmed = true;
-      return found;
+      return this.#idFor(use);
     } catch (error) {
       this.note(error);
       throw error;
     }
+  }
+
+  /** Returns the id. Warns once if a loop, a table or a queue may take the log for its topic. */
+  #idFor(use: "append" | "loop" | undefined): number {
+    const { name, calls, id } = this;
+    const count = this.#partitions;
+    if (use !== "loop" || count <= 1 || this.knowsOfPartitions || topicOf(name) !== name) return id;
+    this.knowsOfPartitions = true;
+    const message =
+      `The log ${name} is only partition 0 of a topic with ${count} partitions. Its loops, tables ` +
+      `and queues don't get the records of the others, such as the log ${name}~1.`;
+    const { onWarning = printWarning } = calls.parts;
+    callSafely(
+      () => onWarning(message),
+      (error) => printError("onWarning", error),
+    );
+    return id;
   }
 
   /** Finds the log, and returns the fields that name it in a request. */

@@ -4,6 +4,7 @@
  * Invariant: once a log is known to be deleted, its name gives a new object, because a new log may
  * get the name.
  */
+import { topicOf } from "../../common/api/log-description.js";
 import type {
   CursorDescription,
   LogDescription,
@@ -61,6 +62,8 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   readonly #make: (lookup: LogLookup) => Log;
   /** The logs that the program uses, by name. */
   readonly #open = new Map<string, { readonly log: Log; readonly lookup: LogLookup }>();
+  /** The topics of which the program has opened a further partition. */
+  readonly #partitioned = new Set<string>();
 
   /** @param log The default log, whose lookup is `lookup`. */
   constructor(log: Log, lookup: LogLookup, make: (lookup: LogLookup) => Log) {
@@ -81,6 +84,7 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
       const lookup = new LogLookup(name, this.#calls);
       known = { lookup, log: this.#make(lookup) };
       this.#open.set(name, known);
+      this.#notePartitions(name);
       lookup.onMissing(() => {
         if (this.#open.get(name)?.lookup === lookup) this.#open.delete(name);
       });
@@ -88,6 +92,14 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
     if (settings !== undefined)
       known.lookup.newSettings = { ...known.lookup.newSettings, ...settings };
     return values === undefined ? known.log : new TypedView(known.log, values);
+  }
+
+  /** A program that opens a further partition of a topic needs no warning about the first. */
+  #notePartitions(name: string): void {
+    const topic = topicOf(name);
+    if (topic !== name) this.#partitioned.add(topic);
+    const first = this.#open.get(topic)?.lookup;
+    if (first !== undefined && this.#partitioned.has(topic)) first.knowsOfPartitions = true;
   }
 
   async list(options: ListLogsOptions): Promise<LogDescription[]> {

@@ -101,6 +101,13 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     },
   },
   deleteLog: { send: ({ log, logId }) => ["DELETE", logPath(log), { id: logId }], take: nothing },
+  listTopics: { send: (page) => ["GET", "/topics", page] },
+  findTopic: { send: ({ log }) => ["GET", `/topics/${segment(log)}`] },
+  listGroups: { send: ({ log, ...page }) => ["GET", "/groups", { ...page, topic: log }] },
+  findGroup: { send: ({ name }) => ["GET", "/groups/-", { name }] },
+  resetGroup: {
+    send: ({ name, log, to }) => ["POST", `/groups/${segment(name)}/reset`, { topic: log, to }],
+  },
   findCursor: { send: ({ log, name, logId }) => ["GET", cursorPath(log, name), { logId }] },
   listCursors: {
     send: ({ log, logId }) => ["GET", `${logPath(log)}/cursors`, { logId }],

@@ -9,7 +9,7 @@ import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
 import { backoffMs } from "../../common/random.js";
-import type { ClientName, Transport } from "../core/calls.js";
+import type { ClientName, Hear, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import { readRules, withRetries } from "../core/retries.js";
@@ -78,7 +78,12 @@ export class FetchTransport implements Transport {
   }
 
   /** Reads at the end of the log, because a server confirms such a read with the leader. */
-  async idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number> {
+  async idOf(
+    log: string,
+    consistency: Consistency,
+    limits: Deadline,
+    hear?: Hear,
+  ): Promise<number> {
     const path = `${logPath(log)}/data?from=latest&limit=1&consistency=${consistency}`;
     const ask = async (): Promise<number> =>
       this.get(path, limits, async (response) => {
@@ -86,6 +91,7 @@ export class FetchTransport implements Transport {
         // Don't await this. If a framework's `fetch` has kept a copy of the body, it never settles.
         response.body?.cancel().catch(() => undefined);
         if (id === null) throw notOfNode();
+        hear?.(Number(response.headers.get("x-proglog-partitions") ?? 1));
         return Number(id);
       });
     // The server may have just learnt that the log was deleted and that a new log has its name.

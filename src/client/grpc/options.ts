@@ -80,6 +80,11 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
    * OpenTelemetry.
    */
   readonly traceparent?: TraceOption | undefined;
+  /**
+   * Hears of a likely mistake, such as a loop that reads only the first partition of a Kafka topic.
+   * Default: `console.warn`.
+   */
+  readonly onWarning?: ((message: string) => void) | undefined;
   /** Replaces the system's clock, for tests and simulators. */
   readonly clock?: Clock;
   /** Replaces the system's random numbers, for tests and simulators. */
@@ -88,7 +93,8 @@ export interface ClientOptions extends Partial<ProducerLimits>, SecretOptions {
 
 export interface ResolvedOptions
   extends
-    Required<Omit<ClientOptions, keyof SecretOptions | "traceparent">>,
+    Required<Omit<ClientOptions, keyof SecretOptions | "traceparent" | "onWarning">>,
+    Pick<ClientOptions, "onWarning">,
     SecretOptions,
     ProducerLimits {
   readonly traceparent: TraceSource;
@@ -157,7 +163,7 @@ function checkServers(servers: unknown): void {
 
 const clientNames = [
   ...secretNames,
-  ...["servers", "discovery", "clock", "random", "whenFull", "traceparent"],
+  ...["servers", "discovery", "clock", "random", "whenFull", "traceparent", "onWarning"],
   ...Object.keys(ranges),
 ];
 

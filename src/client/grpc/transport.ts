@@ -7,7 +7,7 @@
 import { isNewer, sendUnlessOlder } from "../../common/api/older-servers.js";
 import type { In, Limits, Out } from "../../common/api/operations.js";
 import { backoffMs } from "../../common/random.js";
-import type { ClientName, Transport } from "../core/calls.js";
+import type { ClientName, Hear, Transport } from "../core/calls.js";
 import { hasCode } from "../core/errors.js";
 import type { Consistency } from "../core/options/read-options.js";
 import type { Deadline, Route } from "../core/retries.js";
@@ -57,10 +57,16 @@ export class GrpcTransport implements Transport {
     );
   }
 
-  async idOf(log: string, consistency: Consistency, limits: Deadline): Promise<number> {
+  async idOf(
+    log: string,
+    consistency: Consistency,
+    limits: Deadline,
+    hear?: Hear,
+  ): Promise<number> {
     return this.#reads.ask(limits, async ({ address }, one) => {
       const node = this.#channels.to(address);
-      const { id } = await node.call("findLog", { log }, one);
+      const { id, partitions = 1 } = await node.call("findLog", { log }, one);
+      hear?.(partitions);
       if (consistency === "local") return id;
       try {
         // The node may not know yet that the log was deleted. The node is up to date once the

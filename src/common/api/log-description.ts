@@ -13,6 +13,11 @@ export function topicOf(log: string): string {
   return log.includes("~") ? log.replace(/~[1-9]\d{0,3}$/, "") : log;
 }
 
+/** Which partition of its topic a log is: 0 for `orders`, and 2 for `orders~2`. */
+export function partitionOf(log: string): number {
+  return Number(log.slice(topicOf(log).length + 1));
+}
+
 /** What a log keeps. For retention, 0 keeps everything. */
 export interface LogSettings {
   /** Minimum bytes of records to keep. */
@@ -38,6 +43,8 @@ export interface LogDescription {
   readonly retentionMs: number;
   /** True if the log keeps an index by key; otherwise missing. */
   readonly keys?: true;
+  /** If the log is one of several partitions of a Kafka topic: how many the topic has. */
+  readonly partitions?: number;
 }
 
 /** Which logs to list. */
@@ -105,6 +112,8 @@ export interface CursorDescription {
   readonly epoch: number;
   /** When it was last moved (RFC 3339). */
   readonly movedAt: string;
+  /** The name of the Kafka consumer group that commits it; missing if none does. */
+  readonly group?: string;
 }
 
 /**

@@ -21,6 +21,7 @@ import type {
 import type * as queue from "./queues.js";
 import { newerQueueDefaults } from "./queues.js";
 import type * as schedule from "./schedules.js";
+import type * as topic from "./topics.js";
 
 /** Names a log. With `logId`, the call fails with `unknown-log` if another log has the name now. */
 interface InLog {
@@ -34,7 +35,7 @@ interface Ticketed {
   readonly ticket?: string | undefined;
 }
 
-/** Asks for a page of the queues or cursors of several logs. */
+/** Asks for a page of the queues, cursors, topics or groups of several logs. */
 export interface Listing {
   readonly after?: string | undefined;
   readonly limit?: number | undefined;
@@ -90,6 +91,12 @@ interface Shapes {
   growTopic: [Pick<TopicRequest, "log" | "isTrial"> & { readonly partitions: number }, undefined];
   /** Deletes the records below `offset`, or all of them. Returns the log's first offset. */
   trimPartition: [{ readonly logId: number; readonly offset?: number | undefined }, number];
+  listTopics: [Listing & { readonly prefix?: string | undefined }, topic.TopicsPage];
+  findTopic: [{ readonly log: string }, topic.TopicDescription];
+  /** With `log`, only the groups of that topic. */
+  listGroups: [Listing & { readonly log?: string | undefined }, topic.GroupsPage];
+  findGroup: [Pick<Listing, "within"> & { readonly name: string }, topic.GroupDescription];
+  resetGroup: [topic.ResetGroupRequest & Ticketed, topic.GroupReset];
   findCursor: [InLog & { readonly name: string }, CursorDescription];
   listCursors: [InLog, readonly CursorDescription[]];
   /** Returns the cursor as it is after the change. For a deletion, returns it as it was before. */
@@ -139,7 +146,7 @@ export interface Operation<N extends Name = Name> {
   readonly isSlow?: true;
   /** True if the call may take minutes, because it makes up to thousands of entries. */
   readonly isBulk?: true;
-  /** True if the request is a `Listing`, in which a relay names the logs of its caller. */
+  /** True if the request has `within`, in which a relay names the logs of its caller. */
   readonly isListing?: true;
   /** True if a node without a leader holds its error back until there is one, or for a moment. */
   readonly waitsForElection?: true;
@@ -179,6 +186,11 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   createTopic: forKafka,
   growTopic: forKafka,
   trimPartition: forKafka,
+  listTopics: { ...read, isListing: true, isNewer: true },
+  findTopic: { ...read, isNewer: true },
+  listGroups: { ...leaderRead, isListing: true, isNewer: true },
+  findGroup: { ...leaderRead, isListing: true, isNewer: true },
+  resetGroup: { ...write, isSlow: true, subject: theGroup, isNewer: true },
   findCursor: read,
   listCursors: read,
   changeCursor: { ...write, waitMs: claimWaitMs, subject: theCursor },
@@ -216,6 +228,10 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
 
 function theLog({ log }: InLog): string {
   return `log ${log}`;
+}
+
+function theGroup({ log, name }: topic.ResetGroupRequest): string {
+  return `group ${log}/${name}`;
 }
 
 function theQueue({ log, name }: queue.InQueue): string {

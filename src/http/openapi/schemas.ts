@@ -10,6 +10,7 @@ import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
 import { producerNameBytesMax } from "../../service/records/producer.js";
 import { cursorId, epochRange, integer, schema, text, timestamp } from "./description.js";
+import { topicSchemas } from "./topic-schemas.js";
 
 /** The limit counts bytes, so fewer characters fit if some of them aren't ASCII. */
 export const producerId = {
@@ -312,8 +313,10 @@ export const schemas = {
       retentionBytes: { ...integer, description: "Minimum bytes to keep; 0 keeps everything" },
       retentionMs: { ...integer, description: "Minimum time to keep records; 0 keeps everything" },
       keys: { const: true, description: "Its records can be read by key" },
+      partitions: { ...integer, description: "If it's one of a topic's several logs: how many" },
     },
   },
+  ...topicSchemas,
   Cursor: {
     type: "object",
     required: ["log", "name", "id", "offset", "lag", "holder", "epoch", "movedAt"],
@@ -327,6 +330,7 @@ export const schemas = {
       holder: { type: ["string", "null"], description: "Who has claimed it" },
       epoch: { ...integer, description: "Rises with each claim and release" },
       movedAt: timestamp,
+      group: { ...text, description: "The consumer group that commits it, if one does" },
     },
   },
   Queue: objectOf({

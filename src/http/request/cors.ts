@@ -11,6 +11,7 @@ const exposedHeaders = [
   ...["Allow", "ETag", "Link", "Location", "Retry-After", "WWW-Authenticate", "X-Proglog-Node"],
   ...["X-Proglog-Term", "X-Proglog-Commit-Offset", "X-Proglog-Offset", "X-Proglog-Timestamp"],
   ...["X-Proglog-Key", "X-Proglog-Headers", "X-Proglog-Headers-Omitted", "X-Proglog-Log"],
+  "X-Proglog-Partitions",
   ...["X-Proglog-Key-Bytes", "X-Proglog-Header-List", "X-Proglog-Null", "X-Proglog-Produced-At-Ms"],
 ].join(", ");
 

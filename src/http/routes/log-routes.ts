@@ -45,6 +45,7 @@ const show = jsonRoute({
   operation: "findLog",
   operationId: "showLog",
   summary: "Describe a log",
+  description: "A topic's name stands for its partition 0 here, and in all routes below this one.",
   responses: { 200: { description: "The log", content: json(schema("Log")) } },
   problems: ["unknown-log", "cannot-confirm"],
   answer: async (exchange, _, log = "") => [200, await exchange.call("findLog", { log })],
@@ -58,7 +59,8 @@ const put = jsonRoute({
   summary: "Create a log, or change its settings",
   description:
     "A new log gets its retention from the leader's options, unless the request sets it. An " +
-    "existing log keeps the settings that the request doesn't name.",
+    "existing log keeps the settings that the request doesn't name. A topic's name changes " +
+    "all its partitions.",
   parameters: [ticketParameter],
   body: {
     properties: {
@@ -85,6 +87,7 @@ const remove = jsonRoute({
   operation: "deleteLog",
   operationId: "deleteLog",
   summary: "Delete a log with all its records",
+  description: "A topic's name deletes all its partitions.",
   parameters: [idParameter, ticketParameter],
   responses: { 204: { description: "Deleted" } },
   problems: changeProblems,

@@ -24,8 +24,11 @@ export interface Route {
   readonly path: string;
   /** The right that a caller needs if the nodes have an access file or require TLS. */
   readonly needs: Right | "nothing";
-  /** The log that the caller must be allowed to use: the default one, or the one in the path. */
-  readonly log?: "default" | "named";
+  /**
+   * The log that the caller must be allowed to use: the default one, the one in the path, or one
+   * that is given in the body. The operation checks the last kind.
+   */
+  readonly log?: "default" | "named" | "given";
   /** True if the route is for probes. It then answers without TLS, even if TLS is required. */
   readonly isProbe?: true;
   /** True if a request may start a trace. Otherwise, it only continues the caller's trace. */
@@ -119,6 +122,7 @@ function checkAccess({ needs, isProbe, log }: Route, exchange: Exchange, paramet
     return;
   }
   const scope = exchange.scopeOf(needs);
+  if (log === "given") return;
   if (log !== undefined) scope.check(log === "named" ? parameter : defaultLogName);
   else if (needs !== "read") scope.checkWhole();
 }

@@ -17,6 +17,7 @@ import { readRoutes } from "./read-routes.js";
 import type { Route } from "./route-table.js";
 import { scheduleRoutes } from "./schedule-routes.js";
 import { ticketRoute } from "./ticket-routes.js";
+import { topicRoutes } from "./topic-routes.js";
 
 const self: Route = {
   method: "GET",
@@ -39,6 +40,7 @@ export const routes: readonly Route[] = [
   ...cursorRoutes,
   ...queueRoutes,
   ...scheduleRoutes,
+  ...topicRoutes,
   ticketRoute,
   ...clusterRoutes,
   ...healthRoutes,

@@ -256,11 +256,19 @@ export class Coordinator {
     for (const stored of this.#parts.store.all()) {
       this.#add(groupOf(stored.row.group) ?? stored.row.group, rosterOf(stored));
     }
+    this.#parts.store.coordinator = {
+      names: () => this.#groups.keys(),
+      of: (groupId) => {
+        const group = this.#groups.get(groupId)?.group;
+        return group?.state === "Empty" ? undefined : group?.roster();
+      },
+    };
     this.#lookLater();
   }
 
   #endTerm(): void {
     this.#term = undefined;
+    this.#parts.store.coordinator = undefined;
     for (const saved of this.#groups.values()) saved.close();
     this.#groups.clear();
     this.#offered.clear();

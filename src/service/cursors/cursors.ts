@@ -23,7 +23,7 @@ import { checkName } from "../logs/replicated-logs.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
 import { pageAfter } from "../paging.js";
 import { waitForCall } from "../waiting.js";
-import { groupOf } from "./group-names.js";
+import { committerOf, groupOf } from "./group-names.js";
 import { GroupOffsets } from "./group-offsets.js";
 import { unreadAt } from "./unread.js";
 
@@ -112,6 +112,7 @@ export class Cursors implements CursorsService {
     const { name, offset, epoch, holder, movedMs } = row;
     const unread = logs.has(row.log) ? unreadAt(offset, logs.stateOf(row.log)) : { lag: 0 };
     const movedAt = new Date(movedMs).toISOString();
+    const group = committerOf(row);
     return {
       log,
       name,
@@ -121,6 +122,7 @@ export class Cursors implements CursorsService {
       holder: holder === "" ? null : holder,
       epoch,
       movedAt,
+      ...(group !== undefined && { group }),
     };
   }
 

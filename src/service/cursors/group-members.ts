@@ -2,22 +2,99 @@
  * The stored members of consumer groups, as the leader reads and writes them. The caller decides
  * who is a member (kafka/groups/).
  */
+import type { Clock } from "../../common/clock.js";
 import type { GroupChange, StoredGroup } from "../../machine/group-table.js";
 import { tableEntries } from "../../machine/table.js";
 import type { LeaderWork } from "../../replica/leading.js";
 import type { Replica } from "../../replica/replica.js";
+import type { GroupMemberRow } from "../../storage/checkpoint/rows.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import { cursorNameOf, groupOf } from "./group-names.js";
 
 /** This many bytes weigh as much in an entry as one more row. */
 export const bytesPerWeight = 512;
 
+/** The members of a group that has some. Those that are still joining may lack a seat. */
+export interface Attendance {
+  readonly isStable: boolean;
+  readonly protocol: string;
+  readonly seats: readonly {
+    readonly id: string;
+    readonly assignment: Buffer;
+    readonly profile: Pick<
+      GroupMemberRow,
+      "instanceId" | "clientId" | "clientHost" | "isUnlimited"
+    > & { readonly topics?: readonly string[] | undefined };
+  }[];
+}
+
+/** Who is in which group now. */
+export interface Attendances {
+  /** May include groups without members. */
+  names(): Iterable<string>;
+  of(group: string): Attendance | undefined;
+}
+
+interface GroupMembersParts {
+  readonly replica: Replica;
+  readonly logs: ReplicatedLogs;
+  readonly clock: Clock;
+}
+
 export class GroupMembers {
+  /** The coordinator sets this while it works. A leader without a Kafka port has none. */
+  coordinator: Attendances | undefined;
+  readonly #clock: Clock;
+  #leadsSinceMs: number | undefined;
   readonly #replica: Replica;
   readonly #logs: ReplicatedLogs;
 
-  constructor(parts: { readonly replica: Replica; readonly logs: ReplicatedLogs }) {
+  constructor(parts: GroupMembersParts) {
+    this.#clock = parts.clock;
     this.#replica = parts.replica;
     this.#logs = parts.logs;
+    parts.replica.whileLeading((_, signal) => {
+      this.#leadsSinceMs = parts.clock.now();
+      signal.addEventListener("abort", () => (this.#leadsSinceMs = undefined));
+    });
+  }
+
+  /** Returns the members of all groups, as the leader knows them. Don't keep the result. */
+  attendances(): Attendances {
+    if (this.coordinator !== undefined) return this.coordinator;
+    // No member can reach this leader, so each one counts until its session would have ended.
+    const nowMs = this.#clock.now();
+    const silentMs = nowMs - (this.#leadsSinceMs ?? nowMs);
+    const stored = new Map(this.all().map((one) => [groupOf(one.row.group) ?? "", one]));
+    return {
+      names: () => stored.keys(),
+      of(group) {
+        const { row, members } = stored.get(group) ?? {};
+        const seats = [...(members?.values() ?? [])]
+          .filter(({ sessionTimeoutMs }) => silentMs <= sessionTimeoutMs)
+          .map((profile) => {
+            return {
+              id: profile.id,
+              profile,
+              assignment: Buffer.from(profile.assignment, "base64"),
+            };
+          });
+        return row === undefined || seats.length === 0 ? undefined : { ...row, seats };
+      },
+    };
+  }
+
+  /**
+   * Deletes the stored members of a group that `attendances` shows as empty. Otherwise, the next
+   * coordinator would take them back, and they would go on from their own offsets.
+   *
+   * @throws ProglogError
+   */
+  async dropSilent(group: string): Promise<void> {
+    if (this.coordinator !== undefined) return;
+    const name = cursorNameOf(group);
+    const stored = this.all().find(({ row }) => row.group === name);
+    if (stored !== undefined) await this.save({ ...stored.row, memberIds: [], members: [] }, 0);
   }
 
   /** False until the cluster has the disk format for members. Until then, nothing is saved. */

@@ -4,12 +4,20 @@
  *
  * Invariant: each group has exactly one such name, and no two groups have the same.
  */
+import { ProglogError } from "../../common/errors.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
 
 const groupBytesMax = 249;
 
 /** True if the text isn't empty, and has at most 249 bytes. */
 export function isGroupName(group: string): boolean {
   return group !== "" && Buffer.byteLength(group) <= groupBytesMax;
+}
+
+/** @throws ProglogError `invalid-request` */
+export function checkGroupName(group: string): void {
+  if (isGroupName(group)) return;
+  throw new ProglogError("invalid-request", `A group's name has 1 to ${groupBytesMax} bytes.`);
 }
 
 /** The name of a group's cursors. */
@@ -27,4 +35,9 @@ export function groupOf(name: string): string | undefined {
     Buffer.from(text.replaceAll("~", ""), "hex").toString(),
   );
   return isGroupName(group) && cursorNameOf(group) === name ? group : undefined;
+}
+
+/** The group that commits this cursor; undefined if none does. */
+export function committerOf({ name, commit }: CursorRow): string | undefined {
+  return commit === undefined ? undefined : groupOf(name);
 }

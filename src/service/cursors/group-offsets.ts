@@ -6,6 +6,7 @@
  * the entries is the order of those decisions. It is proposed in that term or never.
  */
 import { present } from "../../common/assert.js";
+import type { Clock } from "../../common/clock.js";
 import { isUnused } from "../../machine/cursor-table.js";
 import type { Commit, CommitFault, CursorChange } from "../../machine/cursor-table.js";
 import type { Replica } from "../../replica/replica.js";
@@ -51,6 +52,7 @@ export interface CommitTerms {
 interface GroupOffsetsParts {
   readonly replica: Replica;
   readonly logs: ReplicatedLogs;
+  readonly clock: Clock;
   readonly cursorsMax: number;
 }
 
@@ -72,6 +74,12 @@ export class GroupOffsets {
     return [...this.#underWay.keys()].flatMap(({ name, offsets }) =>
       offsets.filter(([log]) => cursors.find(log, name) === undefined),
     ).length;
+  }
+
+  /** True if this many more cursors can be created, besides those that are under way. */
+  hasRoomFor(count: number): boolean {
+    const { replica, cursorsMax } = this.#parts;
+    return count === 0 || replica.cursors.size + this.creatingCount + count <= cursorsMax;
   }
 
   /**

@@ -7,9 +7,11 @@
 import type { WatchedQueue } from "../../common/api/attention.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import { queuesOnFirstPartition } from "../../common/api/topics.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
+import { committerOf } from "../cursors/group-names.js";
 import { unreadAt } from "../cursors/unread.js";
 import type { Queues, QueueTrouble } from "../queues/queues.js";
 import type { LateSchedule, Schedules } from "../schedules/schedules.js";
@@ -23,8 +25,11 @@ const rateMs = 250;
 /** A queue is at `startsMax` from this share on, because starts become free all the time. */
 const fullShare = 0.9;
 
-export interface WatchedCursor extends Pick<CursorDescription, "log" | "name" | "lag" | "deleted"> {
-  /** The records per second that its log gets. */
+/** A cursor, or a consumer group with the sums of its cursors. */
+export interface Reader extends Required<Pick<CursorDescription, "name" | "lag" | "deleted">> {
+  /** Undefined for a group. */
+  readonly log: string | undefined;
+  /** The records per second that its logs get. */
   readonly rate: number;
 }
 
@@ -36,7 +41,9 @@ export interface ReaderFacts {
   readonly troubles: readonly QueueTrouble[];
   /** False if the waiting jobs couldn't be counted in time. */
   readonly areJobsCounted: boolean;
-  readonly cursors: readonly WatchedCursor[];
+  /** The queues that get the jobs of only the first partition of their topic. */
+  readonly partialQueues: readonly Pick<WatchedQueue, "log" | "name">[];
+  readonly readers: readonly Reader[];
   readonly latestSchedule: LateSchedule | undefined;
 }
 
@@ -65,18 +72,42 @@ export async function readerFacts(parts: ReaderParts): Promise<ReaderFacts | und
   await Promise.all([waitFor(clock, reading, { timeoutMs: readMsMax }), sleep(clock, rateMs)]);
   if (!isLeading()) return undefined;
   const seconds = (clock.now() - startMs) / 1000;
-  const cursors = replica.cursors.rows().map(({ log, name, offset }) => {
-    const ends = endsOf(replica, log);
-    const rate = (ends.endOffset - (earlier.get(log) ?? ends).endOffset) / seconds;
-    return { log: replica.logTable.nameOf(log) ?? "", name, rate, ...unreadAt(offset, ends) };
-  });
+  const { logTable } = replica;
+  const watched = watchedQueues(parts, readings ?? []);
   return {
-    cursors,
-    queues: watchedQueues(parts, readings ?? []),
+    readers: readersOf(
+      replica,
+      (log, end) => (end - (earlier.get(log)?.endOffset ?? end)) / seconds,
+    ),
+    queues: watched,
+    partialQueues: queuesOnFirstPartition(
+      watched,
+      (log) => logTable.settingsOf(logTable.find(log) ?? -1)?.partitions ?? 1,
+    ),
     latestSchedule: parts.schedules.latest,
     troubles: queues.troubles(),
     areJobsCounted: readings !== undefined,
   };
+}
+
+function readersOf(replica: Replica, rateOf: (log: number, end: number) => number): Reader[] {
+  const cursors: Reader[] = [];
+  const groups = new Map<string, Reader>();
+  for (const row of replica.cursors.rows()) {
+    const ends = endsOf(replica, row.log);
+    const { lag, deleted = 0 } = unreadAt(row.offset, ends);
+    const rate = rateOf(row.log, ends.endOffset);
+    const name = committerOf(row);
+    if (name === undefined) {
+      const log = replica.logTable.nameOf(row.log) ?? "";
+      cursors.push({ log, name: row.name, lag, deleted, rate });
+      continue;
+    }
+    const sum = groups.get(name) ?? { lag: 0, deleted: 0, rate: 0 };
+    const sums = { lag: sum.lag + lag, deleted: sum.deleted + deleted, rate: sum.rate + rate };
+    groups.set(name, { log: undefined, name, ...sums });
+  }
+  return [...cursors, ...groups.values()];
 }
 
 function endsOf({ logs }: Replica, log: number): Parameters<typeof unreadAt>[1] {

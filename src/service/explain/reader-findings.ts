@@ -1,10 +1,10 @@
 /**
- * The findings about work queues, schedules and cursors. Each kind is one finding, however many of
- * them it concerns, and names the worst ones first.
+ * The findings about work queues, schedules, cursors and groups. Each kind is one finding, however
+ * many of them it concerns, and names the worst ones first.
  */
 import { cursorConcernOf, queuesByConcern } from "../../common/api/attention.js";
 import type { QueueTrouble } from "../queues/queues.js";
-import type { ReaderFacts } from "./reader-facts.js";
+import type { Reader, ReaderFacts } from "./reader-facts.js";
 import type { Finding, FindingCode } from "./types.js";
 import { counted, joined, timeText } from "./types.js";
 
@@ -21,6 +21,7 @@ export function explainReaders(facts: ReaderFacts): Finding[] {
   return [
     ...explainStalled(facts.troubles),
     ...explainWaiting(facts),
+    ...explainPartial(facts),
     ...explainFailed(facts),
     ...explainHeld(facts),
     ...explainSchedules(facts),
@@ -69,6 +70,14 @@ function explainWaiting({ queues, areJobsCounted }: ReaderFacts): Finding[] {
   ];
 }
 
+function explainPartial({ partialQueues: partial }: ReaderFacts): Finding[] {
+  return warning("queue-on-partition", partial, ({ log }) => [
+    `Only the first of a topic's partitions gives jobs to ${namesOf(partial)}.`,
+    "Run a queue of the same name on each partition, or use a topic with one partition. To see " +
+      `the partitions, run proglog topics show ${log}`,
+  ]);
+}
+
 function explainFailed({ queues, troubles }: ReaderFacts): Finding[] {
   const concerns = queuesByConcern(queues);
   const dead = worstFirst(concerns.dead, "dead");
@@ -114,25 +123,39 @@ function explainSchedules({ latestSchedule: latest }: ReaderFacts): Finding[] {
   ]);
 }
 
-function explainCursors({ cursors }: ReaderFacts): Finding[] {
-  const having = (concern: string) =>
-    cursors
-      .filter((cursor) => cursorConcernOf(cursor, cursor.rate) === concern)
-      .map((cursor) => ({ deleted: 0, ...cursor }));
+function explainCursors({ readers }: ReaderFacts): Finding[] {
+  const having = (concern: string): Reader[] =>
+    readers.filter((reader) => cursorConcernOf(reader, reader.rate) === concern);
   const overtaken = worstFirst(having("deleted"), "deleted");
   const behind = worstFirst(having("behind"), "lag");
   return [
-    ...warning("unread-deleted", overtaken, () => [
+    ...warning("unread-deleted", overtaken, ({ log }) => [
       `Retention has deleted ${total(overtaken, "deleted", "record")} that ` +
-        `${namesOf(overtaken, "cursor")} hadn't reached.`,
-      "Move such a cursor to the start of its log with proglog cursors set, or delete it. Let " +
-        "the log keep more.",
+        `${readerNames(overtaken)} hadn't reached.`,
+      log === undefined
+        ? "Start the group's members, or move it with proglog groups reset. Let the topic keep more."
+        : "Move such a cursor to the start of its log with proglog cursors set, or delete it. " +
+          "Let the log keep more.",
     ]),
-    ...warning("reader-behind", behind, (first) => [
-      `Up to ${counted(first.lag, "record")} wait for ${namesOf(behind, "cursor")}.`,
-      "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody uses.",
+    ...warning("reader-behind", behind, ({ log, lag }) => [
+      `Up to ${counted(lag, "record")} wait for ${readerNames(behind)}.`,
+      log === undefined
+        ? "Run proglog groups to see whether each group has members, and whether its lag falls."
+        : "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody uses.",
     ]),
   ];
+}
+
+/** `the group "click stats" and the cursors a/b and a/c`. A group's name can be any text. */
+function readerNames(readers: readonly Reader[]): string {
+  const groups = readers.flatMap(({ log, name }) =>
+    log === undefined ? JSON.stringify(name) : [],
+  );
+  const cursors = readers.flatMap(({ log, name }) => (log === undefined ? [] : `${log}/${name}`));
+  return joined([
+    ...(groups.length > 0 ? [listed(groups, "group")] : []),
+    ...(cursors.length > 0 ? [listed(cursors, "cursor")] : []),
+  ]);
 }
 
 /** One warning about these subjects, if there are any. */
@@ -170,7 +193,14 @@ function command(action: string, { log, name }: Named): string {
 
 /** `the queue a/b`, `the queues a/b and a/c`. */
 function namesOf(subjects: readonly Named[], noun = "queue"): string {
-  const names = subjects.slice(0, namedMax).map(({ log, name }) => `${log}/${name}`);
+  return listed(
+    subjects.map(({ log, name }) => `${log}/${name}`),
+    noun,
+  );
+}
+
+function listed(subjects: readonly string[], noun: string): string {
+  const names = subjects.slice(0, namedMax);
   const rest = subjects.length - names.length;
   const all = joined(rest > 0 ? [...names, `${String(rest)} more`] : names);
   return `the ${noun}${subjects.length === 1 ? "" : "s"} ${all}`;

@@ -42,12 +42,13 @@ export const findingTable = {
   "jobs-wait": "a job has been due for at least a minute, although its queue has workers",
   "queue-limited": "jobs have waited for at least a minute, and their queue is at its limit",
   "queue-paused": "a queue is paused",
+  "queue-on-partition": "a queue gets the jobs of only one of its topic's partitions",
   "jobs-dead": "a queue has jobs that failed permanently",
   "jobs-not-counted": "the leader couldn't count the waiting jobs in time",
   "retention-held": "retention keeps expired records, because a queue hasn't finished them",
   "schedule-late": "the run of a schedule is more than a minute late",
-  "unread-deleted": "retention has deleted records that a cursor hadn't reached",
-  "reader-behind": "a cursor is far behind the end of its log",
+  "unread-deleted": "retention has deleted records that a cursor or a group hadn't reached",
+  "reader-behind": "a cursor or a group is far behind the end of its logs",
 } as const;
 
 export type FindingCode = keyof typeof findingTable;

@@ -65,7 +65,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
         .filter((name) => name.startsWith(prefix) && name > after)
         .sort((one, other) => (one < other ? -1 : 1));
       const page = wanted.slice(0, limit);
-      const logs = page.flatMap((name) => this.#describe(name) ?? []);
+      const logs = page.flatMap((name) => this.describe(name) ?? []);
       if (logs.length === page.length) return { logs, hasMore: wanted.length > limit };
       // A snapshot is being installed. Wait until the installation is complete.
       await this.confirm();
@@ -79,8 +79,14 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     return id !== undefined && logs.has(id) ? id : undefined;
   }
 
+  partitionsOf(name: string): number | undefined {
+    const { logTable } = this.#parts.replica;
+    const { partitions = 1 } = logTable.settingsOf(logTable.find(topicOf(name)) ?? -1) ?? {};
+    return partitions > 1 ? partitions : undefined;
+  }
+
   /** The log as this node knows it. */
-  #describe(name: string): LogDescription | undefined {
+  describe(name: string): LogDescription | undefined {
     const { replica, retention } = this.#parts;
     const { logTable, logs } = replica;
     const id = this.idOf(name);
@@ -90,16 +96,18 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
     const retained = { retentionBytes, retentionMs };
     const indexed = keys === true ? { keys } : {};
-    return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed };
+    const partitions = this.partitionsOf(name);
+    const shared = partitions === undefined ? {} : { partitions };
+    return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed, ...shared };
   }
 
   /** @param id If given, a log with this name and another id counts as unknown. */
   async find(name: string, id?: number): Promise<LogDescription> {
-    const known = this.#describe(name);
+    const known = this.describe(name);
     if (known !== undefined && known.id === (id ?? known.id)) return known;
     checkName(name);
     await this.confirm();
-    const found = this.#describe(name);
+    const found = this.describe(name);
     if (found === undefined) throw unknownLog(`There is no log ${JSON.stringify(name)}.`);
     if (found.id === (id ?? found.id)) return found;
     throw unknownLog(`The log ${JSON.stringify(name)} has the id ${String(found.id)} now.`);
@@ -115,8 +123,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
-    const isNew = this.#describe(name) === undefined && (await this.create(name, settings));
-    const log = this.#describe(name);
+    const isNew = this.describe(name) === undefined && (await this.create(name, settings));
+    const log = this.describe(name);
     if (log === undefined) {
       const detail = "The log was deleted right after it was created.";
       throw new ProglogError("unknown-log", detail, { outcome: isNew ? "applied" : "not_applied" });
@@ -127,7 +135,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       if (settings.keys === false) this.#checkKeysUnused(log.id);
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
     }
-    const changed = this.#describe(name);
+    const changed = this.describe(name);
     return { log: changed?.id === log.id ? changed : log, isNew };
   }
 
@@ -143,7 +151,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
   /** A further partition is created and changed only with its topic. */
   async #putPartition(name: string, settings: LogSettings): Promise<PutLog> {
     await this.confirmLead();
-    const log = this.#describe(name);
+    const log = this.describe(name);
     if (log !== undefined && this.#has(name, settings)) return { log, isNew: false };
     throw onlyWithTopic(name);
   }

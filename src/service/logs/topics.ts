@@ -7,12 +7,16 @@
  */
 import { crc32 } from "node:zlib";
 
-import { partitionName, topicOf } from "../../common/api/log-description.js";
+import { partitionName, partitionOf, topicOf } from "../../common/api/log-description.js";
+import type { In } from "../../common/api/operations.js";
+import { checkRange } from "../../common/api/queues.js";
+import type { TopicDescription, TopicsPage } from "../../common/api/topics.js";
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { noLeaderError } from "../leader.js";
+import { pageByName } from "../paging.js";
 import { checkName, checkSettings, given } from "./replicated-logs.js";
 import type { ReplicatedLogs } from "./replicated-logs.js";
 
@@ -77,6 +81,56 @@ export class Topics {
     return { name, partitions: logTable.partitionsOf(log), config, retentionBytes, retentionMs };
   }
 
+  /** Lists the topics that the caller may see. @throws ProglogError cannot-confirm */
+  async list(request: In<"listTopics">, isVisible: (log: string) => boolean): Promise<TopicsPage> {
+    const { prefix = "", limit } = request;
+    checkRange("limit", limit);
+    await this.#installed();
+    const { logTable } = this.#replica;
+    const names = logTable
+      .all()
+      .flatMap((log) => logTable.nameOf(log) ?? [])
+      .filter((name) => name.startsWith(prefix));
+    const { page, next } = pageByName(names, request, (name) => {
+      const item = isVisible(name) ? this.#describe(name) : undefined;
+      return item && { item, weight: item.partitions.length + Object.keys(item.config).length };
+    });
+    return { topics: page, next };
+  }
+
+  /** @throws ProglogError invalid-request, unknown-log, cannot-confirm */
+  async find(name: string): Promise<TopicDescription> {
+    checkName(name, "topic");
+    await this.#installed();
+    if (this.get(name) === undefined) await this.#logs.confirm();
+    const found = this.#describe(name);
+    if (found === undefined) throw unknownTopic(name);
+    return found;
+  }
+
+  /** While a snapshot is being installed, the table still has the earlier logs. Waits for that. */
+  async #installed(): Promise<void> {
+    const replica = this.#replica;
+    while (!replica.logTable.all().every((log) => replica.logs.has(log)))
+      await this.#logs.confirm();
+  }
+
+  #describe(name: string): TopicDescription | undefined {
+    const { partitions: ids = [], config = {} } = this.get(name) ?? {};
+    const logs = ids.flatMap((_, at) => this.#logs.describe(partitionName(name, at)) ?? []);
+    if (logs[0] === undefined) return undefined;
+    const { startOffset: _start, endOffset: _end, partitions: _count, ...first } = logs[0];
+    return {
+      ...first,
+      records: logs.reduce((sum, log) => sum + log.endOffset - log.startOffset, 0),
+      bytes: logs.reduce((sum, log) => sum + log.bytes, 0),
+      config,
+      partitions: logs.map(({ name: log, id, startOffset, endOffset, bytes }) => {
+        return { partition: partitionOf(log), log, id, startOffset, endOffset, bytes };
+      }),
+    };
+  }
+
   /** The id of a partition's log. */
   logOf(topic: string, partition: number): number | undefined {
     if (topic.includes("~")) return undefined;
@@ -86,8 +140,7 @@ export class Topics {
   partitionOf(log: number): { readonly topic: string; readonly partition: number } | undefined {
     const name = this.#replica.logTable.nameOf(log);
     if (name === undefined) return undefined;
-    const topic = topicOf(name);
-    return { topic, partition: Number(name.slice(topic.length + 1)) };
+    return { topic: topicOf(name), partition: partitionOf(name) };
   }
 
   /**
@@ -193,9 +246,7 @@ export class Topics {
   #changeable(name: string): Topic & { readonly log: number } {
     const topic = this.get(name);
     const [log] = topic?.partitions ?? [];
-    if (topic === undefined || log === undefined) {
-      throw unknownLog(`There is no topic ${JSON.stringify(name)}.`);
-    }
+    if (topic === undefined || log === undefined) throw unknownTopic(name);
     if (name === defaultLogName) throw readOnly();
     return { ...topic, log };
   }
@@ -230,6 +281,10 @@ export class Topics {
 export function stampOf({ partitions: [log], config, retentionBytes, retentionMs }: Topic): string {
   const settings = Object.entries(config).sort(([one], [other]) => (one < other ? -1 : 1));
   return JSON.stringify([log, retentionBytes, retentionMs, settings]);
+}
+
+export function unknownTopic(name: string): ProglogError {
+  return unknownLog(`There is no topic ${JSON.stringify(name)}.`);
 }
 
 async function nothing(): Promise<void> {

@@ -174,7 +174,7 @@ test("a backup of one log says that its topic has other partitions", async () =>
   const words = ["backup", join(cluster.directory, "partly.backup"), "--log", "partly"];
   const server = ["--server", cluster.node(0).rpcAddr];
   const { stderr } = await promisify(execFile)(process.execPath, [bin, ...words, ...server]);
-  expect(stderr).toContain("only one partition of the topic partly");
+  expect(stderr).toContain("only partition 0 of the topic partly");
 });
 
 test("kcat and both Python clients go on where the one before has stopped", async (context) => {

@@ -12,7 +12,7 @@ import { UsageError } from "../../../agent/options/usage-error.js";
 import { pauseBeforeTry } from "../../../client/core/try-pause.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
-import { topicOf } from "../../../common/api/log-description.js";
+import { partitionOf, topicOf } from "../../../common/api/log-description.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -253,7 +253,8 @@ async function warnOfPartitions({ options, source, note }: Copying): Promise<voi
   const topic = topicOf(options.logName ?? "");
   const { names } = await source.others(`${topic}~`);
   if (names.length === 0 && topic === options.logName) return;
-  note(`This backup has only one partition of the topic ${topic}. Use --all to save all of them.`);
+  const what = `only partition ${partitionOf(options.logName ?? "")} of the topic ${topic}`;
+  note(`This backup has ${what}. Use --all to save all partitions.`);
 }
 
 interface Range {

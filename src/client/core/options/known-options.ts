@@ -27,8 +27,11 @@ export function refuseUnknownOptions(options: unknown, known: readonly string[])
 
 const ports = { clock: ["now", "setTimer"], random: ["next", "uuid"] } as const;
 
-/** Checks the options `clock` and `random`. @throws ProglogError `invalid-request` */
+/** Checks the options `clock`, `random` and `onWarning`. @throws ProglogError `invalid-request` */
 export function checkPorts(options: object): void {
+  if (!["undefined", "function"].includes(typeof Reflect.get(options, "onWarning"))) {
+    throw new ProglogError("invalid-request", "Option onWarning must be a function.");
+  }
   for (const [name, methods] of Object.entries(ports)) {
     const given: unknown = Reflect.get(options, name);
     if (given === undefined) continue;

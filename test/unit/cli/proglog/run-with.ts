@@ -25,6 +25,7 @@ export async function runWith(
   const whole = {
     status: async () => ({}),
     cursors: async () => [{ name: "x", holder: null }],
+    logs: async () => [],
     close: async () => undefined,
     log: (): object => whole,
     ...client,

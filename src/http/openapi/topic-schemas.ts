@@ -1,0 +1,81 @@
+/** The schemas of topics and consumer groups (common/api/topics.ts). */
+import { groupStates } from "../../common/api/topics.js";
+import { integer, schema, text } from "./description.js";
+
+const integerOrNull = { ...integer, type: ["integer", "null"] } as const;
+const textOrNull = { type: ["string", "null"] } as const;
+const deleted = { ...integer, description: "Number of unread records that were deleted, if any" };
+
+function fields(required: object, optional: object = {}): object {
+  const properties = { ...required, ...optional };
+  return { type: "object", required: Object.keys(required), properties };
+}
+
+function listOf(items: object): object {
+  return { type: "array", items };
+}
+
+export const topicSchemas = {
+  Topic: fields(
+    {
+      name: text,
+      id: { ...integer, description: "The id of its first log" },
+      records: { ...integer, description: "Number of records in all partitions" },
+      bytes: { ...integer, description: "Bytes of all partitions on disk" },
+      retentionBytes: { ...integer, description: "For each partition; 0 keeps everything" },
+      retentionMs: { ...integer, description: "0 keeps everything" },
+      config: { type: "object", additionalProperties: text, description: "Kafka's settings" },
+      partitions: listOf(
+        fields({
+          ...{ partition: integer, log: text, id: integer },
+          ...{ startOffset: integer, endOffset: integer, bytes: integer },
+        }),
+      ),
+    },
+    { keys: { const: true, description: "Its records can be read by key" } },
+  ),
+  GroupSummary: fields(
+    {
+      name: text,
+      state: { enum: groupStates },
+      memberCount: integer,
+      lag: { ...integer, description: "Unread records in the partitions that have an offset" },
+      topics: listOf(fields({ topic: text, lag: integer })),
+    },
+    { deleted },
+  ),
+  Group: {
+    allOf: [
+      schema("GroupSummary"),
+      fields({
+        protocol: { ...text, description: "How the members share partitions, if it is stable" },
+        members: listOf(
+          fields({
+            ...{ id: text, instanceId: textOrNull, clientId: text, host: text },
+            assigned: listOf(fields({ topic: text, partitions: listOf(integer) })),
+          }),
+        ),
+        partitions: listOf(
+          fields(
+            {
+              ...{ topic: text, partition: integer, log: text, endOffset: integer },
+              offset: { ...integerOrNull, description: "null if the group has no offset here" },
+              lag: integerOrNull,
+              movedAt: { ...textOrNull, format: "date-time" },
+              member: { ...textOrNull, description: "The id of the member that reads it" },
+            },
+            { deleted },
+          ),
+        ),
+      }),
+    ],
+  },
+  GroupReset: fields({
+    group: text,
+    topic: text,
+    isNew: { type: "boolean", description: "The group had no offsets in this topic" },
+    partitions: listOf(
+      fields({ partition: integer, before: integerOrNull, offset: integer, lag: integer }),
+    ),
+  }),
+} as const;

@@ -1,0 +1,206 @@
+/**
+ * Consumer groups as operators see them: each with its members, and its offsets in all partitions.
+ * Only the leader answers, because only it knows the members. It needn't have a Kafka port.
+ *
+ * Invariant: a caller learns nothing about the topics that it may not read. It sees members only if
+ * it may read everything that they work on, because a member's id is enough to act as that member.
+ */
+import { partitionName, topicOf } from "../../common/api/log-description.js";
+import type { In } from "../../common/api/operations.js";
+import { checkRange } from "../../common/api/queues.js";
+import type {
+  GroupDescription,
+  GroupMember,
+  GroupPartition,
+  GroupsPage,
+  GroupSummary,
+} from "../../common/api/topics.js";
+import { ProglogError } from "../../common/errors.js";
+import type { Replica } from "../../replica/replica.js";
+import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { noLeaderError } from "../leader.js";
+import type { Topics } from "../logs/topics.js";
+import { pageByName } from "../paging.js";
+import { assignedIn } from "./assignment.js";
+import type { Attendance } from "./group-members.js";
+import { checkGroupName, cursorNameOf, groupOf } from "./group-names.js";
+import type { GroupOffsets } from "./group-offsets.js";
+import { unreadAt } from "./unread.js";
+
+/** A client chooses its id and its instance id, and each can have 32 KiB. */
+const shownCharactersMax = 255;
+/** The work of looking at one cursor. */
+const cursorWork = 0.2;
+
+/** The logs that a caller may read. */
+export interface Sight {
+  readonly has: (log: string) => boolean;
+  /** True if that is all logs. */
+  readonly isWhole: boolean;
+}
+
+export interface GroupsParts {
+  readonly replica: Replica;
+  readonly topics: Pick<Topics, "get" | "logOf">;
+  readonly offsets: GroupOffsets;
+}
+
+/** What the leader has about one group. */
+interface Known {
+  readonly name: string;
+  /** All cursors with its name, even those of other readers. */
+  readonly rows: readonly CursorRow[];
+  /** Undefined if it has no members. */
+  readonly attendance: Attendance | undefined;
+}
+
+export class Groups {
+  readonly #parts: GroupsParts;
+
+  constructor(parts: GroupsParts) {
+    this.#parts = parts;
+  }
+
+  /** @throws ProglogError invalid-request, no-leader, no-quorum, unavailable */
+  async list(request: In<"listGroups">, sight: Sight): Promise<GroupsPage> {
+    const { offsets } = this.#parts;
+    const { log: wanted } = request;
+    checkRange("limit", request.limit);
+    await this.#confirm();
+    const rows = this.#rowsByName();
+    const names = [...rows.keys()].flatMap((name) => groupOf(name) ?? []);
+    const attendances = offsets.members.attendances();
+    const all = new Set([...names, ...attendances.names()]);
+    const { page, next } = pageByName([...all], request, (name) => {
+      const attendance = attendances.of(name);
+      const known = { name, rows: rows.get(cursorNameOf(name)) ?? [], attendance };
+      const item = this.#summaryOf(known, sight);
+      const isWanted = wanted === undefined || item?.topics.some(({ topic }) => topic === wanted);
+      return item !== undefined && isWanted === true
+        ? { item, weight: item.topics.length }
+        : undefined;
+    });
+    return { groups: page, next };
+  }
+
+  /** @throws ProglogError unknown-cursor, and the errors of `list`. */
+  async find(name: string, sight: Sight): Promise<GroupDescription> {
+    checkGroupName(name);
+    await this.#confirm();
+    const rows = this.#rowsByName().get(cursorNameOf(name)) ?? [];
+    const attendance = this.#parts.offsets.members.attendances().of(name);
+    const summary = this.#summaryOf({ name, rows, attendance }, sight);
+    if (summary === undefined) {
+      throw new ProglogError("unknown-cursor", `There is no group ${JSON.stringify(name)}.`);
+    }
+    const places = summary.topics.flatMap(({ topic }) => this.#partitionsOf(name, topic));
+    const isShown = attendance !== undefined && isOpenTo(attendance, sight);
+    const { members, owners } = membersOf(isShown ? attendance : undefined, places);
+    const partitions = places.map((one) => ({ ...one, member: owners.get(one.log) ?? null }));
+    const protocol = attendance?.isStable === true ? shortened(attendance.protocol) : "";
+    return { ...summary, protocol, members, partitions };
+  }
+
+  async #confirm(): Promise<void> {
+    const { replica, offsets } = this.#parts;
+    await offsets.confirm();
+    await replica.budget.lane("reads").take(replica.cursors.size * cursorWork);
+    if (!replica.isLeader) throw noLeaderError(replica);
+  }
+
+  #rowsByName(): Map<string, CursorRow[]> {
+    const byName = new Map<string, CursorRow[]>();
+    for (const row of this.#parts.replica.cursors.rows()) {
+      const rows = byName.get(row.name) ?? [];
+      rows.push(row);
+      byName.set(row.name, rows);
+    }
+    return byName;
+  }
+
+  /** Undefined if there is no such group, as far as this caller can see. */
+  #summaryOf({ name, rows, attendance }: Known, sight: Sight): GroupSummary | undefined {
+    const { logTable, logs } = this.#parts.replica;
+    const topicAt = ({ log }: CursorRow): string => topicOf(logTable.nameOf(log) ?? "");
+    const seats = attendance?.seats ?? [];
+    const used = new Set([
+      ...rows.filter(({ commit }) => commit !== undefined).map(topicAt),
+      ...seats.flatMap(({ profile }) => profile.topics ?? []),
+    ]);
+    const shown = [...used]
+      .filter((topic) => sight.has(topic) && this.#parts.topics.logOf(topic, 0) !== undefined)
+      .sort();
+    if (shown.length === 0 && (attendance === undefined || !sight.isWhole)) return undefined;
+    const lags = new Map(shown.map((topic) => [topic, 0]));
+    let [lag, deleted] = [0, 0];
+    for (const row of rows) {
+      const topic = topicAt(row);
+      const before = lags.get(topic);
+      if (before === undefined) continue;
+      const unread = unreadAt(row.offset, logs.stateOf(row.log));
+      lags.set(topic, before + unread.lag);
+      lag += unread.lag;
+      deleted += unread.deleted ?? 0;
+    }
+    const state =
+      attendance === undefined ? "empty" : attendance.isStable ? "stable" : "rebalancing";
+    const topics = Array.from(lags, ([topic, count]) => ({ topic, lag: count }));
+    return { name, state, memberCount: seats.length, lag, ...(deleted > 0 && { deleted }), topics };
+  }
+
+  #partitionsOf(group: string, topic: string): Place[] {
+    const { replica, topics } = this.#parts;
+    const name = cursorNameOf(group);
+    return (topics.get(topic)?.partitions ?? []).map((id, partition) => {
+      const ends = replica.logs.stateOf(id);
+      const log = partitionName(topic, partition);
+      const place = { topic, partition, log, endOffset: ends.endOffset };
+      const row = replica.cursors.find(id, name);
+      if (row === undefined) return { ...place, offset: null, lag: null, movedAt: null };
+      const movedAt = new Date(row.movedMs).toISOString();
+      return { ...place, offset: row.offset, ...unreadAt(row.offset, ends), movedAt };
+    });
+  }
+}
+
+type Place = Omit<GroupPartition, "member">;
+
+/** The same rule as for Kafka's clients (kafka/groups/group.ts). */
+function isOpenTo({ seats }: Attendance, sight: Sight): boolean {
+  return (
+    sight.isWhole ||
+    seats.every(({ profile }) => profile.topics?.every(sight.has) ?? !profile.isUnlimited)
+  );
+}
+
+/**
+ * The members, and the id of the one that reads each log. Each of the group's partitions counts at
+ * most once, so the answer stays small whatever the members have assigned.
+ */
+function membersOf(
+  attendance: Attendance | undefined,
+  places: readonly Place[],
+): { readonly members: GroupMember[]; readonly owners: ReadonlyMap<string, string> } {
+  const free = new Set(places.map(({ log }) => log));
+  const owners = new Map<string, string>();
+  const members = (attendance?.seats ?? []).map(({ id, profile, assignment }) => {
+    const given = attendance?.isStable === true && profile.topics !== undefined;
+    const assigned = Array.from(given ? assignedIn(assignment) : [], ([topic, all]) => {
+      const partitions = all.filter((partition) => free.delete(partitionName(topic, partition)));
+      for (const partition of partitions) owners.set(partitionName(topic, partition), id);
+      return { topic, partitions: partitions.sort((one, other) => one - other) };
+    });
+    return {
+      id,
+      instanceId: profile.instanceId === null ? null : shortened(profile.instanceId),
+      clientId: shortened(profile.clientId),
+      host: profile.clientHost,
+      assigned: assigned.filter(({ partitions }) => partitions.length > 0),
+    };
+  });
+  return { members, owners };
+}
+
+function shortened(text: string): string {
+  return text.slice(0, shownCharactersMax);
+}
