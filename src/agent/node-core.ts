@@ -17,6 +17,7 @@ import { promotionBlock } from "../membership/voters.js";
 import type { Logger } from "../observability/logger.js";
 import { raftDefaults } from "../raft/index.js";
 import type { Member, RaftOptions } from "../raft/index.js";
+import { Compression } from "../replica/compression.js";
 import { openReplica } from "../replica/open-replica.js";
 import { replicaDefaults } from "../replica/options.js";
 import type { ReplicaOptions } from "../replica/options.js";
@@ -59,6 +60,7 @@ import { Tickets } from "../service/tickets.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
+import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
 import { DamageError } from "../storage/damage.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 import { logEvents } from "./membership-log.js";
@@ -72,6 +74,8 @@ import type { NodeOptions } from "./options/options.js";
  * ticks, two nodes get the same timeout less often.
  */
 const ticksPerHeartbeat = 4;
+/** Each spare file of the Raft log stays open. */
+const spareFilesMax = 16;
 const autopilotIntervalMs = 200;
 /** How often a leader checks whether it can delete the oldest segments. */
 const retentionLookMs = 1000;
@@ -118,6 +122,7 @@ export interface NodeCoreParts {
   readonly random: Random;
   readonly logger: Logger;
   readonly observer: NodeObserver;
+  readonly compressBlock: CompressBlock;
   readonly options: NodeOptions;
   /** How often to check the members for the membership history. 0 keeps no history. */
   readonly membershipLookMs: number;
@@ -198,6 +203,7 @@ export class NodeCore {
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
   #trims: LogTrims | undefined;
+  #compression: Compression | undefined;
   readonly #stopping = new AbortController();
   readonly #membership: OwnMembership;
   #reportFailure: (error: Error) => void = () => undefined;
@@ -305,6 +311,9 @@ export class NodeCore {
   /** The share of the recent time in which the event loop was busy, from 0 to 1. */
   get busyShare(): number {
     return this.#parts.busyShare?.() ?? 0;
+  /** Plain bytes of the sealed segments that wait to be compressed. */
+  get uncompressedBytes(): number {
+    return this.#compression?.pendingBytes ?? 0;
   }
 
   /** Starts the node. It joins a cluster, or makes sure that the members know its address. */
@@ -314,6 +323,8 @@ export class NodeCore {
     this.#watch.start();
     this.#startRepair();
     this.#startRetention();
+    if (this.#parts.options.compress) this.#startCompression();
+    if (this.#parts.options.kafkaAddr !== undefined) this.replica.times.start();
     this.#membership.start();
   }
 
@@ -487,6 +498,19 @@ export class NodeCore {
     scrub.start();
   }
 
+  #startCompression(): void {
+    const { replica } = this;
+    this.#compression = new Compression({
+      ...this.#parts,
+      logs: replica.logs,
+      format: () => replica.formats.applied,
+      checkpoint: async (isWanted) => replica.checkpoint(isWanted),
+      bytesPerSecond: this.#parts.options.compressBytesPerSecond,
+      signal: this.#stopping.signal,
+    });
+    this.#compression.start();
+  }
+
   #startRetention(): void {
     const { clock, logger, options } = this.#parts;
     const { replica } = this;
@@ -571,6 +595,11 @@ async function openNodeReplica(parts: NodeCoreParts): Promise<Replica> {
     raftLogOptions: {
       ...raftLogDefaults,
       fileBytes: options.raftLogFileBytes,
+      // As many as one checkpoint may free.
+      spareCount: Math.min(
+        spareFilesMax,
+        Math.ceil(options.checkpointBytes / options.raftLogFileBytes) + 1,
+      ),
       mustExist: hasLog,
     },
     commitLogOptions: {

@@ -30,6 +30,7 @@ import { onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
+import { compressInPool } from "../storage/commit-log/compressed-file.js";
 import { DamageError, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
@@ -385,6 +386,7 @@ class Node implements RunningNode {
       resolve: resolveAll,
       logger: this.#logger,
       observer,
+      compressBlock: compressInPool,
       options: this.#options,
       membershipLookMs,
       certificate: this.#security.expiring,

@@ -35,6 +35,7 @@ export type LaneName =
   | "reads"
   | "conditions"
   | "key-indexes"
+  | "key-merges"
   | "queues"
   | "schedules"
   | "background";

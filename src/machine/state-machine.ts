@@ -161,8 +161,8 @@ export class StateMachine {
     this.#table = new LogTable(checkpoint.named);
     this.#position = checkpoint.named?.position;
     const { nextCursor = 1 } = checkpoint.named ?? {};
-    const boundsOf = (log: number): LogState | undefined =>
-      logs.has(log) ? logs.stateOf(log) : undefined;
+    const boundsOf = (log: number): Omit<LogState, "segments"> | undefined =>
+      logs.has(log) ? logs.boundsOf(log) : undefined;
     this.#cursors = new CursorTable(
       checkpoint.cursors,
       nextCursor,
@@ -487,7 +487,7 @@ export class StateMachine {
         log,
         Math.max(forcedOffset, Math.min(startOffset, this.#queues.firstKept(log))),
       );
-      this.#queues.trimmed(log, this.#logs.stateOf(log).startOffset);
+      this.#queues.trimmed(log, this.#logs.boundsOf(log).startOffset);
       changed.push(log);
     }
     return { changed };

@@ -157,6 +157,11 @@ export class Checkpointer {
     return this.#saved;
   }
 
+  /** The newest checkpoint that this process has saved. */
+  get saved(): Checkpoint | undefined {
+    return this.#saved;
+  }
+
   async #idle(): Promise<void> {
     while (this.#running !== undefined) await this.#running.catch(() => undefined);
   }

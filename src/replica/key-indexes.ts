@@ -2,11 +2,12 @@
  * The key indexes of a node's logs (storage/keys/key-index.ts): which logs have an index, and when
  * each index is opened, extended and closed.
  *
- * An index is built in the background, and never delays an append. An index that nobody uses takes
- * no memory.
+ * An index is built in the background, and never delays an append. It stays open as long as its log
+ * keeps it, so that no record is read twice. All indexes share limits on memory and on open files.
  */
 import { setRoutineTimer } from "../common/clock.js";
 import type { Clock, Timer } from "../common/clock.js";
+import { ConcurrencyLimit } from "../common/concurrency-limit.js";
 import { ProglogError } from "../common/errors.js";
 import type { WorkBudget } from "../common/work-budget.js";
 import type { RecordBatch } from "../common/record.js";
@@ -14,15 +15,17 @@ import type { Logger } from "../observability/logger.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { Disk } from "../storage/disk/disk.js";
 import { KeyIndex } from "../storage/keys/key-index.js";
+import { OpenRuns } from "../storage/keys/key-run.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
-  readonly logs: Pick<CommitLogs, "has" | "at" | "default" | "onRecords">;
+  readonly logs: Pick<CommitLogs, "has" | "at" | "boundsOf" | "onRecords">;
   readonly clock: Clock;
   readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "warn">;
   /** Numbers of the logs that keep an index by key; 0 is the default log. */
   readonly kept: () => readonly number[];
+  readonly keeps: (log: number) => boolean;
   readonly options: { readonly recentKeysMax: number };
 }
 
@@ -33,13 +36,14 @@ export const keysDirectory = "keys";
 const lookMs = 1000;
 /** How long to wait after a fault, such as a full disk. */
 const retryMs = 10_000;
-/** An index is closed if it hasn't been used for this long. */
+/** An index closes its files if it hasn't been used for this long. */
 const restMs = 60_000;
-/** Maximum number of keys that all indexes keep in memory before they write some to disk. */
-const memoryMax = 256 * 1024;
-
-/** Maximum number of indexes that stay open, each with a few files. */
-const openedMax = 100;
+/** All indexes together keep this many times `recentKeysMax` keys in memory. */
+const memoryFactor = 8;
+/** Maximum number of open files of all indexes, apart from those that are being read. */
+const openRunsMax = 256;
+/** An index that lacks fewer records catches up in a moment, so it doesn't count as being built. */
+const buildingCountMin = 100_000;
 
 interface Opened {
   readonly index: KeyIndex;
@@ -49,8 +53,16 @@ interface Opened {
 export class KeyIndexes {
   readonly #parts: KeyIndexesParts;
   readonly #opened = new Map<number, Opened>();
+  readonly #openRuns = new OpenRuns(openRunsMax);
+  /** With two places, a long merge doesn't hold up the short ones of other logs. */
+  readonly #merges = new ConcurrencyLimit({ placesMax: 2, waitingMax: Infinity });
+  /** About how many keys all indexes have in memory. */
+  #memoryCount = 0;
+  #shrinking: Promise<void> | undefined;
+  /** When to try again to free memory, after a fault. */
+  #writesAtMs = 0;
   readonly #opening = new Map<number, Promise<KeyIndex>>();
-  /** Logs whose index is known to have all records, whether it's open or closed. */
+  /** Logs whose index had all records after their last append. */
   readonly #complete = new Set<number>();
   /** Logs whose index may have files. Undefined until the directory has been read. */
   #stored: Set<number> | undefined;
@@ -90,7 +102,7 @@ export class KeyIndexes {
   }
 
   /**
-   * Completes the indexes that lack records, one after the other, closes unused ones, and deletes
+   * Completes the indexes that lack records, one after the other, lets unused ones rest, and deletes
    * those whose log no longer keeps an index.
    */
   async #look(): Promise<void> {
@@ -99,12 +111,17 @@ export class KeyIndexes {
     const stored = this.#stored;
     const kept = new Set(this.#parts.kept());
     const nowMs = this.#parts.clock.now();
-    for (const [log, { index, usedMs }] of this.#opened) {
-      const isUsed = kept.has(log) && nowMs - usedMs < restMs && this.#opened.size <= openedMax;
-      if (isUsed) continue;
-      this.#opened.delete(log);
-      await index.close();
-      stored.add(log);
+    for (const [log, opened] of this.#opened) {
+      if (!kept.has(log)) {
+        this.#opened.delete(log);
+        await opened.index.close();
+        stored.add(log);
+      } else if (nowMs - opened.usedMs >= restMs) {
+        opened.usedMs = nowMs;
+        // A merge that has failed is tried again.
+        opened.index.merge();
+        await opened.index.rest();
+      }
     }
     for (const log of stored) {
       if (kept.has(log) || this.#opened.has(log)) continue;
@@ -112,11 +129,80 @@ export class KeyIndexes {
       stored.delete(log);
       this.#complete.delete(log);
     }
-    for (const log of kept) {
-      if (this.#isClosed) return;
-      const isDue = !this.#complete.has(log) && nowMs >= (this.#retryMs.get(log) ?? 0);
-      if (isDue) await this.#follow(log);
+    // After a start, opening an index shows what it really lacks.
+    for (const log of stored) {
+      const isDue = !this.#opened.has(log) && nowMs >= (this.#retryMs.get(log) ?? 0);
+      if (isDue) await this.open(log).catch((error: unknown) => this.#retryLater(log, error));
     }
+    await this.#shrink();
+    // The short ones first, so that they don't wait for an index that takes minutes.
+    const lacking = [...kept].filter((log) => !this.#complete.has(log) || this.#lagOf(log) > 0);
+    const lags = new Map(lacking.map((log) => [log, this.#lagOf(log)]));
+    for (const [log, lag] of [...lags].sort(([, one], [, other]) => one - other)) {
+      if (this.#isClosed || this.#memoryCount > 2 * this.#memoryMax) return;
+      if (nowMs < (this.#retryMs.get(log) ?? 0)) continue;
+      await this.#follow(log);
+      this.#memoryCount += Math.min(lag, this.#parts.options.recentKeysMax);
+      if (this.#memoryCount > this.#memoryMax) await this.#shrink();
+    }
+  }
+
+  get #memoryMax(): number {
+    return memoryFactor * this.#parts.options.recentKeysMax;
+  }
+
+  /** If the indexes have too many keys in memory, the largest ones write theirs. Never rejects. */
+  async #shrink(): Promise<void> {
+    this.#shrinking ??= this.#writeLargest()
+      .catch((error: unknown) => this.#pauseWriting(error))
+      .finally(() => {
+        this.#shrinking = undefined;
+      });
+    await this.#shrinking;
+  }
+
+  #pauseWriting(error: unknown): void {
+    this.#warn(error);
+    this.#writesAtMs = this.#parts.clock.now() + retryMs;
+  }
+
+  async #writeLargest(): Promise<void> {
+    if (this.#parts.clock.now() < this.#writesAtMs) return;
+    const indexes = Array.from(this.#opened.values(), ({ index }) => index);
+    const count = (): number => indexes.reduce((sum, index) => sum + index.memoryCount, 0);
+    this.#memoryCount = count();
+    const wanted = this.#memoryMax * 0.75;
+    if (this.#memoryCount <= wanted) return;
+    for (const index of indexes.sort((one, other) => other.memoryCount - one.memoryCount)) {
+      if (this.#memoryCount <= wanted || this.#isClosed) break;
+      const { memoryCount } = index;
+      await index.shrink();
+      this.#memoryCount -= memoryCount;
+    }
+    this.#memoryCount = count();
+  }
+
+  /** The number of records that a log's index lacks. If it isn't open yet, that may be too many. */
+  #lagOf(log: number): number {
+    const { logs } = this.#parts;
+    if (!logs.has(log)) return 0;
+    const { startOffset, endOffset } = logs.boundsOf(log);
+    return endOffset - Math.max(startOffset, this.#opened.get(log)?.index.to ?? 0);
+  }
+
+  /** How far a log's index has come, if it is still being built. */
+  indexedOffset(log: number): number | undefined {
+    // Just after a start, nobody knows yet what the files of an index cover.
+    const isUnknown = !this.#opened.has(log) && this.#stored?.has(log) !== false;
+    const lag = isUnknown || !this.#parts.keeps(log) ? 0 : this.#lagOf(log);
+    const countMin = Math.min(buildingCountMin, this.#memoryMax);
+    return lag < countMin ? undefined : this.#parts.logs.boundsOf(log).endOffset - lag;
+  }
+
+  /** The indexes that are still being built, and how many records each lacks. */
+  building(): { readonly log: number; readonly lag: number }[] {
+    const logs = this.#parts.kept().filter((log) => this.indexedOffset(log) !== undefined);
+    return logs.map((log) => ({ log, lag: this.#lagOf(log) }));
   }
 
   async #follow(log: number): Promise<void> {
@@ -125,9 +211,13 @@ export class KeyIndexes {
       this.#complete.add(log);
       this.#retryMs.delete(log);
     } catch (error) {
-      this.#warn(error);
-      this.#retryMs.set(log, this.#parts.clock.now() + retryMs);
+      this.#retryLater(log, error);
     }
+  }
+
+  #retryLater(log: number, error: unknown): void {
+    this.#warn(error);
+    this.#retryMs.set(log, this.#parts.clock.now() + retryMs);
   }
 
   /**
@@ -159,18 +249,20 @@ export class KeyIndexes {
     try {
       const index = await KeyIndex.open({
         disk,
+        open: this.#openRuns,
+        merges: this.#merges,
         directory: directoryOf(log),
         log: {
           get startOffset() {
-            return logs.has(log) ? logs.at(log).startOffset : 0;
+            return logs.has(log) ? logs.boundsOf(log).startOffset : 0;
           },
           get endOffset() {
-            return logs.has(log) ? logs.at(log).endOffset : 0;
+            return logs.has(log) ? logs.boundsOf(log).endOffset : 0;
           },
           read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
         },
         recentMax: this.#parts.options.recentKeysMax,
-        lane: this.#parts.budget.lane("key-indexes"),
+        budget: this.#parts.budget,
         onFault: (error) => {
           this.#warn(error);
         },
@@ -186,19 +278,19 @@ export class KeyIndexes {
   #added(log: number, batch: RecordBatch): void {
     const opened = this.#opened.get(log);
     if (opened === undefined) {
-      this.#complete.delete(log);
+      // The index of a new log starts at once, while the records are still in memory.
+      if (batch.offset === 0 && this.#parts.keeps(log)) void this.#follow(log);
       return;
     }
     const { index } = opened;
     opened.usedMs = this.#parts.clock.now();
+    // If the disk can't keep up, the records are indexed later.
+    if (this.#memoryCount > 2 * this.#memoryMax) return;
     index.add(batch);
     // An index that was incomplete before is already catching up, or waits after a fault.
     if (index.to < batch.offset + batch.count && this.#complete.delete(log)) void this.#follow(log);
-    if (index.memoryCount > memoryMax / this.#opened.size) {
-      index.shrink().catch((error: unknown) => {
-        this.#warn(error);
-      });
-    }
+    this.#memoryCount += batch.count;
+    if (this.#memoryCount > this.#memoryMax) void this.#shrink();
   }
 
   async close(): Promise<void> {
@@ -207,6 +299,7 @@ export class KeyIndexes {
     await Promise.allSettled(this.#opening.values());
     await Promise.all(Array.from(this.#opened.values(), async ({ index }) => index.close()));
     await this.#looking;
+    await this.#shrinking;
   }
 }
 

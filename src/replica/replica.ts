@@ -17,6 +17,7 @@ import type { AnswerOf, ChangeOf, TableName } from "../machine/table.js";
 import { hasQuorum } from "../raft/index.js";
 import type { ConfigurationChange, Event, NodeId, RaftStatus } from "../raft/index.js";
 import { formatWithLogs, formatWithQueues } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
@@ -33,6 +34,7 @@ import { cannotConfirm } from "./reads.js";
 import { refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
+import { SegmentTimes } from "./segment-times.js";
 import type { SnapshotPort } from "./snapshot/snapshot-installing.js";
 import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js";
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
@@ -67,6 +69,8 @@ export class Replica {
   readonly addresses: AddressBook;
   /** Where records with a key are, for logs that keep an index by key. */
   readonly keys: KeyIndexes;
+  /** The highest record time of each sealed segment, for Kafka's search by time. */
+  readonly times: SegmentTimes;
   /** The time of the event loop, which all long work of the process shares. */
   readonly budget: WorkBudget;
   readonly #parts: ReplicaParts;
@@ -99,7 +103,12 @@ export class Replica {
       await this.#command(frameKinds.format, { format });
       parts.logger.info({ format }, "format-raised");
     });
-    this.keys = new KeyIndexes({ ...parts, kept: () => this.logTable.withKeys() });
+    this.keys = new KeyIndexes({
+      ...parts,
+      kept: () => this.logTable.withKeys(),
+      keeps: (log) => this.logTable.settingsOf(log)?.keys === true,
+    });
+    this.times = new SegmentTimes(parts);
     this.#leading = new Leading(() =>
       this.isLeader && this.hasAppliedInTerm ? this.term : undefined,
     );
@@ -521,6 +530,13 @@ export class Replica {
     });
   }
 
+  /** The newest checkpoint that this process has saved. With `isWanted`, it first takes one. */
+  async checkpoint(isWanted: boolean): Promise<Checkpoint | undefined> {
+    const { checkpointer } = this.#loop;
+    const takesOne = isWanted && !this.#loop.isStopped;
+    return takesOne ? checkpointer.atLeast(this.appliedIndex) : checkpointer.saved;
+  }
+
   /** A write or a sync has failed: the node stops permanently (ADR-0004). */
   ioFailed(error: Error): void {
     this.#loop.fail(error);
@@ -528,8 +544,8 @@ export class Replica {
 
   /** Stops: takes a last checkpoint and closes both logs. The transport belongs to the caller. */
   async close(): Promise<void> {
-    const keysClosed = this.keys.close();
+    const indexesClosed = Promise.all([this.keys.close(), this.times.close()]);
     await this.#loop.close();
-    await keysClosed;
+    await indexesClosed;
   }
 }

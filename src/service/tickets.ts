@@ -91,7 +91,7 @@ export class Tickets {
       throw new ProglogError("no-leader", "The new leader hasn't caught up yet. Retry.");
     }
     const id = logTable.find(log);
-    return id === undefined ? ticket : `${ticket}_${id}_${logs.stateOf(id).endOffset}`;
+    return id === undefined ? ticket : `${ticket}_${id}_${logs.boundsOf(id).endOffset}`;
   }
 
   /** Where the request's log ended when its ticket was taken; Infinity if that isn't noted. */

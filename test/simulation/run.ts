@@ -7,6 +7,7 @@ import type { Message } from "../../src/raft/index.js";
 import type { CommitLog } from "../../src/storage/commit-log/commit-log.js";
 import { isTrimmedError } from "../../src/storage/commit-log/trimmed.js";
 import type { SimulatedNode } from "../../src/testing/simulated/node.js";
+import { settledSegments } from "../unit/storage/settled-segments.js";
 import { check } from "./history/check.js";
 import type { FinalLog, History } from "./history/history.js";
 import { SimulatedClient } from "./programs/clients.js";
@@ -596,7 +597,7 @@ class Run {
    */
   async #isRepaired(node: SimulatedNode, commitLog: CommitLog, offset: number): Promise<boolean> {
     const { simulation } = this.#world;
-    const segments = commitLog.sealedSegments();
+    const segments = settledSegments(commitLog);
     const isSealed = segments.some((ref) => ref.baseOffset <= offset && offset < ref.endOffset);
     if (!isSealed) return false;
     const deadlineMs = simulation.nowMs + restMs;

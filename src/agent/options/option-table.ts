@@ -241,6 +241,17 @@ const limits = {
     default: 1000,
     range: [0, 10_000],
   },
+  compress: {
+    kind: "boolean",
+    help: "Keep sealed segments compressed. The nodes of a cluster may differ.",
+    default: false,
+  },
+  compressBytesPerSecond: {
+    kind: "bytes",
+    help: "Rate of --compress. Appends use it up first, down to an eighth.",
+    default: 32 * mebibyte,
+    range: [1024, gibibyte],
+  },
   scrubBytesPerSecond: {
     kind: "bytes",
     help: "Rate at which sealed segments are checked for damage; 0 turns the checks off.",

@@ -92,9 +92,8 @@ export class Scrub {
       if (!logs.has(log)) return count;
       // A resting log isn't woken unless it has sealed segments
       // (storage/commit-log/commit-logs.ts).
-      const hasSealed = logs.stateOf(log).segments.length > 1;
-      const sealed = hasSealed ? logs.at(log).sealedSegments() : [];
-      const ref = sealed.find(({ baseOffset }) => baseOffset > last);
+      const [next] = logs.sealedFrom(log, last + 1, 1);
+      const ref = next && logs.at(log).sealedSegment(next.baseOffset);
       if (ref === undefined) {
         await this.#readNewest(log);
         return count;

@@ -63,7 +63,7 @@ export class LogTrims {
       seen.add(row.log);
       const byTimestamps = await this.#byTimestamps(row).catch(zeroIfDamaged);
       if (!this.#logs.has(row.log)) continue;
-      const { startOffset } = this.#logs.stateOf(row.log);
+      const { startOffset } = this.#logs.boundsOf(row.log);
       const byAge = Math.max(this.#byTimeHeld(row), byTimestamps);
       const needed = byAge > startOffset ? this.#firstNeeded(row.log) : Infinity;
       if (needed < byAge) this.heldBack.set(row.log, byAge);
@@ -94,8 +94,8 @@ export class LogTrims {
 
   #byTimeHeld({ log, retentionMs }: Kept): number {
     if (retentionMs === 0) return 0;
-    const { startOffset } = this.#logs.stateOf(log);
-    const endOffset = this.#cutAt(log, this.#logs.stateOf(log).endOffset);
+    const { startOffset } = this.#logs.boundsOf(log);
+    const endOffset = this.#cutAt(log, this.#logs.boundsOf(log).endOffset);
     const nowMs = this.#clock.now();
     const earlier = this.#earlier.get(log);
     if (earlier === undefined || earlier.endOffset <= startOffset) {
@@ -108,7 +108,7 @@ export class LogTrims {
   async #byTimestamps({ log, retentionMs }: Kept): Promise<number> {
     const nowMs = this.#clock.wallNow();
     if (retentionMs === 0 || !this.#logs.has(log)) return 0;
-    const { startOffset, endOffset } = this.#logs.stateOf(log);
+    const { startOffset, endOffset } = this.#logs.boundsOf(log);
     const expiresMs = (this.#oldestMs.get(log) ?? -Infinity) + lateMs(log, retentionMs);
     if (startOffset === endOffset || nowMs < expiresMs) return 0;
     const commitLog = this.#logs.at(log);

@@ -188,7 +188,9 @@ export class SnapshotReceiving implements SnapshotPort {
   }
 
   #ownOf({ log, baseOffset }: SegmentId): SegmentRef | undefined {
-    return this.#ownSealedOf(log).find((ref) => ref.baseOffset === baseOffset);
+    const { logs } = this.#parts;
+    const [ref] = logs.has(log) ? logs.sealedFrom(log, baseOffset, 1) : [];
+    return ref?.baseOffset === baseOffset && !this.#doubted.has(segmentPath(ref)) ? ref : undefined;
   }
 
   #fetched(checkpoint: Checkpoint, fetched: ReadonlySet<string>): FetchedSnapshot {

@@ -110,7 +110,7 @@ export class Cursors implements CursorsService {
   #describe(log: string, row: CursorRow): CursorDescription {
     const { logs } = this.#parts.replica;
     const { name, offset, epoch, holder, movedMs } = row;
-    const unread = logs.has(row.log) ? unreadAt(offset, logs.stateOf(row.log)) : { lag: 0 };
+    const unread = logs.has(row.log) ? unreadAt(offset, logs.boundsOf(row.log)) : { lag: 0 };
     const movedAt = new Date(movedMs).toISOString();
     const group = committerOf(row);
     return {

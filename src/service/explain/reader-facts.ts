@@ -111,7 +111,7 @@ function readersOf(replica: Replica, rateOf: (log: number, end: number) => numbe
 }
 
 function endsOf({ logs }: Replica, log: number): Parameters<typeof unreadAt>[1] {
-  return logs.has(log) ? logs.stateOf(log) : { startOffset: 0, endOffset: 0 };
+  return logs.has(log) ? logs.boundsOf(log) : { startOffset: 0, endOffset: 0 };
 }
 
 /** All queues. Those without a reading have what the cluster stores about them. */

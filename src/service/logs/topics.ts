@@ -273,7 +273,7 @@ export class Topics {
 
   #boundsOf(log: number): { readonly startOffset: number; readonly endOffset: number } {
     if (!this.#replica.logs.has(log)) throw unknownLog("The log was deleted, or never existed.");
-    return this.#replica.logs.stateOf(log);
+    return this.#replica.logs.boundsOf(log);
   }
 }
 

@@ -75,7 +75,7 @@ export class Backlog {
     this.#parking = new Parking(parts);
     this.#timetable = new Timetable(queue, replica.nowMs());
     this.#tasks = parts.tasks;
-    this.#freeFrom = replica.logs.stateOf(queue.log).endOffset;
+    this.#freeFrom = replica.logs.boundsOf(queue.log).endOffset;
     this.lines = new Lines({
       room,
       isWaiting: (offset) => queue.jobs.isOpen(offset) || isWaiting(queue.jobs.parked(offset)),
@@ -232,7 +232,7 @@ export class Backlog {
     const { replica, queue } = this.#parts;
     if (!this.#isLoaded || this.#timetable.isWaking || this.#tasks.has("due")) return undefined;
     if (this.#unkeyed.size > 0) this.#tasks.start("retries", async () => this.#readRetries());
-    const { endOffset } = replica.logs.stateOf(queue.log);
+    const { endOffset } = replica.logs.boundsOf(queue.log);
     this.isStalled &&= this.#tasks.has("open");
     let hasWoken = false;
     while (this.#hasTime()) {
@@ -328,7 +328,7 @@ export class Backlog {
     const { replica, index, queue } = this.#parts;
     const { gap } = this.lines;
     if (gap === undefined) return false;
-    const { startOffset } = replica.logs.stateOf(queue.log);
+    const { startOffset } = replica.logs.boundsOf(queue.log);
     const block = index.at(queue.log, gap.from);
     if (gap.from < startOffset) this.lines.fill(gap, [], startOffset);
     else if (block !== undefined) this.lines.fill(gap, this.#jobsIn(block, gap), endOf(block));

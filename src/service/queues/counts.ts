@@ -36,7 +36,7 @@ export async function countJobs(
     if (jobs.isOpen(offset)) heldOpen += 1;
     else if ((jobs.parked(offset)?.state ?? "dead") !== "dead") heldParked += 1;
   }
-  const end = replica.logs.has(log) ? replica.logs.stateOf(log).endOffset : jobs.floor;
+  const end = replica.logs.has(log) ? replica.logs.boundsOf(log).endOffset : jobs.floor;
   const waiting = Math.max(0, end - jobs.floor - jobs.closedCount - heldOpen + dueCount);
   return {
     waiting,

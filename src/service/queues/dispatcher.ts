@@ -216,7 +216,7 @@ export class Dispatcher {
     const before = this.#seen;
     this.#seen = { settings, skipped };
     if (skipped > before.skipped) {
-      this.backlog.trimmed(replica.logs.stateOf(log).startOffset);
+      this.backlog.trimmed(replica.logs.boundsOf(log).startOffset);
       for (const offset of this.#watchers.keys()) this.#tell(offset);
       const count = skipped - before.skipped;
       logger.warn({ log: replica.logTable.nameOf(log), queue: name, count }, "jobs-skipped");

@@ -197,7 +197,7 @@ export class Holders {
     if (name.queue !== queue.queue || name.term >= this.#term) return false;
     if (known !== undefined && (known.settling !== undefined || !isNewer(name, known)))
       return false;
-    const { startOffset, endOffset } = replica.logs.stateOf(queue.log);
+    const { startOffset, endOffset } = replica.logs.boundsOf(queue.log);
     // A job that was skipped or cancelled while it ran holds up its key until it ends.
     if (name.offset < startOffset || this.#isFinished(name.offset)) return true;
     return name.offset < endOffset && replica.queues.faultOf(name) === undefined;
@@ -206,7 +206,7 @@ export class Holders {
   /** True for a job that is finished, and wasn't skipped. */
   #isFinished(offset: number): boolean {
     const { replica, queue } = this.#parts;
-    const isKept = offset >= replica.logs.stateOf(queue.log).startOffset;
+    const isKept = offset >= replica.logs.boundsOf(queue.log).startOffset;
     return isKept && !queue.jobs.isOpen(offset) && queue.jobs.parked(offset) === undefined;
   }
 

@@ -87,7 +87,7 @@ export async function changeJobs(
 }
 
 function endOf({ queue, parts: { replica } }: Dispatcher): number {
-  return replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log).endOffset : 0;
+  return replica.logs.has(queue.log) ? replica.logs.boundsOf(queue.log).endOffset : 0;
 }
 
 /** The error of a call that has already changed something. */

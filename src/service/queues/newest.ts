@@ -65,7 +65,7 @@ export class Newest {
     if (queue.settings.only !== "newest" || key === noKey || !this.#isUntried(offset)) return false;
     const { offsets, endOffset, untilMs } = this.#checked;
     const isFresh =
-      clock.now() <= untilMs || endOffset === replica.logs.stateOf(queue.log).endOffset;
+      clock.now() <= untilMs || endOffset === replica.logs.boundsOf(queue.log).endOffset;
     return !(isFresh && offsets.has(offset)) && keepsKeys(replica, queue.log);
   }
 
@@ -77,7 +77,7 @@ export class Newest {
 
   async #check(offsets: readonly number[]): Promise<void> {
     const { replica, queue, clock } = this.#parts;
-    const { endOffset } = replica.logs.stateOf(queue.log);
+    const { endOffset } = replica.logs.boundsOf(queue.log);
     const replaced = await this.#dropReplaced(offsets);
     const last = replaced.at(-1);
     // A backlog of replaced jobs would otherwise take an entry for every few of them.
@@ -95,7 +95,7 @@ export class Newest {
   async #dropReplaced(offsets: readonly number[]): Promise<number[]> {
     const { replica, reader, queue, backlog, isHeld } = this.#parts;
     const index = await replica.keys.open(queue.log);
-    if (index.to < replica.logs.stateOf(queue.log).endOffset) await index.follow();
+    if (index.to < replica.logs.boundsOf(queue.log).endOffset) await index.follow();
     const replaced: number[] = [];
     for await (const records of reader.records(queue.log, offsets)) {
       for (const { offset, key, keyBytes } of records) {

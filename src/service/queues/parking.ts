@@ -100,7 +100,7 @@ export class Parking {
   /** Parks the delayed jobs up to the log's present end, so that they can be counted and listed. */
   async scan(from: number): Promise<void> {
     const { replica, queue } = this.#parts;
-    const { endOffset = 0 } = replica.logs.has(queue.log) ? replica.logs.stateOf(queue.log) : {};
+    const { endOffset = 0 } = replica.logs.has(queue.log) ? replica.logs.boundsOf(queue.log) : {};
     while (queue.jobs.nextOpen(Math.max(this.#scanned, from)) < endOffset) {
       this.#scanning ??= this.#scan(from, endOffset).finally(() => {
         this.#scanning = undefined;

@@ -224,7 +224,7 @@ export class Queues {
     return this.#all().flatMap(({ dispatcher: { queue, backlog }, log }) => {
       const { name, skipped, jobs } = queue;
       if (skipped === 0 && !backlog.isStalled) return [];
-      const { startOffset, endOffset } = this.#parts.replica.logs.stateOf(queue.log);
+      const { startOffset, endOffset } = this.#parts.replica.logs.boundsOf(queue.log);
       const isAtStart = startOffset < endOffset && jobs.isOpen(startOffset);
       return [{ log, name, skipped, isAtStart, isStalled: backlog.isStalled }];
     });
@@ -239,7 +239,7 @@ export class Queues {
     const nowMs = this.#parts.replica.nowMs();
     const sized = this.#all().map(({ dispatcher, log }) => {
       const { jobs, log: id } = dispatcher.queue;
-      const open = this.#parts.replica.logs.stateOf(id).endOffset - jobs.floor - jobs.closedCount;
+      const open = this.#parts.replica.logs.boundsOf(id).endOffset - jobs.floor - jobs.closedCount;
       let size = open + jobs.deadCount;
       jobs.eachDue(nowMs, () => (size += 1));
       return { dispatcher, log, size };

@@ -26,6 +26,7 @@ import { refusalError, unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
 import { waitFor, waitForCall } from "../waiting.js";
+import { stillIndexing } from "./newest-of-key.js";
 import { proposeVoid } from "./outcome.js";
 import { UnderwayKeys } from "./underway-keys.js";
 import type { Blocker } from "./underway-keys.js";
@@ -148,10 +149,14 @@ export class KeyGuard {
     );
   }
 
-  async #waitFor(blocker: Blocker, { deadline, signal }: GuardedAppend): Promise<void> {
+  async #waitFor(blocker: Blocker, { log, deadline, signal }: GuardedAppend): Promise<void> {
     // The append may have run out of time, so that nobody waits for the work.
     if (typeof blocker !== "function") blocker.catch(() => undefined);
     if (deadline <= this.#clock.now() || signal?.aborted === true) {
+      const { keys, logs } = this.#replica;
+      const indexedOffset = keys.indexedOffset(log);
+      if (indexedOffset !== undefined)
+        throw stillIndexing(indexedOffset, logs.boundsOf(log).endOffset);
       const detail = "The append's keys couldn't be checked in time. It wasn't applied. Retry.";
       throw new ProglogError("unavailable", detail);
     }

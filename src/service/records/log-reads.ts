@@ -210,7 +210,7 @@ export class LogReads {
     else untilEndKnown().catch(() => undefined);
     let offset = await this.#startOf(request.from);
     if (offset < this.#log.records.startOffset) offset = this.#startAgain(request.from, offset);
-    if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset);
+    if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset, signal);
     let hasBegun = false;
     const progress = new Progress(this.#parts.clock);
     const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
@@ -258,13 +258,23 @@ export class LogReads {
   }
 
   /** With `last`, moves the start of a read to the newest records of the key. */
-  async #skipOlder(match: KeyMatch, from: number, end: number): Promise<number> {
+  async #skipOlder(
+    match: KeyMatch,
+    from: number,
+    end: number,
+    signal?: AbortSignal,
+  ): Promise<number> {
     if (!("key" in match) || match.last === undefined) return from;
-    const parts = { index: await this.#openIndex(), lane: this.#replica.budget.lane("reads") };
+    const index = await this.#openIndex();
+    // Half of the time limit, so that a client or a gateway hears the cause before it gives up.
+    const { clock, options } = this.#parts;
+    const wait = { clock, timeoutMs: options.requestTimeoutMs / 2, signal };
     const range = { from, to: Math.min(end, this.#log.end) };
-    return startOfNewest(parts, { ...match, last: match.last }, range).catch((error: unknown) => {
-      throw this.#reported(error, "The log");
-    });
+    return startOfNewest(index, { ...match, last: match.last }, range, wait).catch(
+      (error: unknown) => {
+        throw this.#reported(error, "The log");
+      },
+    );
   }
 
   #matchReader(match: KeyMatch): MatchReader {

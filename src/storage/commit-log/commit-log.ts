@@ -32,7 +32,15 @@ import { restoreSegments } from "./restore-segments.js";
 import { SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
-import { Segment, filesOf, logDirectory, namedDirectory, storeName } from "./segment.js";
+import {
+  Segment,
+  filesOf,
+  logDirectory,
+  namedDirectory,
+  ordinalFrom,
+  sealedFrom,
+  storeName,
+} from "./segment.js";
 import type { SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
 import { TailCache, TailLimit } from "./tail-cache.js";
@@ -88,6 +96,8 @@ export class CommitLogShares {
   readonly load = new WriteLoad();
   /** True if directories of named logs were created since `namedDirectory` was synced. */
   hasNewDirectories = false;
+  /** Rises when a repair or a snapshot has replaced files of segments. */
+  replacedCount = 0;
 
   constructor(options: Pick<CommitLogOptions, "tailCacheBytes" | "openFilesMax">) {
     this.tail = new TailLimit(options.tailCacheBytes);
@@ -227,7 +237,10 @@ export class CommitLog {
     return this.#writes.isFull;
   }
 
-  /** What a checkpoint would store now. The same object as last time if nothing has changed. */
+  /**
+   * What a checkpoint would store now. The same object as last time if nothing has changed.
+   * Otherwise it lists all segments, so it must not be called for each append.
+   */
   state(): CommitLogState {
     this.#state ??= {
       segments: this.#segments.map((segment) => segment.ref),
@@ -376,6 +389,7 @@ export class CommitLog {
         await this.#disk.syncDirectory(directory);
       }
     }
+    if (segment.isUnchecked) await segment.expand();
     const file = await segment.file();
     if (!segment.isUnchecked) return;
     const bytes = await file.size();
@@ -404,7 +418,7 @@ export class CommitLog {
 
   /** When a segment starts, the one before it is complete, so its index can be saved. */
   async #settleBefore(segment: Segment): Promise<void> {
-    const sealed = this.#segments[this.#segments.indexOf(segment) - 1];
+    const sealed = this.#segments[this.#segments.lastIndexOf(segment) - 1];
     if (sealed === undefined) return;
     try {
       await sealed.saveIndex();
@@ -554,7 +568,7 @@ export class CommitLog {
     if (isHeld && !this.#isClosed) this.#onDamage(segment.baseOffset, damage);
   }
 
-  /** Reads bytes of a segment as they are in its file, for a peer that needs them. */
+  /** Reads the plain bytes of a segment from the disk, without checking their frames. */
   async readRaw(baseOffset: number, position: number, bytes: number): Promise<Buffer> {
     // A snapshot or a backup may still need a segment that has been trimmed (`CommitLogs.hold`).
     const segment =
@@ -572,12 +586,21 @@ export class CommitLog {
   }
 
   #segmentAt(baseOffset: number): Segment | undefined {
-    return this.#segments.find((segment) => segment.baseOffset === baseOffset);
+    const segment = this.#segments[ordinalFrom(this.#segments, baseOffset)];
+    return segment?.baseOffset === baseOffset ? segment : undefined;
   }
 
-  /** Sealed segments that are completely written, oldest first. */
-  sealedSegments(): readonly SegmentRef[] {
-    return this.#segments.filter((segment) => segment.isSettled).map((segment) => segment.ref);
+  /** The segments that start at or after an offset, without the active one. */
+  sealedFrom(offset: number, countMax = Infinity): SegmentRef[] {
+    return sealedFrom(this.#segments, offset, countMax).map((segment) => segment.ref);
+  }
+
+  /** True if the segment's file is compressed. @throws DamageError, DiskError */
+  async isCompressed(baseOffset: number): Promise<boolean> {
+    const segment = this.#segmentAt(baseOffset);
+    if (segment === undefined) throw segmentTrimmed();
+    this.#use(segment);
+    return this.#reader.watched(segment, async () => segment.isCompressed());
   }
 
   /** The active segment, and how much of it is written. */
@@ -623,7 +646,8 @@ export class CommitLog {
 
   /**
    * Replaces the file of a sealed segment. Readers that have the old file open continue with it,
-   * and all others get the new one. A crash leaves either the old file or the new one.
+   * and all others get the new one. A crash leaves either the old file or the new one. It first
+   * waits for another replacement in this log.
    *
    * @param ref Describes the copy that `write` makes. `write` must reject if its copy doesn't
    *   match.
@@ -635,19 +659,21 @@ export class CommitLog {
     // Syncs a segment that isn't durable yet, so that no later sync goes to the replaced file.
     if (this.#segmentAt(ref.baseOffset)?.isAtRest !== true) await this.sync();
     if (this.#options.log !== 0) await this.#restoreDirectory();
+    while (this.#replacer.segment !== undefined) await this.#replacer.ended();
     const segment = this.#segmentAt(ref.baseOffset);
     const canReplace = !this.#isClosed && !this.#writes.hasFailed && !this.#isInstalling;
     if (this.isTrimmed(ref.baseOffset)) throw segmentTrimmed();
     if (segment?.isAtRest !== true || !canReplace) {
       throw new ProglogError("unavailable", "The segment can't be replaced now.");
     }
-    const swap = (): Segment | undefined => {
+    const swap = (isChanged: boolean): Segment | undefined => {
       // If the segment was trimmed in the meantime, `removeTrimmed` deletes the file by its name.
       const ordinal = this.#segments.indexOf(segment);
       if (ordinal < 0) return undefined;
       const fresh = new Segment(this.#disk, this.#options, ref.baseOffset).sealAs(ref);
       this.#segments[ordinal] = fresh;
       this.#state = undefined;
+      if (isChanged) this.#shares.replacedCount += 1;
       this.#open.forget(segment);
       segment.retire();
       return fresh;

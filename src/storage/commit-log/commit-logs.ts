@@ -23,8 +23,8 @@ import type { Disk } from "../disk/disk.js";
 import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
-import { incomingName, logDirectory, namedDirectory, segmentPath } from "./segment.js";
-import type { SegmentId } from "./segment.js";
+import { incomingName, logDirectory, namedDirectory, sealedFrom, segmentPath } from "./segment.js";
+import type { SegmentId, SegmentRef } from "./segment.js";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
@@ -70,7 +70,7 @@ export class CommitLogs {
   #onDamage: DamageListener = () => undefined;
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
   #damaged: [SegmentId, DamageError][] = [];
-  #onRecords: ((log: number, batch: RecordBatch) => void) | undefined;
+  readonly #onRecords: ((log: number, batch: RecordBatch) => void)[] = [];
   #syncing: Promise<void> | undefined;
   /**
    * True if there may be leftover files that no log needs: after a start, and after a snapshot has
@@ -173,6 +173,25 @@ export class CommitLogs {
     return present(this.#ifAwake(log)?.state() ?? this.#resting.get(log), "the log exists");
   }
 
+  /** Like `stateOf`, and as quick for a long log as for a short one. */
+  boundsOf(log: number): Omit<LogState, "segments"> {
+    const found = this.#ifAwake(log) ?? this.#resting.get(log);
+    const { startOffset, endOffset } = present(found, "the log exists");
+    return { startOffset, endOffset };
+  }
+
+  /** A log's segments from an offset on, without the active one. Doesn't wake the log. */
+  sealedFrom(log: number, offset: number, countMax = Infinity): SegmentRef[] {
+    const awake = this.#ifAwake(log);
+    if (awake !== undefined) return awake.sealedFrom(offset, countMax);
+    return sealedFrom(this.stateOf(log).segments, offset, countMax);
+  }
+
+  /** Rises when a repair or a snapshot has replaced files of segments. */
+  get replacedCount(): number {
+    return this.#shares.replacedCount;
+  }
+
   #ifAwake(log: number): CommitLog | undefined {
     return log === 0 ? this.default : this.#awake.get(log);
   }
@@ -247,14 +266,14 @@ export class CommitLogs {
     this.#resting.delete(log);
   }
 
-  /** Sets the function that is called with all records that are appended to any log. */
+  /** Adds a function that is called with all records that are appended to any log. */
   onRecords(listener: (log: number, batch: RecordBatch) => void): void {
-    this.#onRecords = listener;
+    this.#onRecords.push(listener);
   }
 
   /** Called with the records of each append, after they were added. */
   recorded(log: number, batch: RecordBatch): void {
-    this.#onRecords?.(log, batch);
+    for (const listener of this.#onRecords) listener(log, batch);
   }
 
   /** Called after each append. Writes all named logs once enough data is waiting. */
@@ -452,7 +471,7 @@ export class CommitLogs {
     };
   }
 
-  /** Reads bytes of a segment as they are in its file, even if its log was deleted just now. */
+  /** Reads the plain bytes of a segment, even if its log was deleted just now. */
   async readRaw({ log, baseOffset }: SegmentId, position: number, bytes: number): Promise<Buffer> {
     return (this.#deleted.get(log) ?? this.at(log)).readRaw(baseOffset, position, bytes);
   }
@@ -554,6 +573,7 @@ export class CommitLogs {
       await disk.syncDirectory("");
     }
     this.#hasLeftovers = true;
+    this.#shares.replacedCount += 1;
   }
 
   /** Writes the remaining appends if the disk allows it, and closes all logs. */

@@ -35,7 +35,7 @@ export async function restoreSegments(
 ): Promise<Segment[]> {
   const { disk, place } = parts;
   const { directory } = place;
-  const names = await disk.list(directory);
+  const names = new Set(await disk.list(directory));
   const segments: Segment[] = [];
   for (const [ordinal, ref] of refs.entries()) {
     const segment = await restoreSegment(parts, ref, names, ordinal === refs.length - 1);
@@ -49,6 +49,7 @@ export async function restoreSegments(
   for (const name of names) {
     if (!known.has(name)) await disk.remove(`${directory}/${name}`);
   }
+  await segments.at(-1)?.expand();
   const active = await segments.at(-1)?.file();
   await active?.truncate(segments.at(-1)?.bytes ?? 0);
   if (active !== undefined) await syncFile(active);
@@ -59,24 +60,27 @@ export async function restoreSegments(
 async function restoreSegment(
   parts: RestoreParts,
   ref: SegmentRef,
-  names: readonly string[],
+  names: ReadonlySet<string>,
   isActive: boolean,
 ): Promise<Segment> {
   const { disk, place, accept } = parts;
   const segment = new Segment(disk, place, ref.baseOffset);
-  if (!names.includes(storeName(ref.baseOffset))) {
+  if (!names.has(storeName(ref.baseOffset))) {
     // If there are no files at all, perhaps a volume isn't mounted. Then the data must not be
     // replaced.
-    const Fault = names.length === 0 ? IntactDataError : DamageError;
+    const Fault = names.size === 0 ? IntactDataError : DamageError;
     accept(ref.baseOffset, new Fault(segment.path, 0, "the file is missing"));
     if (!isActive) return segment.sealAs(ref);
     await (await disk.create(segment.path)).close();
   }
-  const bytes = await (await segment.file()).size();
-  await segment.close();
-  if (bytes < ref.bytes) {
+  try {
+    const bytes = await segment.sizeUpTo(ref.bytes);
     const what = "the file is shorter than its checkpoint says";
-    accept(ref.baseOffset, new DamageError(segment.path, bytes, what));
+    if (bytes < ref.bytes) throw new DamageError(segment.path, bytes, what);
+  } catch (error) {
+    accept(ref.baseOffset, error);
+  } finally {
+    await segment.close();
   }
   // Sealed segments aren't read here. Each later read checks the frames that it touches.
   return isActive ? readActive(parts, ref) : segment.sealAs(ref);

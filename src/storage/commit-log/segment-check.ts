@@ -18,7 +18,7 @@ function segmentOf(disk: Disk, ref: SegmentRef): Segment {
 export async function checkLength(disk: Disk, ref: SegmentRef): Promise<void> {
   const segment = segmentOf(disk, ref);
   try {
-    const bytes = await (await segment.file()).size();
+    const bytes = await segment.sizeUpTo(ref.bytes);
     if (bytes >= ref.bytes) return;
     throw new DamageError(segmentPath(ref), bytes, "the file is shorter than its checkpoint says");
   } finally {

@@ -11,6 +11,7 @@ import { recordPosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { frameBody } from "../frame.js";
+import { ordinalFrom } from "./segment.js";
 import type { LocatedFrame, Segment } from "./segment.js";
 import { isTrimmedError, offsetTrimmed } from "./trimmed.js";
 
@@ -78,14 +79,8 @@ export class SegmentReader {
 
   segmentOf(offset: number): Segment {
     const segments = this.#parts.segments();
-    let low = 0;
-    let high = segments.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (present(segments[middle], "middle is a segment").baseOffset <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return present(segments[low], "an offset in the log is in a segment");
+    const ordinal = Math.max(0, ordinalFrom(segments, offset + 1) - 1);
+    return present(segments[ordinal], "an offset in the log is in a segment");
   }
 
   /** The first offset whose record isn't older than `timestampMs`, or the end of the log. */
@@ -104,14 +99,24 @@ export class SegmentReader {
     }
   }
 
+  /**
+   * Finds the last segment that starts before the time. It looks at the newest segments first, in
+   * growing steps, so that damage in an old segment doesn't stop a search for a recent time.
+   */
   async #offsetAt(timestampMs: number): Promise<number> {
-    const { log, segments } = this.#parts;
-    for (const segment of [...segments()].reverse()) {
-      const [first] = await log.read(Math.max(segment.baseOffset, log.startOffset), 1);
-      if (first === undefined || first.timestampMs >= timestampMs) continue;
-      return this.watched(segment, async () => this.#offsetIn(segment, timestampMs));
+    const { log } = this.#parts;
+    const segments = [...this.#parts.segments()];
+    let [low, high] = [0, segments.length];
+    for (let step = 1; low < high; step *= 2) {
+      const middle = low === 0 ? Math.max(high >> 1, high - step) : (low + high) >> 1;
+      const { baseOffset } = present(segments[middle], "middle is a segment");
+      const [first] = await log.read(Math.max(baseOffset, log.startOffset), 1);
+      if (first !== undefined && first.timestampMs < timestampMs) low = middle + 1;
+      else high = middle;
     }
-    return log.startOffset;
+    const segment = segments[low - 1];
+    if (segment === undefined) return log.startOffset;
+    return this.watched(segment, async () => this.#offsetIn(segment, timestampMs));
   }
 
   /** Searches a segment that starts before `timestampMs`: first its file, then memory. */
@@ -144,7 +149,7 @@ async function readFrom(
   const batches: RecordBatch[] = [];
   let bytes = 0;
   let expected = offset;
-  for await (const frame of segment.framesFrom(offset)) {
+  for await (const frame of segment.framesFrom(offset, bytesMax)) {
     const batch = batchOf(frame);
     if (batches.length > 0 && bytes + batch.records.length > bytesMax) break;
     // The first frame may start before the offset. The others follow without gaps or repeats.

@@ -3,13 +3,21 @@
  * draft first. A crash leaves either the old file or the new one.
  */
 import { assert } from "../../common/assert.js";
-import { DiskError, syncFile } from "../disk/disk.js";
+import { DiskError, removeIfThere, syncFile } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
+import { draftOf } from "./segment.js";
 import type { Segment } from "./segment.js";
 import type { SparseIndex } from "./sparse-index.js";
 
-/** Writes a copy of a segment into an empty draft, and returns the segment's index. */
-export type SegmentWriter = (draft: DiskFile, signal: AbortSignal) => Promise<SparseIndex>;
+/**
+ * Writes a copy of a segment into an empty draft.
+ *
+ * @returns The segment's index; undefined if the plain bytes are those that the file had before.
+ */
+export type SegmentWriter = (
+  draft: DiskFile,
+  signal: AbortSignal,
+) => Promise<SparseIndex | undefined>;
 
 export interface Replacement {
   readonly segment: Segment;
@@ -18,7 +26,7 @@ export interface Replacement {
    * Called once the draft has been renamed. Puts the new segment into the log, and returns it.
    * Returns undefined if the old segment has been trimmed.
    */
-  readonly swap: () => Segment | undefined;
+  readonly swap: (isChanged: boolean) => Segment | undefined;
 }
 
 /** A replacement in progress. */
@@ -71,14 +79,14 @@ export class SegmentReplacer {
   }
 
   async #replace({ segment, write, swap }: Replacement, signal: AbortSignal): Promise<void> {
-    const draft = `${segment.path}.repair`;
+    const draft = draftOf(segment.path);
     const index = await this.#writeDraft(draft, write, signal);
     await this.#disk.rename(draft, segment.path);
-    const fresh = swap();
+    const fresh = swap(index !== undefined);
     if (fresh === undefined) return;
     try {
       await this.#disk.syncDirectory(this.#directory);
-      await fresh.saveIndexAs(index);
+      if (index !== undefined) await fresh.saveIndexAs(index);
     } catch (error) {
       // A full disk is harmless, because a missing index is rebuilt when it is needed. But after a
       // failed sync, other changes in the directory may be lost too (ADR-0004).
@@ -92,11 +100,8 @@ export class SegmentReplacer {
     draft: string,
     write: SegmentWriter,
     signal: AbortSignal,
-  ): Promise<SparseIndex> {
-    const names = await this.#disk.list(this.#directory);
-    if (names.some((name) => `${this.#directory}/${name}` === draft)) {
-      await this.#disk.remove(draft);
-    }
+  ): Promise<SparseIndex | undefined> {
+    await removeIfThere(this.#disk, draft);
     const file = await this.#disk.create(draft);
     try {
       const index = await write(file, signal);

@@ -3,14 +3,21 @@
  *
  * Only the last segment of a log, the active one, grows. The others are sealed and never change.
  * Nothing in a frame differs between nodes. So sealed segments are the same bytes on every node,
- * and can be compared by checksum and copied.
+ * and can be compared by checksum and copied. A node may store them compressed (segment-bytes.ts).
  *
  * A frame names its log and its segment. So a block that was written to the wrong file isn't
  * served.
  */
 import { assert } from "../../common/assert.js";
-import { DamageError, IntactDataError } from "../damage.js";
-import { DiskError, readWholeFile, replaceFile } from "../disk/disk.js";
+import { DamageError, IntactDataError, isRepairable } from "../damage.js";
+import {
+  DiskError,
+  readWholeFile,
+  removeIfThere,
+  replaceFile,
+  syncFile,
+  writeAll,
+} from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import {
   frameBytesOf,
@@ -21,6 +28,8 @@ import {
   readHeader,
 } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
+import { CompressedFile, isCompressed } from "./compressed-file.js";
+import type { SegmentBytes } from "./segment-bytes.js";
 import { SparseIndex } from "./sparse-index.js";
 
 /** Identifies a segment among those of all logs. */
@@ -48,6 +57,8 @@ export interface LocatedFrame {
 
 /** Bytes to read at once. */
 const readBytes = 256 * 1024;
+/** A reader that wants little gets this much at first. The index has a frame every 4 KiB. */
+const smallReadBytes = 8 * 1024;
 
 /** The name is `00000000000000000042.log` for base offset 42. */
 export function storeName(baseOffset: number): string {
@@ -61,6 +72,35 @@ export function indexName(baseOffset: number): string {
 /** Names of a segment's store and index. */
 export function filesOf({ baseOffset }: Pick<SegmentId, "baseOffset">): string[] {
   return [storeName(baseOffset), indexName(baseOffset)];
+}
+
+/** The name under which a segment's new file is written, before it replaces the old one. */
+export function draftOf(path: string): string {
+  return `${path}.repair`;
+}
+
+/** The ordinal of the first segment that starts at or after an offset, or else their number. */
+export function ordinalFrom(
+  segments: readonly Pick<SegmentId, "baseOffset">[],
+  offset: number,
+): number {
+  let [low, high] = [0, segments.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((segments[middle]?.baseOffset ?? Infinity) < offset) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The segments of a log that start at or after an offset, without the active one. */
+export function sealedFrom<Item extends Pick<SegmentId, "baseOffset">>(
+  segments: readonly Item[],
+  offset: number,
+  countMax: number,
+): Item[] {
+  const first = ordinalFrom(segments, offset);
+  return segments.slice(first, Math.max(first, Math.min(segments.length - 1, first + countMax)));
 }
 
 /** Where a log keeps its segments. */
@@ -130,6 +170,9 @@ export class Segment {
   #index: SparseIndex | undefined;
   #file: DiskFile | undefined;
   #opening: Promise<DiskFile> | undefined;
+  /** The plain bytes of `#file`, once it's known how the file stores them. */
+  #bytes: SegmentBytes | undefined;
+  #ref: SegmentRef | undefined;
 
   constructor(disk: Disk, place: SegmentPlace, baseOffset: number, index?: SparseIndex) {
     this.#disk = disk;
@@ -159,9 +202,13 @@ export class Segment {
     return this.#place.directory;
   }
 
+  /** The same object as last time, unless the segment has grown. */
   get ref(): SegmentRef {
     const { baseOffset, endOffset, bytes, checksum } = this;
-    return { log: this.#place.log, baseOffset, endOffset, bytes, checksum };
+    if (this.#ref?.bytes !== bytes || this.#ref.checksum !== checksum) {
+      this.#ref = { log: this.#place.log, baseOffset, endOffset, bytes, checksum };
+    }
+    return this.#ref;
   }
 
   /** The store, if it is open. */
@@ -179,12 +226,13 @@ export class Segment {
    */
   async create(): Promise<DiskFile> {
     assert(this.writtenBytes === 0, "a store with records is never created again");
-    const names = await this.#disk.list(this.#directory);
-    if (names.includes(storeName(this.baseOffset))) await this.#disk.remove(this.path);
+    await removeIfThere(this.#disk, this.path);
     this.#file = await this.#disk.create(this.path);
+    this.#bytes = this.#file;
     return this.#file;
   }
 
+  /** The file itself, to write to it. */
   async file(): Promise<DiskFile> {
     if (this.#file !== undefined) return this.#file;
     this.#opening ??= this.#open();
@@ -204,6 +252,60 @@ export class Segment {
     }
   }
 
+  /** The plain bytes of the file. */
+  async #bytesOf(file: DiskFile): Promise<SegmentBytes> {
+    if (this.#file === file && this.#bytes !== undefined) return this.#bytes;
+    // If the disk can't read the start of a plain file, it may still read the rest.
+    const isPacked = await isCompressed(file).catch(() => undefined);
+    const bytes = isPacked === true ? new CompressedFile(file) : file;
+    if (this.#file !== file || isPacked === undefined) return bytes;
+    this.#bytes ??= bytes;
+    return this.#bytes;
+  }
+
+  /** True if the file is compressed. @throws DamageError, DiskError */
+  async isCompressed(): Promise<boolean> {
+    return this.#reading(async (file) => (await this.#bytesOf(file)) !== file);
+  }
+
+  /** The number of plain bytes in the file. @throws DamageError, DiskError */
+  async size(): Promise<number> {
+    return this.#reading(async (file) => (await this.#bytesOf(file)).size());
+  }
+
+  /** Like `size`, but it reads nothing if the file is at least `bytes` long. */
+  async sizeUpTo(bytes: number): Promise<number> {
+    const stored = await this.#reading(async (file) => file.size());
+    return stored >= bytes ? bytes : Math.min(bytes, await this.size());
+  }
+
+  /**
+   * Makes the file a plain one, to write to it. Only a node that has lost its newest checkpoint
+   * finds a compressed file at the end of a log. Damaged parts become zeros, for a repair to fill.
+   */
+  async expand(): Promise<void> {
+    if (!(await this.isCompressed())) return;
+    const draft = draftOf(this.path);
+    await removeIfThere(this.#disk, draft);
+    const file = await this.#disk.create(draft);
+    try {
+      for (let position = 0; position < this.writtenBytes; position += readBytes) {
+        const bytes = Math.min(readBytes, this.writtenBytes - position);
+        const plain = await this.readRaw(position, bytes).catch((error: unknown) => {
+          if (isRepairable(error)) return Buffer.alloc(bytes);
+          throw error;
+        });
+        await writeAll(file, position, plain);
+      }
+      await syncFile(file);
+    } finally {
+      await file.close();
+    }
+    await this.#disk.rename(draft, this.path);
+    await this.#disk.syncDirectory(this.#directory);
+    await this.close();
+  }
+
   /** True while someone reads from the segment, so its file must stay open. */
   get isBeingRead(): boolean {
     return this.#readerCount > 0 || this.#opening !== undefined;
@@ -213,18 +315,20 @@ export class Segment {
   release(): void {
     const isAtRest = this.isSealed || this.syncedBytes === this.bytes;
     assert(isAtRest && !this.isBeingRead, "only a segment at rest is released");
-    const file = this.#file;
-    this.#file = undefined;
     this.#index = undefined;
-    void file?.close();
+    void this.#closeFile();
   }
 
   /** Closes the file until the next read or write, unless somebody is reading it. */
   pause(): void {
-    if (this.isBeingRead) return;
+    if (!this.isBeingRead) void this.#closeFile();
+  }
+
+  async #closeFile(): Promise<void> {
     const file = this.#file;
     this.#file = undefined;
-    void file?.close();
+    this.#bytes = undefined;
+    await file?.close();
   }
 
   /**
@@ -253,9 +357,7 @@ export class Segment {
   async close(): Promise<void> {
     if (this.isSealed) this.#index = undefined;
     await this.#opening?.catch(() => undefined);
-    const file = this.#file;
-    this.#file = undefined;
-    await file?.close();
+    await this.#closeFile();
   }
 
   /** Writes the index of a sealed segment. A lost index is rebuilt from the frames. */
@@ -277,13 +379,13 @@ export class Segment {
   }
 
   async #loadIndex(): Promise<SparseIndex | undefined> {
-    const names = await this.#disk.list(this.#directory);
-    if (!names.includes(indexName(this.baseOffset))) return undefined;
-    const bytes = await readWholeFile(
-      this.#disk,
-      `${this.#directory}/${indexName(this.baseOffset)}`,
-    );
-    return SparseIndex.decode(bytes, this);
+    const path = `${this.#directory}/${indexName(this.baseOffset)}`;
+    try {
+      return SparseIndex.decode(await readWholeFile(this.#disk, path), this);
+    } catch (error) {
+      if (error instanceof DiskError && error.fault === "not-found") return undefined;
+      throw error;
+    }
   }
 
   async #rebuildIndex(): Promise<SparseIndex> {
@@ -297,13 +399,19 @@ export class Segment {
   /**
    * Reads frames, starting with the one that contains the offset.
    *
+   * @param bytesWanted About how much the caller will read.
    * @throws DamageError at the first frame that isn't what was written.
    */
-  async *framesFrom(offset: number): AsyncGenerator<LocatedFrame, void, undefined> {
+  async *framesFrom(
+    offset: number,
+    bytesWanted = readBytes,
+  ): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
       const index = await this.#usableIndex();
-      for await (const frame of this.frames(index.floor(offset - this.baseOffset))) {
+      const from = index.floor(offset - this.baseOffset);
+      const stepBytes = Math.min(readBytes, bytesWanted + smallReadBytes);
+      for await (const frame of this.#frames(await this.file(), from, { stepBytes })) {
         if (frame.header.key + frame.header.count > offset) yield frame;
       }
     } finally {
@@ -317,10 +425,10 @@ export class Segment {
     return this.#reading(async (file) => this.#positionBefore(file, timestampMs));
   }
 
-  /** Reads bytes as they are in the store. @throws DamageError if the file is too short */
+  /** Reads plain bytes from the disk, without checking their frames. @throws DamageError */
   async readRaw(position: number, bytes: number): Promise<Buffer> {
     return this.#reading(async (file) => {
-      const data = await this.#read(file, position, bytes);
+      const data = await this.#read(file, position, bytes, true);
       if (data.length < bytes) throw this.#tooShort(position + data.length);
       return data;
     });
@@ -341,9 +449,9 @@ export class Segment {
   }
 
   /** Bytes that the disk can't read count as damaged. */
-  async #read(file: DiskFile, position: number, bytes: number): Promise<Buffer> {
+  async #read(file: DiskFile, position: number, bytes: number, isFresh = false): Promise<Buffer> {
     try {
-      return await file.read(position, bytes);
+      return await (await this.#bytesOf(file)).read(position, bytes, isFresh);
     } catch (error) {
       // If the file was closed during the read, the disk isn't at fault.
       const isFault = error instanceof DiskError && error.fault === "io" && this.#file === file;
@@ -367,18 +475,25 @@ export class Segment {
     return low === 0 ? 0 : index.positionAt(low - 1);
   }
 
-  /** Reads frames up to the end of the written bytes. A frame must start at the position. */
+  /**
+   * Reads frames up to the end of the written bytes. A frame must start at the position. From
+   * position 0, nothing comes from a cache, so that a check of the whole segment finds all damage.
+   */
   async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
-      yield* this.#frames(await this.file(), from);
+      yield* this.#frames(await this.file(), from, { stepBytes: readBytes, isFresh: from === 0 });
     } finally {
       this.#readerCount -= 1;
       this.#closeIfRetired();
     }
   }
 
-  async *#frames(file: DiskFile, from: number): AsyncGenerator<LocatedFrame, void, undefined> {
+  async *#frames(
+    file: DiskFile,
+    from: number,
+    { stepBytes, isFresh }: { readonly stepBytes: number; readonly isFresh?: boolean },
+  ): AsyncGenerator<LocatedFrame, void, undefined> {
     let chunk: Buffer = Buffer.alloc(0);
     let chunkPosition = from;
     let position = from;
@@ -390,7 +505,9 @@ export class Segment {
         position += located.bytes.length;
         continue;
       }
-      const wanted = this.#wanted(chunk, at);
+      const header = readHeader(chunk, at);
+      // At least the whole frame, if its header is known.
+      const wanted = Math.max(stepBytes, header === undefined ? 0 : frameBytesOf(header));
       if (
         located !== undefined ||
         chunk.length - at >= Math.min(wanted, this.writtenBytes - position)
@@ -403,16 +520,10 @@ export class Segment {
       }
       // Stored in a variable, because the segment may grow during the read.
       const readable = Math.min(wanted, this.writtenBytes - position);
-      chunk = await this.#read(file, position, readable);
+      chunk = await this.#read(file, position, readable, isFresh);
       chunkPosition = position;
       if (chunk.length < readable) throw this.#tooShort(position + chunk.length);
     }
-  }
-
-  /** Bytes to read for the frame at `at`: at least the whole frame, if its header is known. */
-  #wanted(chunk: Buffer, at: number): number {
-    const header = readHeader(chunk, at);
-    return header === undefined ? readBytes : Math.max(readBytes, frameBytesOf(header));
   }
 
   #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {

@@ -128,7 +128,7 @@ export async function replaceFile(disk: Disk, path: string, bytes: Buffer): Prom
   const slash = path.lastIndexOf("/");
   const directory = slash < 0 ? "" : path.slice(0, slash);
   const draft = `${path}.tmp`;
-  if ((await disk.list(directory)).includes(draft.slice(slash + 1))) await disk.remove(draft);
+  await removeIfThere(disk, draft);
   const file = await disk.create(draft);
   try {
     await writeAll(file, 0, bytes);

@@ -93,14 +93,17 @@ async function inspectSegment(
   const segment = new Segment(disk, place, ref.baseOffset);
   segment.writtenBytes = ref.bytes;
   try {
-    const size = await (await segment.file()).size();
+    const size = await report.attempt(() => segment.size());
+    if (size === undefined) return;
+    const stored = await (await segment.file()).size();
+    const packed = (await segment.isCompressed()) ? ` (compressed to ${stored})` : "";
     if (size < ref.bytes) report.fault(path, size, "the file is shorter than its checkpoint says");
     const summary = await report.attempt(() => readThrough(segment, path, ref));
     const after =
       size > ref.bytes ? `, ${String(size - ref.bytes)} bytes after the checkpoint` : "";
     const held = summary ?? "damaged";
     report.say(
-      `${path}: ${String(ref.bytes)} bytes, ${held}${after}${await indexNote(disk, place, ref)}`,
+      `${path}: ${ref.bytes} bytes${packed}, ${held}${after}${await indexNote(disk, place, ref)}`,
     );
   } finally {
     await segment.close();

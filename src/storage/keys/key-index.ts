@@ -2,35 +2,38 @@
  * One log's index by key, which maps each key to the offsets of its records.
  *
  * The keys of the newest records are in memory. When there are enough keys, they are written to a
- * sorted file, called a run. Runs of similar size are merged, so that there are never many runs.
+ * sorted file, called a run. Runs are merged, so that there are never many runs.
  * The index is derived from the log: whatever is missing or damaged is read from the log again.
  *
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
 import type { KeyMatch } from "../../common/api/keys.js";
+import type { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
-import type { Lane } from "../../common/work-budget.js";
+import type { WorkBudget } from "../../common/work-budget.js";
 import { rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { indexedKey, KeyRun, keyStartBytes } from "./key-run.js";
-import type { KeyRow, KeyRows, MarkedRange } from "./key-run.js";
-import { mergeable, mergedRows, nextSequence, openRuns, runName } from "./key-runs.js";
+import { indexedKey, keyStartBytes, mergedRows } from "./key-rows.js";
+import type { KeyRows } from "./key-rows.js";
+import { KeyRun } from "./key-run.js";
+import type { RunFiles } from "./key-run.js";
+import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
 import type { IndexedLog } from "./key-runs.js";
 import { RecentKeys } from "./recent-keys.js";
+import type { MarkedRange } from "./run-file.js";
 
-export interface KeyIndexParts {
-  readonly disk: Disk;
+export interface KeyIndexParts extends RunFiles {
   readonly directory: string;
   readonly log: IndexedLog;
   /** Called for damage and failed writes. These faults only cost time: no data is lost. */
   readonly onFault: (error: Error) => void;
   /** Maximum number of records whose keys are in memory only. */
   readonly recentMax: number;
+  readonly budget: WorkBudget;
   /** Shared by all indexes of a node. */
-  readonly lane: Pick<Lane, "take" | "takeNow">;
+  readonly merges: Pick<ConcurrencyLimit, "run">;
 }
 
 /** Matching records in a range of offsets. */
@@ -56,8 +59,10 @@ const learntMax = 16 * 1024;
 const matchesMax = 4096;
 /** Maximum number of records that are indexed at once. */
 const sliceCount = 4096;
-/** The cost of adding, sorting or writing a row, in the units of `WorkBudget`. */
+/** The cost of adding or sorting a row, in the units of `WorkBudget`. */
 const rowWork = 1 / 8;
+/** The cost of merging and writing a byte of rows. */
+const byteWork = 1 / 1024;
 /** The cost of reading a page of a run. */
 const pageWork = 10;
 /** Reading a record from the log costs about as much as comparing this many keys in memory. */
@@ -76,7 +81,9 @@ export class KeyIndex {
   #writing: Promise<void> | undefined;
   #merging: Promise<void> | undefined;
   #following: Promise<void> | undefined;
-  #isClosed = false;
+  /** Callers of `reach`, with the offsets that they wait for. */
+  readonly #reaching = new Map<() => void, number>();
+  readonly #closing = new AbortController();
 
   /**
    * Opens the index, or starts a new one. `follow` then adds the records that aren't indexed yet.
@@ -84,7 +91,10 @@ export class KeyIndex {
    * @throws DiskError; DamageError if the log is damaged where a run ends.
    */
   static async open(parts: KeyIndexParts): Promise<KeyIndex> {
-    return new KeyIndex(parts, await openRuns(parts.disk, parts.directory, parts.log));
+    const index = new KeyIndex(parts, await openRuns(parts, parts.directory, parts.log));
+    // A stop may have interrupted the merges.
+    index.merge();
+    return index;
   }
 
   private constructor(parts: KeyIndexParts, runs: readonly KeyRun[]) {
@@ -104,6 +114,12 @@ export class KeyIndex {
     return this.#recent.rowCount + (this.#leaving?.rowCount ?? 0) + this.#learnt.size;
   }
 
+  /** Closes the files until they are needed, and forgets the look-ups. */
+  async rest(): Promise<void> {
+    this.#learnt.clear();
+    for (const run of this.#runs) await run.release();
+  }
+
   /** Frees most of the memory. @throws DiskError */
   async shrink(): Promise<void> {
     this.#learnt.clear();
@@ -116,13 +132,15 @@ export class KeyIndex {
    */
   add(batch: RecordBatch): void {
     const isNext = batch.offset === this.to && batch.count <= sliceCount;
-    if (isNext && this.#parts.lane.takeNow(batch.count * rowWork)) this.#add(batch);
+    const lane = this.#parts.budget.lane("key-indexes");
+    if (isNext && lane.takeNow(batch.count * rowWork)) this.#add(batch);
   }
 
   #add(batch: RecordBatch): void {
     if (batch.offset !== this.to || this.#isFull) return;
     this.#recent.add(batch);
-    if (this.#isFull) this.write().catch(this.#parts.onFault);
+    for (const [reached, offset] of this.#reaching) if (offset <= this.to) reached();
+    if (this.#isFull) this.write().catch((error: unknown) => this.#report(error));
   }
 
   get #isFull(): boolean {
@@ -139,6 +157,20 @@ export class KeyIndex {
     await this.#following;
   }
 
+  /** Like `follow`, but it ends at an offset, even if the log keeps growing. */
+  async reach(offset: number): Promise<void> {
+    let reached = (): void => undefined;
+    try {
+      await new Promise<void>((resolve, reject) => {
+        reached = resolve;
+        this.#reaching.set(reached, offset);
+        this.follow().then(resolve, reject);
+      });
+    } finally {
+      this.#reaching.delete(reached);
+    }
+  }
+
   async #follow(): Promise<void> {
     const { log } = this.#parts;
     while (this.to < log.endOffset) {
@@ -151,7 +183,7 @@ export class KeyIndex {
 
   async #addInTurns(batch: RecordBatch): Promise<void> {
     for (const slice of slicesOf(batch, sliceCount)) {
-      const turn = this.#parts.lane.take(slice.count * rowWork);
+      const turn = this.#parts.budget.lane("key-indexes").take(slice.count * rowWork);
       if (turn !== undefined) await turn;
       this.#refuseClosed();
       if (this.#isFull) await this.write();
@@ -160,15 +192,17 @@ export class KeyIndex {
   }
 
   #refuseClosed(): void {
-    if (this.#isClosed) throw new ProglogError("unavailable", "The index by key is closed.");
+    this.#closing.signal.throwIfAborted();
   }
 
   /** Passes rows on, a few in each turn. @param sortedCount Rows to sort before the first part. */
-  async *#inTurns(rows: KeyRows, sortedCount: number): AsyncGenerator<readonly KeyRow[]> {
-    const { lane } = this.#parts;
+  async *#inTurns(rows: KeyRows, sortedCount: number): AsyncGenerator<Buffer> {
+    // In a lane of its own, so that new records needn't wait.
+    const lane = this.#parts.budget.lane("key-merges");
     await lane.take(sortedCount * rowWork);
     for await (const part of rows) {
-      await lane.take(part.length * rowWork);
+      await lane.take(part.length * byteWork);
+      this.#refuseClosed();
       yield part;
     }
   }
@@ -207,7 +241,7 @@ export class KeyIndex {
       this.#recent = new RecentKeys(this.#leaving.to);
     }
     const rows = this.#inTurns(this.#leaving.rows(), this.#leaving.rowCount);
-    const run = await this.#makeRun(this.#leaving, rows, 0);
+    const run = await this.#makeRun(this.#leaving, rows);
     const { startOffset } = this.#parts.log;
     const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
     for (const key of this.#learnt.keys()) {
@@ -217,52 +251,61 @@ export class KeyIndex {
     this.#runs = [...this.#runs.slice(trimmed.length), run];
     this.#leaving = undefined;
     await this.#remove(trimmed);
-    this.#merging ??= this.#merge()
-      .catch(this.#parts.onFault)
-      .finally(() => {
-        this.#merging = undefined;
-      });
+    this.merge();
   }
 
-  async #makeRun(range: MarkedRange, rows: KeyRows, bytes: number): Promise<KeyRun> {
+  /** Merges runs in the background, as long as that is worth it. New runs are written meanwhile. */
+  merge(): void {
+    if (this.#merging !== undefined || mergeable(this.#runs).length === 0) return;
+    const { signal } = this.#closing;
+    const mergeSome = async (): Promise<void> => {
+      await this.#reading(async (runs) => this.#merge(mergeable(runs)));
+    };
+    this.#merging = this.#parts.merges.run(signal, mergeSome).then(
+      () => {
+        this.#merging = undefined;
+        this.merge();
+      },
+      (error: unknown) => {
+        this.#merging = undefined;
+        this.#report(error);
+      },
+    );
+  }
+
+  #report(error: unknown): void {
+    if (!this.#closing.signal.aborted) this.#parts.onFault(error as Error);
+  }
+
+  async #makeRun(range: MarkedRange, rows: KeyRows): Promise<KeyRun> {
     const { disk, directory } = this.#parts;
     await disk.makeDirectory(directory);
     const path = `${directory}/${runName(this.#sequence)}`;
     this.#sequence += 1;
     try {
-      const run = await KeyRun.write(disk, path, range, rows, bytes);
-      await disk.syncDirectory(directory);
-      return run;
+      return await KeyRun.write(this.#parts, path, range, rows);
     } catch (error) {
       await removeIfThere(disk, path);
       throw error;
     }
   }
 
-  /**
-   * Merges runs, as long as there are enough of the same size. New runs can be written meanwhile.
-   */
-  async #merge(): Promise<void> {
-    for (;;) {
-      const old = mergeable(this.#runs);
-      const [first] = old;
-      const last = old.at(-1);
-      if (first === undefined || last === undefined || this.#isClosed) return;
-      const bytes = old.reduce((sum, run) => sum + run.bytes, 0);
-      const merged = await this.#makeRun(
-        { from: first.from, to: last.to, mark: last.mark },
-        this.#inTurns(mergedRows(old), 0),
-        bytes,
+  async #merge(old: readonly KeyRun[]): Promise<void> {
+    const [first] = old;
+    const last = old.at(-1);
+    if (first === undefined || last === undefined) return;
+    const merged = await this.#makeRun(
+      { from: first.from, to: last.to, mark: last.mark },
+      this.#inTurns(mergedRows(old.map((run) => run.bytesFrom())), 0),
+    );
+    // Some of the old runs may have been dropped meanwhile.
+    const isStillUsed = old.every((run) => this.#runs.includes(run));
+    if (isStillUsed) {
+      this.#runs = this.#runs.flatMap((run) =>
+        run === first ? [merged] : old.includes(run) ? [] : [run],
       );
-      // Some of the old runs may have been dropped meanwhile.
-      const isStillUsed = old.every((run) => this.#runs.includes(run));
-      if (isStillUsed) {
-        this.#runs = this.#runs.flatMap((run) =>
-          run === first ? [merged] : old.includes(run) ? [] : [run],
-        );
-      }
-      await this.#remove(isStillUsed ? old : [merged]);
     }
+    await this.#remove(isStillUsed ? old : [merged]);
   }
 
   /**
@@ -328,6 +371,34 @@ export class KeyIndex {
   }
 
   /**
+   * The offsets of the key's last `count` records in a range, in ascending order.
+   *
+   * @returns undefined if the index doesn't reach the end of the range, for example after damage.
+   * @throws DiskError
+   */
+  async newest(
+    wanted: string,
+    count: number,
+    { from, to }: { readonly from: number; readonly to: number },
+  ): Promise<number[] | undefined> {
+    const key = indexedKey(rawKeyOf(wanted));
+    await this.#parts.budget.lane("reads").take(1 + count * rowWork + this.#runs.length * pageWork);
+    return this.#reading(async (runs) => {
+      if (this.to < to) return undefined;
+      let found = [this.#leaving, this.#recent].flatMap((keys) => {
+        const all = keys?.offsetsOf(key) ?? [];
+        const end = all.findLastIndex((offset) => offset < to) + 1;
+        return all.slice(Math.max(0, end - count), end);
+      });
+      for (const run of runs.toReversed()) {
+        if (found.length >= count || run.to <= from) break;
+        found = [...(await run.newest({ key, offset: to - 1 }, count - found.length)), ...found];
+      }
+      return found.filter((offset) => offset >= from).slice(-count);
+    });
+  }
+
+  /**
    * The offset of the newest record with the key, among those before `to`. null if there is none;
    * undefined if `learnLast` has to be called first.
    */
@@ -347,11 +418,14 @@ export class KeyIndex {
   async learnLast(rawKey: string): Promise<void> {
     const key = indexedKey(rawKey);
     // Without runs, nothing below waits for the disk.
-    await this.#parts.lane.take(1 + rawKey.length / 256 + this.#runs.length * pageWork);
+    await this.#parts.budget
+      .lane("conditions")
+      .take(1 + rawKey.length / 256 + this.#runs.length * pageWork);
     for (;;) {
       const last = await this.#reading(async (runs) => {
-        const all = await Promise.all(runs.map(async (run) => lastIn(run, key)));
-        return { runs, offset: all.findLast((offset) => offset !== undefined) ?? null };
+        const row = { key, offset: Number.MAX_SAFE_INTEGER };
+        const all = await Promise.all(runs.map(async (run) => run.newest(row, 1)));
+        return { runs, offset: all.flat().at(-1) ?? null };
       });
       if (last === undefined) return;
       // Newer records may have been written to another run meanwhile.
@@ -390,10 +464,10 @@ export class KeyIndex {
 
   /** Stops all work. What is only in memory is read from the log again after the next start. */
   async close(): Promise<void> {
-    this.#isClosed = true;
+    this.#closing.abort(new ProglogError("unavailable", "The index by key is closed."));
     await this.#following?.catch(() => undefined);
     await this.#writing?.catch(() => undefined);
-    await this.#merging;
+    while (this.#merging !== undefined) await this.#merging;
     for (const run of this.#runs) await run.close();
   }
 }
@@ -406,13 +480,6 @@ async function offsetsIn(run: KeyRun, key: string, from: number): Promise<number
     if (offsets.length > matchesMax || (rows.at(-1)?.key ?? "") > key) break;
   }
   return offsets;
-}
-
-async function lastIn(run: KeyRun, key: string): Promise<number | undefined> {
-  for await (const rows of run.rowsFrom({ key, offset: Number.MAX_SAFE_INTEGER })) {
-    return rows.findLast((row) => row.key === key)?.offset;
-  }
-  return undefined;
 }
 
 /** The file that an error is about. */

@@ -1,48 +1,18 @@
 /**
- * A run: a file with the keys of a range of offsets. Runs never change after they are written.
- *
- *     pages       Rows, by key and then by offset. A row is u8 key bytes, the key, u48 offset.
- *     directory   For each page: u32 bytes, u32 CRC-32, and the page's first row.
- *     footer      44 bytes, big-endian:
- *                  0  "PLKR"                   4  u32  format version: 1
- *                  8  u64  first offset       16  u64  offset after the last one
- *                 24  u64  where the directory starts
- *                 32  u32  CRC-32 of the directory
- *                 36  u32  mark: a checksum of the range's last record (`markOf`)
- *                 40  u32  CRC-32 of bytes 0..40 of the footer
- *
- * The directory stays in memory. It lists at most about a thousand pages, so pages are larger in a
- * large run. Everything that is read is checked, because an answer must never miss a record.
+ * A run: a sorted file with the keys of a range of offsets (run-file.ts). Runs never change after
+ * they are written. Everything that is read is checked, because an answer must never miss a record.
  */
-import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 
+import { present } from "../../common/assert.js";
 import { recordPosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import { DamageError } from "../damage.js";
-import { syncFile, writeAll } from "../disk/disk.js";
+import { syncFile } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
-
-/** A key as `indexedKey` returns it, and the offset of a record with that key. */
-export interface KeyRow {
-  readonly key: string;
-  readonly offset: number;
-}
-
-/** Rows in order, in parts of any size. */
-export type KeyRows = Iterable<readonly KeyRow[]> | AsyncIterable<readonly KeyRow[]>;
-
-export interface OffsetRange {
-  /** First offset. */
-  readonly from: number;
-  /** Offset after the last one. */
-  readonly to: number;
-}
-
-/** A range of offsets in one log. The mark shows whether a log has the same records there. */
-export interface MarkedRange extends OffsetRange {
-  readonly mark: number;
-}
+import { decodeRows, isBefore } from "./key-rows.js";
+import type { KeyRow, KeyRows } from "./key-rows.js";
+import { damagedRun, decodeSection, readTop, writeRun } from "./run-file.js";
+import type { MarkedRange, Page, RunTop } from "./run-file.js";
 
 /**
  * A checksum that distinguishes the last record of a batch from other records that a log could have
@@ -52,60 +22,45 @@ export function markOf({ count, timestampMs, records }: RecordBatch): number {
   return crc32(records.subarray(recordPosition(records, count - 1)), crc32(String(timestampMs)));
 }
 
-interface Page extends KeyRow {
-  readonly position: number;
-  readonly bytes: number;
-  readonly checksum: number;
-}
-
-const magic = 0x504c4b52;
-const version = 1;
-const footerBytes = 44;
-const offsetBytes = 6;
-const pageBytesMin = 4096;
-const pagesMax = 1024;
-const wholeKeyBytesMax = 64;
-/** Bytes of a long key that the index keeps. */
-export const keyStartBytes = 49;
-const hashBytes = 16;
-const writeBytes = 256 * 1024;
-
+/** A reader that goes on gets more pages with each read, up to this many bytes. */
+const readBytesMax = 64 * 1024;
+/** An open run keeps this many sections of its directory, which is all of a small one. */
+const cachedSectionsMax = 16;
 /**
- * The form of a key in the index: the key itself, or the start of a long key and a hash. The result
- * for a long key is longer than any key that is kept whole.
- *
- * @param rawKey The key's UTF-8 bytes as a latin1 string, which sorts in byte order.
+ * Smaller runs aren't synced. A node with many logs writes them often, and one that a power cut
+ * damages is only built again.
  */
-export function indexedKey(rawKey: string): string {
-  if (rawKey.length <= wholeKeyBytesMax) return rawKey;
-  const hash = createHash("sha256").update(rawKey, "latin1").digest().toString("latin1");
-  return rawKey.slice(0, keyStartBytes) + hash.slice(0, hashBytes);
-}
+const syncedBytesMin = 256 * 1024;
 
-/** True if `row` sorts before `other`. */
-export function isBefore(row: KeyRow, other: KeyRow): boolean {
-  return row.key < other.key || (row.key === other.key && row.offset < other.offset);
-}
+/** Limits the number of runs whose files are open, in all indexes of a node together. */
+export class OpenRuns {
+  readonly #countMax: number;
+  /** The most recently used run is last. */
+  readonly #order = new Set<KeyRun>();
 
-/** Reads the rows of a page, from `position` up to `end`. */
-function decodeRows(bytes: Buffer, position: number, end: number): KeyRow[] {
-  const rows: KeyRow[] = [];
-  for (let at = position; at < end;) {
-    const keyEnd = at + 1 + (bytes[at] ?? 0);
-    const key = bytes.toString("latin1", at + 1, keyEnd);
-    rows.push({ key, offset: bytes.readUIntBE(keyEnd, offsetBytes) });
-    at = keyEnd + offsetBytes;
+  constructor(countMax: number) {
+    this.#countMax = countMax;
   }
-  return rows;
+
+  use(run: KeyRun): void {
+    this.#order.delete(run);
+    this.#order.add(run);
+    for (const open of this.#order) {
+      if (this.#order.size <= this.#countMax || open === run) return;
+      void open.release();
+    }
+  }
+
+  forget(run: KeyRun): void {
+    this.#order.delete(run);
+  }
 }
 
-function encodeRow({ key, offset }: KeyRow, target: Buffer, position: number): number {
-  target[position] = key.length;
-  const at = position + 1 + target.write(key, position + 1, "latin1");
-  return target.writeUIntBE(offset, at, offsetBytes);
+/** Where runs are stored. */
+export interface RunFiles {
+  readonly disk: Disk;
+  readonly open: OpenRuns;
 }
-
-const rowBytes = ({ key }: KeyRow): number => 1 + key.length + offsetBytes;
 
 export class KeyRun implements MarkedRange {
   readonly from: number;
@@ -114,212 +69,177 @@ export class KeyRun implements MarkedRange {
   readonly path: string;
   /** Size of the pages. */
   readonly bytes: number;
-  readonly #file: DiskFile;
-  readonly #pages: readonly Page[];
+  readonly #files: RunFiles;
+  readonly #sections: RunTop["sections"];
+  /** The pages of sections, by the section's ordinal. */
+  readonly #cached = new Map<number, readonly Page[]>();
+  #file: Promise<DiskFile> | undefined;
   #readerCount = 0;
   #isClosed = false;
 
-  private constructor(
-    file: DiskFile,
-    { from, to, mark }: MarkedRange,
-    pages: readonly Page[],
-    bytes: number,
-  ) {
-    this.#file = file;
+  private constructor(files: RunFiles, file: DiskFile, top: RunTop) {
+    this.#files = files;
+    this.#file = Promise.resolve(file);
     this.path = file.path;
-    this.from = from;
-    this.to = to;
-    this.mark = mark;
-    this.#pages = pages;
-    this.bytes = bytes;
+    this.from = top.from;
+    this.to = top.to;
+    this.mark = top.mark;
+    this.#sections = top.sections;
+    this.bytes = top.bytes;
+    files.open.use(this);
   }
 
   /** @throws DamageError, DiskError */
-  static async open(disk: Disk, path: string): Promise<KeyRun> {
-    const file = await disk.open(path);
+  static async open(files: RunFiles, path: string): Promise<KeyRun> {
+    const file = await files.disk.open(path);
     try {
-      const damaged = new DamageError(path, 0, "the index by key is damaged");
-      const end = (await file.size()) - footerBytes;
-      const footer = end < 0 ? Buffer.alloc(0) : await file.read(end, footerBytes);
-      const isWhole =
-        footer.length === footerBytes && footer.readUInt32BE(40) === crc32(footer.subarray(0, 40));
-      if (!isWhole || footer.readUInt32BE(0) !== magic) throw damaged;
-      if (footer.readUInt32BE(4) !== version) throw damaged;
-      const start = Number(footer.readBigUInt64BE(24));
-      const directory = await file.read(start, end - start);
-      if (crc32(directory) !== footer.readUInt32BE(32)) throw damaged;
-      const range = {
-        from: Number(footer.readBigUInt64BE(8)),
-        to: Number(footer.readBigUInt64BE(16)),
-        mark: footer.readUInt32BE(36),
-      };
-      return new KeyRun(file, range, decodePages(directory), start);
+      return new KeyRun(files, file, await readTop(file));
     } catch (error) {
       await file.close();
       throw error;
     }
   }
 
-  /**
-   * Writes a run and makes it durable.
-   *
-   * @param rows In order, in parts of any size.
-   * @param bytes Approximate size of the rows.
-   */
+  /** Writes a run, and makes it durable unless it is small. */
   static async write(
-    disk: Disk,
+    files: RunFiles,
     path: string,
     range: MarkedRange,
     rows: KeyRows,
-    bytes: number,
   ): Promise<KeyRun> {
-    const file = await disk.create(path);
+    const file = await files.disk.create(path);
     try {
-      const writer = new PageWriter(file, Math.max(pageBytesMin, Math.ceil(bytes / pagesMax)));
-      for await (const part of rows) {
-        for (const row of part) writer.add(row);
-        await writer.write();
+      const top = await writeRun(file, range, rows);
+      if (top.bytes >= syncedBytesMin) {
+        await syncFile(file);
+        await files.disk.syncDirectory(path.slice(0, Math.max(0, path.lastIndexOf("/"))));
       }
-      await writer.finish(range);
-      await syncFile(file);
-      return new KeyRun(file, range, writer.pages, writer.bytes);
+      return new KeyRun(files, file, top);
     } catch (error) {
       await file.close();
       throw error;
     }
   }
 
-  /** Ordinal of the last page that starts at or before the row, or 0. */
-  #pageWith(row: KeyRow): number {
-    let low = 0;
-    let high = this.#pages.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const page = this.#pages[middle];
-      if (page === undefined || isBefore(row, page)) high = middle;
-      else low = middle + 1;
-    }
-    return Math.max(0, low - 1);
-  }
-
   /**
-   * Reads rows, a page at a time, beginning with the page where `start` is or would be.
+   * Reads encoded rows, beginning with the page where `start` is or would be.
    *
    * @throws DamageError, DiskError
    */
-  async *rowsFrom(start: KeyRow): AsyncGenerator<readonly KeyRow[], void, undefined> {
+  async *bytesFrom(
+    start: KeyRow = { key: "", offset: 0 },
+  ): AsyncGenerator<Buffer, void, undefined> {
     this.#readerCount += 1;
     try {
-      for (const { position, bytes, checksum } of this.#pages.slice(this.#pageWith(start))) {
-        const page = await this.#file.read(position, bytes);
-        if (page.length !== bytes || crc32(page) !== checksum) {
-          throw new DamageError(this.path, position, "the index by key is damaged");
+      let wantedBytes = 0;
+      for (let nth = ordinalWith(this.#sections, start); nth < this.#sections.length; nth += 1) {
+        const pages = await this.#pagesOf(nth);
+        for (let from = ordinalWith(pages, start), to = from; from < pages.length; from = to) {
+          for (let bytes = 0; to < pages.length && bytes <= wantedBytes; to += 1) {
+            bytes += pages[to]?.bytes ?? 0;
+          }
+          const rows = await this.#read(pages.slice(from, to));
+          wantedBytes = Math.min(readBytesMax, wantedBytes + rows.length);
+          yield rows;
         }
-        yield decodeRows(page, 0, page.length);
       }
     } finally {
-      this.#readerCount -= 1;
-      await this.#closeIfUnused();
+      await this.#leave();
     }
+  }
+
+  /** Like `bytesFrom`, with the rows decoded. */
+  async *rowsFrom(start: KeyRow): AsyncGenerator<readonly KeyRow[], void, undefined> {
+    for await (const bytes of this.bytesFrom(start)) yield decodeRows(bytes);
+  }
+
+  /**
+   * The last `count` offsets of a key, up to and including that of `last`, in ascending order.
+   *
+   * @throws DamageError, DiskError
+   */
+  async newest(last: KeyRow, count: number): Promise<number[]> {
+    this.#readerCount += 1;
+    try {
+      let found: number[] = [];
+      const lastSection = Math.min(ordinalWith(this.#sections, last), this.#sections.length - 1);
+      for (let nth = lastSection; nth >= 0; nth -= 1) {
+        const pages = await this.#pagesOf(nth);
+        for (const page of pages.slice(0, ordinalWith(pages, last) + 1).reverse()) {
+          const rows = decodeRows(await this.#read([page]));
+          const own = rows.filter((row) => row.key === last.key && row.offset <= last.offset);
+          found = [...own.map(({ offset }) => offset), ...found];
+          if (found.length >= count || page.key !== last.key) return found.slice(-count);
+        }
+      }
+      return found;
+    } finally {
+      await this.#leave();
+    }
+  }
+
+  async #pagesOf(ordinal: number): Promise<readonly Page[]> {
+    const known = this.#cached.get(ordinal);
+    if (known !== undefined) return known;
+    const section = present(this.#sections[ordinal], "the section exists");
+    const pages = decodeSection(await this.#read([section]), section.pagesAt);
+    const [oldest] = this.#cached.keys();
+    if (this.#cached.size >= cachedSectionsMax && oldest !== undefined) this.#cached.delete(oldest);
+    this.#cached.set(ordinal, pages);
+    return pages;
+  }
+
+  /** Reads adjacent pages, and checks them. */
+  async #read(pages: readonly Page[]): Promise<Buffer> {
+    const from = pages[0]?.position ?? 0;
+    const wanted = pages.reduce((sum, { bytes }) => sum + bytes, 0);
+    const all = await (await this.#open()).read(from, wanted);
+    for (const { position, bytes, checksum } of pages) {
+      const page = all.subarray(position - from, position - from + bytes);
+      if (page.length !== bytes || crc32(page) !== checksum) throw damagedRun(this, position);
+    }
+    return all;
+  }
+
+  async #open(): Promise<DiskFile> {
+    this.#files.open.use(this);
+    this.#file ??= this.#files.disk.open(this.path).catch((error: unknown) => {
+      this.#file = undefined;
+      throw error;
+    });
+    return this.#file;
+  }
+
+  async #leave(): Promise<void> {
+    this.#readerCount -= 1;
+    if (this.#isClosed) await this.release();
+  }
+
+  /** Closes the file until the next read, unless somebody is reading it. Never rejects. */
+  async release(): Promise<void> {
+    if (this.#readerCount > 0) return;
+    const opened = this.#file;
+    this.#file = undefined;
+    this.#cached.clear();
+    this.#files.open.forget(this);
+    await opened?.then(async (file) => file.close()).catch(() => undefined);
   }
 
   /** Closes the file after its last reader. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    await this.#closeIfUnused();
-  }
-
-  async #closeIfUnused(): Promise<void> {
-    if (this.#isClosed && this.#readerCount === 0) await this.#file.close();
+    await this.release();
   }
 }
 
-function decodePages(directory: Buffer): Page[] {
-  const pages: Page[] = [];
-  let position = 0;
-  for (let at = 0; at < directory.length;) {
-    const [bytes, checksum] = [directory.readUInt32BE(at), directory.readUInt32BE(at + 4)];
-    const end = at + 8 + 1 + (directory[at + 8] ?? 0) + offsetBytes;
-    for (const first of decodeRows(directory, at + 8, end)) {
-      pages.push({ ...first, position, bytes, checksum });
-    }
-    position += bytes;
-    at = end;
+/** Ordinal of the last page that starts at or before the row, or 0. */
+function ordinalWith(pages: readonly Page[], row: KeyRow): number {
+  let [low, high] = [0, pages.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const page = pages[middle];
+    if (page === undefined || isBefore(row, page)) high = middle;
+    else low = middle + 1;
   }
-  return pages;
-}
-
-/** Gathers rows in pages, and pages in larger writes. */
-class PageWriter {
-  readonly pages: Page[] = [];
-  /** Size of all pages. */
-  bytes = 0;
-  readonly #file: DiskFile;
-  readonly #pageBytes: number;
-  #waiting: Buffer[] = [];
-  #writtenBytes = 0;
-  #rows: KeyRow[] = [];
-  #rowsBytes = 0;
-
-  constructor(file: DiskFile, pageBytes: number) {
-    this.#file = file;
-    this.#pageBytes = pageBytes;
-  }
-
-  add(row: KeyRow): void {
-    this.#rows.push(row);
-    this.#rowsBytes += rowBytes(row);
-    if (this.#rowsBytes >= this.#pageBytes) this.#endPage();
-  }
-
-  #endPage(): void {
-    const [first] = this.#rows;
-    if (first === undefined) return;
-    const page = Buffer.allocUnsafe(this.#rowsBytes);
-    let at = 0;
-    for (const row of this.#rows) at = encodeRow(row, page, at);
-    const { length: bytes } = page;
-    this.pages.push({ ...first, position: this.bytes, bytes, checksum: crc32(page) });
-    this.#waiting.push(page);
-    this.bytes += bytes;
-    this.#rows = [];
-    this.#rowsBytes = 0;
-  }
-
-  /** Writes the complete pages, once they add up to `writeBytes`. */
-  async write(): Promise<void> {
-    if (this.bytes - this.#writtenBytes >= writeBytes) await this.#write();
-  }
-
-  async #write(): Promise<void> {
-    const buffers = this.#waiting;
-    this.#waiting = [];
-    const position = this.#writtenBytes;
-    this.#writtenBytes = this.bytes;
-    if (buffers.length > 0) await writeAll(this.#file, position, ...buffers);
-  }
-
-  async finish({ from, to, mark }: MarkedRange): Promise<void> {
-    this.#endPage();
-    await this.#write();
-    const directory = Buffer.concat(
-      this.pages.map((page) => {
-        const entry = Buffer.alloc(8 + rowBytes(page));
-        entry.writeUInt32BE(page.bytes, 0);
-        entry.writeUInt32BE(page.checksum, 4);
-        encodeRow(page, entry, 8);
-        return entry;
-      }),
-    );
-    const footer = Buffer.alloc(footerBytes);
-    footer.writeUInt32BE(magic, 0);
-    footer.writeUInt32BE(version, 4);
-    footer.writeBigUInt64BE(BigInt(from), 8);
-    footer.writeBigUInt64BE(BigInt(to), 16);
-    footer.writeBigUInt64BE(BigInt(this.bytes), 24);
-    footer.writeUInt32BE(crc32(directory), 32);
-    footer.writeUInt32BE(mark, 36);
-    footer.writeUInt32BE(crc32(footer.subarray(0, 40)), 40);
-    await writeAll(this.#file, this.bytes, directory, footer);
-  }
+  return Math.max(0, low - 1);
 }

@@ -1,14 +1,14 @@
 /**
  * The files of an index by key, which are called runs (key-run.ts). At a start, the runs that cover
- * consecutive offsets are opened. When there are enough runs of similar size, they are merged.
+ * consecutive offsets are opened. Runs are merged so that each is larger than the next few.
  */
 import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
-import type { Disk } from "../disk/disk.js";
-import { isBefore, KeyRun, markOf } from "./key-run.js";
-import type { KeyRow, MarkedRange } from "./key-run.js";
+import { KeyRun, markOf } from "./key-run.js";
+import type { RunFiles } from "./key-run.js";
+import type { MarkedRange } from "./run-file.js";
 
 /** What an index by key reads of its log. */
 export interface IndexedLog {
@@ -17,14 +17,15 @@ export interface IndexedLog {
   read(offset: number, bytesMax: number): Promise<RecordBatch[]>;
 }
 
-/** Number of runs of the same level that are merged into one. */
-const mergeCount = 4;
-/**
- * Maximum size of a run at level 0. The limit of each further level is `mergeCount` times higher.
- */
-const smallRunBytes = 256 * 1024;
-/** The level of the largest runs, which aren't merged any further. */
-const levelMax = 5;
+/** The least and the most runs that are merged into one. */
+const mergeCountMin = 4;
+const mergeCountMax = 64;
+/** A merge makes its oldest run at least this many times larger, so rows are rewritten rarely. */
+const growthMin = 3;
+/** Smaller runs count as this large. */
+const runBytesMin = 16 * 1024;
+/** A merge needs room for a second copy, so it makes no run that is larger. */
+const runBytesMax = 1024 * 1024 * 1024;
 
 /**
  * Opens the runs that cover consecutive offsets of a log, and deletes all other files.
@@ -34,15 +35,16 @@ const levelMax = 5;
  * quorum can be given a new history.
  */
 export async function openRuns(
-  disk: Disk,
+  files: RunFiles,
   directory: string,
   log: IndexedLog,
 ): Promise<readonly KeyRun[]> {
+  const { disk } = files;
   const found: KeyRun[] = [];
   for (const name of await disk.list(directory)) {
     const path = `${directory}/${name}`;
     try {
-      found.push(await KeyRun.open(disk, path));
+      found.push(await KeyRun.open(files, path));
     } catch (error) {
       if (!(error instanceof DamageError)) throw error;
       await removeIfThere(disk, path);
@@ -83,71 +85,17 @@ export function runName(sequence: number): string {
   return `${String(sequence).padStart(10, "0")}.keys`;
 }
 
-function levelOf({ bytes }: Pick<KeyRun, "bytes">): number {
-  const level = Math.floor(Math.log(bytes / smallRunBytes) / Math.log(mergeCount)) + 1;
-  return Math.min(levelMax, Math.max(0, level));
-}
-
-/**
- * The oldest adjacent runs of the same level, if there are enough of them to merge; otherwise none.
- */
+/** The oldest adjacent runs that are worth merging, or none. */
 export function mergeable<Run extends Pick<KeyRun, "bytes">>(runs: readonly Run[]): readonly Run[] {
-  const levels = runs.map(levelOf);
-  const start = levels.findIndex(
-    (level, at) =>
-      level < levelMax &&
-      at + mergeCount <= levels.length &&
-      levels.slice(at, at + mergeCount).every((other) => other === level),
-  );
-  return start < 0 ? [] : runs.slice(start, start + mergeCount);
-}
-
-/** One run while it's being merged. */
-interface Source {
-  readonly pages: AsyncGenerator<readonly KeyRow[], void, undefined>;
-  rows: readonly KeyRow[];
-  at: number;
-}
-
-const rowsAtOnce = 1024;
-
-/** The rows of several runs, in order. */
-export async function* mergedRows(
-  runs: readonly KeyRun[],
-): AsyncGenerator<readonly KeyRow[], void, undefined> {
-  const sources: Source[] = [];
-  const refill = async (source: Source): Promise<boolean> => {
-    const { done, value } = await source.pages.next();
-    [source.rows, source.at] = [value ?? [], 0];
-    return done !== true;
-  };
-  try {
-    for (const run of runs) {
-      const source = { pages: run.rowsFrom({ key: "", offset: 0 }), rows: [], at: 0 };
-      if (await refill(source)) sources.push(source);
+  const sizes = runs.map(({ bytes }) => Math.max(bytes, runBytesMin));
+  for (const [first, firstBytes] of sizes.entries()) {
+    let [count, sum] = [0, 0];
+    for (const bytes of sizes.slice(first, first + mergeCountMax)) {
+      if (sum + bytes > runBytesMax) break;
+      [count, sum] = [count + 1, sum + bytes];
     }
-    let part: KeyRow[] = [];
-    while (sources.length > 0) {
-      const source = firstOf(sources);
-      const row = source.rows[source.at];
-      if (row !== undefined) part.push(row);
-      source.at += 1;
-      if (source.at >= source.rows.length && !(await refill(source))) {
-        sources.splice(sources.indexOf(source), 1);
-      }
-      if (part.length < rowsAtOnce && sources.length > 0) continue;
-      yield part;
-      part = [];
-    }
-  } finally {
-    for (const { pages } of sources) await pages.return();
+    const isWorthIt = count >= mergeCountMin && sum >= growthMin * firstBytes;
+    if (isWorthIt) return runs.slice(first, first + count);
   }
-}
-
-/** The source with the next row. */
-function firstOf(sources: readonly Source[]): Source {
-  return sources.reduce((first, source) => {
-    const [row, other] = [source.rows[source.at], first.rows[first.at]];
-    return row !== undefined && other !== undefined && isBefore(row, other) ? source : first;
-  });
+  return [];
 }

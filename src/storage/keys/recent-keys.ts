@@ -2,11 +2,12 @@
  * The keys of the newest records of a log, for its index by key. They are in memory until they are
  * written as a run (key-run.ts).
  */
-import { present } from "../../common/assert.js";
 import { eachKey } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import { indexedKey, markOf } from "./key-run.js";
-import type { KeyRow, MarkedRange } from "./key-run.js";
+import { encodeRows, indexedKey } from "./key-rows.js";
+import type { KeyRow } from "./key-rows.js";
+import { markOf } from "./key-run.js";
+import type { MarkedRange } from "./run-file.js";
 
 /** Minimum number of rows in each part that `rows` returns, except the last one. */
 const partRows = 1024;
@@ -15,7 +16,7 @@ export class RecentKeys implements MarkedRange {
   readonly from: number;
   #to: number;
   #rowCount = 0;
-  #last: RecordBatch | undefined;
+  #mark = 0;
   /** The offsets of each key, in ascending order. */
   readonly #offsets = new Map<string, number[]>();
 
@@ -28,9 +29,9 @@ export class RecentKeys implements MarkedRange {
     return this.#to;
   }
 
-  /** The mark of the last batch that was added. There must be one. */
+  /** The mark of the last batch that was added. */
   get mark(): number {
-    return markOf(present(this.#last, "a batch was added"));
+    return this.#mark;
   }
 
   /** Number of records with a key. */
@@ -49,7 +50,8 @@ export class RecentKeys implements MarkedRange {
       this.#rowCount += 1;
     });
     this.#to = offset + count;
-    this.#last = batch;
+    // Keeping the batch for this would keep its whole entry in memory.
+    this.#mark = markOf(batch);
   }
 
   /** The offsets of records with the key, in ascending order. */
@@ -58,15 +60,15 @@ export class RecentKeys implements MarkedRange {
   }
 
   /** All rows, by key and then by offset. */
-  *rows(): Generator<readonly KeyRow[]> {
+  *rows(): Generator<Buffer> {
     let part: KeyRow[] = [];
     for (const key of [...this.#offsets.keys()].sort()) {
       for (const offset of this.offsetsOf(key)) part.push({ key, offset });
       if (part.length < partRows) continue;
-      yield part;
+      yield encodeRows(part);
       part = [];
     }
-    yield part;
+    yield encodeRows(part);
   }
 
   /** The offsets of records whose keys start with `prefix`, in any order. */

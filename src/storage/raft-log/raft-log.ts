@@ -40,6 +40,8 @@ export interface RaftLogOptions {
   readonly directory: string;
   /** Size of a file. A frame that is too large for this size gets a larger file. */
   readonly fileBytes: number;
+  /** How many files that a checkpoint covers are kept to be used again. A new file costs more. */
+  readonly spareCount: number;
   /** Maximum bytes to write before a sync. */
   readonly groupBytesMax: number;
   /** Time to wait before a full disk is tried again. */
@@ -56,6 +58,7 @@ export interface RaftLogOptions {
 
 export const raftLogDefaults: Omit<RaftLogOptions, "fileBytes"> = Object.freeze({
   directory: "raft",
+  spareCount: 1,
   groupBytesMax: 2 * 1024 * 1024,
   fullRetryMs: 500,
   mustExist: false,
@@ -448,12 +451,13 @@ export class RaftLogStore {
     });
   }
 
-  /** Keeps one covered file to recycle and removes the others, so the log shrinks after a peak. */
+  /** Removes the covered files beyond the spare ones, so that the log shrinks after a peak. */
   async #trim(): Promise<void> {
+    const { spareCount } = this.#options;
     for (;;) {
-      const second = this.#files[1];
-      const isSpare = second !== undefined && second.lastIndex <= this.#coveredIndex;
-      if (!isSpare || this.#files.length < 3 || this.#isClosing || this.#hasFailed) return;
+      const oldest = this.#files.slice(0, -1).slice(0, spareCount + 1);
+      const coveredCount = oldest.filter((file) => file.lastIndex <= this.#coveredIndex).length;
+      if (coveredCount <= spareCount || this.#isClosing || this.#hasFailed) return;
       const file = this.#takeCovered(0);
       if (file === undefined) return;
       await this.#pool.remove(file);

@@ -14,6 +14,7 @@ import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { compressAtOnce } from "../../storage/commit-log/compressed-file.js";
 import type { SeededRandom } from "../seeded-random.js";
 import type { Simulation } from "../simulation.js";
 import type { CallEndpoint } from "./call-endpoint.js";
@@ -191,6 +192,7 @@ export class SimulatedNode {
       resolve: async (address) => Promise.resolve([address]),
       clock: process,
       budget: new WorkBudget(process),
+      compressBlock: compressAtOnce,
       observer: this.#parts.observer ?? silentObserver,
       membershipLookMs: this.#parts.membershipLookMs ?? membershipLookMs,
       limits: this.#parts.limits ?? {},

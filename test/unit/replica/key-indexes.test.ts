@@ -20,18 +20,22 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
   const clock = manualClock();
   const batches = batchesOf(50);
   const warnings: object[] = [];
+  const reads = { count: 0 };
   let added: Parameters<KeyIndexesParts["logs"]["onRecords"]>[0] | undefined;
   const log = {
     startOffset: 0,
     get endOffset() {
       return batches.length;
     },
-    read: async (offset: number) => batches.slice(offset, offset + 10),
+    read: async (offset: number) => {
+      reads.count += 1;
+      return batches.slice(offset, offset + 10);
+    },
   };
   const onRecords: KeyIndexesParts["logs"]["onRecords"] = (listener) => {
     added = listener;
   };
-  const logs = { has: () => true, at: () => log, default: log, onRecords };
+  const logs = { has: () => true, at: () => log, boundsOf: () => log, onRecords };
   const kept = new Set([1]);
   const warn = (fields: object): void => void warnings.push(fields);
   const { disk: counting, openCount } = countingOpenFiles(disk);
@@ -40,27 +44,28 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
     ...{ disk: counting, clock, logger: { warn }, options: { recentKeysMax } },
     logs: logs as unknown as KeyIndexesParts["logs"],
     kept: () => [...kept],
+    keeps: (id) => kept.has(id),
   });
   indexes.start();
   const pass = async (ms: number): Promise<void> => {
     clock.advance(ms);
     await settled(20);
   };
-  /** Appends records to log 1. Its index hears of the last one only. */
+  /** Appends records, which all logs share. Their indexes hear of the last one only. */
   const append = (count: number): void => {
     batches.push(...batchesOf(batches.length + count).slice(batches.length));
     const last = batches.at(-1);
-    if (last !== undefined) added?.(1, last);
+    if (last !== undefined) for (const id of kept) added?.(id, last);
   };
-  return { disk, clock, indexes, kept, pass, append, batches, warnings, openCount };
+  return { disk, clock, indexes, kept, pass, append, batches, warnings, openCount, reads };
 }
 
-test("an index is built before anybody uses it, closed when it isn't used, and opened again", async () => {
-  const { indexes, pass, batches } = start();
+test("an index is built before anybody uses it, closes its files when it isn't used, and opens them again", async () => {
+  const { indexes, pass, batches, openCount } = start();
   await pass(1000);
   expect(indexes.find(1)?.to).toBe(batches.length);
   await pass(61_000);
-  expect(indexes.find(1)).toBeUndefined();
+  expect(openCount()).toBe(0);
   const again = await indexes.open(1);
   expect(indexes.find(1)).toBe(again);
   await again.follow();
@@ -81,7 +86,7 @@ test("an index that can't be opened is opened once the disk works again", async 
 
 test.each([
   ["open", 0],
-  ["closed", 61_000],
+  ["resting", 61_000],
 ])(
   "the files of an index that is %s are deleted when its log doesn't keep it any more",
   async (_state, restMs) => {
@@ -115,7 +120,7 @@ test("files of an index that was given up before a restart are deleted", async (
 
 test.each([
   ["open, if it has missed an earlier one", 0, 2],
-  ["closed", 61_000, 1],
+  ["resting", 61_000, 1],
 ])("new records get into an index that is %s, before anybody uses it", async (_, restMs, count) => {
   const { indexes, pass, append, batches } = start();
   await pass(1000);
@@ -138,13 +143,43 @@ test("after a fault, an index is tried again some seconds later, not at every lo
   await indexes.close();
 });
 
-test("not all indexes stay open if there are very many", async () => {
-  const { indexes, kept, pass } = start();
-  for (let log = 1; log <= 150; log += 1) kept.add(log);
-  for (let second = 0; second < 10; second += 1) await pass(1000);
-  const open = [...kept].filter((log) => indexes.find(log) !== undefined);
-  expect(open.length).toBeGreaterThan(0);
-  expect(open.length).toBeLessThanOrEqual(100);
+test("very many indexes keep few files open", async () => {
+  const { indexes, kept, pass, openCount, batches } = start();
+  for (let log = 1; log <= 400; log += 1) kept.add(log);
+  for (let second = 0; second < 20; second += 1) await pass(1000);
+  expect([...kept].filter((log) => indexes.find(log)?.to === batches.length)).toHaveLength(400);
+  expect(openCount()).toBeLessThanOrEqual(256);
+  expect((await indexes.find(1)?.find({ key: "a" }, 0))?.offsets).toHaveLength(batches.length);
+  await indexes.close();
+});
+
+test("appends to 1000 logs with an index read nothing again, even after a rest", async () => {
+  const { indexes, kept, pass, append, reads, batches } = start(quickDisk(), 32_768);
+  for (let log = 1; log <= 1000; log += 1) kept.add(log);
+  for (let second = 0; second < 3; second += 1) await pass(1000);
+  reads.count = 0;
+  for (const ms of [1000, 1000, 61_000, 1000]) {
+    append(1);
+    await pass(ms);
+  }
+  expect([reads.count, indexes.find(1)?.to, indexes.find(1000)?.to]).toEqual([
+    0,
+    batches.length,
+    batches.length,
+  ]);
+  await indexes.close();
+});
+
+test("an index says how far it has come, as long as it lacks many records", async () => {
+  const { disk, indexes, pass, append } = start();
+  append(200);
+  disk.onCall = ({ operation }) => (operation === "create" ? "full" : "ok");
+  await pass(1000);
+  expect([indexes.indexedOffset(1), indexes.indexedOffset(2)]).toEqual([20, undefined]);
+  expect(indexes.building()).toEqual([{ log: 1, lag: 230 }]);
+  disk.onCall = undefined;
+  await pass(11_000);
+  expect([indexes.indexedOffset(1), indexes.building()]).toEqual([undefined, []]);
   await indexes.close();
 });
 
@@ -192,18 +227,20 @@ test("a fault of one index, or of the directory, doesn't keep other indexes from
   await indexes.close();
 });
 
-test("the more indexes are open, the fewer keys each of them keeps in memory", async () => {
-  const { indexes, append } = start(quickDisk(), 100_000);
-  const index = await indexes.open(1);
-  append(3000);
-  await index.follow();
-  append(1);
-  await settled(20);
-  expect(index.memoryCount).toBeGreaterThan(3000);
-  for (let log = 2; log <= 100; log += 1) await indexes.open(log);
-  append(1);
-  await settled(20);
-  expect(index.memoryCount).toBe(0);
+test("the more indexes there are, the fewer keys each of them keeps in memory", async () => {
+  const { indexes, kept, pass, append, batches } = start(quickDisk(), 100);
+  await pass(1000);
+  expect(indexes.find(1)?.memoryCount).toBe(50);
+  for (let log = 2; log <= 100; log += 1) kept.add(log);
+  const total = (): number =>
+    [...kept].reduce((sum, log) => sum + (indexes.find(log)?.memoryCount ?? 0), 0);
+  for (let round = 0; round < 30; round += 1) {
+    await pass(round < 2 ? 1000 : 0);
+    expect(total()).toBeLessThanOrEqual(800);
+    append(1);
+  }
+  await pass(1000);
+  expect([...kept].filter((log) => indexes.find(log)?.to === batches.length)).toHaveLength(100);
   await indexes.close();
 });
 

@@ -16,6 +16,7 @@ import { segmentPath } from "../../../src/storage/commit-log/segment.js";
 import { TailCache, TailLimit } from "../../../src/storage/commit-log/tail-cache.js";
 import { syncFile } from "../../../src/storage/disk/disk.js";
 import { EntryPlaces } from "../../../src/storage/raft-log/entry-places.js";
+import { settledSegments } from "./settled-segments.js";
 import { manualClock, quickDisk, settled } from "./simulated.js";
 
 /** Each of these handles one entry or batch, and drops the old ones from time to time. */
@@ -105,7 +106,7 @@ test("a log that has had a trillion records works like a new one", async () => {
   const state = before.state();
   await before.close();
   const log = await open(state);
-  expect(log.sealedSegments().length).toBeGreaterThan(3);
+  expect(settledSegments(log).length).toBeGreaterThan(3);
   for (let nth = 0; nth < 200; nth += 7) {
     const offset = startOffset + nth;
     const [batch] = await log.read(offset, 1);
@@ -113,7 +114,7 @@ test("a log that has had a trillion records works like a new one", async () => {
     expect(batch?.records.at(-1)).toBe(nth);
     expect(await log.offsetAt(firstMs + nth)).toBe(offset);
   }
-  for (const { baseOffset } of log.sealedSegments()) {
+  for (const { baseOffset } of settledSegments(log)) {
     expect(await log.findDamage(baseOffset)).toBeUndefined();
   }
 });

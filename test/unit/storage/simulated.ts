@@ -161,3 +161,25 @@ export function countingOpenFiles(inner: Disk): {
   };
   return { disk, openCount: () => count, openCountMax: () => countMax };
 }
+
+/** Counts the bytes that are read from those files of a disk that are opened from now on. */
+export function countingReads(
+  disk: Disk,
+  isCounted: (path: string) => boolean = () => true,
+): { readonly disk: Disk; bytes(): number } {
+  let count = 0;
+  for (const method of ["open", "create"] as const) {
+    const inner = disk[method].bind(disk);
+    disk[method] = async (path) => {
+      const file = await inner(path);
+      const read = file.read.bind(file);
+      file.read = async (position, bytes) => {
+        const data = await read(position, bytes);
+        if (isCounted(path)) count += data.length;
+        return data;
+      };
+      return file;
+    };
+  }
+  return { disk, bytes: () => count };
+}

@@ -10,6 +10,7 @@ import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
 import { add, openCommitLog, uncached } from "../../storage/commit-log/commit-log-bench.js";
+import { settledSegments } from "../../storage/settled-segments.js";
 import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
 
 /** A member's segment: the same as this node's, a different one, or none. */
@@ -116,7 +117,7 @@ test.each<readonly [string, readonly Answer[], string]>([
 
 /** Replaces the first segment with one that has another checksum. */
 async function replaceFirst(log: CommitLog): Promise<void> {
-  const [ref] = log.sealedSegments();
+  const [ref] = settledSegments(log);
   if (ref === undefined) throw new Error("there is a sealed segment");
   await log.replaceSegment({ ...ref, checksum: ref.checksum ^ 1 }, async () => new SparseIndex());
 }
@@ -149,7 +150,7 @@ test("goes on with the next segment if one is trimmed while it's being read", as
   add(world.log, 3000);
   await fill(world.log, 2);
   await world.log.sync();
-  const [first, second] = world.log.sealedSegments();
+  const [first, second] = settledSegments(world.log);
   world.start();
   await world.pass(200);
   world.log.trim(first?.endOffset ?? 0);

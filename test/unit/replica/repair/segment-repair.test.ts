@@ -24,6 +24,7 @@ import {
   readAll,
   uncached,
 } from "../../storage/commit-log/commit-log-bench.js";
+import { settledSegments } from "../../storage/settled-segments.js";
 import { manualClock, outcomeOf, quickDisk, settled } from "../../storage/simulated.js";
 
 interface Event {
@@ -151,18 +152,16 @@ async function pass(ms: number, isOver: () => boolean = () => false): Promise<nu
 
 function flip(ordinal: number, segment: number, position: number): void {
   const { disk, log } = at(ordinal);
-  const ref = log.sealedSegments()[segment];
+  const ref = settledSegments(log)[segment];
   if (ref === undefined) throw new Error("the segment exists");
   disk.corrupt(`log/${storeName(ref.baseOffset)}`, position, 2);
 }
 
 function bytesOf(ordinal: number): string[] {
   const { disk, log } = at(ordinal);
-  return log
-    .sealedSegments()
-    .map(({ baseOffset }) =>
-      String(disk.snapshotBytes(`log/${storeName(baseOffset)}`)?.toString("base64")),
-    );
+  return settledSegments(log).map(({ baseOffset }) =>
+    String(disk.snapshotBytes(`log/${storeName(baseOffset)}`)?.toString("base64")),
+  );
 }
 
 const told = (ordinal: number, event: string): Event[] =>
@@ -172,7 +171,7 @@ describe("a damaged sealed segment", () => {
   test("is repaired once a read finds it: logged, counted, and with one frame fetched", async () => {
     await start();
     flip(0, 1, 5000);
-    const offset = at(0).log.sealedSegments()[1]?.baseOffset ?? 0;
+    const offset = settledSegments(at(0).log)[1]?.baseOffset ?? 0;
     expect(await outcomeOf(readAll(at(0).log, offset))).toBeInstanceOf(DamageError);
     expect(await outcomeOf(readAll(at(0).log, offset))).toBeInstanceOf(DamageError);
     expect(await pass(10_000, () => at(0).counts.repaired > 0)).toBeLessThan(1000);
@@ -238,7 +237,7 @@ describe("a damaged sealed segment", () => {
     expect(await outcomeOf(readAll(at(0).log, 0))).toBeInstanceOf(DamageError);
     await pass(1000);
     flip(0, 1, 100);
-    const second = at(0).log.sealedSegments()[1]?.baseOffset ?? 0;
+    const second = settledSegments(at(0).log)[1]?.baseOffset ?? 0;
     expect(await outcomeOf(readAll(at(0).log, second))).toBeInstanceOf(DamageError);
     await pass(10_000, () => at(0).counts.repaired > 0);
     expect(await readAll(at(0).log, second)).toBe(at(0).log.endOffset);
@@ -285,7 +284,7 @@ describe("a damaged sealed segment", () => {
 
   test("is fetched as a whole if it is missing or the disk can't read it", async () => {
     await start();
-    const [first, second] = at(0).log.sealedSegments();
+    const [first, second] = settledSegments(at(0).log);
     if (first === undefined || second === undefined) throw new Error("there are two segments");
     const path = `log/${storeName(second.baseOffset)}`;
     await at(0).disk.remove(`log/${storeName(first.baseOffset)}`);
@@ -309,7 +308,7 @@ test("damage in a named log is repaired, and the other logs answer in the meanti
   }
   const { logs, disk, counts } = at(0);
   const damaged = logs.at(1);
-  const ref = damaged.sealedSegments()[1];
+  const ref = settledSegments(damaged)[1];
   if (ref === undefined) throw new Error("the log has two sealed segments");
   const whole = disk.snapshotBytes(segmentPath(ref));
   disk.corrupt(segmentPath(ref), 3000, 2);
@@ -326,7 +325,7 @@ test("damage in a named log is repaired, and the other logs answer in the meanti
 describe("a segment that is trimmed", () => {
   test("isn't repaired, and the scrub continues with the next one", async () => {
     await start({ scrub: 100_000 });
-    const [first, second] = at(0).log.sealedSegments();
+    const [first, second] = settledSegments(at(0).log);
     // It's damaged on all nodes, so it can't be repaired. Then it's trimmed.
     for (const ordinal of [0, 1, 2]) flip(ordinal, 0, 100);
     expect(await outcomeOf(readAll(at(0).log, 0))).toBeInstanceOf(DamageError);
@@ -412,7 +411,7 @@ test("the scrub goes on with the next log if one is deleted while it reads", asy
     }
   }
   const { logs, disk, counts } = at(0);
-  const [ref] = logs.at(3).sealedSegments();
+  const [ref] = settledSegments(logs.at(3));
   if (ref === undefined) throw new Error("the log has a sealed segment");
   disk.corrupt(segmentPath(ref), 3000, 2);
   // One log is deleted before the scrub gets to it, and the other one while it's being read.
@@ -526,7 +525,7 @@ describe("the order of repairs", () => {
     const asked: { readonly baseOffset: number; readonly fail: (error: Error) => void }[] = [];
     const nothing = (): void => undefined;
     const { logs, log, disk } = at(0);
-    const sealed = log.sealedSegments();
+    const sealed = settledSegments(log);
     for (const ref of sealed) await disk.remove(segmentPath(ref));
     const repair = new SegmentRepair({
       ...{ logs, clock: own, signal: stopping.signal, bytesPerSecond: Infinity },

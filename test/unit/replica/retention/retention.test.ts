@@ -8,6 +8,7 @@ import type { DefaultRetention } from "../../../../src/storage/checkpoint/checkp
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
 import type { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import { add, openCommitLog, segmentBytes } from "../../storage/commit-log/commit-log-bench.js";
+import { settledSegments } from "../../storage/settled-segments.js";
 import { manualClock, quickDisk, settled } from "../../storage/simulated.js";
 import type { ManualClock } from "../../storage/simulated.js";
 
@@ -59,7 +60,12 @@ async function bench(
   const named = { retentionBytes: 1, retentionMs: 0 };
   const stop = new AbortController();
   const silent = { debug: () => undefined, info: () => undefined };
-  const logs = { has: (number: number) => number === 0, stateOf: () => log.state(), at: () => log };
+  const logs = {
+    has: (number: number) => number === 0,
+    stateOf: () => log.state(),
+    boundsOf: () => log,
+    at: () => log,
+  };
   const ofDefault = new LogTrims(logs as unknown as CommitLogs, clock);
   const retention = new Retention({
     trims: { wanted: async (rows) => [...(await ofDefault.wanted(rows)), ...cluster.named] },
@@ -134,7 +140,7 @@ test("deletes nothing while a change of retention may be on its way", async () =
 test("deletes a segment when its newest record is older than the minimum age", async () => {
   const ageMs = 1_000_000;
   const { log, clock, trims, look, stop } = await bench({ ageMs });
-  const [first, second, third] = log.sealedSegments();
+  const [first, second, third] = settledSegments(log);
   await look();
   expect(trims).toEqual([]);
   clock.advance(ageMs - (log.endOffset - (first?.endOffset ?? 0)) * 1000);
@@ -253,7 +259,7 @@ test("every node keeps trying to delete the files of trimmed segments", async ()
 
 test("deletes a segment if exactly the cluster's minimum of bytes remains, and not with one byte less", async () => {
   const { log, trims, cluster, look, stop } = await bench({});
-  const [first] = log.sealedSegments();
+  const [first] = settledSegments(log);
   const left = bytesOf(log) - (first?.bytes ?? 0);
   cluster.defaultRetention = { retentionBytes: left + 1 };
   await look();
@@ -272,7 +278,7 @@ test("keeps a large segment that the minimum of bytes needs, even if smaller one
   while (log.state().segments.length < 10) add(log, 4);
   await log.sync();
   cluster.defaultRetention = { retentionBytes: bytesOf(log) - before - 3 * segmentBytes };
-  const large = log.sealedSegments().find(({ bytes }) => bytes > 4 * segmentBytes);
+  const large = settledSegments(log).find(({ bytes }) => bytes > 4 * segmentBytes);
   await look();
   expect(trims).toEqual([large?.baseOffset]);
   stop.abort();

@@ -51,6 +51,7 @@ function receiver(...transfers: (readonly (SnapshotPart | Error)[])[]) {
       default: { startOffset: 0, endOffset: 0 },
       all: () => [],
       stateOf: () => emptyCheckpoint,
+      sealedFrom: () => [],
       sync: step("sync"),
       install: step("install"),
       removeTrimmed: step("remove old segments"),

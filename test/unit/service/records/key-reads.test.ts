@@ -8,6 +8,7 @@ import type { RecordBatch } from "../../../../src/common/record.js";
 import { systemClock } from "../../../../src/common/system.js";
 import { MatchReader } from "../../../../src/service/records/match-reader.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
+import { sharedParts } from "../../storage/keys/index-parts.js";
 import { quickDisk } from "../../storage/simulated.js";
 
 const value = Buffer.alloc(0);
@@ -33,11 +34,7 @@ class Log {
 }
 
 async function indexOf(log: Log, recentMax = 32 * 1024): Promise<KeyIndex> {
-  const parts = {
-    disk: quickDisk(),
-    directory: "keys",
-    lane: new WorkBudget(systemClock).lane("reads"),
-  };
+  const parts = { ...sharedParts(quickDisk()), directory: "keys" };
   const onFault = (error: Error): void => expect.unreachable(error.message);
   const index = await KeyIndex.open({ ...parts, log, recentMax, onFault });
   onTestFinished(async () => index.close());

@@ -9,6 +9,7 @@ import { storeName } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
 import { readWholeFile, syncFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
+import { settledSegments } from "../settled-segments.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
 import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
 
@@ -46,7 +47,7 @@ test("peers don't get the unwritten part of a segment, and it doesn't count as d
   disk.onCall = ({ operation }) => (operation === "write" ? { hangs: true } : "ok");
   while (log.state().segments.length < 3) add(log, 5);
   await settled();
-  expect(log.sealedSegments()).toEqual([]);
+  expect(settledSegments(log)).toEqual([]);
   expect(log.sealedSegment(0)).toBeUndefined();
   expect(await log.readRaw(0, 0, writtenBytes)).toHaveLength(writtenBytes);
   const beyond = await outcomeOf(log.readRaw(0, 0, writtenBytes + 1));

@@ -10,6 +10,7 @@ import { segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import { SparseIndex } from "../../../../src/storage/commit-log/sparse-index.js";
 import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
+import { settledSegments } from "../settled-segments.js";
 import { countingOpenFiles, quickDisk, settled } from "../simulated.js";
 import {
   add,
@@ -186,7 +187,7 @@ describe("after a restart", () => {
   test("a repair works although an earlier one was interrupted by the crash", async () => {
     const node = await restarted([long, long, "end"]);
     const commitLog = node.logs.at(1);
-    const [ref] = commitLog.sealedSegments();
+    const [ref] = settledSegments(commitLog);
     if (ref === undefined) throw new Error("the log has a sealed segment");
     const bytes = await readWholeFile(node.disk, segmentPath(ref));
     await (await node.disk.create(`${segmentPath(ref)}.repair`)).close();
@@ -202,7 +203,7 @@ describe("after a restart", () => {
   test("a log's first write doesn't delete the file that a repair is writing", async () => {
     const node = await restarted([long, long, "end"]);
     const commitLog = node.logs.at(1);
-    const [ref] = commitLog.sealedSegments();
+    const [ref] = settledSegments(commitLog);
     if (ref === undefined) throw new Error("the log has a sealed segment");
     const bytes = await readWholeFile(node.disk, segmentPath(ref));
     await commitLog.replaceSegment(ref, async (draft) => {

@@ -4,6 +4,7 @@
 import { expect, test } from "vitest";
 
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
+import { settledSegments } from "../settled-segments.js";
 import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
 import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
 
@@ -54,7 +55,7 @@ test("a segment is completed even if a full disk had no space for its index", as
   expect(failures).toEqual([]);
   // Scrubs, repairs, snapshots and retention use this list.
   const bases = log.state().segments.map((segment) => segment.baseOffset);
-  expect(log.sealedSegments().map((segment) => segment.baseOffset)).toEqual(bases.slice(0, -1));
+  expect(settledSegments(log).map((segment) => segment.baseOffset)).toEqual(bases.slice(0, -1));
   await log.close();
 });
 
@@ -71,7 +72,7 @@ test.each(readers)("%s isn't disturbed when files are closed meanwhile", async (
   const { log, failures } = await openCommitLog(disk, undefined, uncached);
   while (log.state().segments.length < 8) add(log, 5, 1000 + log.state().segments.length);
   await log.sync();
-  const olds = log.sealedSegments().slice(1);
+  const olds = settledSegments(log).slice(1);
   for (let turns = 0; turns < 40; turns += 1) {
     const reading = outcomeOf(read(log));
     for (let turn = 0; turn < turns; turn += 1) await Promise.resolve();

@@ -1,19 +1,19 @@
 /** The files of an index by key: large or damaged ones, and those that change during a read. */
 import { describe, expect, onTestFinished, test } from "vitest";
 
-import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import type { Disk } from "../../../../src/storage/disk/disk.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
-import { indexedKey, KeyRun, markOf } from "../../../../src/storage/keys/key-run.js";
-import type { KeyRow } from "../../../../src/storage/keys/key-run.js";
-import { mergeable, mergedRows, runName } from "../../../../src/storage/keys/key-runs.js";
+import { encodeRows, indexedKey, mergedRows } from "../../../../src/storage/keys/key-rows.js";
+import type { KeyRow } from "../../../../src/storage/keys/key-rows.js";
+import { KeyRun, markOf } from "../../../../src/storage/keys/key-run.js";
+import { mergeable, runName } from "../../../../src/storage/keys/key-runs.js";
 import { RecentKeys } from "../../../../src/storage/keys/recent-keys.js";
 import { gatedDisk } from "../gated-disk.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled } from "../simulated.js";
+import { countingOpenFiles, countingReads, outcomeOf, quickDisk, settled } from "../simulated.js";
+import { sharedParts } from "./index-parts.js";
 
 const directory = "keys";
 const pathOf = (sequence: number): string => `${directory}/${runName(sequence)}`;
@@ -46,9 +46,8 @@ class Log {
 }
 
 async function open(disk: Disk, log: Log, recentMax = 100_000): Promise<KeyIndex> {
-  const lane = new WorkBudget(systemClock).lane("reads");
   const onFault = (error: Error): unknown => log.faults.push(error);
-  const index = await KeyIndex.open({ disk, directory, log, onFault, recentMax, lane });
+  const index = await KeyIndex.open({ ...sharedParts(disk), directory, log, onFault, recentMax });
   onTestFinished(async () => {
     await outcomeOf(index.close());
   });
@@ -83,12 +82,18 @@ describe("a run", () => {
       const keys = Array.from({ length: 2200 }, (_, at) => keyAt(wanted.length + at));
       recent.add(batchOf(recent.from, keys));
       wanted.push(...keys.map((key, at) => ({ key, offset: recent.from + at })));
-      runs.push(await KeyRun.write(disk, runName(run), recent, recent.rows(), 0));
+      runs.push(await KeyRun.write(sharedParts(disk), runName(run), recent, recent.rows()));
     }
     const range = { from, to: from + wanted.length, mark: 5 };
-    runs.push(await KeyRun.write(disk, "merged", range, mergedRows(runs), 0));
-    await disk.syncDirectory("");
-    const merged = await KeyRun.open(disk.fork("lose-unsynced"), "merged");
+    runs.push(
+      await KeyRun.write(
+        sharedParts(disk),
+        "merged",
+        range,
+        mergedRows(runs.map((run) => run.bytesFrom())),
+      ),
+    );
+    const merged = await KeyRun.open(sharedParts(disk.fork("lose-unsynced")), "merged");
     expect(merged).toMatchObject({ ...range, bytes: wanted.length * 71 });
     wanted.sort((one, other) => Number(one.key) - Number(other.key));
     const rows = await allOf(merged.rowsFrom(firstRow));
@@ -99,10 +104,10 @@ describe("a run", () => {
   test("is refused if any of its bytes is damaged, and leaves no open file", async () => {
     const inner = quickDisk();
     const { disk, openCount } = countingOpenFiles(inner);
-    const rows = [[{ key: "a", offset: 1 }]];
-    await (await KeyRun.write(disk, "run", { from: 0, to: 2, mark: 3 }, rows, 0)).close();
+    const rows = [encodeRows([{ key: "a", offset: 1 }])];
+    await (await KeyRun.write(sharedParts(disk), "run", { from: 0, to: 2, mark: 3 }, rows)).close();
     const read = async (): Promise<void> => {
-      const run = await KeyRun.open(disk, "run");
+      const run = await KeyRun.open(sharedParts(disk), "run");
       await allOf(run.rowsFrom(firstRow)).finally(async () => run.close());
     };
     for (const position of inner.snapshotBytes("run")?.keys() ?? []) {
@@ -113,17 +118,64 @@ describe("a run", () => {
     expect(openCount()).toBe(0);
   });
 
-  test("is merged only with neighbours of about its size, and not if it is very large", () => {
+  test("is merged once the newer ones are twice as large, unless the result is very large", () => {
     const merged = (...sizesKiB: number[]): number[] => {
       const runs = sizesKiB.map((size, from) => ({ from, bytes: size * 1024 }));
       return mergeable(runs).map(({ from }) => from);
     };
     expect(merged(1, 1, 1)).toEqual([]);
-    expect(merged(0, 1, 100, 255, 1)).toEqual([0, 1, 2, 3]);
+    expect(merged(0, 1, 100, 255, 1)).toEqual([0, 1, 2, 3, 4]);
     expect(merged(300, 1, 1, 1)).toEqual([]);
-    expect(merged(2000, 300, 1000, 300, 500, 1)).toEqual([1, 2, 3, 4]);
-    expect(merged(60_000, 60_000, 60_000, 60_000)).toEqual([0, 1, 2, 3]);
-    expect(merged(70_000, 70_000, 70_000, 70_000)).toEqual([]);
+    expect(merged(2000, 300, 1000, 300, 500, 1)).toEqual([1, 2, 3, 4, 5]);
+    expect(merged(...Array.from({ length: 100 }, () => 600))).toHaveLength(64);
+    expect(merged(260_000, 260_000, 260_000, 260_000)).toEqual([0, 1, 2, 3]);
+    expect(merged(270_000, 270_000, 270_000, 270_000)).toEqual([]);
+  });
+
+  test.each([1, 200])(
+    "leaves few files of 50 million records, if merges come every %i runs",
+    (every) => {
+      let runs: { bytes: number }[] = [];
+      let [mostCount, mergedBytes] = [0, 0];
+      for (let nth = 1; nth <= 1600; nth += 1) {
+        runs.push({ bytes: 600_000 });
+        if (nth % every !== 0) continue;
+        for (let old = mergeable(runs); old.length > 0; old = mergeable(runs)) {
+          const bytes = old.reduce((sum, run) => sum + run.bytes, 0);
+          runs = runs.flatMap((run) =>
+            run === old[0] ? [{ bytes }] : old.includes(run) ? [] : [run],
+          );
+          mergedBytes += bytes;
+        }
+        mostCount = Math.max(mostCount, runs.length);
+      }
+      expect(mostCount).toBeLessThanOrEqual(15);
+      expect(mergedBytes / (1600 * 600_000)).toBeLessThan(7);
+    },
+  );
+
+  test("finds the newest offsets of a key in a few small reads, however many it has", async () => {
+    const disk = quickDisk();
+    const parts = function* (): Generator<Buffer> {
+      for (const key of ["a", "b", "c"]) {
+        for (let from = 0; from < 200_000; from += 5000) {
+          yield encodeRows(Array.from({ length: 5000 }, (_, at) => ({ key, offset: from + at })));
+        }
+      }
+    };
+    const range = { from: 0, to: 200_000, mark: 0 };
+    await (await KeyRun.write(sharedParts(disk), "run", range, parts())).close();
+    const counting = countingReads(disk);
+    const run = await KeyRun.open(sharedParts(counting.disk), "run");
+    expect(await run.newest({ key: "b", offset: Infinity }, 2)).toEqual([199_998, 199_999]);
+    expect(counting.bytes()).toBeLessThan(8 * 1024);
+    for (const offset of [0, 299, 31_000, 123_456]) {
+      const wanted = Array.from({ length: 40_000 }, (_, at) => offset - 39_999 + at);
+      const found = await run.newest({ key: "b", offset }, 40_000);
+      expect(String(found) === String(wanted.filter((one) => one >= 0))).toBe(true);
+    }
+    for (const key of ["", "aa", "d"]) expect(await run.newest({ key, offset: 9 }, 5)).toEqual([]);
+    await run.close();
   });
 
   test("has a mark that depends on the last record and on its time, and on nothing else", () => {
@@ -192,7 +244,7 @@ describe("an index by key", () => {
     const index = await open(disk, log);
     await index.learnLast("b");
     index.add(log.append("a", "b", "a", "b"));
-    hold(({ operation }) => operation === "sync");
+    hold(({ operation }) => operation === "write");
     const writing = index.write();
     index.add(log.append("a"));
     await settled();
@@ -283,6 +335,32 @@ describe("an index by key", () => {
     expect(await again.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1, 2, 3], to: 4 });
   });
 
+  test("goes on merging after a start", async () => {
+    const { disk, hold, release } = gatedDisk();
+    const log = new Log();
+    hold(({ operation }) => operation === "read");
+    await addRuns(await open(disk, log), log, 40);
+    const after = disk.fork("kill");
+    after.onCall = undefined;
+    release();
+    const again = await open(after, log);
+    await settled(20);
+    expect(await after.list(directory)).toHaveLength(1);
+    expect((await again.find({ key: "a" }, 0)).offsets).toHaveLength(40);
+  });
+
+  test("builds a run again if a merge finds that it is damaged", async () => {
+    const [disk, log] = [quickDisk(), new Log()];
+    const index = await open(disk, log);
+    await addRuns(index, log, 3);
+    disk.corrupt(pathOf(2), 1, 1);
+    await addRuns(index, log, 1);
+    await settled();
+    expect([index.to, log.faults.length]).toEqual([1, 1]);
+    await index.follow();
+    expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1, 2, 3], to: 4 });
+  });
+
   test("keeps its files if they can't be read at a start", async () => {
     const [disk, log] = [quickDisk(), new Log()];
     await addRuns(await open(disk, log), log, 1);
@@ -329,8 +407,10 @@ describe("an index by key", () => {
     await addRuns(index, log, 2);
     disk.onCall = ({ operation }) => (operation === "read" ? { delayMs: 1, fault: "io" } : "ok");
     const failing = index.find({ key: "a" }, 0);
+    await settled();
     hold(({ operation }) => operation === "read");
     const slow = index.find({ key: "a" }, 0);
+    await settled();
     disk.onCall = undefined;
     await addRuns(index, log, 1);
     await settled();
@@ -345,7 +425,7 @@ describe("an index by key", () => {
     const { disk, hold, release } = gatedDisk();
     const log = new Log();
     const index = await open(disk, log);
-    hold(({ operation, path }) => operation === "sync" && path === pathOf(5));
+    hold(({ operation, path }) => operation === "write" && path === pathOf(5));
     await addRuns(index, log, 4);
     await settled();
     disk.corrupt(pathOf(3), 1, 1);

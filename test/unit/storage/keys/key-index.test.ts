@@ -4,15 +4,14 @@
 import { beforeEach, describe, expect, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
-import { WorkBudget } from "../../../../src/common/work-budget.js";
 import { encodeRecords, eachKey, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { systemClock } from "../../../../src/common/system.js";
 import { readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
 import { KeyIndex } from "../../../../src/storage/keys/key-index.js";
 import { nextSequence, runName } from "../../../../src/storage/keys/key-runs.js";
 import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { quickDisk, randomFrom, settled } from "../simulated.js";
+import { sharedParts } from "./index-parts.js";
 
 const directory = "keys/0";
 
@@ -59,9 +58,8 @@ let log: Log;
 let faults: Error[];
 
 async function open(recentMax = 20): Promise<KeyIndex> {
-  const lane = new WorkBudget(systemClock).lane("reads");
   const onFault = (error: Error): unknown => faults.push(error);
-  return KeyIndex.open({ disk, directory, log, onFault, recentMax, lane });
+  return KeyIndex.open({ ...sharedParts(disk, 2), directory, log, onFault, recentMax });
 }
 
 /** All offsets that the index finds from an offset on. */
@@ -99,6 +97,14 @@ async function checkAll(index: KeyIndex): Promise<void> {
     const offsets = log.offsets(wanted({ key }));
     expect(await found(index, { key }), key).toEqual(offsets);
     expect(await lastOf(index, key)).toBe(offsets.at(-1) ?? null);
+    for (const [count, to] of [
+      [1, log.endOffset],
+      [7, log.endOffset - 30],
+      [500, log.endOffset],
+    ] as const) {
+      const newest = await index.newest(key, count, { from: log.startOffset, to });
+      expect(newest).toEqual(offsets.filter((offset) => offset < to).slice(-count));
+    }
   }
   for (const keyPrefix of ["", "a", "ab", "é", "x", long.slice(0, 40)]) {
     expect(await found(index, { keyPrefix }), keyPrefix).toEqual(

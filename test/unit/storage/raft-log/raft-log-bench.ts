@@ -17,6 +17,7 @@ import type { ManualClock } from "../simulated.js";
 export const smallFiles: RaftLogOptions = {
   directory: "raft",
   fileBytes: 8192,
+  spareCount: 1,
   groupBytesMax: 2048,
   fullRetryMs: 500,
   mustExist: false,

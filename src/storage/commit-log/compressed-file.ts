@@ -1,0 +1,220 @@
+/**
+ * The file of a compressed segment. It has the same name as the plain file that it replaces, so one
+ * rename swaps them, and a crash leaves one whole copy (ADR-0050).
+ *
+ *     Big-endian
+ *      0  8 bytes  "PLBROTLI". No frame starts like this, because its fifth byte is its version
+ *      8  u32      format version: 1
+ *     12  u32      plain bytes in each block but the last
+ *     16  u32      plain bytes in all
+ *     20  u32      CRC-32 of bytes 0..20
+ *     24  for each block: u32 position after its end, u32 CRC-32 of its stored bytes
+ *         u32      CRC-32 of this table
+ *         blocks   each compressed by itself, with Brotli
+ *
+ * Every byte of the file is under a checksum, so damage is found before anything is decompressed.
+ */
+import { promisify } from "node:util";
+import {
+  brotliCompress,
+  brotliCompressSync,
+  brotliDecompress,
+  brotliDecompressSync,
+  constants,
+  crc32,
+} from "node:zlib";
+import type { BrotliOptions } from "node:zlib";
+
+import { assert, present } from "../../common/assert.js";
+import { DamageError, IntactDataError } from "../damage.js";
+import { syncFile, writeAll } from "../disk/disk.js";
+import type { DiskFile } from "../disk/disk.js";
+import type { SegmentBytes } from "./segment-bytes.js";
+
+const magic = Buffer.from("PLBROTLI");
+const version = 1;
+const headerBytes = 24;
+const rowBytes = 8;
+/** A read of one record decompresses a whole block, which takes about 0.3 ms. */
+const blockBytes = 128 * 1024;
+/** Maximum number of blocks that are decompressed in one turn of the event loop. */
+const blocksAtOnce = 8;
+/** Readers ask for overlapping ranges, so each open file keeps its last few blocks. */
+const cachedMax = 6;
+/** One large sync would delay the syncs of the Raft log. */
+const syncBytes = 4 * 1024 * 1024;
+
+/** Compresses a block, and makes sure that the result gives the same bytes back. */
+export type CompressBlock = (plain: Buffer) => Promise<Buffer>;
+
+/** With room for the whole result, a block takes only one trip to the thread pool. */
+function optionsFor(plainBytes: number): BrotliOptions {
+  return {
+    chunkSize: plainBytes + 1024,
+    params: {
+      [constants.BROTLI_PARAM_QUALITY]: 1,
+      [constants.BROTLI_PARAM_LGWIN]: 18,
+      [constants.BROTLI_PARAM_SIZE_HINT]: plainBytes,
+    },
+  };
+}
+
+/** Works in Node's thread pool. */
+export const compressInPool: CompressBlock = async (plain) => {
+  const stored = await promisify(brotliCompress)(plain, optionsFor(plain.length));
+  const again = await promisify(brotliDecompress)(stored, { chunkSize: plain.length + 1024 });
+  assert(again.equals(plain), "a compressed block gives its bytes back");
+  return stored;
+};
+
+/** For simulations, in which nothing may depend on other threads. */
+export const compressAtOnce: CompressBlock = async (plain) =>
+  Promise.resolve(brotliCompressSync(plain, optionsFor(plain.length)));
+
+function tableEnd(blockCount: number): number {
+  return headerBytes + blockCount * rowBytes;
+}
+
+export interface CompressedSource {
+  readonly bytes: number;
+  /** Called for consecutive ranges of the plain bytes. */
+  readonly read: (position: number, bytes: number) => Promise<Buffer>;
+  readonly compress: CompressBlock;
+}
+
+/** Writes a compressed file into an empty draft. The caller must sync it. @returns Its size. */
+export async function writeCompressed(draft: DiskFile, source: CompressedSource): Promise<number> {
+  const { bytes, read, compress } = source;
+  const blockCount = Math.ceil(bytes / blockBytes);
+  const head = Buffer.alloc(tableEnd(blockCount) + 4);
+  let [position, syncedTo] = [head.length, 0];
+  for (let block = 0; block < blockCount; block += 1) {
+    const from = block * blockBytes;
+    const stored = await compress(await read(from, Math.min(blockBytes, bytes - from)));
+    await writeAll(draft, position, stored);
+    position += stored.length;
+    head.writeUInt32BE(position, tableEnd(block));
+    head.writeUInt32BE(crc32(stored), tableEnd(block) + 4);
+    if (position - syncedTo < syncBytes) continue;
+    await syncFile(draft);
+    syncedTo = position;
+  }
+  magic.copy(head);
+  head.writeUInt32BE(version, 8);
+  head.writeUInt32BE(blockBytes, 12);
+  head.writeUInt32BE(bytes, 16);
+  head.writeUInt32BE(crc32(head.subarray(0, 20)), 20);
+  head.writeUInt32BE(crc32(head.subarray(headerBytes, -4)), head.length - 4);
+  await writeAll(draft, 0, head);
+  return position;
+}
+
+/** True if the file starts as a compressed one does. @throws DiskError */
+export async function isCompressed(file: DiskFile): Promise<boolean> {
+  return magic.equals(await file.read(0, magic.length));
+}
+
+/** The header and the table of a file. */
+interface Head {
+  readonly blockBytes: number;
+  readonly plainBytes: number;
+  /** With its checksum, so the first block follows it. */
+  readonly table: Buffer;
+}
+
+export class CompressedFile implements SegmentBytes {
+  readonly #file: DiskFile;
+  #head: Head | undefined;
+  /** Plain blocks by their number. The most recently used one is last. */
+  readonly #cached = new Map<number, Buffer>();
+
+  /** @param file The caller closes it. */
+  constructor(file: DiskFile) {
+    this.#file = file;
+  }
+
+  async size(): Promise<number> {
+    return (this.#head ?? (await this.#readHead())).plainBytes;
+  }
+
+  async read(position: number, bytes: number, isFresh = false): Promise<Buffer> {
+    // A check of the whole segment starts at 0, and must cover the head too.
+    const known = isFresh && position === 0 ? undefined : this.#head;
+    const head = known ?? (await this.#readHead());
+    const end = Math.min(position + bytes, head.plainBytes);
+    const parts: Buffer[] = [];
+    let at = position;
+    while (at < end) {
+      const first = Math.floor(at / head.blockBytes);
+      const count = Math.min(Math.ceil(end / head.blockBytes) - first, blocksAtOnce);
+      const cached = isFresh ? undefined : this.#cached.get(first);
+      const blocks = cached === undefined ? await this.#readBlocks(head, first, count) : [cached];
+      for (const [nth, block] of blocks.entries()) {
+        const start = (first + nth) * head.blockBytes;
+        parts.push(block.subarray(at - start, end - start));
+        at = start + block.length;
+        if (!isFresh) this.#cache(first + nth, block);
+      }
+    }
+    return parts.length === 1 ? present(parts[0], "there is one") : Buffer.concat(parts);
+  }
+
+  #cache(number: number, block: Buffer): void {
+    this.#cached.delete(number);
+    this.#cached.set(number, block);
+    const [oldest] = this.#cached.keys();
+    if (this.#cached.size > cachedMax && oldest !== undefined) this.#cached.delete(oldest);
+  }
+
+  /** Reads at least one block. The result ends before a damaged one, which a later read finds. */
+  async #readBlocks(head: Head, first: number, count: number): Promise<Buffer[]> {
+    const { table } = head;
+    const startOf = (block: number): number =>
+      block === 0 ? headerBytes + table.length : table.readUInt32BE((block - 1) * rowBytes);
+    const from = startOf(first);
+    const all = await this.#file.read(from, startOf(first + count) - from);
+    const blocks: Buffer[] = [];
+    for (let block = first; block < first + count; block += 1) {
+      const stored = all.subarray(startOf(block) - from, startOf(block + 1) - from);
+      const bytes = Math.min(head.blockBytes, head.plainBytes - block * head.blockBytes);
+      const isWhole = crc32(stored) === table.readUInt32BE(block * rowBytes + 4);
+      const plain = isWhole ? decompress(stored, bytes) : undefined;
+      if (plain === undefined) break;
+      blocks.push(plain);
+    }
+    if (blocks.length > 0) return blocks;
+    throw new DamageError(this.#file.path, from, "a compressed block is damaged");
+  }
+
+  async #readHead(): Promise<Head> {
+    const { path } = this.#file;
+    const damaged = (position: number): DamageError =>
+      new DamageError(path, position, "the table of compressed blocks is damaged");
+    const header = await this.#file.read(0, headerBytes);
+    if (header.length < headerBytes || !endsWithItsChecksum(header)) throw damaged(0);
+    if (header.readUInt32BE(8) !== version) {
+      throw new IntactDataError(path, 0, "the file was written by a newer version of proglog");
+    }
+    const sizes = { blockBytes: header.readUInt32BE(12), plainBytes: header.readUInt32BE(16) };
+    const tableBytes = Math.ceil(sizes.plainBytes / sizes.blockBytes) * rowBytes + 4;
+    const table = await this.#file.read(headerBytes, tableBytes);
+    if (table.length < tableBytes || !endsWithItsChecksum(table)) throw damaged(headerBytes);
+    this.#head = { ...sizes, table };
+    return this.#head;
+  }
+}
+
+function endsWithItsChecksum(bytes: Buffer): boolean {
+  return crc32(bytes.subarray(0, -4)) === bytes.readUInt32BE(bytes.length - 4);
+}
+
+/** @returns undefined unless the block gives exactly this many bytes. */
+function decompress(stored: Buffer, bytes: number): Buffer | undefined {
+  try {
+    const options = { chunkSize: bytes + 64, maxOutputLength: bytes };
+    const plain = brotliDecompressSync(stored, options);
+    return plain.length === bytes ? plain : undefined;
+  } catch {
+    return undefined;
+  }
+}

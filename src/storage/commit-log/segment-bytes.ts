@@ -1,0 +1,17 @@
+/**
+ * Where a segment's bytes are. Readers get the plain bytes by range, however they are stored.
+ *
+ * Positions, checksums, repair and snapshots speak only of the plain bytes. So each node decides
+ * alone how it stores a sealed segment: as a plain file, or compressed (compressed-file.ts).
+ */
+export interface SegmentBytes {
+  /**
+   * Reads up to `bytes`. The result is shorter only at the end, and must not be changed.
+   *
+   * @param isFresh True to read the storage itself, and nothing that is cached, to find damage.
+   * @throws DiskError; DamageError if the storage itself shows that these bytes are damaged.
+   */
+  read(position: number, bytes: number, isFresh?: boolean): Promise<Buffer>;
+  /** The number of plain bytes. */
+  size(): Promise<number>;
+}

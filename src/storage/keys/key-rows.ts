@@ -1,0 +1,161 @@
+/**
+ * The rows of an index by key. As bytes, a row is u8 key bytes, the key, and a u48 offset,
+ * big-endian. Rows are sorted by key, and then by offset.
+ */
+import { createHash } from "node:crypto";
+
+/** A key as `indexedKey` returns it, and the offset of a record with that key. */
+export interface KeyRow {
+  readonly key: string;
+  readonly offset: number;
+}
+
+/** Encoded rows in order. Each part has whole rows. */
+export type KeyRows = Iterable<Buffer> | AsyncIterable<Buffer>;
+
+const offsetBytes = 6;
+const wholeKeyBytesMax = 64;
+/** Bytes of a long key that the index keeps. */
+export const keyStartBytes = 49;
+const hashBytes = 16;
+
+/**
+ * The form of a key in the index: the key itself, or the start of a long key and a hash. The result
+ * for a long key is longer than any key that is kept whole.
+ *
+ * @param rawKey The key's UTF-8 bytes as a latin1 string, which sorts in byte order.
+ */
+export function indexedKey(rawKey: string): string {
+  if (rawKey.length <= wholeKeyBytesMax) return rawKey;
+  const hash = createHash("sha256").update(rawKey, "latin1").digest().toString("latin1");
+  return rawKey.slice(0, keyStartBytes) + hash.slice(0, hashBytes);
+}
+
+/** True if `row` sorts before `other`. */
+export function isBefore(row: KeyRow, other: KeyRow): boolean {
+  return row.key < other.key || (row.key === other.key && row.offset < other.offset);
+}
+
+/** The position after the row that starts at `at`. */
+export function rowEnd(bytes: Buffer, at: number): number {
+  return at + 1 + (bytes[at] ?? 0) + offsetBytes;
+}
+
+export function rowAt(bytes: Buffer, at: number): KeyRow {
+  const keyEnd = rowEnd(bytes, at) - offsetBytes;
+  const key = bytes.toString("latin1", at + 1, keyEnd);
+  return { key, offset: bytes.readUIntBE(keyEnd, offsetBytes) };
+}
+
+export function decodeRows(bytes: Buffer): KeyRow[] {
+  const rows: KeyRow[] = [];
+  for (let at = 0; at < bytes.length; at = rowEnd(bytes, at)) rows.push(rowAt(bytes, at));
+  return rows;
+}
+
+export function encodeRows(rows: readonly KeyRow[]): Buffer {
+  const bytes = Buffer.allocUnsafe(
+    rows.reduce((sum, { key }) => sum + 1 + key.length + offsetBytes, 0),
+  );
+  let at = 0;
+  for (const { key, offset } of rows) {
+    bytes[at] = key.length;
+    at += 1 + bytes.write(key, at + 1, "latin1");
+    at = bytes.writeUIntBE(offset, at, offsetBytes);
+  }
+  return bytes;
+}
+
+/** One of several lists of rows while they are merged. */
+interface Source {
+  readonly parts: AsyncIterator<Buffer, void>;
+  /** Of two rows with the same key, the one from the source with the lower ordinal is first. */
+  readonly ordinal: number;
+  part: Buffer;
+  at: number;
+}
+
+const mergedPartBytes = 64 * 1024;
+const rowBytesMax = 1 + 0xff + offsetBytes;
+
+/**
+ * Merges lists of rows, which cover rising ranges of offsets. Each row of a large index is merged
+ * several times, so this works on bytes, and makes no object for a row.
+ */
+export async function* mergedRows(
+  lists: readonly AsyncIterator<Buffer, void>[],
+): AsyncGenerator<Buffer, void, undefined> {
+  /** A binary heap, with the source of the next row first. */
+  const heap: Source[] = [];
+  try {
+    for (const [ordinal, parts] of lists.entries()) {
+      const source = { parts, ordinal, part: Buffer.alloc(0), at: 0 };
+      if (await refill(source)) heap.push(source);
+    }
+    heap.sort(compare);
+    let merged = Buffer.allocUnsafe(mergedPartBytes + rowBytesMax);
+    let bytes = 0;
+    for (let first = heap[0]; first !== undefined; first = heap[0]) {
+      if (first.at < first.part.length) bytes = takeRows(heap, merged, bytes);
+      else await replaceEmpty(heap, first);
+      if (bytes < mergedPartBytes) continue;
+      yield merged.subarray(0, bytes);
+      [merged, bytes] = [Buffer.allocUnsafe(merged.length), 0];
+    }
+    if (bytes > 0) yield merged.subarray(0, bytes);
+  } finally {
+    for (const parts of lists) await parts.return?.();
+  }
+}
+
+/** Copies rows until the target is full, or the first source needs its next part. */
+function takeRows(heap: Source[], target: Buffer, from: number): number {
+  let to = from;
+  for (let first = heap[0]; first !== undefined && to < mergedPartBytes; first = heap[0]) {
+    const { part } = first;
+    const end = rowEnd(part, first.at);
+    for (let at = first.at; at < end; at += 1, to += 1) target[to] = part[at] ?? 0;
+    first.at = end;
+    if (end >= part.length) break;
+    sink(heap, first);
+  }
+  return to;
+}
+
+async function replaceEmpty(heap: Source[], first: Source): Promise<void> {
+  const next = (await refill(first)) ? first : heap.pop();
+  if (next !== undefined && heap.length > 0) sink(heap, next);
+}
+
+async function refill(source: Source): Promise<boolean> {
+  const next = await source.parts.next();
+  if (next.done === true) return false;
+  [source.part, source.at] = [next.value, 0];
+  return true;
+}
+
+/** Puts a source at the top of the heap, and moves it down to its place. */
+function sink(heap: Source[], source: Source): void {
+  let at = 0;
+  for (;;) {
+    const left = heap[2 * at + 1];
+    if (left === undefined) break;
+    const right = 2 * at + 2 < heap.length ? heap[2 * at + 2] : undefined;
+    const child = right !== undefined && compare(right, left) < 0 ? right : left;
+    if (compare(source, child) < 0) break;
+    heap[at] = child;
+    at = 2 * at + (child === left ? 1 : 2);
+  }
+  heap[at] = source;
+}
+
+function compare(one: Source, other: Source): number {
+  const oneBytes = one.part[one.at] ?? 0;
+  const otherBytes = other.part[other.at] ?? 0;
+  const common = Math.min(oneBytes, otherBytes);
+  for (let nth = 1; nth <= common; nth += 1) {
+    const difference = (one.part[one.at + nth] ?? 0) - (other.part[other.at + nth] ?? 0);
+    if (difference !== 0) return difference;
+  }
+  return oneBytes === otherBytes ? one.ordinal - other.ordinal : oneBytes - otherBytes;
+}
