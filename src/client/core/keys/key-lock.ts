@@ -14,7 +14,7 @@ const holdMsMax = 1000;
 export class KeyLock {
   readonly #clock: Clock;
   /**
-   * For each key, a promise that resolves when the last update has ended or has run for `holdMsMax`.
+   * For each key, a promise that resolves when the last update has ended or run for `holdMsMax`.
    */
   readonly #last = new Map<string, Promise<void>>();
 
