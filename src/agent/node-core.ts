@@ -311,6 +311,8 @@ export class NodeCore {
   /** The share of the recent time in which the event loop was busy, from 0 to 1. */
   get busyShare(): number {
     return this.#parts.busyShare?.() ?? 0;
+  }
+
   /** Plain bytes of the sealed segments that wait to be compressed. */
   get uncompressedBytes(): number {
     return this.#compression?.pendingBytes ?? 0;

@@ -42,6 +42,8 @@ export function readingOf(
     pendingAppendBytes,
     isDiskLow,
     damagedCount,
+    uncompressedBytes: core.uncompressedBytes,
+    unindexedCount: replica.keys.building().reduce((sum, { lag }) => sum + lag, 0),
     busyShare: core.busyShare,
     idempotencyKeyCount: keyMemory.count,
     idempotencyKeyOldestMs: keyMemory.oldestAgeMs,

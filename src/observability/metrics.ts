@@ -41,6 +41,8 @@ export interface NodeReading {
   readonly aliveMemberCount: number;
   /** Damaged segments that aren't repaired yet. */
   readonly damagedCount: number;
+  readonly uncompressedBytes: number;
+  readonly unindexedCount: number;
   /** How long this node has been behind the commits that its leader has reported. */
   readonly lagMs: number;
   /** What a leader knows about the other members; empty on other nodes. */
@@ -103,7 +105,7 @@ export const gaugeTable: GaugeTable<NodeReading> = {
     read: (node) => node.raftLogBytes,
   },
   proglog_records_bytes: {
-    help: "Size of the files with the records of all logs.",
+    help: "Size of the records of all logs, before compression.",
     read: (node) => node.recordBytes,
   },
   proglog_log_start_offset: {
@@ -195,6 +197,14 @@ export const gaugeTable: GaugeTable<NodeReading> = {
   proglog_kafka_held_bytes: {
     help: "Bytes of large Kafka requests and answers under way.",
     read: (node) => node.kafka?.heldBytes ?? 0,
+  },
+  proglog_compression_pending_bytes: {
+    help: "Size of the sealed segments that wait for --compress.",
+    read: (node) => node.uncompressedBytes,
+  },
+  proglog_key_index_lag_records: {
+    help: "Records that are missing from the indexes by key that are being built.",
+    read: (node) => node.unindexedCount,
   },
   proglog_segments_unrepaired: {
     help: "Damaged segments that are not repaired yet.",

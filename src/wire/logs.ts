@@ -22,6 +22,7 @@ export function logToWire(log: LogDescription): WireLog {
     retentionBytes: BigInt(log.retentionBytes),
     retentionMs: BigInt(log.retentionMs),
     keys: log.keys === true,
+    indexedOffset: log.indexedOffset === undefined ? undefined : BigInt(log.indexedOffset),
     partitions: log.partitions,
   };
 }
@@ -38,6 +39,9 @@ export function logFromWire(wire: WireLog | undefined): LogDescription {
     retentionBytes: offsetFrom(wire.retentionBytes, "retention_bytes"),
     retentionMs: offsetFrom(wire.retentionMs, "retention_ms"),
     ...(wire.keys ? { keys: true } : {}),
+    ...(wire.indexedOffset !== undefined && {
+      indexedOffset: offsetFrom(wire.indexedOffset, "indexed_offset"),
+    }),
     ...(wire.partitions !== undefined && { partitions: wire.partitions }),
   };
 }

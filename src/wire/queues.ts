@@ -91,14 +91,15 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
     ...queue,
     settings: { ...queue, deadMs: BigInt(queue.deadMs) },
     oldestMs,
+    counting: queue.counting === true,
     workers: [...queue.workers],
   };
 }
 
 export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
-  const { log, name, id, settings, ...counts } = present(wire, "queue");
+  const { log, name, id, settings, counting, ...counts } = present(wire, "queue");
   const all = { ...settings, deadMs: Number(settings?.deadMs) } as api.QueueSettings;
-  return { log, name, id, ...all, ...counts };
+  return { log, name, id, ...all, ...counts, ...(counting && { counting }) };
 }
 
 export function settleToWire(request: api.SettleRequest): gen.SettleJobsRequest {

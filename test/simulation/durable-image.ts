@@ -2,7 +2,8 @@
  * Reads what a node would find on its disk if it lost power now. It reads the durable bytes of the
  * simulated disk with its own reader, so that the code under test doesn't judge itself.
  */
-import { crc32 } from "node:zlib";
+import { hash } from "node:crypto";
+import { brotliDecompressSync, crc32 } from "node:zlib";
 
 import type { Configuration } from "../../src/raft/index.js";
 import {
@@ -172,6 +173,7 @@ function votersOf(configuration: string): readonly string[] {
 /** A sealed segment, as listed in the checkpoint. */
 export interface SealedSegment {
   readonly path: string;
+  /** How much of the file holds the segment. */
   readonly bytes: number;
   /** True if the file still has the content that was written. */
   readonly isWhole: boolean;
@@ -199,9 +201,44 @@ function lookAt(disk: SimulatedDisk, segments: readonly SegmentRef[]): SealedSeg
   return segments.map((ref) => {
     const { bytes, checksum } = ref;
     const path = segmentPath(ref);
-    const held = disk.durableBytes(path)?.subarray(0, bytes) ?? Buffer.alloc(0);
-    return { path, bytes, isWhole: held.length === bytes && crc32(held) === checksum };
+    const stored = disk.durableBytes(path) ?? Buffer.alloc(0);
+    const held = plainOf(stored).subarray(0, bytes);
+    const isWhole = held.length === bytes && crc32(held) === checksum;
+    return { path, isWhole, bytes: isCompressed(stored) ? stored.length : bytes };
   });
+}
+
+function isCompressed(file: Buffer): boolean {
+  return file.toString("latin1", 0, 8) === "PLBROTLI";
+}
+
+/** By the checksum of the file, because files are read far more often than they change. */
+const knownPlain = new Map<string, Buffer>();
+
+/** The plain bytes of a segment's file. Empty if a compressed file is damaged anywhere. */
+function plainOf(file: Buffer): Buffer {
+  if (!isCompressed(file)) return file;
+  if (knownPlain.size > 10_000) knownPlain.clear();
+  const key = hash("md5", file);
+  const plain = knownPlain.get(key) ?? decompressed(file);
+  knownPlain.set(key, plain);
+  return plain;
+}
+
+function decompressed(file: Buffer): Buffer {
+  const isChecked = (from: number, to: number, at = to): boolean =>
+    Math.max(to, at + 4) <= file.length && crc32(file.subarray(from, to)) === file.readUInt32BE(at);
+  if (!isChecked(0, 20)) return Buffer.alloc(0);
+  const tableEnd = 24 + 8 * Math.ceil(file.readUInt32BE(16) / file.readUInt32BE(12));
+  if (!isChecked(24, tableEnd)) return Buffer.alloc(0);
+  const blocks: Buffer[] = [];
+  for (let [row, from] = [24, tableEnd + 4]; row < tableEnd; row += 8) {
+    const to = file.readUInt32BE(row);
+    if (!isChecked(from, to, row + 4)) return Buffer.alloc(0);
+    blocks.push(brotliDecompressSync(file.subarray(from, to)));
+    from = to;
+  }
+  return Buffer.concat(blocks);
 }
 
 /**
@@ -232,11 +269,19 @@ function faultOfLog(
   for (const ref of segments) {
     const path = segmentPath(ref);
     if (ref.baseOffset !== next) return `has a gap before ${path}`;
-    const bytes = read(path)?.length ?? -1;
+    const file = read(path);
+    const bytes = file === undefined ? -1 : lengthOf(file);
+    if (file !== undefined && isCompressed(file) && ref === segments.at(-1)) {
+      return `names the compressed file ${path} as the active segment`;
+    }
     if (bytes < ref.bytes) return `names ${ref.bytes} bytes of ${path}, there are ${bytes}`;
     next = ref.endOffset;
   }
   return next === endOffset ? undefined : `ends at ${endOffset}, its log at ${next}`;
+}
+
+function lengthOf(file: Buffer): number {
+  return isCompressed(file) ? plainOf(file).length : file.length;
 }
 
 function durableNames(disk: SimulatedDisk, directory: string): string[] {

@@ -12,6 +12,7 @@ import type { Message, NodeId } from "../../src/raft/index.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import { durableImage, faultOfCheckpoint } from "./durable-image.js";
+import { compresses } from "./plan.js";
 import { usurperOf } from "./programs/usurper.js";
 import type { World } from "./world.js";
 
@@ -297,8 +298,10 @@ export class Invariants {
   /** R-S3: all data that a checkpoint refers to is on the disk, no matter when the process ends. */
   #checkNamed(node: SimulatedNode, rate = checkpointCheckRate): void {
     if (!this.#trimRandom.chance(rate)) return;
-    const { faults } = this.#world.plan;
+    const { faults, seed } = this.#world.plan;
     if (this.#world.isSpoiled(node)) return;
+    // A flipped bit hides how long a compressed segment is.
+    if (this.#world.flipped.has(node.name) && compresses(seed, node.name)) return;
     if (faults.has("rot") || faults.has("lost-writes") || faults.has("misdirected-writes")) return;
     const fault = faultOfCheckpoint(node.disk);
     if (fault !== undefined) this.#broken("R-S3", node, fault);

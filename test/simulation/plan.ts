@@ -462,6 +462,8 @@ function planOptions(random: SeededRandom, electionTimeoutMs: number): PlannedOp
     tailCacheBytes: kibibyte * random.pick([1, 8, 64]),
     pendingBytesMax: 64 * kibibyte,
     diskFreeBytesMin: 64 * kibibyte,
+    compress: false,
+    compressBytesPerSecond: 64 * kibibyte,
     scrubBytesPerSecond: 0,
     scrubRestMs: 1000,
     repairBytesPerSecond: kibibyte,
@@ -470,4 +472,10 @@ function planOptions(random: SeededRandom, electionTimeoutMs: number): PlannedOp
     streamsMax: 1,
     logLevel: "silent",
   };
+}
+
+/** In half of the seeds, about half of the nodes run with `--compress`. */
+export function compresses(seed: number, nodeName: string): boolean {
+  const isMixed = new SeededRandom(seed, "compression").chance(0.5);
+  return isMixed && new SeededRandom(seed, `compression ${nodeName}`).chance(0.5);
 }

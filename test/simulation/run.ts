@@ -54,6 +54,8 @@ export interface RunReport {
   readonly leaders: number;
   /** Number of sealed segments that were repaired from other nodes. */
   readonly repaired: number;
+  /** Number of segments that nodes have compressed. */
+  readonly compressed: number;
   /** How often old records were trimmed. */
   readonly trims: number;
   readonly committedIndex: number;
@@ -637,6 +639,7 @@ class Run {
       injected,
       ...this.#counts(),
       leaders: this.#invariants.leaderCount,
+      compressed: this.#world.compressedCount,
       repaired: this.#world.repairedCount,
       trims: this.#model?.ledger.trimCount ?? this.#invariants.trimCount,
       committedIndex: this.#invariants.committedIndex,

@@ -16,6 +16,7 @@ import { Simulation } from "../../src/testing/simulation.js";
 import { LateRequests } from "./late-requests.js";
 import { ObservedLog } from "./observed-log.js";
 import type { Plan } from "./plan.js";
+import { compresses } from "./plan.js";
 import type { Trace } from "./trace.js";
 import { WallClocks } from "./wall-clocks.js";
 
@@ -85,6 +86,7 @@ export class World {
   /** Names of the nodes with damaged sealed segments. */
   readonly flipped = new Set<string>();
   repairedCount = 0;
+  compressedCount = 0;
   violation: Violation | undefined;
   /** The default log. */
   readonly log = new ObservedLog(0);
@@ -190,6 +192,7 @@ export class World {
       rpcAddr: `${name}:8400`,
       httpAddr: `${name}:5000`,
       bootstrap: isFounder,
+      compress: compresses(this.plan.seed, name),
       join,
     };
   }
@@ -211,7 +214,9 @@ export class World {
         if (event === "segment-repaired") this.repairedCount += 1;
       };
     return {
-      debug: () => undefined,
+      debug: (_fields, event) => {
+        if (event === "segment-compressed") this.compressedCount += 1;
+      },
       info: say("info"),
       warn: say("warn"),
       error: say("error"),

@@ -169,7 +169,11 @@ function logLines(logs: readonly LogDescription[]): string[] {
   const rows = logs.map(({ name, id, startOffset, endOffset, bytes, ...kept }) => [
     ...[name, id, startOffset, endOffset, bytes].map(String),
     retentionText(kept),
-    hasKeys(kept) ? "yes" : "-",
+    kept.indexedOffset === undefined
+      ? hasKeys(kept)
+        ? "yes"
+        : "-"
+      : `up to ${kept.indexedOffset}`,
     ...ifTopics(topics.has(topicOf(name)) ? `${partitionOf(name)} of ${topicOf(name)}` : "-"),
   ]);
   const titles = ["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"];

@@ -32,7 +32,11 @@ export function queueLines(queues: readonly QueueStatus[]): string[] {
   const titles = ["log", "name", ...jobStates, "oldest", "workers"];
   const rows = queues.map((queue) => [
     ...[queue.log, queue.name, ...jobStates.map((state) => String(queue[state]))],
-    ...[ageOf(queue), String(queue.workers.length), queue.paused ? "paused" : ""],
+    ...[
+      ageOf(queue),
+      String(queue.workers.length),
+      [queue.paused && "paused", queue.counting && "still counting"].filter(Boolean).join(", "),
+    ],
   ]);
   return tableLines([titles.map((one) => one.toUpperCase()), ...rows]);
 }
@@ -44,6 +48,7 @@ export function statusLines(queue: QueueStatus): string[] {
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
     ["paused", queue.paused ? "yes" : "no"],
     ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
+    ...(queue.counting ? [["counts", "not final; some delayed jobs still count as waiting"]] : []),
     ["oldest", ageOf(queue)],
     ["attempts", String(queue.attempts)],
     ["backoff", formatDuration(queue.backoffMs)],

@@ -43,6 +43,8 @@ export interface LogDescription {
   readonly retentionMs: number;
   /** True if the log keeps an index by key; otherwise missing. */
   readonly keys?: true;
+  /** Only while the node that answers is building the index by key: how far it has come. */
+  readonly indexedOffset?: number;
   /** If the log is one of several partitions of a Kafka topic: how many the topic has. */
   readonly partitions?: number;
 }

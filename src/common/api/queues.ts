@@ -132,6 +132,8 @@ export interface QueueStatus extends QueueSettings, QueueCounts {
   readonly id: number;
   /** The time since the oldest waiting job became due; 0 if none waits. */
   readonly oldestMs: number;
+  /** Only while the leader is still counting. Until then, some delayed jobs count as waiting. */
+  readonly counting?: true;
   readonly workers: readonly { readonly name: string; readonly active: number }[];
 }
 

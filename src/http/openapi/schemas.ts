@@ -47,8 +47,12 @@ export const queueSettings = {
 } as const;
 
 /** The schema of an object that has all of these fields. */
-export function objectOf(properties: object): object {
-  return { type: "object", required: Object.keys(properties), properties };
+export function objectOf(properties: object, optional: object = {}): object {
+  return {
+    type: "object",
+    required: Object.keys(properties),
+    properties: { ...properties, ...optional },
+  };
 }
 
 const tags = {
@@ -309,10 +313,11 @@ export const schemas = {
       id: { ...integer, description: "Never used again for another log" },
       startOffset: { ...integer, description: "The first offset in the log" },
       endOffset: { ...integer, description: "The offset that the next record gets" },
-      bytes: { ...integer, description: "Bytes of its records on disk" },
+      bytes: { ...integer, description: "Bytes of its records, before compression" },
       retentionBytes: { ...integer, description: "Minimum bytes to keep; 0 keeps everything" },
       retentionMs: { ...integer, description: "Minimum time to keep records; 0 keeps everything" },
       keys: { const: true, description: "Its records can be read by key" },
+      indexedOffset: { ...integer, description: "While the index is being built: how far it is" },
       partitions: { ...integer, description: "If it's one of a topic's several logs: how many" },
     },
   },
@@ -333,13 +338,16 @@ export const schemas = {
       group: { ...text, description: "The consumer group that commits it, if one does" },
     },
   },
-  Queue: objectOf({
-    ...{ log: text, name: text, id: integer, ...queueSettings },
-    ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
-    skipped: { ...integer, description: "Jobs that retention deleted before they were done" },
-    oldestMs: { ...integer, description: "The time since the oldest waiting job became due" },
-    workers: { type: "array", items: objectOf({ name: text, active: integer }) },
-  }),
+  Queue: objectOf(
+    {
+      ...{ log: text, name: text, id: integer, ...queueSettings },
+      ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
+      skipped: { ...integer, description: "Jobs that retention deleted before they were done" },
+      oldestMs: { ...integer, description: "The time since the oldest waiting job became due" },
+      workers: { type: "array", items: objectOf({ name: text, active: integer }) },
+    },
+    { counting: { const: true, description: "Some delayed jobs still count as waiting" } },
+  ),
   Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },
   DeadJob: { allOf: [schema("Record"), objectOf({ ...failures, diedAt: timestamp })] },
   DelayedJob: { allOf: [schema("Record"), objectOf({ ...failures, dueAt: timestamp })] },

@@ -36,6 +36,8 @@ export interface ExplainFacts {
   readonly isDiskLow: boolean;
   /** Number of sealed segments that are known to be damaged. */
   readonly damagedCount: number;
+  /** The logs whose index by key is still being built, and how many records it lacks. */
+  readonly unindexed?: readonly { readonly log: string; readonly lag: number }[];
   /** How far the newest record's timestamp is ahead of this leader's clock. */
   readonly timestampsAheadMs: number;
   /** How far this node's clock is ahead of the cluster's time. */
@@ -80,6 +82,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...status.members.flatMap((member) => explainMember(facts, member)),
     ...explainAddresses(facts.addresses, node.id),
     ...explainVoters(facts),
+    ...explainIndexes(facts),
     ...(facts.raft.role === "leader" ? explainLoad(facts.load, node) : []),
     ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
   ];
@@ -120,6 +123,20 @@ export function summaryOf({
   const more = errors.length + warnings.length - 1;
   const rest = more === 0 ? "" : ` ${counted(more, "more finding")} below.`;
   return `${who}, ${contact}. ${gravest.detail}${rest}`;
+}
+
+/** One finding for all indexes that this node is building. It names the one that lacks most. */
+function explainIndexes({ unindexed = [], status: { node: member } }: ExplainFacts): Finding[] {
+  const [most] = unindexed.toSorted((one, other) => other.lag - one.lag);
+  if (most === undefined) return [];
+  const more = unindexed.length > 1 ? `, and of ${counted(unindexed.length - 1, "other log")}` : "";
+  const detail =
+    `${member.name} is still building the index by key of the log ${most.log}, which lacks ` +
+    `${counted(most.lag, "record")}${more}.`;
+  const action =
+    "Wait, and read by key from other nodes meanwhile. If the number doesn't fall, " +
+    "key-index-fault in the node's log says why.";
+  return [{ code: "index-building", severity: "info", member, detail, action }];
 }
 
 /** Findings about this node itself. */

@@ -108,6 +108,9 @@ export class Explaining {
       certificate: this.#parts.certificate?.(),
       load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
       readers,
+      unindexed: replica.keys
+        .building()
+        .map(({ log, lag }) => ({ lag, log: replica.logTable.nameOf(log) ?? "" })),
       catchUpCount: isDone ? 0 : entriesLeft,
       clockOffMs: clock.wallNow() - replica.nowMs(),
       timestampsAheadMs: replica.timestampsAheadMs,
@@ -188,6 +191,7 @@ const ownCodes: ReadonlySet<string> = new Set([
   "clock-ignored",
   "certificate-expires",
   "catching-up",
+  "index-building",
 ]);
 
 /**

@@ -95,7 +95,9 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const { segments, startOffset, endOffset } = logs.stateOf(id);
     const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
     const retained = { retentionBytes, retentionMs };
-    const indexed = keys === true ? { keys } : {};
+    const indexedOffset = replica.keys.indexedOffset(id);
+    const indexed =
+      keys === true ? { keys, ...(indexedOffset !== undefined && { indexedOffset }) } : {};
     const partitions = this.partitionsOf(name);
     const shared = partitions === undefined ? {} : { partitions };
     return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed, ...shared };

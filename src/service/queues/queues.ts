@@ -169,8 +169,8 @@ export class Queues {
       if (queue === undefined) throw jobError("unknown-queue");
       if (given.paused === true) await dispatcher.whenStarted();
     }
-    await this.#scan([dispatcher]);
-    return { queue: await this.#status(dispatcher, request.log), isNew };
+    const counting = await this.#scan([dispatcher]);
+    return { queue: await this.#status(dispatcher, request.log, counting), isNew };
   }
 
   async delete(request: api.InQueue): Promise<undefined> {
@@ -182,8 +182,7 @@ export class Queues {
     await this.#lead();
     await this.#parts.logs.confirmLead();
     const dispatcher = await this.#find(request);
-    await this.#scan([dispatcher]);
-    return this.#status(dispatcher, request.log);
+    return this.#status(dispatcher, request.log, await this.#scan([dispatcher]));
   }
 
   /** @param isVisible Says whether the caller may see the queues of a log. */
@@ -200,9 +199,10 @@ export class Queues {
     await this.#lead();
     const all = this.#all().filter(({ log }) => log === (wanted ?? log) && isVisible(log));
     const { page, next } = pageAfter(all, after, limit);
-    await this.#scan(page.map(({ dispatcher }) => dispatcher));
+    const counting = await this.#scan(page.map(({ dispatcher }) => dispatcher));
     const queues: api.QueueStatus[] = [];
-    for (const { dispatcher, log } of page) queues.push(await this.#status(dispatcher, log));
+    for (const { dispatcher, log } of page)
+      queues.push(await this.#status(dispatcher, log, counting));
     return { queues, next };
   }
 
@@ -245,20 +245,33 @@ export class Queues {
       return { dispatcher, log, size };
     });
     const all = sized.sort((one, other) => other.size - one.size).slice(0, countMax);
-    await this.#scan(all.map(({ dispatcher }) => dispatcher));
+    const counting = await this.#scan(all.map(({ dispatcher }) => dispatcher));
     const readings: api.QueueStatus[] = [];
-    for (const { dispatcher, log } of all) readings.push(await this.#status(dispatcher, log));
+    for (const { dispatcher, log } of all)
+      readings.push(await this.#status(dispatcher, log, counting));
     return readings;
   }
 
-  async #scan(dispatchers: readonly Dispatcher[]): Promise<void> {
+  /** Lets queues find their delayed jobs. @returns Those that haven't finished in time. */
+  async #scan(dispatchers: readonly Dispatcher[]): Promise<ReadonlySet<Dispatcher>> {
+    const counting = new Set(dispatchers);
     const scanning = (async () => {
-      for (const { backlog } of dispatchers) await backlog.scan().catch(() => undefined);
+      for (const dispatcher of dispatchers) {
+        await dispatcher.backlog.scan().catch(() => undefined);
+        counting.delete(dispatcher);
+      }
     })();
     await waitFor(this.#parts.clock, scanning, { timeoutMs: scanWaitMs });
+    return counting;
   }
 
-  async #status({ queue, holders, parts }: Dispatcher, log: string): Promise<api.QueueStatus> {
+  async #status(
+    dispatcher: Dispatcher,
+    log: string,
+    counting: ReadonlySet<Dispatcher>,
+  ): Promise<api.QueueStatus> {
+    const { queue, holders, parts } = dispatcher;
+    const isCounting = counting.has(dispatcher);
     const counts = await countJobs(parts, queue, holders.leases);
     const workers = Array.from(queue.workers.values(), ({ worker, name }) => ({
       name,
@@ -271,6 +284,7 @@ export class Queues {
       ...newerQueueDefaults,
       ...queue.settings,
       ...counts,
+      ...(isCounting && { counting: true }),
       workers,
     };
   }

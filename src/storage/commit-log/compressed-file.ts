@@ -134,7 +134,11 @@ export class CompressedFile implements SegmentBytes {
   }
 
   async size(): Promise<number> {
-    return (this.#head ?? (await this.#readHead())).plainBytes;
+    const { plainBytes, table } = this.#head ?? (await this.#readHead());
+    const storedBytes = await this.#file.size();
+    const end = plainBytes === 0 ? 0 : table.readUInt32BE(table.length - 4 - rowBytes);
+    if (storedBytes >= end) return plainBytes;
+    throw new DamageError(this.#file.path, storedBytes, "the compressed file has lost its end");
   }
 
   async read(position: number, bytes: number, isFresh = false): Promise<Buffer> {

@@ -12,6 +12,6 @@ export interface SegmentBytes {
    * @throws DiskError; DamageError if the storage itself shows that these bytes are damaged.
    */
   read(position: number, bytes: number, isFresh?: boolean): Promise<Buffer>;
-  /** The number of plain bytes. */
+  /** The number of plain bytes. @throws DiskError, DamageError */
   size(): Promise<number>;
 }

@@ -67,6 +67,8 @@ function nodeMetrics(): Metrics {
     memberCount: 3,
     aliveMemberCount: 2,
     damagedCount: 1,
+    uncompressedBytes: 0,
+    unindexedCount: 0,
     lagMs: 1500,
     followers: [
       { name: "n2", lagEntries: 4, roundTripMs: 2 },

@@ -14,6 +14,7 @@ export interface SeedResult {
   readonly reads: number;
   readonly leaders: number;
   readonly repaired: number;
+  readonly compressed: number;
   readonly trims: number;
   readonly injected: readonly (readonly [string, number])[];
   readonly hash: string;
@@ -25,7 +26,7 @@ const msPerHour = 3_600_000;
 
 export function resultOf(report: RunReport): SeedResult {
   const { plan, steps, virtualMs, injected, violation, hash } = report;
-  const { acknowledged, unknown, rejected, reads, leaders, repaired, trims } = report;
+  const { acknowledged, unknown, rejected, reads, leaders, repaired, compressed, trims } = report;
   return {
     seed: plan.seed,
     steps,
@@ -36,6 +37,7 @@ export function resultOf(report: RunReport): SeedResult {
     reads,
     leaders,
     repaired,
+    compressed,
     trims,
     hash,
     injected: [...injected],
@@ -46,7 +48,7 @@ export function resultOf(report: RunReport): SeedResult {
 /** The result of a run that didn't end. */
 export function unfinished(seed: number, failure: string): SeedResult {
   const nothing = { steps: 0, nodeHours: 0, acknowledged: 0, unknown: 0, rejected: 0, reads: 0 };
-  const none = { leaders: 0, repaired: 0, trims: 0, injected: [], hash: "" };
+  const none = { leaders: 0, repaired: 0, compressed: 0, trims: 0, injected: [], hash: "" };
   return { seed, ...nothing, ...none, failure };
 }
 
@@ -82,7 +84,8 @@ export class Summary {
       `${this.#sum((run) => run.acknowledged)} appends acknowledged, ` +
         `${this.#sum((run) => run.unknown)} unknown, ${this.#sum((run) => run.rejected)} rejected; ` +
         `${this.#sum((run) => run.reads)} reads; ${this.#sum((run) => run.leaders)} leaders; ` +
-        `${this.#sum((run) => run.repaired)} segments repaired; ` +
+        `${this.#sum((run) => run.repaired)} segments repaired, ` +
+        `${this.#sum((run) => run.compressed)} compressed; ` +
         `logs trimmed ${this.#sum((run) => run.trims)} times`,
       `faults: ${faults.map(([kind, count]) => `${kind} ${count}`).join(", ")}`,
     ].join("\n");

@@ -215,6 +215,10 @@ export interface LogDescription {
   retentionMs: bigint;
   /** True if it keeps an index by key. */
   keys: boolean;
+  /** Only while the node that answers is building the index by key: how far it has come. */
+  indexedOffset?:
+    | bigint
+    | undefined;
   /** If it is one of several partitions of a topic: how many the topic has. */
   partitions?: number | undefined;
 }
@@ -780,6 +784,8 @@ export interface Queue {
   /** The time since the oldest waiting job became due. */
   oldestMs: number;
   workers: QueueWorker[];
+  /** True while the leader is still counting. Until then, some delayed jobs count as waiting. */
+  counting: boolean;
 }
 
 export interface QueueWorker {
@@ -2274,6 +2280,7 @@ function createBaseLogDescription(): LogDescription {
     retentionBytes: 0n,
     retentionMs: 0n,
     keys: false,
+    indexedOffset: undefined,
     partitions: undefined,
   };
 }
@@ -2318,6 +2325,12 @@ export const LogDescription: MessageFns<LogDescription> = {
     }
     if (message.keys !== false) {
       writer.uint32(64).bool(message.keys);
+    }
+    if (message.indexedOffset !== undefined) {
+      if (BigInt.asUintN(64, message.indexedOffset) !== message.indexedOffset) {
+        throw new globalThis.Error("value provided for field message.indexedOffset of type uint64 too large");
+      }
+      writer.uint32(72).uint64(message.indexedOffset);
     }
     if (message.partitions !== undefined) {
       writer.uint32(160).uint32(message.partitions);
@@ -2400,6 +2413,14 @@ export const LogDescription: MessageFns<LogDescription> = {
             }
 
             message.keys = reader.bool();
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.indexedOffset = reader.uint64() as bigint;
             continue;
           }
           case 20: {
@@ -5645,6 +5666,7 @@ function createBaseQueue(): Queue {
     skipped: 0,
     oldestMs: 0,
     workers: [],
+    counting: false,
   };
 }
 
@@ -5706,6 +5728,9 @@ export const Queue: MessageFns<Queue> = {
     }
     for (const v of message.workers) {
       QueueWorker.encode(v!, writer.uint32(98).fork()).join();
+    }
+    if (message.counting !== false) {
+      writer.uint32(104).bool(message.counting);
     }
     return writer;
   },
@@ -5817,6 +5842,14 @@ export const Queue: MessageFns<Queue> = {
             }
 
             message.workers.push(QueueWorker.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 13: {
+            if (tag !== 104) {
+              break;
+            }
+
+            message.counting = reader.bool();
             continue;
           }
         }
