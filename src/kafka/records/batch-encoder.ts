@@ -92,8 +92,9 @@ export class BatchEncoder {
     const placeBytes = 1 + signedBytes(laterMs) + signedBytes(ordinal);
     const bytes = placeBytes + fieldSize(keyBytes) + fieldSize(valueBytes) + headerBytes;
     const isOwed = this.count === 0 && this.#room.takesFirst;
-    if (sink.length + fieldSize(bytes) > this.#room.bytesMax && !isOwed) return false;
-    sink.room(fieldSize(bytes));
+    const recordBytes = fieldSize(bytes);
+    if (sink.length + recordBytes > this.#room.bytesMax && !isOwed) return false;
+    sink.room(recordBytes);
     sink.signed(bytes);
     sink.byte(0);
     sink.signed(laterMs);

@@ -75,8 +75,21 @@ export class Source {
     throw malformed("a number is too long");
   }
 
-  /** A zigzag varint. The sign is taken off first, so that every safe integer is exact. */
+  /** A zigzag varint. Most have one or two bytes. */
   signed(): number {
+    const { bytes, at } = this;
+    const first = bytes[at] ?? 0;
+    const isLong = first >= 0x80;
+    const second = isLong ? (bytes[at + 1] ?? 0) : 0;
+    const next = at + (isLong ? 2 : 1);
+    if (second >= 0x80 || next > this.end) return this.#anySigned();
+    this.at = next;
+    const zigzag = (first & 0x7f) | (second << 7);
+    return (zigzag & 1) === 0 ? zigzag >> 1 : ~(zigzag >> 1);
+  }
+
+  /** The sign is taken off first, so that every safe integer is exact. */
+  #anySigned(): number {
     const first = this.byte();
     const size = ((first & 0x7f) >> 1) + (first < 0x80 ? 0 : 64 * this.unsigned());
     return (first & 1) === 0 ? size : -size - 1;
@@ -171,6 +184,12 @@ export class Sink {
     }
     const { view: input } = source;
     let at = 0;
+    for (; at + 8 <= count; at += 8) {
+      // A double moves eight bytes at once. Only NaN may lose its bits on the way.
+      const eight = input.getFloat64(from + at, true);
+      if (Number.isNaN(eight)) break;
+      view.setFloat64(to + at, eight, true);
+    }
     for (; at + 4 <= count; at += 4) view.setInt32(to + at, input.getInt32(from + at, true), true);
     for (; at < count; at += 1) view.setUint8(to + at, input.getUint8(from + at));
   }

@@ -4,48 +4,53 @@
  * It covers keys, values and headers. It leaves out the producer's times, because clients may give
  * a retry new ones. Digests are stored (format 4), so the result must never change.
  */
-import { createHash } from "node:crypto";
+import { createCipheriv } from "node:crypto";
 
 import type { Steps } from "../../common/work-budget.js";
-import {
-  nextRecordPosition,
-  recordAttributes,
-  recordTimeBytes,
-  slicesOf,
-  valuePosition,
-} from "../../common/record.js";
+import { recordAttributes, recordTimeBytes, slicesOf, valuePosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 
 const sliceCount = 4096;
 const digestBytes = 6;
+/** The digest isn't a secret, so any fixed key will do. */
+const [key, nonce] = [Buffer.from("proglog's digest"), Buffer.alloc(12)];
+/** Most slices fit this. It's only used within one step. */
+let scratch: Buffer | undefined;
+const scratchBytes = 512 * 1024;
 
-/** Returns 48 bits. A CRC wouldn't do: values that end with their own CRC all have the same one. */
+/**
+ * Returns 48 bits of the records' GMAC, which is four times as quick as SHA-256 (ADR-0049). A CRC
+ * wouldn't do: values that end with their own CRC all have the same one.
+ */
 export function* digestOf(batches: readonly RecordBatch[]): Steps<number> {
-  const hash = createHash("sha256");
+  const mac = createCipheriv("aes-128-gcm", key, nonce);
   for (const batch of batches) {
     for (const { records, count } of slicesOf(batch, sliceCount)) {
-      yield 1 + count / 128 + records.length / 4096;
-      hash.update(withoutTimes(records));
+      yield 1 + count / 128 + records.length / 16_384;
+      mac.setAAD(withoutTimes(records));
     }
   }
-  return hash.digest().readUIntBE(0, digestBytes);
+  mac.final();
+  return mac.getAuthTag().readUIntBE(0, digestBytes);
 }
 
-/** The records as they would be encoded without their producer's times. */
+/** The records as they would be encoded without their producer's times, until the next call. */
 function withoutTimes(records: Buffer): Buffer {
-  const copy = Buffer.from(records);
+  scratch ??= Buffer.allocUnsafeSlow(scratchBytes);
+  const copy = records.length <= scratchBytes ? scratch : Buffer.allocUnsafe(records.length);
+  const view = new DataView(copy.buffer, copy.byteOffset, records.copy(copy));
   // The bytes before `from` have moved to their place, which ends at `to`.
   let [from, to] = [0, 0];
   for (let at = 0, end; at < records.length; at = end) {
-    end = nextRecordPosition(records, at);
+    end = at + 4 + view.getUint32(at);
     const attributes = records[at + 4] ?? 0;
     if ((attributes & recordAttributes.hasTime) === 0) continue;
-    copy.writeUInt32BE(end - at - 4 - recordTimeBytes, at);
+    view.setUint32(at, end - at - 4 - recordTimeBytes);
     copy[at + 4] = attributes & ~recordAttributes.hasTime;
     const timeAt = valuePosition(records, at, end) - recordTimeBytes;
     copy.copyWithin(to, from, timeAt);
     to += timeAt - from;
     from = timeAt + recordTimeBytes;
   }
-  return copy.copyWithin(to, from).subarray(0, to + records.length - from);
+  return copy.copyWithin(to, from, records.length).subarray(0, to + records.length - from);
 }

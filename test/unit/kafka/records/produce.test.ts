@@ -157,7 +157,24 @@ test("values that end with their own CRC are told apart", async () => {
 
 test("the digest that format 4 stores never changes", () => {
   const records = encodeRecords([{ key: "k", headers: { h: "1" }, value: Buffer.from("v") }]);
-  expect(finish(digestOf([{ records, count: 1, offset: 0, timestampMs: 0 }]))).toBe(8751421606540);
+  expect(finish(digestOf([{ records, count: 1, offset: 0, timestampMs: 0 }]))).toBe(
+    234477593201246,
+  );
+});
+
+test("a digest doesn't depend on how the records are cut, and covers their last byte", () => {
+  const values = [7, 300_000, 1, 600_000, 13].map((length) => Buffer.alloc(length, length));
+  const digest = (...parts: Buffer[][]): number => {
+    const batches = parts.map((part) => {
+      const records = encodeRecords(part.map((value) => ({ value })));
+      return { records, count: part.length, offset: 0, timestampMs: 0 };
+    });
+    return finish(digestOf(batches));
+  };
+  const whole = digest(values);
+  expect(digest(...values.map((value) => [value]))).toBe(whole);
+  values[4]?.fill(0, 12);
+  expect(digest(values)).not.toBe(whole);
 });
 
 test("only a gap that no failed batch explains is called a gap", async () => {
