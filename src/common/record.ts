@@ -15,8 +15,8 @@
  *         if time:    i64 the producer's time
  *         value: the rest
  *
- * Bits 3 to 6 are a record's details, which only kafka/records/ writes. In a list of headers, names
- * may repeat, and a value is any bytes, or null if its length is 65 535.
+ * Bits 3 to 6 are a record's details, which only kafka/records/ and imports write. In a list of
+ * headers, names may repeat, and a value is any bytes, or null if its length is 65 535.
  *
  * Invariants: decode(encode(x)) equals x. A batch that `countRecords` accepts can be decoded to its
  * end.
@@ -67,6 +67,8 @@ export interface RecordContent<Value extends Uint8Array = Buffer> {
 export interface NewContent extends Omit<RecordContent<Uint8Array>, "headers"> {
   /** For thousands of headers, a Map is much quicker. */
   readonly headers?: Readonly<Record<string, string>> | ReadonlyMap<string, string>;
+  /** If given, `value` has everything that follows these attributes (api/whole-record.ts). */
+  readonly attributes?: number;
 }
 
 /** A record with its place in the log. */
@@ -128,7 +130,7 @@ function isMap(headers: object): headers is ReadonlyMap<string, string> {
  */
 export function writeRecord(record: NewContent, target: Buffer, position: number): number {
   let at = position + recordHeaderBytes;
-  let attributes = record.json === true ? isJson : 0;
+  let attributes = record.attributes ?? (record.json === true ? isJson : 0);
   if (record.key !== undefined) {
     attributes |= hasKey;
     at = writeText(record.key, "key", target, at);

@@ -33,6 +33,7 @@ export type LaneName =
   | "kafka-fetch"
   | "gateway-reads"
   | "reads"
+  | "searches"
   | "conditions"
   | "key-indexes"
   | "key-merges"

@@ -16,6 +16,7 @@ import { RangeReader } from "../client/grpc/consume/range-reader.js";
 import { channelsOfLog } from "../client/grpc/log-channels.js";
 import type { ClientChannels } from "../client/grpc/node-calls.js";
 import type { Deadline } from "../client/grpc/servers.js";
+import { needsIndex } from "../common/api/keys.js";
 import { sleep } from "../common/clock.js";
 import type { Clock } from "../common/clock.js";
 import { ProglogError } from "../common/errors.js";
@@ -279,7 +280,7 @@ export class GatewayLog implements LogService {
     try {
       await this.#checkKeys(request);
       for await (const batch of reader.batches()) {
-        this.#bounds.noteEnd(batch.offset + batch.count);
+        this.#noteEnd(batch, request.from);
         await this.#parts.lane.run(page.add([batch]));
         if (page.isFull) break;
       }
@@ -308,7 +309,7 @@ export class GatewayLog implements LogService {
     try {
       await this.#checkKeys(request);
       for await (const batch of this.#reader(request).batches()) {
-        this.#bounds.noteEnd(batch.offset + batch.count);
+        this.#noteEnd(batch, request.from);
         yield batch;
       }
     } catch (error) {
@@ -316,8 +317,14 @@ export class GatewayLog implements LogService {
     }
   }
 
+  #noteEnd({ offset, count }: RecordBatch, from: RangeStart): void {
+    // A filtered read reports the offset that its caller has chosen, even far beyond the end.
+    if (from.kind !== "offset" || offset + count > from.offset)
+      this.#bounds.noteEnd(offset + count);
+  }
+
   async #checkKeys({ match, signal }: Pick<StreamRequest, "match" | "signal">): Promise<void> {
-    if (match !== undefined) await this.#keys?.pass(this.#limits(signal));
+    if (needsIndex(match)) await this.#keys?.pass(this.#limits(signal));
   }
 
   #reader({

@@ -83,6 +83,8 @@ export function createHost(services: HttpServices, options: HttpOptions, isClosi
      * that they don't delay the other reads.
      */
     confirmedPages: new ConcurrencyLimit(reads),
+    /** Limits the pages of searches, which take long, and must not delay other pages. */
+    searches: new ConcurrencyLimit(reads),
     /** Operations that wait on purpose. They leave half of the connections to other requests. */
     waitingCalls: new Budget(Math.ceil(options.connectionsMax / 2)),
     tails: new Tails(services.clock),

@@ -7,7 +7,7 @@
 import type { Conditions } from "../common/api/append-terms.js";
 import type { ChangeAnswer, ClusterChange } from "../common/api/cluster-change.js";
 import type { ClusterStatus, MemberStatus } from "../common/api/cluster-status.js";
-import type { KeyMatch } from "../common/api/keys.js";
+import type { RecordMatch } from "../common/api/keys.js";
 import type {
   AppendOutcome,
   CursorDescription,
@@ -115,8 +115,8 @@ export type RangeStart =
 
 export interface ListRequest extends ReadOptions {
   readonly from: RangeStart;
-  /** Return only these records. Needs a log that keeps an index by key. */
-  readonly match?: KeyMatch | undefined;
+  /** Return only these records. */
+  readonly match?: RecordMatch | undefined;
   /** Maximum number of records, 1 to 10 000. */
   readonly limit: number;
   /** Maximum size of all records together. The first record is returned whatever its size. */
@@ -139,7 +139,7 @@ export interface ListPage {
 export interface StreamRequest extends ReadOptions {
   readonly from: RangeStart;
   /** As in ListRequest. */
-  readonly match?: KeyMatch | undefined;
+  readonly match?: RecordMatch | undefined;
   /** Keep going at the end of the log, until the signal aborts. */
   readonly follow: boolean;
 }

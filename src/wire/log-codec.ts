@@ -42,6 +42,8 @@ export interface BatchRequest extends Conditions {
   readonly id: BatchId;
   readonly records: Buffer;
   readonly count: number;
+  /** True if the records may have details. */
+  readonly hasDetails?: boolean | undefined;
   /** 0 stands for the node's default. */
   readonly timeoutMs: number;
   readonly producerId?: string;
@@ -163,6 +165,7 @@ export function decodeBatchRequest(wire: Buffer): BatchRequest {
     else if (field === 14) request.traceparents = withTrace(request.traceparents, reader.bytes());
     else if (field === 16) request.logName = reader.text("log_name");
     else if (field === 17) request.since = reader.safeInteger("since");
+    else if (field === 25) request.hasDetails = reader.uint64() !== 0;
     else if (field === 30) request.idempotencyKey = reader.text("idempotency_key");
     else if (field === 18) finish = decodeJob(reader.message());
     else reader.skip();
@@ -277,7 +280,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   const { copies = 0, allCopies = false, isWithdrawn = false, log = 0 } = request;
   const producer = producerId === undefined ? undefined : Buffer.from(producerId);
   const move = request.cursor === undefined ? undefined : encodeMove(request.cursor);
-  const { ifUnchanged, logName, since } = request;
+  const { ifUnchanged, logName, since, hasDetails = false } = request;
   const key = request.idempotencyKey === undefined ? noBytes : Buffer.from(request.idempotencyKey);
   const name = logName === undefined ? noBytes : Buffer.from(logName);
   const conditions = ifUnchanged === undefined ? undefined : encodeConditions(ifUnchanged);
@@ -300,6 +303,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
       withLongTag(lengthFieldBytes(name.length)) +
       withLongTag(lengthFieldBytes(key.length)) +
       withLongTag(lengthFieldBytes(finish?.length ?? 0)) +
+      withLongTag(fieldBytes(Number(hasDetails))) +
       withLongTag(presentFieldBytes(since)),
   );
   writer.varintField(1, id);
@@ -318,6 +322,7 @@ export function encodeBatchRequest(request: BatchRequest | Together<BatchRequest
   for (const text of traces) writer.presentBytesField(14, text);
   writer.bytesField(16, name);
   if (since !== undefined) writer.presentVarintField(17, since);
+  writer.varintField(25, Number(hasDetails));
   writer.bytesField(30, key);
   if (finish !== undefined) writer.bytesField(18, finish);
   return writer.finish();

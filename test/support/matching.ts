@@ -1,11 +1,13 @@
 /**
- * Picks records out of a stream of batches by their keys, for fakes of the log. A node also uses
+ * Picks records out of a stream of batches, for fakes of the log. A node also uses
  * its index.
  */
-import type { KeyMatch } from "../../src/common/api/keys.js";
+import type { RecordMatch } from "../../src/common/api/keys.js";
+import { spansIn } from "../../src/common/api/record-match.js";
 import type { Clock } from "../../src/common/clock.js";
 import type { RecordBatch } from "../../src/common/record.js";
-import { matcherOf, matchesIn, progressTo } from "../../src/service/records/match-reader.js";
+import { finish } from "../../src/common/work-budget.js";
+import { matchesIn, progressTo } from "../../src/service/records/match-reader.js";
 
 /** How often to report progress if nothing matches. */
 const reportMs = 1000;
@@ -13,15 +15,14 @@ const reportMs = 1000;
 /** The matching records of all batches, and progress as `LogService.stream` promises. */
 export async function* onlyMatching(
   batches: AsyncIterable<RecordBatch>,
-  match: KeyMatch,
+  match: RecordMatch,
   clock: Pick<Clock, "now">,
 ): AsyncGenerator<RecordBatch, void, undefined> {
-  const isWanted = matcherOf(match);
   let next: number | undefined;
   let reported: number | undefined;
   let reportedMs = clock.now();
   for await (const batch of batches) {
-    for (const found of matchesIn(batch, isWanted)) {
+    for (const found of matchesIn(batch, finish(spansIn(batch.records, match)))) {
       yield found;
       reported = found.offset + found.count;
       reportedMs = clock.now();

@@ -4,6 +4,8 @@
  */
 import type { KeyCondition } from "../../src/common/api/keys.js";
 import type { Clock } from "../../src/common/clock.js";
+import { needsIndex } from "../../src/common/api/keys.js";
+import { matcherOf } from "../../src/common/api/record-match.js";
 import { ProglogError } from "../../src/common/errors.js";
 import type { ErrorCode, LeaderHint } from "../../src/common/errors.js";
 import {
@@ -33,7 +35,6 @@ import type {
   StreamRequest,
 } from "../../src/service/api.js";
 import type { PeerCalls } from "../../src/service/peer-calls.js";
-import { matcherOf } from "../../src/service/records/match-reader.js";
 import { onlyMatching } from "./matching.js";
 
 const recordBytesMax = 8 * 1024 * 1024;
@@ -236,7 +237,7 @@ export class MemoryLog implements LogService {
 
   async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
     const { match } = request;
-    if (match !== undefined) this.#refuseUnkept();
+    if (needsIndex(match)) this.#refuseUnkept();
     const scan = this.#scan(request);
     yield* match === undefined ? scan : onlyMatching(scan, match, this.progressClock);
   }

@@ -5,7 +5,7 @@
  * Invariant: each request names the log, or the cursor, by its id. So even a request that arrives
  * late never reaches a later log with the same name, and never deletes a later cursor.
  */
-import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
 import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
@@ -52,7 +52,7 @@ export interface Range extends Deadline {
   /** True: wait for new records at the end of the log. */
   readonly follow: boolean;
   /** Only these records. */
-  readonly match?: KeyMatch | undefined;
+  readonly match?: RecordMatch | undefined;
   readonly consistency: Consistency;
   readonly limit: WaitLimit;
   /** That of an earlier reader, if this one continues its work. */
@@ -269,7 +269,7 @@ export class LogBase<
         if (typeof items === "number") {
           const offset = end?.pass(items) ?? items;
           loop?.leaveOut(offset);
-          onProgress?.(offset);
+          (onProgress ?? options.onProgress)?.(offset);
         } else yield* (ready.items = end?.cut(items) ?? items);
         if (end?.isReached === true) return;
         signal.throwIfAborted();

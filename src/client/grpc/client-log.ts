@@ -5,6 +5,7 @@
  * and closes these shared parts. Each log has its own producers, so a slow append to one log
  * doesn't delay the others.
  */
+import { needsIndex } from "../../common/api/keys.js";
 import { logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
@@ -266,7 +267,7 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
   ): AsyncGenerator<Generator<ConsumedRecord, void> | number> {
     const make = (record: LogRecord): ConsumedRecord =>
       loop === undefined ? new ConsumedRecord(record) : new CursorRecord(record, loop);
-    if (range.match !== undefined) await this.#parts.keys?.pass(range);
+    if (needsIndex(range.match)) await this.#parts.keys?.pass(range);
     const match = range.match && ({ ...range.match, gaps: true } as const);
     for await (const batch of new RangeReader(this.#reads, { ...range, match }).batches()) {
       yield batch.count === 0 ? batch.offset : ownRecords(batch, make, range.signal);

@@ -5,7 +5,7 @@
  * The stream types have only those methods of a grpc-js call that the client uses. Every unary call
  * ends: with an answer, with an error, by its timeout or by its signal.
  */
-import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys.js";
 import type { Call } from "../../common/api/operations.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { BatchRequest, BatchResponse, Together } from "../../wire/log-codec.js";
@@ -67,7 +67,7 @@ export interface BatchesRequest extends WhichLog {
    * Only these records. A batch without records then says that there are no further matches before
    * its offset.
    */
-  readonly match?: KeyMatch | undefined;
+  readonly match?: RecordMatch | undefined;
   /** The trace that the stream belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
 }

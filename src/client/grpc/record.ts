@@ -47,6 +47,18 @@ export function contentOf(record: RecordInput): NewContent {
   };
 }
 
+/** A record that is appended exactly as it is, with its details. Only imports make one. */
+export class WholeRecord {
+  readonly content: NewContent;
+  /** Makes this a `RecordInput`. */
+  readonly value: Uint8Array;
+
+  constructor(content: NewContent) {
+    this.content = content;
+    this.value = content.value;
+  }
+}
+
 /** A record that was read from the log. */
 export class ConsumedRecord {
   /** The record's place in the log. */

@@ -1,8 +1,9 @@
 /**
- * Records by key: which records a reader wants, and conditions about the keys of an append.
+ * Which records a reader wants, and conditions about the keys of an append.
  *
- * Both work only in a log that keeps an index by key (the setting `keys`).
+ * Keys work only in a log that keeps an index by key (the setting `keys`), except in a search.
  */
+import { ProglogError } from "../errors.js";
 
 /** The records to return: those with one key, or those whose keys start with a prefix. */
 export type KeyMatch = (
@@ -17,11 +18,40 @@ export type KeyMatch = (
   readonly gaps?: true;
 };
 
+/**
+ * The records to return. With `contains`, the read is a search: only values with this text match,
+ * and a log without an index is scanned for the keys. Every value has the empty text.
+ */
+export type RecordMatch =
+  | (KeyMatch & { readonly contains?: string })
+  | (Pick<KeyMatch, "gaps"> & { readonly contains: string });
+
+/** The longest text to search for. With longer ones, `indexOf` can take quadratic time. */
+export const containsBytesMax = 250;
+
+/** Makes a search of a read by key, or of all records. @throws ProglogError `invalid-request` */
+export function searchOf(keys: KeyMatch | undefined, contains: string): RecordMatch {
+  if (new TextEncoder().encode(contains).length > containsBytesMax) {
+    const detail = `The text to search for may have at most ${containsBytesMax} bytes.`;
+    throw new ProglogError("invalid-request", detail, { fields: { field: "contains" } });
+  }
+  if (keys !== undefined && "last" in keys) {
+    const detail = "A search can't be combined with last.";
+    throw new ProglogError("invalid-request", detail, { fields: { field: "last" } });
+  }
+  return { ...keys, contains };
+}
+
+/** True if a read fails in a log without an index by key. */
+export function needsIndex(match: RecordMatch | undefined): boolean {
+  return match !== undefined && match.contains === undefined;
+}
+
 /** The largest value of `last`. */
 export const lastMax = 1000;
 
 /** The match for a read that continues an earlier one, and so must not skip records again. */
-export function resumed(match: KeyMatch | undefined): KeyMatch | undefined {
+export function resumed(match: RecordMatch | undefined): RecordMatch | undefined {
   if (match === undefined || !("key" in match)) return match;
   const { last: _last, ...rest } = match;
   return rest;

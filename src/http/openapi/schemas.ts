@@ -219,7 +219,7 @@ export const schemas = {
   },
   Progress: {
     type: "object",
-    description: "Only in a stream by key: no further record before `next` has the key",
+    description: "Only in a filtered stream: no further record before `next` matches",
     required: ["next"],
     properties: { next: { ...integer, description: "The offset to continue from" } },
   },
@@ -231,6 +231,9 @@ export const schemas = {
       startOffset: { ...integer, description: "The first offset of the log" },
       endOffset: { ...integer, description: "The offset after the last committed record" },
       next: { ...integer, description: "The offset to continue from" },
+      from: { ...integer, description: "In a search: the offset at which this page began" },
+      to: { ...integer, description: "In a search: the offset before which the range ends" },
+      done: { type: "boolean", description: "In a search: true if `next` has reached `to`" },
     },
   },
   Leader: {

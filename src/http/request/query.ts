@@ -4,8 +4,8 @@
  * This code must never ignore a parameter or guess its value. If a parameter is unknown, repeated,
  * malformed or out of range, the request is refused, and the error names the parameter.
  */
-import { lastMax } from "../../common/api/keys.js";
-import type { KeyMatch } from "../../common/api/keys.js";
+import { lastMax, searchOf } from "../../common/api/keys.js";
+import type { KeyMatch, RecordMatch } from "../../common/api/keys.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 import type { Consistency, RangeStart } from "../../service/api.js";
 import { integer } from "../openapi/description.js";
@@ -75,8 +75,14 @@ export class Query {
     throw invalid("The parameter consistency must be linearizable or local.", "consistency");
   }
 
-  /** Which records to return, by their keys; undefined for all. */
-  match(): KeyMatch | undefined {
+  /** Which records to return; undefined for all. */
+  match(): RecordMatch | undefined {
+    const isScan = this.boolean("scan") === true;
+    const contains = this.#values.get("contains") ?? (isScan ? "" : undefined);
+    return contains === undefined ? this.#keys() : searchOf(this.#keys(), contains);
+  }
+
+  #keys(): KeyMatch | undefined {
     const [key, keyPrefix] = [this.#values.get("key"), this.#values.get("keyPrefix")];
     const last = this.integer("last", { minimum: 1, maximum: lastMax });
     if (key === undefined && last !== undefined) throw invalid("last needs a key.", "last");
@@ -87,7 +93,15 @@ export class Query {
 
   from(): RangeStart {
     const text = this.#values.get("from");
-    return text === undefined ? { kind: "earliest" } : parseRangeStart(text);
+    return text === undefined ? { kind: "earliest" } : parsePlace(text, "from");
+  }
+
+  /** The place before which a range ends. */
+  to(): RangeStart | undefined {
+    const text = this.#values.get("to");
+    if (text === undefined) return undefined;
+    if (this.#values.has("last")) throw invalid("Give either to or last, not both.", "last");
+    return parsePlace(text, "to");
   }
 }
 
@@ -116,18 +130,18 @@ export function parseInteger(text: string, name: string, range: IntegerRange): n
   return value;
 }
 
-function parseRangeStart(text: string): RangeStart {
+function parsePlace(text: string, name: string): RangeStart {
   if (text === "earliest" || text === "latest") return { kind: text };
   if (/^\d+$/.test(text)) {
-    return { kind: "offset", offset: parseInteger(text, "from", integer) };
+    return { kind: "offset", offset: parseInteger(text, name, integer) };
   }
   if (/^-\d+$/.test(text)) {
-    return { kind: "before-end", count: parseInteger(text.slice(1), "from", integer) };
+    return { kind: "before-end", count: parseInteger(text.slice(1), name, integer) };
   }
   const timestampMs = text.startsWith("timestamp:") ? parseTimestamp(text.slice(10)) : undefined;
   if (timestampMs !== undefined) return { kind: "timestamp", timestampMs };
   throw invalid(
-    "The parameter from must be an offset, earliest, latest, -N or timestamp:<RFC 3339>.",
-    "from",
+    `The parameter ${name} must be an offset, earliest, latest, -N or timestamp:<RFC 3339>.`,
+    name,
   );
 }

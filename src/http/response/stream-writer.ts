@@ -7,7 +7,7 @@
  * is a comment. In NDJSON it is a space, because JSON allows spaces before a value, while an empty
  * line would break readers that parse each line.
  */
-import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys.js";
 import type { Timer } from "../../common/clock.js";
 import type { ProglogError } from "../../common/errors.js";
 import { batchWork, decodeBatch, slicesOf } from "../../common/record.js";
@@ -71,7 +71,7 @@ export class StreamWriter {
    * An event source gets the id of the record before `offset`. So if it has to reconnect, it
    * continues at `offset`. An NDJSON reader gets a line with the field `next`, as in a page.
    */
-  progress(offset: number, match: KeyMatch | undefined): void {
+  progress(offset: number, match: RecordMatch | undefined): void {
     if (!this.#isEvents) {
       this.#chunk += `{"next":${String(offset)}}\n`;
       return;

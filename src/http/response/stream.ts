@@ -10,11 +10,13 @@ import type { Timer } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { decodeBatch, slicesOf } from "../../common/record.js";
 import type { RangeStart } from "../../service/api.js";
+import { offsetAt, streamTo } from "../../service/records/search.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery } from "../../service/records/tails.js";
 import { ClientGoneError, stopping } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer } from "../openapi/description.js";
+import { invalid } from "../request/json-body.js";
 import { parseInteger, Query } from "../request/query.js";
 import { traceIdOf } from "../request/request-span.js";
 import { rangeStart } from "../routes/range-start.js";
@@ -26,6 +28,7 @@ import type { StreamType } from "./stream-writer.js";
 
 const streamNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],
+  ...["to", "contains", "scan"],
 ]);
 /**
  * How long a stream that follows the log waits for its first batch before it sends its headers. If
@@ -120,17 +123,23 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
   const isEvents = type === "text/event-stream";
   const lastEventId = exchange.request.headers["last-event-id"];
   const isResumed = isEvents && typeof lastEventId === "string" && lastEventId !== "";
-  const follow = given.boolean("follow") ?? isEvents;
+  const to = given.to();
+  const follow = given.boolean("follow") ?? (isEvents && to === undefined);
+  if (follow && to !== undefined) throw invalid("Give either to or follow, not both.", "to");
   const resumed = isResumed ? startAfter(lastEventId) : undefined;
   return {
     type,
     find: async () => {
       await exchange.findLog();
-      const { host, log, logId, logName } = exchange;
+      const { host, log, logId, logName, signal } = exchange;
+      const end = to && (await offsetAt(log, to, { consistency: given.consistency(), signal }));
       return {
         log,
         from: resumed ?? (await rangeStart(exchange, given)),
-        stream: (request) => host.tails.stream({ log: logId, logName }, log, request),
+        stream: (request) =>
+          end === undefined
+            ? host.tails.stream({ log: logId, logName }, log, request)
+            : streamTo(log, request, end),
       };
     },
     isEventSource: isEvents && follow,

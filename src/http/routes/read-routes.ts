@@ -5,12 +5,14 @@
  * record with the node before each use. The record itself never changes, but retention may delete
  * it, and a new cluster may get the same address.
  */
-import { lastMax } from "../../common/api/keys.js";
+import { containsBytesMax, lastMax } from "../../common/api/keys.js";
 import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";
 import { recordWork } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { Consistency, ListPage, ListRequest } from "../../service/api.js";
+import { searchPage } from "../../service/records/search.js";
+import type { SearchPage } from "../../service/records/search.js";
 import { largeAnswerBytes } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer, json, query, schema, text, timestamp } from "../openapi/description.js";
@@ -31,6 +33,7 @@ import type { Route } from "./route-table.js";
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "consistency"],
+  ...["to", "contains", "scan"],
 ]);
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
@@ -57,6 +60,9 @@ const read: Route = {
     // both `from` and `offset` is refused.
     query("from", "Where to start: earliest (default), an offset, latest, -N or timestamp:…", text),
     query("cursor", "Start where this cursor of the log stands, instead of at from", text),
+    query("to", "End before this place, which has the forms of from", text),
+    query("contains", `Only values with this text, of at most ${containsBytesMax} bytes`, text),
+    query("scan", "Look for key or keyPrefix even if the log has no index", { type: "boolean" }),
     query("key", "Only records with this key", text),
     query("keyPrefix", "Only records whose keys start with this", text),
     query("last", "With key: only its newest this many records", {
@@ -201,7 +207,7 @@ async function serveLargeRecord(
 
 async function servePage(exchange: Exchange): Promise<void> {
   const { log } = exchange;
-  const { largeReads, confirmedPages, lane } = exchange.host;
+  const { largeReads, confirmedPages, searches, lane, clock } = exchange.host;
   const given = new Query(exchange.query, (name) => {
     if (name === "follow") {
       throw invalid("To follow the log, accept application/x-ndjson or text/event-stream.", name);
@@ -218,9 +224,13 @@ async function servePage(exchange: Exchange): Promise<void> {
     signal,
     span: exchange.span,
   };
-  const queue = request.consistency === "local" ? largeReads : confirmedPages;
-  await queue.run(signal, async () => {
-    const page = await log.list(request);
+  const to = given.to();
+  const isSearch = (to ?? request.match?.contains) !== undefined;
+  const pages = request.consistency === "local" ? largeReads : confirmedPages;
+  await (isSearch ? searches : pages).run(signal, async () => {
+    const page = isSearch
+      ? await searchPage(log, { ...request, to }, { clock, lane })
+      : await log.list(request);
     exchange.sendJson(200, await lane.run(pageJson(page), signal), { Vary: "Accept" });
   });
 }
@@ -257,7 +267,7 @@ function* answerRecord(exchange: Exchange, record: LogRecord): Steps<void> {
  * The service has limited the size of the encoded records, but escapes and base64 make the JSON
  * larger.
  */
-function* pageJson(page: ListPage): Steps<Buffer> {
+function* pageJson(page: ListPage | SearchPage): Steps<Buffer> {
   const parts: Buffer[] = [];
   let text = '{"messages":[';
   let { next } = page;
@@ -287,5 +297,13 @@ function* pageJson(page: ListPage): Steps<Buffer> {
     }
   }
   const places = `"startOffset":${String(page.startOffset)},"endOffset":${String(page.endOffset)}`;
-  return yield* joinInSteps([...parts, Buffer.from(`${text}],${places},"next":${String(next)}}`)]);
+  const end = `${text}],${places},"next":${String(next)}${searchJson(page, next)}}`;
+  return yield* joinInSteps([...parts, Buffer.from(end)]);
+}
+
+/** The fields that say how far a search has come. */
+function searchJson(page: ListPage | SearchPage, next: number): string {
+  if (!("range" in page)) return "";
+  const { from, to } = page.range;
+  return `,"from":${from},"to":${to},"done":${String(next >= to)}`;
 }

@@ -8,8 +8,8 @@
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 
-import { lastMax } from "../../common/api/keys.js";
-import type { KeyMatch } from "../../common/api/keys.js";
+import { lastMax, searchOf } from "../../common/api/keys.js";
+import type { KeyMatch, RecordMatch } from "../../common/api/keys.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -194,7 +194,7 @@ interface FromOffset {
   readonly log: LogService;
   readonly offset: number;
   readonly consistency: NonNullable<StreamRequest["consistency"]>;
-  readonly match?: KeyMatch | undefined;
+  readonly match?: RecordMatch | undefined;
   readonly signal: AbortSignal;
   readonly span: Span | undefined;
 }
@@ -253,15 +253,21 @@ export function consumeStream(parts: ConsumeParts) {
 }
 
 /** @throws ProglogError `invalid-request` */
-function matchFrom(request: ConsumeBatchesRequest): KeyMatch | undefined {
-  const { key, keyPrefix, last, gaps, format = 0 } = request;
+function matchFrom(request: ConsumeBatchesRequest): RecordMatch | undefined {
+  const { contains, gaps, format = 0 } = request;
+  const keys = keysFrom(request);
+  const match = contains === undefined ? keys : searchOf(keys, contains);
+  // The conversion for older readers needs consecutive offsets.
+  return gaps === true && format >= formatWithDetails ? match && { ...match, gaps } : match;
+}
+
+/** @throws ProglogError `invalid-request` */
+function keysFrom({ key, keyPrefix, last }: ConsumeBatchesRequest): KeyMatch | undefined {
   if (last !== undefined && (key === undefined || last < 1 || last > lastMax)) {
     throw new ProglogError("invalid-request", `last needs a key, and is from 1 to ${lastMax}.`);
   }
-  // The conversion for older readers needs consecutive offsets.
-  const form = gaps === true && format >= formatWithDetails ? { gaps } : {};
-  if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix, ...form };
-  if (keyPrefix === undefined) return { key, ...(last === undefined ? {} : { last }), ...form };
+  if (key === undefined) return keyPrefix === undefined ? undefined : { keyPrefix };
+  if (keyPrefix === undefined) return { key, ...(last === undefined ? {} : { last }) };
   throw new ProglogError("invalid-request", "Give either key or key_prefix, not both.");
 }
 

@@ -4,6 +4,7 @@
  * wire/records.ts converts the records in them.
  */
 import { conditionsIn } from "../../common/api/append-terms.js";
+import { checkDetails } from "../../common/api/whole-record.js";
 import { ProglogError } from "../../common/errors.js";
 import {
   checkEncodable,
@@ -140,10 +141,12 @@ export function concernFrom({ copies, allCopies = false }: CopyFields): {
  * @throws ProglogError `invalid-request`.
  */
 export function batchAppendFrom(request: BatchRequest, isForwarded: boolean): AppendRequest {
-  const { records, timeoutMs } = request;
+  const { records, timeoutMs, hasDetails = false } = request;
+  if (hasDetails) checkDetails(records);
   const producer = producerFrom(request, isForwarded ? relayedProducer : namedProducer);
   return {
     records,
+    ...(hasDetails ? { hasDetails } : {}),
     ...conditionsIn(request),
     ...(producer === undefined ? {} : { producer }),
     ...(timeoutMs === 0 ? {} : { timeoutMs }),

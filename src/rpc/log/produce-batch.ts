@@ -44,8 +44,9 @@ interface Answer {
 
 /** @throws ProglogError `invalid-request`, `record-too-large`. */
 function checkBatch(request: BatchRequest, recordBytesMax: number): void {
-  const { records, count } = request;
-  const counted = countRecords(records, recordBytesMax);
+  const { records, count, hasDetails = false } = request;
+  // The log's own limit leaves room for details, as it does for the records of Kafka's producers.
+  const counted = countRecords(records, hasDetails ? Infinity : recordBytesMax, hasDetails);
   if (counted === 0) throw new ProglogError("invalid-request", "The batch has no records.");
   if (counted === count) return;
   const detail = `The count of the batch is ${count}, but it has ${counted} records.`;

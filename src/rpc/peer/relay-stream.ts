@@ -134,7 +134,7 @@ export class RelayStream {
         `The batch has ${bytes} bytes, which is too large to relay.`,
       );
     }
-    const count = countRecords(request.records, Number.MAX_SAFE_INTEGER);
+    const count = countRecords(request.records, Number.MAX_SAFE_INTEGER, request.hasDetails);
     if (this.#count >= relayCountMax || this.#bytes + bytes > relayBytesMax) {
       throw new ProglogError("overloaded", "Too many appends on this node wait for the leader.");
     }
@@ -213,6 +213,7 @@ export class RelayStream {
       id,
       records,
       count,
+      ...(appends.some((append) => append.request.hasDetails === true) && { hasDetails: true }),
       ...conditionsIn(first.request),
       timeoutMs: timeoutMs ?? 0,
       ...(producer === undefined ? {} : { producerId: producer.id, sequence: producer.sequence }),

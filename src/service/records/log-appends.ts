@@ -58,10 +58,14 @@ export class LogAppends {
     const count = this.#check(request);
     const log = this.#log.id;
     request.span?.set(appendAttributes(this.#log.name, count));
+    const { formats } = this.#replica;
+    // An import can bring details to a cluster that no Kafka client has used.
+    const isEarly = request.hasDetails === true && formats.applied < formatWithDetails;
+    if (isEarly && this.#replica.isLeader) await formats.raise();
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
-    if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
+    if (request.hasDetails === true) formats.require(formatWithDetails);
     const { records, expectedOffset, producer, cursor: move, ifUnchanged, schedule } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
@@ -208,9 +212,9 @@ export class LogAppends {
   ): Promise<AppendAnswer> {
     const leader = leaderHint(this.#replica);
     if (leader === undefined) throw noLeaderError(this.#replica);
-    const mayRelay = relay || this.#parts.options.forwardsWrites;
-    if (!mayRelay || request.forwarded === true || request.hasDetails === true)
-      throw notLeaderError(leader);
+    // Kafka's producers go to the leader themselves, whatever the node's options say.
+    const mayRelay = relay || (this.#parts.options.forwardsWrites && request.hasDetails !== true);
+    if (!mayRelay || request.forwarded === true) throw notLeaderError(leader);
     const timeoutMs = this.#timeoutMs(request);
     return this.#parts.peers.produce(leader, { ...request, timeoutMs, forwarded: true }, signal);
   }

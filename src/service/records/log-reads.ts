@@ -6,7 +6,8 @@
  * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
  */
 import { endOffsetOf } from "../../common/api/gapped-batch.js";
-import type { KeyMatch } from "../../common/api/keys.js";
+import { needsIndex } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { batchWork, decodeRecord, nextRecordPosition } from "../../common/record.js";
@@ -28,8 +29,8 @@ import type { LogHandle, ReplicatedLogParts } from "./log-handle.js";
 const streamReadBytes = 256 * 1024;
 /** A record that is more work than this, in the units of `WorkBudget`, waits for its turn. */
 const quickWorkMax = 32;
-/** How often a stream reports its progress while nothing matches. */
-const progressMs = 1000;
+/** How often a stream reports its progress while nothing matches. Somebody watches a search. */
+const progressMs = { byKey: 1000, search: 200 };
 
 export class LogReads {
   readonly #parts: ReplicatedLogParts;
@@ -189,7 +190,7 @@ export class LogReads {
   async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
     const { follow, signal, match } = request;
     await this.#log.find(request);
-    if (match !== undefined && !keepsKeys(this.#replica, this.#log.id)) {
+    if (needsIndex(match) && !keepsKeys(this.#replica, this.#log.id)) {
       // This node may not have applied the setting yet.
       if (request.consistency !== "local") await this.confirm(signal);
       requireKeys(this.#replica, this.#log.id);
@@ -212,7 +213,7 @@ export class LogReads {
     if (offset < this.#log.records.startOffset) offset = this.#startAgain(request.from, offset);
     if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset, signal);
     let hasBegun = false;
-    const progress = new Progress(this.#parts.clock);
+    const progress = new Progress(this.#parts.clock, match);
     const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
     while (!isOver()) {
       if (offset >= this.#log.end) {
@@ -259,7 +260,7 @@ export class LogReads {
 
   /** With `last`, moves the start of a read to the newest records of the key. */
   async #skipOlder(
-    match: KeyMatch,
+    match: RecordMatch,
     from: number,
     end: number,
     signal?: AbortSignal,
@@ -277,11 +278,14 @@ export class LogReads {
     );
   }
 
-  #matchReader(match: KeyMatch): MatchReader {
+  #matchReader(match: RecordMatch): MatchReader {
+    const isSearch = !needsIndex(match);
     return new MatchReader({
       match,
-      index: async () => this.#openIndex(),
-      lane: this.#replica.budget.lane("reads"),
+      index: async () =>
+        isSearch && !keepsKeys(this.#replica, this.#log.id) ? undefined : this.#openIndex(),
+      // Many searches at once must not delay the reads of programs.
+      lane: this.#replica.budget.lane(isSearch ? "searches" : "reads"),
       read: async (offset, bytesMax) => this.#readUnlessTrimmed(offset, bytesMax),
     });
   }
@@ -347,19 +351,21 @@ function startsFromEnd({ from, match }: StreamRequest): boolean {
 /** Says when a stream without matching records should report its progress. */
 class Progress {
   readonly #clock: Clock;
+  readonly #intervalMs: number;
   #reportedMs: number;
   #offset: number | undefined;
   /** True if the stream is further than it has reported. */
   isOwed = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, match: RecordMatch | undefined) {
     this.#clock = clock;
+    this.#intervalMs = needsIndex(match) ? progressMs.byKey : progressMs.search;
     this.#reportedMs = clock.now();
   }
 
   /** Time until the next report is due. */
   get leftMs(): number {
-    return Math.max(0, this.#reportedMs + progressMs - this.#clock.now());
+    return Math.max(0, this.#reportedMs + this.#intervalMs - this.#clock.now());
   }
 
   /** True if it's too early to report this offset. */

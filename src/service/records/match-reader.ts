@@ -1,23 +1,26 @@
 /**
- * Reads the records that match a key or a prefix, with the help of the index by key.
+ * Reads the records that match a key, a prefix or a text, with the help of the index by key.
  *
- * The index says where to look. But the reader scans every record of a range if the index doesn't
- * cover the range, or if so many records match that a scan is faster.
+ * The index says where to look. But the reader scans every record of a range if no index covers the
+ * range, if it looks only for a text, or if so many records match that a scan is faster.
  *
  * Invariant: the reader passes an offset only if it has seen the record, or if the index covers the
  * offset and doesn't name it. So it never passes a matching record that has been trimmed.
  */
 import { deltaBytes } from "../../common/api/gapped-batch.js";
 import type { GappedBatch } from "../../common/api/gapped-batch.js";
-import type { KeyMatch } from "../../common/api/keys.js";
+import type { RecordMatch } from "../../common/api/keys.js";
+import { spansIn } from "../../common/api/record-match.js";
+import type { Span } from "../../common/api/record-match.js";
 import type { Lane } from "../../common/work-budget.js";
-import { eachKey, nextRecordPosition, rawKeyOf, slicesOf } from "../../common/record.js";
+import { slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
 export interface MatchReaderParts {
-  readonly match: KeyMatch;
-  readonly index: () => Promise<Pick<KeyIndex, "find" | "to">>;
+  readonly match: RecordMatch;
+  /** Undefined if the log has no index. */
+  readonly index: () => Promise<Pick<KeyIndex, "find" | "to"> | undefined>;
   /** Reads the batches from an offset on; undefined if the offset has been trimmed. */
   readonly read: (offset: number, bytesMax: number) => Promise<RecordBatch[] | undefined>;
   /** Shared by all readers of a node. */
@@ -43,7 +46,6 @@ interface Candidates {
 
 export class MatchReader {
   readonly #parts: MatchReaderParts;
-  readonly #isWanted: (rawKey: string) => boolean;
   /** What the index has found from an offset on. */
   #found: (KeyMatches & { readonly from: number }) | undefined;
   /** What the last call has read, but not looked at yet. */
@@ -51,7 +53,6 @@ export class MatchReader {
 
   constructor(parts: MatchReaderParts) {
     this.#parts = parts;
-    this.#isWanted = matcherOf(parts.match);
   }
 
   /**
@@ -73,7 +74,13 @@ export class MatchReader {
     const rest = batches.slice(taken);
     this.#rest = { batches: rest, to };
     const pick = this.#parts.match.gaps === true ? gappedMatchesIn : matchesIn;
-    const matches = batches.slice(0, taken).flatMap((batch) => pick(batch, this.#isWanted));
+    const matches: RecordBatch[] = [];
+    for (const batch of batches.slice(0, taken)) {
+      const steps = spansIn(batch.records, this.#parts.match);
+      let step = steps.next();
+      for (; step.done !== true; step = steps.next()) await this.#parts.lane.take(step.value);
+      matches.push(...pick(batch, step.value));
+    }
     return [...matches, progressTo(rest[0]?.offset ?? to)];
   }
 
@@ -88,13 +95,14 @@ export class MatchReader {
 
   async #find(offset: number): Promise<KeyMatches> {
     const { match, index: indexOf, lane } = this.#parts;
+    if (!("key" in match || "keyPrefix" in match)) return { offsets: undefined, to: offset };
     const known = this.#found;
     if (known !== undefined && known.from <= offset && offset < known.to) {
       return { ...known, offsets: known.offsets?.filter((found) => found >= offset) };
     }
     await lane.take("key" in match ? 1 : findWork);
     const index = await indexOf();
-    if (offset >= index.to) return { offsets: undefined, to: offset };
+    if (index === undefined || offset >= index.to) return { offsets: undefined, to: offset };
     this.#found = { ...(await index.find(match, offset)), from: offset };
     return this.#found;
   }
@@ -124,39 +132,20 @@ function endOf(batches: readonly RecordBatch[]): number {
   return last === undefined ? 0 : last.offset + last.count;
 }
 
-/** Consecutive matches in a batch, and where their bytes are. */
-type Span = Record<"ordinal" | "count" | "start" | "end", number>;
-
-function spansIn(records: Buffer, isWanted: (rawKey: string) => boolean): Span[] {
-  const spans: Span[] = [];
-  eachKey(records, (key, ordinal, start) => {
-    if (!isWanted(key)) return;
-    const end = nextRecordPosition(records, start);
-    const last = spans.at(-1);
-    if (last?.end === start) [last.count, last.end] = [last.count + 1, end];
-    else spans.push({ ordinal, count: 1, start, end });
-  });
-  return spans;
-}
-
 function batchOf({ offset, timestampMs, records }: RecordBatch, span: Span): RecordBatch {
   const { ordinal, count, start, end } = span;
   return { offset: offset + ordinal, count, timestampMs, records: records.subarray(start, end) };
 }
 
 /** The matching records of a batch, in as few batches without gaps as possible. */
-export function matchesIn(
-  batch: RecordBatch,
-  isWanted: (rawKey: string) => boolean,
-): RecordBatch[] {
-  return spansIn(batch.records, isWanted).map((span) => batchOf(batch, span));
+export function matchesIn(batch: RecordBatch, spans: readonly Span[]): RecordBatch[] {
+  return spans.map((span) => batchOf(batch, span));
 }
 
 /** The matching records of at most `scanCount` records, in at most one batch. */
-function gappedMatchesIn(batch: RecordBatch, isWanted: (rawKey: string) => boolean): GappedBatch[] {
-  const spans = spansIn(batch.records, isWanted);
+function gappedMatchesIn(batch: RecordBatch, spans: readonly Span[]): GappedBatch[] {
   const first = spans[0]?.ordinal;
-  if (first === undefined || spans.length === 1) return spans.map((span) => batchOf(batch, span));
+  if (first === undefined || spans.length === 1) return matchesIn(batch, spans);
   const count = spans.reduce((sum, span) => sum + span.count, 0);
   const records = Buffer.allocUnsafe(spans.reduce((sum, { start, end }) => sum + end - start, 0));
   const offsetDeltas = Buffer.allocUnsafe(count * deltaBytes);
@@ -169,16 +158,6 @@ function gappedMatchesIn(batch: RecordBatch, isWanted: (rawKey: string) => boole
   }
   const { offset, timestampMs } = batch;
   return [{ offset: offset + first, count, timestampMs, records, offsetDeltas }];
-}
-
-/** Returns a function that says whether a raw key is wanted. */
-export function matcherOf(match: KeyMatch): (rawKey: string) => boolean {
-  if ("key" in match) {
-    const wanted = rawKeyOf(match.key);
-    return (key) => key === wanted;
-  }
-  const prefix = rawKeyOf(match.keyPrefix);
-  return (key) => key.startsWith(prefix);
 }
 
 /** A batch without records: there are no further matches before the offset. */

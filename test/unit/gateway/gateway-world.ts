@@ -10,6 +10,7 @@ import type {
   NodeCalls,
 } from "../../../src/client/grpc/node-calls.js";
 import type { KeyCondition } from "../../../src/common/api/keys.js";
+import { matcherOf } from "../../../src/common/api/record-match.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import type { LeaderHint } from "../../../src/common/errors.js";
 import { decodeRecord, encodeRecords } from "../../../src/common/record.js";
@@ -26,7 +27,7 @@ import type {
 } from "../../../src/service/api.js";
 import type { Explanation } from "../../../src/service/explain/types.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
-import { matcherOf, progressTo } from "../../../src/service/records/match-reader.js";
+import { progressTo } from "../../../src/service/records/match-reader.js";
 import { PulledBatches } from "../../../src/testing/simulated/pulled-batches.js";
 import { answering } from "../service/calls.js";
 import type { Answers } from "../service/calls.js";

@@ -3,8 +3,8 @@
  *
  * Keys with unpaired surrogates are refused, because different keys would become equal in UTF-8.
  */
-import { keyConditionsMax } from "../../../common/api/keys.js";
-import type { KeyCondition, KeyMatch } from "../../../common/api/keys.js";
+import { keyConditionsMax, searchOf } from "../../../common/api/keys.js";
+import type { KeyCondition, KeyMatch, RecordMatch } from "../../../common/api/keys.js";
 import { invalid } from "../errors.js";
 
 /**
@@ -21,10 +21,39 @@ export interface KeyOptions {
   readonly keyPrefix?: string | undefined;
 }
 
-export const matchNames = ["key", "keyPrefix"];
+/** Which records to search for. The nodes look at every record that no index rules out. */
+export interface SearchOptions {
+  /** Only records whose value has this text, of at most 250 bytes. Case matters. */
+  readonly contains?: string | undefined;
+  /** True: `key` and `keyPrefix` work without an index too, as they do with `contains`. */
+  readonly scan?: boolean | undefined;
+  /** While no record matches, gets the offset from which the loop could continue. */
+  readonly onProgress?: ((offset: number) => void) | undefined;
+}
+
+export const matchNames = ["key", "keyPrefix", "contains", "scan", "onProgress"];
 
 /** @throws ProglogError `invalid-request` */
-export function matchOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undefined {
+export function matchOf(
+  options: KeyOptions & SearchOptions,
+  last?: number,
+): RecordMatch | undefined {
+  const { contains, scan = false, onProgress } = options as Readonly<Record<string, unknown>>;
+  if (typeof scan !== "boolean") throw invalid("Option scan must be true or false.");
+  if (onProgress !== undefined && typeof onProgress !== "function") {
+    throw invalid("Option onProgress must be a function.");
+  }
+  const keys = keysOf(options, last);
+  if (contains === undefined) return scan ? searchOf(keys, "") : keys;
+  if (isText(contains)) return searchOf(keys, contains);
+  throw invalid("Option contains must be a string without unpaired surrogates.");
+}
+
+function isText(given: unknown): given is string {
+  return typeof given === "string" && !/\p{Surrogate}/u.test(given);
+}
+
+function keysOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch | undefined {
   if (key !== undefined && keyPrefix !== undefined) {
     throw invalid("Give either the option key or keyPrefix, not both.");
   }
@@ -34,7 +63,7 @@ export function matchOf({ key, keyPrefix }: KeyOptions, last?: number): KeyMatch
 
 /** @throws ProglogError `invalid-request` */
 export function checkKey(key: unknown): string {
-  if (typeof key === "string" && !/\p{Surrogate}/u.test(key)) return key;
+  if (isText(key)) return key;
   throw invalid("A key must be a string without unpaired surrogates.");
 }
 

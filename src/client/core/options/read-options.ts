@@ -6,7 +6,7 @@
  */
 import { invalid } from "../errors.js";
 import { matchNames } from "./key-options.js";
-import type { KeyOptions } from "./key-options.js";
+import type { KeyOptions, SearchOptions } from "./key-options.js";
 import { refuseUnknownOptions } from "./known-options.js";
 
 /**
@@ -35,7 +35,7 @@ export interface ReadOptions {
 }
 
 /** Options of `consume`. */
-export interface ConsumeOptions extends KeyOptions {
+export interface ConsumeOptions extends KeyOptions, SearchOptions {
   /**
    * Where to start: an offset, `earliest` (the default), `latest`, `-n` for the last n records, or
    * a `Date` for the first record at or after that time.

@@ -5,6 +5,9 @@
  * the connection's window fills up and the node stops reading the log.
  */
 import { hasSoundDeltas } from "../../../common/api/gapped-batch.js";
+import type { RecordMatch } from "../../../common/api/keys.js";
+import { olderServerError } from "../../../common/api/older-servers.js";
+import { hasOnlyMatches } from "../../../common/api/record-match.js";
 import { ProglogError } from "../../../common/errors.js";
 import { countStoredRecords } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
@@ -26,10 +29,9 @@ export class BatchReader {
     const call = channel.consumeBatches(request);
     this.#call = call;
     let failure: unknown;
-    const countMin = request.match === undefined ? 1 : 0;
     call.on("data", (batch) => {
       // This wakes the caller. The caller then stops waiting, and that pauses the stream.
-      this.#add(isSound(batch, countMin) ? batch : new ProglogError("internal", malformed));
+      this.#add(faultOf(batch, request.match) ?? batch);
     });
     call.on("error", (error) => {
       failure = error;
@@ -84,7 +86,14 @@ export class BatchReader {
   }
 }
 
-const malformed = "The node sent a malformed batch.";
+function faultOf(batch: RecordBatch, match: RecordMatch | undefined): ProglogError | undefined {
+  if (!isSound(batch, match === undefined ? 1 : 0)) {
+    return new ProglogError("internal", "The node sent a malformed batch.");
+  }
+  // An older server ignores `contains`, and sends records that don't match.
+  const isFiltered = match?.contains === undefined || hasOnlyMatches(batch.records, match);
+  return isFiltered ? undefined : olderServerError(undefined);
+}
 
 function isSound(batch: RecordBatch, countMin: number): boolean {
   const { records, count } = batch;

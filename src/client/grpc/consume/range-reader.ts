@@ -49,6 +49,8 @@ const faultsMax = 10;
 
 /** Errors of a single node. Another node may serve the read. */
 const nodeFaults: ReadonlySet<ErrorCode> = new Set(["data-damaged", "internal", "not-found"]);
+/** How a search fails at a server of an older release. */
+const olderFaults: ReadonlySet<ErrorCode> = new Set(["unsafe-change", "keys-not-kept"]);
 
 export class RangeReader {
   readonly #reads: LogReads;
@@ -347,13 +349,15 @@ export class RangeReader {
         return;
       }
     }
-    await this.#reads.check(failure, this.#request);
+    const isOlder = this.#request.match?.contains !== undefined && olderFaults.has(failure.code);
+    if (!isOlder) await this.#reads.check(failure, this.#request);
     if (nodeFaults.has(failure.code)) this.#faults += 1;
     if (this.#faults >= faultsMax) throw failure;
     servers.failed(address);
     this.#failed.push(address);
     this.#checkPatience(failure, openedMs);
     if (!servers.haveAllFailed(this.#failed)) return;
+    if (isOlder) throw failure;
     this.#failed = [address];
     this.#rounds += 1;
     await sleep(clock, backoffMs(random, this.#rounds, backoff), signal);

@@ -6,6 +6,7 @@
  * So the log applies it at most once.
  */
 import type { KeyCondition } from "../../../common/api/keys.js";
+import { hasDetails } from "../../../common/api/whole-record.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Outcome } from "../../../common/errors.js";
 import type { NewContent } from "../../../common/record.js";
@@ -59,6 +60,7 @@ export class ProduceCall implements Encoded {
   contents: readonly NewContent[];
   readonly count: number;
   readonly bytes: number;
+  readonly hasDetails: boolean;
   buffer: Buffer | undefined = undefined;
   start = 0;
   readonly expectedOffset: number | undefined;
@@ -93,6 +95,7 @@ export class ProduceCall implements Encoded {
     this.contents = contents;
     this.count = contents.length;
     this.bytes = bytes;
+    this.hasDetails = contents.some(hasDetails);
     this.expectedOffset = terms.expectedOffset;
     this.ifUnchanged = terms.ifUnchanged;
     this.w = terms.w;
@@ -188,6 +191,7 @@ export function requestOf(
     records,
     count,
     timeoutMs,
+    ...(entries.some((entry) => entry.hasDetails) ? { hasDetails: true } : {}),
     // Release 0.2.0 would ignore the key, but it refuses a sequence without a producer.
     ...(idempotencyKey === undefined ? { producerId } : { idempotencyKey }),
     sequence,

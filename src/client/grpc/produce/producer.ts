@@ -32,7 +32,7 @@ import { noOptions, refuseUnknownOptions } from "../../core/options/known-option
 import { inputOf } from "../../core/options/record-input.js";
 import { withDelay } from "../../core/queues/delay.js";
 import type { OwnLimits, ResolvedOptions } from "../options.js";
-import { ConsumedRecord, contentOf } from "../record.js";
+import { ConsumedRecord, contentOf, WholeRecord } from "../record.js";
 import type { RecordInput, RecordValue } from "../record.js";
 import { Backlog } from "./backlog.js";
 import { ProduceCall, givenUp } from "./produce-call.js";
@@ -428,6 +428,7 @@ export class Producer implements AsyncDisposable {
 
 /** @throws ProglogError `invalid-request` */
 function contentOfInput(record: RecordInput): NewContent {
+  if (record instanceof WholeRecord) return record.content;
   // A record that was read can be appended again, although it has more fields than `RecordInput`.
   if (!(record instanceof ConsumedRecord)) refuseUnknownOptions(record, recordNames);
   return contentOf(record);

@@ -542,6 +542,13 @@ export interface ProduceBatchRequest {
     | JobFinish
     | undefined;
   /**
+   * True if the records may have what otherwise only Kafka's producers write, such as a null value.
+   * Releases before 0.4.0 refuse such records as malformed.
+   */
+  details?:
+    | boolean
+    | undefined;
+  /**
    * Instead of producer_id: the same as the HTTP header Idempotency-Key. Send a sequence of 0 too,
    * so that release 0.2.0 refuses the append instead of ignoring the key.
    */
@@ -673,7 +680,15 @@ export interface ConsumeBatchesRequest {
    * With `key` or `key_prefix`, and a `format` from 3 on: messages may have `offset_deltas`, so that
    * far fewer are needed. Release 0.2.0 ignores this.
    */
-  gaps?: boolean | undefined;
+  gaps?:
+    | boolean
+    | undefined;
+  /**
+   * Makes the read a search: only records whose value has this text, of at most 250 bytes. It may
+   * be empty. `key` and `key_prefix` then work without an index, and `gaps` works without them.
+   * Releases before 0.4.0 ignore this, so check the records that you get.
+   */
+  contains?: string | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -3911,6 +3926,7 @@ function createBaseProduceBatchRequest(): ProduceBatchRequest {
     logName: undefined,
     since: undefined,
     job: undefined,
+    details: undefined,
     idempotencyKey: undefined,
   };
 }
@@ -3982,6 +3998,9 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
     }
     if (message.job !== undefined) {
       JobFinish.encode(message.job, writer.uint32(146).fork()).join();
+    }
+    if (message.details !== undefined) {
+      writer.uint32(200).bool(message.details);
     }
     if (message.idempotencyKey !== undefined) {
       writer.uint32(242).string(message.idempotencyKey);
@@ -4144,6 +4163,14 @@ export const ProduceBatchRequest: MessageFns<ProduceBatchRequest> = {
             }
 
             message.job = JobFinish.decode(reader, reader.uint32());
+            continue;
+          }
+          case 25: {
+            if (tag !== 200) {
+              break;
+            }
+
+            message.details = reader.bool();
             continue;
           }
           case 30: {
@@ -4846,6 +4873,7 @@ function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
     last: undefined,
     format: undefined,
     gaps: undefined,
+    contains: undefined,
   };
 }
 
@@ -4883,6 +4911,9 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.gaps !== undefined) {
       writer.uint32(80).bool(message.gaps);
+    }
+    if (message.contains !== undefined) {
+      writer.uint32(202).string(message.contains);
     }
     return writer;
   },
@@ -4978,6 +5009,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             }
 
             message.gaps = reader.bool();
+            continue;
+          }
+          case 25: {
+            if (tag !== 202) {
+              break;
+            }
+
+            message.contains = reader.string();
             continue;
           }
         }

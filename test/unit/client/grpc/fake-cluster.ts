@@ -39,7 +39,9 @@ import type {
 } from "../../../../src/gen/log/v1/log.js";
 import { Producers } from "../../../../src/machine/producers.js";
 import { produceErrorFrom, statusFrom } from "../../../../src/rpc/server/grpc-errors.js";
-import { matcherOf, matchesIn, progressTo } from "../../../../src/service/records/match-reader.js";
+import { spansIn } from "../../../../src/common/api/record-match.js";
+import { finish } from "../../../../src/common/work-budget.js";
+import { matchesIn, progressTo } from "../../../../src/service/records/match-reader.js";
 import { logToWire } from "../../../../src/wire/logs.js";
 
 const timestampMs = 1_700_000_000_000;
@@ -204,7 +206,7 @@ export class FakeNode {
     const { key, keyPrefix = "" } = call.request;
     // A node of release 0.1.0 ignores these fields.
     const isFiltered = cluster.keys === true && (key ?? call.request.keyPrefix) !== undefined;
-    const isWanted = matcherOf(key === undefined ? { keyPrefix } : { key });
+    const match = key === undefined ? { keyPrefix } : { key };
     let next = Number(call.request.offset);
     if (next < startOffset) {
       call.emit("error", statusFrom(refusal("offset-trimmed", { fields: { startOffset } })));
@@ -224,7 +226,9 @@ export class FakeNode {
         }
         next = batch.offset + batch.count;
         this.written += 1;
-        const found = isFiltered ? [...matchesIn(batch, isWanted)] : [batch];
+        const found = isFiltered
+          ? matchesIn(batch, finish(spansIn(batch.records, match)))
+          : [batch];
         if (found.length === 0) found.push(progressTo(next));
         if (found.map((part) => call.write(wireOf(part))).every(Boolean)) continue;
         call.once("drain", go);

@@ -2,9 +2,10 @@
 import { describe, expect, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
+import { matcherOf } from "../../../../src/common/api/record-match.js";
 import { cutOut, decodeBatch, encodeRecords, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
-import { MatchReader, matcherOf } from "../../../../src/service/records/match-reader.js";
+import { MatchReader } from "../../../../src/service/records/match-reader.js";
 
 const batchCount = 10;
 const endOffset = 1000;

@@ -1,0 +1,80 @@
+/**
+ * Searches a range of a log, on a node or a gateway: as a page that ends after a short time, or as
+ * a stream that ends before an offset.
+ *
+ * A server remembers nothing about a search. The caller continues it with the offset that it got.
+ */
+import type { Clock } from "../../common/clock.js";
+import { cutOut } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Lane } from "../../common/work-budget.js";
+import type {
+  ListPage,
+  ListRequest,
+  LogService,
+  RangeStart,
+  ReadOptions,
+  StreamRequest,
+} from "../api.js";
+import { progressTo } from "./match-reader.js";
+import { PageFill } from "./page-fill.js";
+
+/** A page ends at the first news of its stream after this time. */
+const pageMs = 400;
+const latest = { kind: "latest" } as const;
+
+export interface SearchPage extends ListPage {
+  /** The range that was asked for, as offsets. It ends before `to`, and with the log. */
+  readonly range: { readonly from: number; readonly to: number };
+}
+
+/** The offset at which a read from this place would start. */
+export async function offsetAt(
+  log: LogService,
+  from: RangeStart,
+  { consistency = "linearizable", signal }: ReadOptions,
+): Promise<number> {
+  if (from.kind === "offset") return from.offset;
+  const { records, next } = await log.list({ from, limit: 1, bytesMax: 1, consistency, signal });
+  return records[0]?.offset ?? next;
+}
+
+/** Like `log.stream` without `follow` and without gaps in batches, but ends before `to`. */
+export async function* streamTo(
+  log: LogService,
+  request: StreamRequest,
+  to: number,
+): AsyncGenerator<RecordBatch, void, undefined> {
+  for await (const batch of log.stream(request)) {
+    if (batch.offset + batch.count < to) {
+      yield batch;
+      continue;
+    }
+    const part = batch.offset < to ? cutOut(batch, batch.offset, to) : undefined;
+    if (part !== undefined) yield part;
+    if (request.match !== undefined) yield progressTo(to);
+    return;
+  }
+}
+
+/** Like `log.list`, but returns after a short time, even if nothing has matched yet. */
+export async function searchPage(
+  log: LogService,
+  request: ListRequest & { readonly to: RangeStart | undefined },
+  { clock, lane }: { readonly clock: Pick<Clock, "now">; readonly lane: Lane },
+): Promise<SearchPage> {
+  const from = await offsetAt(log, request.from, request);
+  const wanted = request.to === undefined ? Infinity : await offsetAt(log, request.to, request);
+  const to = Math.max(from, Math.min(wanted, await offsetAt(log, latest, request)));
+  const page = new PageFill(request);
+  const deadlineMs = clock.now() + pageMs;
+  // Only `earliest` may skip records that have been trimmed in the meantime.
+  const start: RangeStart =
+    request.from.kind === "earliest" ? request.from : { kind: "offset", offset: from };
+  const batches = from < to ? streamTo(log, { ...request, from: start, follow: false }, to) : [];
+  for await (const batch of batches) {
+    await lane.run(page.add([batch]));
+    if (page.isFull || clock.now() >= deadlineMs) break;
+  }
+  return { records: page.records, next: page.next ?? from, ...log.bounds(), range: { from, to } };
+}
