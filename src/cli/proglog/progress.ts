@@ -17,6 +17,8 @@ export class Progress {
   readonly #text: () => string;
   #timer: Timer | undefined;
   #isShown = false;
+  /** True if other output was written since the last interval. */
+  #isInWay = false;
 
   /** @param text Returns what to show. */
   constructor(surroundings: ProglogSurroundings, text: () => string) {
@@ -25,19 +27,29 @@ export class Progress {
   }
 
   start(): void {
+    this.#isInWay = false;
     if (this.#surroundings.terminals.stderr) this.#after(patienceMs);
   }
 
   #after(delayMs: number): void {
     this.#timer = this.#surroundings.clock.setTimer(delayMs, () => {
-      this.#isShown = true;
-      this.#surroundings.writeError(`${clearLine}${this.#text()}`);
+      if (!this.#isInWay) {
+        this.#isShown = true;
+        this.#surroundings.writeError(`${clearLine}${this.#text()}`);
+      }
+      this.#isInWay = false;
       this.#after(intervalMs);
     });
   }
 
   stop(): void {
     this.#timer?.cancel();
+    this.hide();
+  }
+
+  /** Clears the line for other output. It's shown again once that output has paused. */
+  hide(): void {
+    this.#isInWay = true;
     if (this.#isShown) this.#surroundings.writeError(clearLine);
     this.#isShown = false;
   }

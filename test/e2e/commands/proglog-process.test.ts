@@ -68,8 +68,8 @@ describe("wrong usage", () => {
     [["produce", "--expected-offset", "-1", "x"], `--expected-offset can't be "-1"`],
     [["produce", "--value-json", "{"], `"{" isn't JSON.`],
     [["consume", "--from", "middle"], `--from can't be "middle"; it takes an offset, earliest`],
-    [["consume", "--from", "2026-02-30T12:00:00Z"], "or an RFC 3339 time"],
-    [["consume", "--from", "2026-01-31T12:00:00"], "or an RFC 3339 time"],
+    [["consume", "--from", "2026-02-30T12:00:00Z"], "or a time such as -1h"],
+    [["consume", "--from", "01/02/2026"], "or a time such as -1h"],
     [["consume", "--limit", "0"], `--limit can't be "0"; it takes an integer from 1`],
     [["consume", "--raw", "--json"], "Use --raw or --json, not both."],
     [
@@ -136,6 +136,7 @@ describe("a command", () => {
     [["consume", "--from", "-10"]],
     [["consume", "--from", "latest", "-f", "--local"]],
     [["consume", "--from", "2026-01-31T12:00:00Z"]],
+    [["consume", "--from", "2026-01-31 12:00", "--to", "-1h"]],
     [["consume", "--from", "2026-01-31t12:00:00.5+01:00"]],
     [["produce", "--header", "a=b", "value", "--header", "c=d=e", "", "--", "-1"]],
     [["members", "promote", "n1", "--json"]],

@@ -1,5 +1,5 @@
 /**
- * `proglog consume`: prints records in the order of the log.
+ * `proglog consume`: prints the records of a log or a topic, or those that a search finds.
  *
  * A slow reader of standard output slows down the reading of the log. If that reader goes away, the
  * command ends with exit code 0. After a signal, the exit code is 0 with `--follow`, and 130
@@ -17,30 +17,53 @@ import type { Argv } from "yargs";
 
 import { UsageError } from "../../../agent/options/usage-error.js";
 import { CursorRecord } from "../../../client/core/cursors/cursor-record.js";
-import type { KeyOptions } from "../../../client/core/options/key-options.js";
-import type { Consistency, From } from "../../../client/core/options/read-options.js";
+import type { KeyOptions, SearchOptions } from "../../../client/core/options/key-options.js";
+import type { Consistency, ConsumeOptions } from "../../../client/core/options/read-options.js";
+import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
-import { parseTimestamp } from "../../../common/api/time-text.js";
+import { containsBytesMax } from "../../../common/api/keys.js";
+import { topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
-import type { Clock, Timer } from "../../../common/clock.js";
+import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
-import { recordJson } from "../../../http/response/representation.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import type { Session, ProglogCommand } from "../command.js";
 import { exitCodes } from "../exit-codes.js";
 import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
+import { Progress } from "../progress.js";
+import { byArrival, byTime } from "./merge.js";
+import type { Found } from "./merge.js";
+import { partitionsOf, tellOfPartitions } from "./partitions.js";
+import { Patience } from "./patience.js";
+import { bounded, countsOf, flagsToContinue, placeForms, placesOf } from "./ranges.js";
+import type { Places, Range } from "./ranges.js";
+import { lineOf } from "./record-line.js";
 
 const lineBreak = Buffer.from("\n");
+/** How long a command that works without a leader waits for the list of logs, which needs one. */
+const leaderlessMs = 1000;
+/** Flags that can't be combined. */
+const conflicts = [
+  ["raw", "json"],
+  ["from", "cursor"],
+  ["key", "key-prefix"],
+  ["topic", "log"],
+  ["topic", "cursor"],
+  ["to", "follow"],
+] as const;
 
 interface ConsumePlan {
-  readonly from: From;
+  /** The name of a topic, to read instead of one log. */
+  readonly topic: string | undefined;
+  readonly from: Places | undefined;
+  readonly to: Places | undefined;
   /** The name of a cursor, to use instead of `from`. */
   readonly cursor: string | undefined;
   /** True: wait until no other reader has the cursor, and claim it. */
   readonly exclusive: boolean;
-  /** Which records to print. */
-  readonly match: KeyOptions;
+  /** Which records to print; undefined for all. */
+  readonly search: (KeyOptions & SearchOptions) | undefined;
   readonly limit: number;
   readonly follow: boolean;
   readonly consistency: Consistency;
@@ -57,18 +80,20 @@ export const consumeCommand: ProglogCommand = {
     ["proglog consume --from 42 --limit 1 --json", "record 42 with its key and headers"],
     ["proglog consume --from 42 --limit 1 --raw", "only the bytes of record 42"],
     ["proglog consume --key order-7", "only the records with this key"],
+    ["proglog consume --contains ada --from -1h", "search the values of the last hour"],
+    ["proglog consume --topic orders --json", "all partitions of a topic"],
     ["proglog consume --cursor mails --exclusive -f", "one of several readers at a time"],
   ],
   addFlags: (yargs: Argv) =>
     yargs
       .option("log", logFlag)
+      .option("topic", { ...textFlag, describe: "Read all partitions of this topic, by time" })
       .option("from", {
         ...textFlag,
-        describe:
-          "Where to start: an offset, earliest, latest, -N for the last N records, or a time " +
-          "such as 2026-01-31T12:00:00Z",
+        describe: `Where to start: ${placeForms}`,
         defaultDescription: "earliest",
       })
+      .option("to", { ...textFlag, describe: "End before this offset or time, as for --from" })
       .option("cursor", {
         ...textFlag,
         describe: "Start at this cursor, and move it past the printed records",
@@ -82,6 +107,7 @@ export const consumeCommand: ProglogCommand = {
         ...textFlag,
         describe: "Only records whose keys start with this",
       })
+      .option("contains", { ...textFlag, describe: "Only records whose values have this text" })
       .option("limit", { ...textFlag, describe: "Stop after this many records" })
       .option("follow", {
         boolean: true,
@@ -99,106 +125,223 @@ export const consumeCommand: ProglogCommand = {
       .option("raw", { boolean: true, describe: "Print only the bytes, without line breaks" }),
   plan: (split) => {
     const plan = planOf(split);
-    return async (session) => consume(plan, session);
+    return async (session) => new Consumption(plan, session).run();
   },
 };
 
 /** @throws UsageError */
 function planOf(split: SplitArguments): ConsumePlan {
-  const isRaw = isOn(split, "raw");
-  if (isRaw && isOn(split, "json")) throw new UsageError("Use --raw or --json, not both.");
-  const cursor = textOf(split, "cursor");
-  if (cursor !== undefined && textOf(split, "from") !== undefined) {
-    throw new UsageError("Use --from or --cursor, not both.");
+  const isGiven = (flag: string): boolean => typeof split[flag] === "string" || isOn(split, flag);
+  const [one, other] = conflicts.find((flags) => flags.every(isGiven)) ?? [];
+  if (one !== undefined) throw new UsageError(`Use --${one} or --${other}, not both.`);
+  const [topic, cursor] = [textOf(split, "topic"), textOf(split, "cursor")];
+  if (topic !== undefined && topicOf(topic) !== topic) {
+    throw new UsageError(`${topic} is a partition. Read it with --log.`);
   }
   const exclusive = isOn(split, "exclusive");
   if (exclusive && cursor === undefined) throw new UsageError("--exclusive needs --cursor.");
-  const match = { key: textOf(split, "key"), keyPrefix: textOf(split, "key-prefix") };
-  if (match.key !== undefined && match.keyPrefix !== undefined) {
-    throw new UsageError("Use --key or --key-prefix, not both.");
-  }
   const max = Number.MAX_SAFE_INTEGER;
   return {
-    from: fromOf(textOf(split, "from") ?? "earliest"),
+    topic,
+    from: placesOf(split, "from"),
+    to: placesOf(split, "to"),
     cursor,
     exclusive,
-    match,
+    search: searchOf(split),
     limit: integerOf(split, "limit", { min: 1, max }) ?? Infinity,
     follow: isOn(split, "follow"),
     consistency: isOn(split, "local") ? "local" : "linearizable",
-    form: isRaw ? "raw" : isOn(split, "json") ? "json" : "line",
+    form: isOn(split, "raw") ? "raw" : isOn(split, "json") ? "json" : "line",
   };
 }
 
-function fromOf(text: string): From {
-  if (text === "earliest" || text === "latest") return text;
-  const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
-  // `-0` stands for the last 0 records, so start at the end.
-  if (Object.is(value, -0)) return "latest";
-  if (Number.isSafeInteger(value)) return value;
-  const timestampMs = parseTimestamp(text);
-  if (timestampMs !== undefined) return new Date(timestampMs);
-  const range = "an offset, earliest, latest, -N for the last N records, or an RFC 3339 time";
-  throw new UsageError(`--from can't be ${JSON.stringify(text)}; it takes ${range}.`);
+/** @throws UsageError */
+function searchOf(split: SplitArguments): ConsumePlan["search"] {
+  const [key, keyPrefix] = [textOf(split, "key"), textOf(split, "key-prefix")];
+  const contains = textOf(split, "contains");
+  if (Buffer.byteLength(contains ?? "") > containsBytesMax) {
+    throw new UsageError(`--contains takes at most ${containsBytesMax} bytes.`);
+  }
+  const isSearch = (key ?? keyPrefix ?? contains) !== undefined;
+  return isSearch ? { key, keyPrefix, contains, scan: true } : undefined;
 }
 
-async function consume(plan: ConsumePlan, session: Session): Promise<number> {
-  const { client, logName, output, stopping, clock, timeoutMs } = session;
-  const { from, cursor, exclusive, match, follow, consistency, form } = plan;
-  const log = client.log(logName);
-  const patience = new Patience(clock, timeoutMs);
-  const signal = AbortSignal.any([stopping, output.gone, patience.over]);
-  const place = { ...match, ...(cursor === undefined ? { from } : { cursor, exclusive }) };
-  let count = 0;
-  let committed: Promise<void> | undefined;
-  try {
-    await begin(plan, session, signal);
+class Consumption {
+  readonly #plan: ConsumePlan;
+  readonly #session: Session;
+  readonly #patience: Patience;
+  readonly #progress: Progress;
+  readonly #signal: AbortSignal;
+  #ranges: readonly Range[] = [];
+  /** The number of printed records. */
+  #count = 0;
+  #committed: Promise<void> | undefined;
+
+  constructor(plan: ConsumePlan, session: Session) {
+    const { clock, timeoutMs, stopping, output, surroundings } = session;
+    this.#plan = plan;
+    this.#session = session;
+    this.#patience = new Patience(clock, timeoutMs);
+    this.#progress = new Progress(surroundings, () => this.#progressText());
+    this.#signal = AbortSignal.any([stopping, output.gone, this.#patience.over]);
+  }
+
+  async run(): Promise<number> {
+    const { output, stopping } = this.#session;
+    let failure: { readonly error: unknown } | undefined;
+    try {
+      this.#ranges = await rangesOf(this.#plan, this.#session, this.#signal);
+      await this.#print();
+    } catch (error) {
+      failure = { error };
+    }
+    this.#patience.stop();
+    this.#progress.stop();
+    await output.flush();
+    await this.#committed;
+    if (failure === undefined) {
+      this.#tellIfNone();
+      return exitCodes.done;
+    }
+    this.#tellHowToContinue();
+    if (stopping.aborted) return this.#plan.follow ? exitCodes.done : exitCodes.interrupted;
+    if (output.gone.aborted) return exitCodes.done;
+    const logName = this.#plan.topic ?? this.#session.logName;
+    const isLate = this.#patience.over.aborted;
+    throw isLate ? await reasonOf(this.#plan, { ...this.#session, logName }) : failure.error;
+  }
+
+  async #print(): Promise<void> {
+    const { output, surroundings } = this.#session;
+    const { follow, exclusive, cursor, search, form, limit } = this.#plan;
     // With `exclusive`, the wait for the cursor must not count towards the timeout. So only the
     // client's own timeout applies, which starts after that wait.
-    if (!follow && !exclusive) patience.start();
-    const tellIfNew = await lookAtCursor(plan, session, signal);
-    for await (const record of log.consume({ ...place, follow, consistency, signal })) {
-      patience.pause();
+    if (!follow && !exclusive) this.#patience.start();
+    const tellIfNew = await lookAtCursor(this.#plan, this.#session, this.#signal);
+    // Output that doesn't go to a file may reach the same terminal as the progress.
+    const isToFile = surroundings.syncStdout !== undefined;
+    const showsProgress = isToFile || search !== undefined;
+    if (showsProgress && !follow && cursor === undefined) this.#progress.start();
+    for await (const { record, at } of this.#records()) {
+      this.#patience.pause();
+      if (!isToFile) this.#progress.hide();
       tellIfNew();
-      await output.put(bytesOf(record, form));
+      const range = present(this.#ranges[at], "each loop has a range");
+      await output.put(bytesOf(record, form, range.partition));
+      range.next = record.offset + 1;
       if (record instanceof CursorRecord) {
         await output.flush();
         if (output.gone.aborted) break;
-        committed = record.commit();
+        this.#committed = record.commit();
         // The last commit includes all earlier ones, so only an error of the last commit counts.
-        committed.catch(() => undefined);
+        this.#committed.catch(() => undefined);
       }
-      count += 1;
-      if (count >= plan.limit) break;
-      patience.resume();
+      this.#count += 1;
+      if (this.#count >= limit) break;
+      this.#patience.resume();
     }
     tellIfNew();
-  } catch (error) {
-    if (stopping.aborted) return follow ? exitCodes.done : exitCodes.interrupted;
-    if (output.gone.aborted) return exitCodes.done;
-    throw patience.over.aborted ? await reasonOf(plan, session) : error;
-  } finally {
-    patience.stop();
-    await output.flush();
-    await committed;
   }
-  return exitCodes.done;
+
+  #records(): AsyncGenerator<Found, void> {
+    const { topic, to, cursor, exclusive, follow } = this.#plan;
+    const loops = this.#ranges.map((range) => {
+      const place = cursor === undefined ? { from: range.from } : { cursor, exclusive };
+      const end = (topic ?? to) === undefined ? undefined : range.bounds?.end;
+      return this.#loop(range, { ...place, to: end, follow: follow && topic === undefined });
+    });
+    return follow && topic !== undefined ? this.#thenNew(byTime(loops)) : byTime(loops);
+  }
+
+  /** Follows the partitions of a topic, after the records that they had at the start. */
+  async *#thenNew(old: AsyncGenerator<Found, void>): AsyncGenerator<Found, void> {
+    yield* old;
+    yield* byArrival(
+      this.#ranges.map((range) => this.#loop(range, { from: range.bounds?.end, follow: true })),
+    );
+  }
+
+  #loop(range: Range, options: ConsumeOptions): RecordLoop {
+    const { search, consistency } = this.#plan;
+    const onProgress = (offset: number): void => {
+      range.next = Math.max(range.next ?? 0, offset);
+      this.#patience.resume();
+    };
+    const filter = search && { ...search, onProgress };
+    return range.log.consume({ ...options, ...filter, consistency, signal: this.#signal });
+  }
+
+  #progressText(): string {
+    if (this.#plan.search === undefined) return `${this.#count} records written`;
+    const { passed, all } = countsOf(this.#ranges);
+    return `${passed} of ${all} records searched, ${this.#count} found`;
+  }
+
+  /** Without a word, a search that finds nothing would look like one that hasn't run. */
+  #tellIfNone(): void {
+    const { search, cursor, follow } = this.#plan;
+    if (search === undefined || cursor !== undefined || follow || this.#count > 0) return;
+    const { all } = countsOf(this.#ranges);
+    const few = all === 0 ? "There are no records to search." : "The only record doesn't match.";
+    this.#session.surroundings.complain(all < 2 ? few : `None of ${all} records matches.`);
+  }
+
+  #tellHowToContinue(): void {
+    const { search, cursor, follow, to, topic } = this.#plan;
+    const { surroundings, output, stopping } = this.#session;
+    // If the reader has gone, it isn't known which records it has got.
+    if (cursor !== undefined || follow || output.gone.aborted) return;
+    const { passed, all } = countsOf(this.#ranges);
+    const hasWorked = (search ?? topic) !== undefined && passed > 0;
+    const flags = flagsToContinue(this.#ranges, to !== undefined);
+    if (flags === undefined || !(stopping.aborted || hasWorked)) return;
+    const done = search === undefined ? `${this.#count}` : `searching ${passed} of ${all}`;
+    surroundings.complain(`Stopped after ${done} records. To continue, use ${flags}`);
+  }
 }
 
-/** Resolves when the cluster has answered. @throws ProglogError if no answer comes in time. */
-async function begin(plan: ConsumePlan, session: Session, signal: AbortSignal): Promise<void> {
-  const { client, logName, clock, timeoutMs } = session;
-  const { from, follow, consistency } = plan;
-  const deadlineMs = clock.now() + timeoutMs;
+/**
+ * Finds what to read, and says which partitions that covers.
+ *
+ * @throws ProglogError if no answer comes in time; UsageError.
+ */
+async function rangesOf(
+  plan: ConsumePlan,
+  session: Session,
+  signal: AbortSignal,
+): Promise<readonly Range[]> {
+  const { client, logName, clock, timeoutMs, surroundings } = session;
+  const { topic, search, cursor, follow, consistency } = plan;
+  const [deadlineMs, nowMs] = [clock.now() + timeoutMs, clock.wallNow()];
   await client.status({ timeoutMs, signal });
+  const names = topic === undefined ? [logName] : await partitionsOf(topic, session);
+  const [froms, tos] = [plan.from?.(names.length, nowMs), plan.to?.(names.length, nowMs)];
+  const ranges = names.map((name, at): Range => {
+    const partition = topic === undefined ? undefined : at;
+    return { log: client.log(name), partition, from: froms?.[at] ?? "earliest", next: undefined };
+  });
+  const { log, from } = present(ranges[0], "a topic has a partition");
   const isFromEnd = from !== "earliest" && !(typeof from === "number" && from >= 0);
-  if (follow && !isFromEnd) return;
-  const leftMs = Math.max(1, deadlineMs - clock.now());
-  try {
-    await client.log(logName).endOffset({ consistency, timeoutMs: leftMs, signal });
-  } catch (error) {
-    throw unconfirmed(error, consistency);
+  const needsEnd = !follow || isFromEnd;
+  if (needsEnd) {
+    const leftMs = Math.max(1, deadlineMs - clock.now());
+    await log.endOffset({ consistency, timeoutMs: leftMs, signal }).catch((error: unknown) => {
+      throw unconfirmed(error, consistency);
+    });
   }
+  if (topic === undefined) {
+    const waitMs = needsEnd && consistency !== "local" ? timeoutMs : leaderlessMs;
+    const advice = `This reads only partition 0; --topic ${logName} reads all of them.`;
+    await tellOfPartitions({ ...session, timeoutMs: waitMs }, advice);
+  } else if (names.length > 1) {
+    surroundings.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
+  }
+  const isCounted = search !== undefined && cursor === undefined && !follow;
+  if (!isCounted && (topic ?? tos) === undefined) return ranges;
+  const limits = { consistency, timeoutMs, signal };
+  return Promise.all(
+    ranges.map(async (range, at) => bounded(range, tos?.[at] ?? "latest", limits)),
+  );
 }
 
 /**
@@ -263,8 +406,8 @@ async function reasonOf(
   return new ProglogError("unavailable", `${waited}.`, { outcome: null });
 }
 
-function bytesOf(record: ConsumedRecord, form: ConsumePlan["form"]): Buffer {
-  if (form === "json") return Buffer.from(`${recordJson(logRecordOf(record))}\n`);
+function bytesOf(record: ConsumedRecord, form: ConsumePlan["form"], partition?: number): Buffer {
+  if (form === "json") return Buffer.from(`${lineOf(logRecordOf(record), partition)}\n`);
   return form === "raw" ? record.value : Buffer.concat([record.value, lineBreak]);
 }
 
@@ -280,51 +423,4 @@ export function logRecordOf(record: Omit<ConsumedRecord, "text" | "json">): LogR
     ...(Object.keys(headers).length === 0 ? {} : { headers }),
     ...(isJson ? { json: true } : {}),
   };
-}
-
-/** Aborts a signal when nothing has arrived for too long. Time during a pause doesn't count. */
-class Patience {
-  readonly #clock: Clock;
-  readonly #timeoutMs: number;
-  readonly #over = new AbortController();
-  #sinceMs = Infinity;
-  #timer: Timer | undefined;
-
-  constructor(clock: Clock, timeoutMs: number) {
-    this.#clock = clock;
-    this.#timeoutMs = timeoutMs;
-  }
-
-  get over(): AbortSignal {
-    return this.#over.signal;
-  }
-
-  start(): void {
-    this.#sinceMs = this.#clock.now();
-    this.#arm(this.#timeoutMs);
-  }
-
-  pause(): void {
-    this.#sinceMs = Infinity;
-  }
-
-  resume(): void {
-    this.#sinceMs = this.#clock.now();
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-  }
-
-  /**
-   * Sets the timer for the next check. The timer isn't reset for each record, because there are far
-   * more records than checks.
-   */
-  #arm(delayMs: number): void {
-    this.#timer = this.#clock.setTimer(delayMs, () => {
-      const leftMs = this.#sinceMs + this.#timeoutMs - this.#clock.now();
-      if (leftMs <= 0) this.#over.abort(new Error("nothing arrived in time"));
-      else this.#arm(Math.min(this.#timeoutMs, Math.ceil(leftMs)));
-    });
-  }
 }

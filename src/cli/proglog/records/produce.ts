@@ -10,9 +10,11 @@ import type { Argv } from "yargs";
 import { UsageError } from "../../../agent/options/usage-error.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
 import type { ProduceOptions, Receipt } from "../../../client/grpc/produce/producer.js";
-import { JsonValue } from "../../../client/grpc/record.js";
+import { JsonValue, WholeRecord } from "../../../client/grpc/record.js";
 import type { RecordValue } from "../../../client/grpc/record.js";
+import { olderServerError } from "../../../common/api/older-servers.js";
 import { queueRanges } from "../../../common/api/queues.js";
+import { hasDetails } from "../../../common/api/whole-record.js";
 import { ProglogError } from "../../../common/errors.js";
 import { timestampText } from "../../../http/response/representation.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
@@ -20,15 +22,22 @@ import type { Session, ProglogCommand } from "../command.js";
 import { errorLineOf } from "../error-line.js";
 import { exitCodeOf, exitCodes } from "../exit-codes.js";
 import { durationOf, integerOf, isOn, logFlag, pairsOf, textFlag, textOf } from "../flags.js";
-import { isJson, jsonOfLine, looksLikeJson } from "../json-lines.js";
+import { isJson, jsonOfLine, looksLikeJson, textOfLine } from "../json-lines.js";
 import { Progress } from "../progress.js";
 import { linesOf } from "./lines.js";
+import { tellOfPartitions } from "./partitions.js";
+import { contentOfLine } from "./record-line.js";
 import { Tally } from "./tally.js";
+import { asUtf8 } from "./utf16.js";
 
 /** Maximum number of records that wait for an answer. */
 const inFlightMax = 16_384;
 /** Maximum bytes of a line, which is the client's limit for one append. */
 const lineBytesMax = 4 * 1024 * 1024;
+/** The same with `--records`. A record may have 16 MiB, and JSON can need 6 bytes for each. */
+const recordLineBytesMax = 128 * 1024 * 1024;
+/** The flags that say what a line of `--records` says itself. */
+const contentFlags = ["key", "header", "delay"];
 
 interface ProducePlan {
   /** Empty: append the lines of standard input. */
@@ -38,6 +47,8 @@ interface ProducePlan {
   readonly delayMs: number | undefined;
   readonly expectedOffset: number | undefined;
   readonly areJson: boolean;
+  /** True: each line is a whole record, as `consume --json` writes it. */
+  readonly areRecords: boolean;
   readonly isJsonPrinted: boolean;
 }
 
@@ -50,6 +61,7 @@ export const produceCommand: ProglogCommand = {
     ["proglog produce --key k --header a=1 x", "with a key and a header"],
     ["proglog produce --json hello", "prints offset and time as JSON"],
     [`proglog produce --value-json '{"n": 7}'`, "stored as JSON, not as text"],
+    ["proglog produce --records < log.jsonl", "what consume --json wrote"],
     ["proglog produce --expected-offset 41 x", "only if the next offset is 41"],
     ["proglog produce -- -1", "a value that starts with a dash"],
   ],
@@ -70,6 +82,10 @@ export const produceCommand: ProglogCommand = {
       .option("value-json", {
         boolean: true,
         describe: "Store the values as JSON; skip blank lines",
+      })
+      .option("records", {
+        boolean: true,
+        describe: "Read whole records from stdin, as consume --json writes them",
       })
       .option("expected-offset", {
         ...textFlag,
@@ -95,8 +111,16 @@ function planOf(split: SplitArguments): ProducePlan {
     delayMs: durationOf(split, "delay", queueRanges.delayMs),
     expectedOffset: integerOf(split, "expected-offset", { min: 0, max: Number.MAX_SAFE_INTEGER }),
     areJson: isOn(split, "value-json"),
+    areRecords: isOn(split, "records"),
     isJsonPrinted: isOn(split, "json"),
   };
+  if (plan.areRecords) {
+    const other = plan.areJson ? "value-json" : contentFlags.find((flag) => flag in split);
+    if (other !== undefined) throw new UsageError(`Use --records or --${other}, not both.`);
+    if (plan.values.length > 0) {
+      throw new UsageError("--records reads standard input. Put < before the name of a file.");
+    }
+  }
   const wrong = plan.areJson ? plan.values.find((value) => !isJson(value)) : undefined;
   if (wrong !== undefined) throw new UsageError(`${JSON.stringify(wrong)} isn't JSON.`);
   return plan;
@@ -125,12 +149,14 @@ class Production {
   }
 
   async run(): Promise<number> {
-    const { surroundings, output } = this.#session;
+    const { surroundings, output, logName } = this.#session;
     const { client, stopping, timeoutMs } = this.#session;
     // Before reading any input, check that a node answers and that the log exists. Otherwise, the
     // command would consume input that it can't append.
     await client.status({ timeoutMs, signal: stopping });
     if (this.#log !== client) await this.#log.endOffset({ timeoutMs, signal: stopping });
+    const advice = `These records go to partition 0; --log ${logName}~1 names the next one.`;
+    await tellOfPartitions(this.#session, advice);
     const isInputTyped = this.#isFromInput && surroundings.terminals.stdin;
     if (isInputTyped) surroundings.complain("Type one record on each line. Ctrl-D ends the input.");
     const progress = new Progress(surroundings, () => {
@@ -169,8 +195,13 @@ class Production {
   }
 
   /** @returns Undefined for a blank line of JSON Lines. @throws ProglogError */
-  #recordOf(value: string | Buffer): RecordValue | undefined {
-    const { areJson, isJsonPrinted } = this.#plan;
+  #recordOf(value: string | Buffer): RecordValue | WholeRecord | undefined {
+    const { areJson, areRecords, isJsonPrinted } = this.#plan;
+    if (areRecords) {
+      const text = typeof value === "string" ? value : textOfLine(value);
+      const content = text === undefined ? undefined : contentOfLine(text);
+      return content && new WholeRecord(content);
+    }
     if (areJson) {
       const text = typeof value === "string" ? value : jsonOfLine(value);
       return text === undefined ? undefined : new JsonValue(text);
@@ -203,10 +234,12 @@ class Production {
     this.#stopReading = stop;
     stopping.addEventListener("abort", stop, { once: true });
     if (stopping.aborted) stop();
-    yield* linesOf(stdin, lineBytesMax);
+    yield* this.#plan.areRecords
+      ? linesOf(asUtf8(stdin), recordLineBytesMax)
+      : linesOf(stdin, lineBytesMax);
   }
 
-  async #send(value: RecordValue): Promise<void> {
+  async #send(value: RecordValue | WholeRecord): Promise<void> {
     this.#handedIn += 1;
     const number = this.#number;
     this.#inFlight += 1;
@@ -222,13 +255,19 @@ class Production {
     this.#wake?.();
   }
 
-  async #append(value: RecordValue, nth: number): Promise<Receipt> {
+  async #append(value: RecordValue | WholeRecord, nth: number): Promise<Receipt> {
     const { key, headers, delayMs, expectedOffset } = this.#plan;
+    const terms = expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + nth - 1 };
+    if (value instanceof WholeRecord) {
+      return this.#log.produceBatch([value], terms).catch((error: unknown) => {
+        throw isTooNew(value, error) ? olderServerError(error) : error;
+      });
+    }
     const options: ProduceOptions = {
       key,
       headers,
       ...(delayMs === undefined ? {} : { delayMs }),
-      ...(expectedOffset === undefined ? {} : { expectedOffset: expectedOffset + nth - 1 }),
+      ...terms,
     };
     return this.#log.produce(value, options);
   }
@@ -287,6 +326,12 @@ class Production {
     complain(`${capital(what)} ${String(number)}: ${errorLineOf(error)} ${sentence(parts)}`);
     return this.#tally.hasUnknown ? exitCodes.outcomeUnknown : exitCodeOf(error);
   }
+}
+
+/** True if a server has refused a record because its release takes details only from Kafka. */
+function isTooNew({ content }: WholeRecord, error: unknown): boolean {
+  const isRefusal = error instanceof ProglogError && error.outcome === "not_applied";
+  return isRefusal && hasDetails(content) && error.message.includes("is malformed");
 }
 
 function capital(text: string): string {

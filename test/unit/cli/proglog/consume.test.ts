@@ -12,6 +12,7 @@ import type { CursorLoop } from "../../../../src/client/core/cursors/cursor-loop
 import { CursorRecord } from "../../../../src/client/core/cursors/cursor-record.js";
 import type { ConsumeOptions } from "../../../../src/client/grpc/client-log.js";
 import { ConsumedRecord } from "../../../../src/client/grpc/record.js";
+import { sleep } from "../../../../src/common/clock.js";
 import { ProglogError } from "../../../../src/common/errors.js";
 import { HandClock } from "../../client/hand-clock.js";
 import { runWith } from "./run-with.js";
@@ -104,23 +105,26 @@ async function readingWith(
   return runWith(client, ["consume", ...args], parts);
 }
 
+const searching = { scan: true, onProgress: expect.any(Function) as unknown };
+
 test.each([
   [[], { from: "earliest" }],
   [["--from", "42"], { from: 42 }],
   [["--from", "-10"], { from: -10 }],
   [["--from", "-0"], { from: "latest" }],
   [["--from", "2026-01-31T12:00:00Z"], { from: new Date("2026-01-31T12:00:00Z") }],
-  [["--key", "k"], { from: "earliest", key: "k" }],
-  [["--key-prefix", "k", "--from", "5"], { from: 5, keyPrefix: "k" }],
+  [["--key", "k"], { from: "earliest", key: "k", ...searching }],
+  [["--key-prefix", "k", "--from", "5"], { from: 5, keyPrefix: "k", ...searching }],
   [["--local"], { from: "earliest", consistency: "local" }],
   [["-f"], { from: "earliest", follow: true }],
-  [["--cursor", "x", "--key", "k"], { cursor: "x", exclusive: false, key: "k" }],
+  [["--cursor", "x", "--key", "k"], { cursor: "x", exclusive: false, key: "k", ...searching }],
   [["--cursor", "x", "--exclusive"], { cursor: "x", exclusive: true }],
 ])("consume with %j asks for exactly these records", async (args, asked) => {
   const requests: ConsumeOptions[] = [];
   const consume = async function* (options: ConsumeOptions): AsyncGenerator<ConsumedRecord> {
     await Promise.resolve();
-    requests.push(options);
+    // Before a search, a read without `follow` finds out where the log starts.
+    if ("follow" in options) requests.push(options);
     yield* [];
   };
   await readingWith(consume, args);
@@ -180,6 +184,30 @@ test("a command without --follow fails if nothing arrives for as long as --timeo
   await clock.advance(200);
   const complaints = [expect.stringMatching(/^Nothing arrived for 10000 ms \(unavailable\)/)];
   expect(await ending).toMatchObject({ code: exitCodes.couldNot, complaints });
+});
+
+test("a long search shows how far it has come, and that keeps it from timing out", async () => {
+  const clock = new HandClock();
+  const consume = async function* (options: ConsumeOptions): AsyncGenerator<ConsumedRecord> {
+    for (const offset of [1, 2, 3]) {
+      await sleep(clock, 8000, options.signal);
+      options.onProgress?.(offset);
+    }
+    yield* [];
+  };
+  const shown = new Set<string>();
+  const ending = readingWith(consume, ["--contains", "x", "--from", "0"], {
+    clock,
+    terminals: { stdin: false, stderr: true },
+    writeError: (text) => void shown.add(text.replace("\r\u001b[K", "")),
+  });
+  await clock.advance(25_000);
+  const complaints = ["None of 3 records matches."];
+  expect(await ending).toEqual({ code: exitCodes.done, complaints, printed: "" });
+  expect([...shown]).toEqual([
+    ...[0, 1, 2].map((at) => `${at} of 3 records searched, 0 found`),
+    "",
+  ]);
 });
 
 test("the wait for a cursor that another reader has isn't limited by --timeout", async () => {

@@ -1,0 +1,38 @@
+/**
+ * Finds the partitions of a topic, and says so if a command covers only the first of them.
+ *
+ * Both use the list of logs, which every release with topics has.
+ */
+import { partitionName, topicOf } from "../../../common/api/log-description.js";
+import { ProglogError } from "../../../common/errors.js";
+import type { Session } from "../command.js";
+
+/** Returns the names of a topic's logs, by partition. @throws ProglogError `unknown-log` */
+export async function partitionsOf(
+  topic: string,
+  { client, timeoutMs, stopping: signal }: Session,
+): Promise<string[]> {
+  const logs = await client.logs({ prefix: topic, timeoutMs, signal });
+  const count = logs.filter(({ name }) => topicOf(name) === topic).length;
+  if (count > 0) return Array.from({ length: count }, (_, at) => partitionName(topic, at));
+  throw new ProglogError("unknown-log", `There is no topic ${JSON.stringify(topic)}.`);
+}
+
+/**
+ * If the command's log is the first partition of several, says so.
+ *
+ * @param advice What follows the number of partitions in the message.
+ */
+export async function tellOfPartitions(session: Session, advice: string): Promise<void> {
+  const { client, logName, timeoutMs, stopping: signal, surroundings } = session;
+  // The default log can't have more, and the name of a later partition says what it is.
+  if (logName === "default" || topicOf(logName) !== logName) return;
+  try {
+    const { length } = await client.logs({ prefix: `${logName}~`, timeoutMs, signal });
+    if (length === 0) return;
+    surroundings.complain(`The topic ${logName} has ${length + 1} partitions. ${advice}`);
+  } catch (error) {
+    // The command may still work: without a leader, or without the right to list logs.
+    if (!(error instanceof ProglogError)) throw error;
+  }
+}

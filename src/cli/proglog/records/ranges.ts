@@ -1,0 +1,100 @@
+/**
+ * The ranges that `consume` reads: `--from` and `--to` as they were typed, and as offsets of each
+ * log. A range also knows how far the command has come in it.
+ *
+ * Invariant: every wanted record before `next` has been printed, and none after it.
+ */
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { From, ReadOptions } from "../../../client/core/options/read-options.js";
+import type { ClientLog } from "../../../client/grpc/client-log.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import { textOf } from "../flags.js";
+import { parseTime, timeForms } from "../time-flag.js";
+
+/** What `--from` and `--to` take, for help and errors. */
+export const placeForms = `an offset, earliest, latest, -N for the last N records, or ${timeForms}`;
+
+/** Returns the place in each of `count` logs. @throws UsageError if it names more, or fewer. */
+export type Places = (count: number, nowMs: number) => readonly From[];
+
+/** A range of one log. */
+export interface Range {
+  readonly log: ClientLog;
+  /** Undefined unless a topic is read. */
+  readonly partition: number | undefined;
+  readonly from: From;
+  /** The offsets at which the range starts and ends; undefined if they weren't looked up. */
+  readonly bounds?: { readonly start: number; readonly end: number };
+  /** The offset from which to continue, once it's known. */
+  next: number | undefined;
+}
+
+/** Reads `--from` or `--to`. @throws UsageError */
+export function placesOf(split: SplitArguments, flag: string): Places | undefined {
+  const given = textOf(split, flag);
+  if (given === undefined) return undefined;
+  const texts = /^\d+(?:,\d+)+$/.test(given) ? given.split(",") : [given];
+  const placeOf = (text: string, nowMs: number): From => {
+    const place = parsePlace(text, nowMs);
+    if (place !== undefined) return place;
+    throw new UsageError(`--${flag} can't be ${JSON.stringify(given)}; it takes ${placeForms}.`);
+  };
+  for (const text of texts) placeOf(text, 0);
+  return (count, nowMs) => {
+    if (texts.length === 1 || texts.length === count) {
+      return Array.from({ length: count }, (_, at) => placeOf(texts[at] ?? given, nowMs));
+    }
+    const wanted = count === 1 ? "one" : `one, or one for each of the ${count} partitions`;
+    throw new UsageError(`--${flag} has ${texts.length} offsets; give ${wanted}.`);
+  };
+}
+
+function parsePlace(text: string, nowMs: number): From | undefined {
+  if (text === "earliest" || text === "latest") return text;
+  const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
+  // `-0` stands for the last 0 records, so start at the end.
+  if (Object.is(value, -0)) return "latest";
+  if (Number.isSafeInteger(value)) return value;
+  const timestampMs = parseTime(text, nowMs);
+  return timestampMs === undefined ? undefined : new Date(timestampMs);
+}
+
+/** Looks up where a range starts and ends. It ends with the log at the latest. */
+export async function bounded(range: Range, to: From, limits: ReadOptions): Promise<Range> {
+  const { log, from } = range;
+  const last = await log.endOffset(limits);
+  const offsetAt = async (place: From): Promise<number> => {
+    if (place === "latest") return last;
+    if (typeof place === "number" && place >= 0) return place;
+    const records = log.consume({ ...limits, from: place });
+    const first = await records.next().finally(async () => records.return());
+    return first.done === true ? last : first.value.offset;
+  };
+  const start = await offsetAt(from);
+  const end = Math.max(start, Math.min(last, await offsetAt(to)));
+  // Only `earliest` may skip records that are trimmed before the first one is read.
+  return {
+    ...range,
+    from: from === "earliest" ? from : start,
+    bounds: { start, end },
+    next: start,
+  };
+}
+
+/** How many records the ranges have, and how many of them the command has passed. */
+export function countsOf(ranges: readonly Range[]): { passed: number; all: number } {
+  let [passed, all] = [0, 0];
+  for (const { bounds: { start, end } = { start: 0, end: 0 }, next = start } of ranges) {
+    passed += Math.min(next, end) - start;
+    all += end - start;
+  }
+  return { passed, all };
+}
+
+/** The flags that continue a read; undefined if it hasn't begun. */
+export function flagsToContinue(ranges: readonly Range[], hasEnd: boolean): string | undefined {
+  if (ranges.length === 0 || ranges.some(({ next }) => next === undefined)) return undefined;
+  const from = `--from ${ranges.map(({ next }) => next).join(",")}`;
+  // A relative time would mean a later end by then.
+  return hasEnd ? `${from} --to ${ranges.map(({ bounds }) => bounds?.end).join(",")}` : from;
+}
