@@ -9,6 +9,7 @@ import { largeRecordLimits } from "./large-records.js";
 import { queueLimits } from "./queues.js";
 import { readLimits } from "./reads.js";
 import { scheduleLimits } from "./schedules.js";
+import { searchLimits } from "./search.js";
 import { Stage } from "./stage.js";
 import type { LimitGroup, Measured } from "./stage.js";
 import { logLimits, producerLimits } from "./tables.js";
@@ -30,9 +31,10 @@ type Result = Measured & { readonly name: string };
 type Say = (line: string) => void;
 
 /** Sets the exit code to 1 if a turn is too long, or if a node refuses a limit. */
-export async function tryLimits({ only = "", within }: BenchOptions, say: Say): Promise<object> {
+export async function tryLimits(options: BenchOptions, say: Say): Promise<object> {
+  const { only = "", within, records = 500_000 } = options;
   const results: Result[] = [];
-  for (const group of groups) {
+  for (const group of [...groups, searchLimits(records, say)]) {
     const limits = group.limits.filter(({ name }) =>
       only.split("|").some((text) => name.toLowerCase().includes(text)),
     );
