@@ -2,7 +2,8 @@
  * Searches a range of a log, on a node or a gateway: as a page that ends after a short time, or as
  * a stream that ends before an offset.
  *
- * A server remembers nothing about a search. The caller continues it with the offset that it got.
+ * A server remembers nothing about a search. The caller continues it with the offset that it got
+ * (ADR-0048).
  */
 import type { Clock } from "../../common/clock.js";
 import { cutOut } from "../../common/record.js";

@@ -91,7 +91,7 @@ export function countsOf(ranges: readonly Range[]): { passed: number; all: numbe
   return { passed, all };
 }
 
-/** The flags that continue a read; undefined if it hasn't begun. */
+/** The flags that continue a read; undefined if it hasn't started. */
 export function flagsToContinue(ranges: readonly Range[], hasEnd: boolean): string | undefined {
   if (ranges.length === 0 || ranges.some(({ next }) => next === undefined)) return undefined;
   const from = `--from ${ranges.map(({ next }) => next).join(",")}`;

@@ -37,7 +37,7 @@ export function lineOf(record: LogRecord, partition: number | undefined): string
   return more === "" ? line : `${line.slice(0, -1)}${more}}`;
 }
 
-/** What a line lacks to restore a value that is marked as JSON. */
+/** Returns the further fields that restore a value that is marked as JSON. */
 function exactFields(value: Buffer, line: string): string {
   const text = isUtf8(value) ? value.toString() : undefined;
   const messageAt = line.indexOf(",") + ',"message":'.length;
