@@ -146,8 +146,8 @@ export class LogLookup {
     if (use !== "loop" || count <= 1 || this.knowsOfPartitions || topicOf(name) !== name) return id;
     this.knowsOfPartitions = true;
     const message =
-      `The log ${name} is only partition 0 of a topic with ${count} partitions. Its loops, tables ` +
-      `and queues don't get the records of the others, such as the log ${name}~1.`;
+      `The log ${name} is only partition 0 of a topic with ${count} partitions. Its loops, ` +
+      `tables and queues don't get the records of the others, such as the log ${name}~1.`;
     const { onWarning = printWarning } = calls.parts;
     callSafely(
       () => onWarning(message),

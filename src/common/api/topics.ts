@@ -61,7 +61,7 @@ export interface GroupMember {
   readonly assigned: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }
 
-/** Where a group stands in a partition. Without a commit, `offset`, `lag` and `movedAt` are null. */
+/** A group in one partition. Without a commit, `offset`, `lag` and `movedAt` are null. */
 export interface GroupPartition extends Pick<CursorDescription, "log" | "deleted"> {
   readonly topic: string;
   readonly partition: number;

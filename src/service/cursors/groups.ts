@@ -29,6 +29,8 @@ import { unreadAt } from "./unread.js";
 
 /** A client chooses its id and its instance id, and each can have 32 KiB. */
 const shownCharactersMax = 255;
+/** A group has at most 10 000 partitions. Assignments with far more items aren't read on. */
+const assignedItemsMax = 50_000;
 /** The work of looking at one cursor. */
 const cursorWork = 0.2;
 
@@ -128,7 +130,7 @@ export class Groups {
       ...seats.flatMap(({ profile }) => profile.topics ?? []),
     ]);
     const shown = [...used]
-      .filter((topic) => sight.has(topic) && this.#parts.topics.logOf(topic, 0) !== undefined)
+      .filter((topic) => this.#parts.topics.logOf(topic, 0) !== undefined && sight.has(topic))
       .sort();
     if (shown.length === 0 && (attendance === undefined || !sight.isWhole)) return undefined;
     const lags = new Map(shown.map((topic) => [topic, 0]));
@@ -183,13 +185,17 @@ function membersOf(
 ): { readonly members: GroupMember[]; readonly owners: ReadonlyMap<string, string> } {
   const free = new Set(places.map(({ log }) => log));
   const owners = new Map<string, string>();
+  let itemsLeft = attendance?.isStable === true ? assignedItemsMax : 0;
   const members = (attendance?.seats ?? []).map(({ id, profile, assignment }) => {
-    const given = attendance?.isStable === true && profile.topics !== undefined;
-    const assigned = Array.from(given ? assignedIn(assignment) : [], ([topic, all]) => {
+    const assigned = [];
+    const isReadable = itemsLeft > 0 && profile.topics !== undefined;
+    for (const [topic, all] of isReadable ? assignedIn(assignment) : []) {
+      itemsLeft -= 1 + all.length;
+      if (itemsLeft < 0) break;
       const partitions = all.filter((partition) => free.delete(partitionName(topic, partition)));
       for (const partition of partitions) owners.set(partitionName(topic, partition), id);
-      return { topic, partitions: partitions.sort((one, other) => one - other) };
-    });
+      assigned.push({ topic, partitions: partitions.sort((one, other) => one - other) });
+    }
     return {
       id,
       instanceId: profile.instanceId === null ? null : shortened(profile.instanceId),
