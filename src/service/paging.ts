@@ -1,4 +1,7 @@
-/** Cuts pages out of lists. */
+/**
+ * Cuts pages out of lists. A page starts after a name, so an item that comes or goes between two
+ * requests doesn't shift the others.
+ */
 import type { Listing } from "../common/api/operations.js";
 
 /** A page of topics or groups ends once it has this many of their partitions or topics. */

@@ -15,13 +15,13 @@ import type { ResolvedOptions } from "../../agent/options/option-sources.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { flagOf, optionKeys } from "../../agent/options/options.js";
 import type { OptionKey } from "../../agent/options/options.js";
+import { UsageError } from "../../agent/options/usage-error.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 
 /**
  * Prints the options first, because they show where the path of a wrong file was set.
- *
- * @throws UsageError that a start would throw for the access file.
+ * A wrong access file then gives the same line and exit code as at a start.
  */
 export function runConfig(
   resolved: ResolvedOptions,
@@ -29,8 +29,14 @@ export function runConfig(
   surroundings: Surroundings,
 ): number {
   printOptions(resolved, asJson, surroundings);
-  accessOf(resolved.values);
-  return exitCodes.asAsked;
+  try {
+    accessOf(resolved.values);
+    return exitCodes.asAsked;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    surroundings.complain(error.message);
+    return exitCodes.usage;
+  }
 }
 
 /** Prints a table, or a JSON object with `{value, source, name?, path?}` for each key. */

@@ -6,7 +6,7 @@
 import { backupCommand, restoreCommand } from "./backup/backup-flags.js";
 import type { ProglogCommand } from "./command.js";
 import { cursorsCommand } from "./cursors.js";
-import { groupsCommand } from "./groups.js";
+import { groupsCommand } from "./topics/groups.js";
 import { logsCommand } from "./logs.js";
 import { membersCommand } from "./members/members.js";
 import { transferLeaderCommand } from "./members/transfer-leader.js";
@@ -16,7 +16,7 @@ import { consumeCommand } from "./records/consume.js";
 import { produceCommand } from "./records/produce.js";
 import { schedulesCommand } from "./schedules.js";
 import { statusCommand } from "./status.js";
-import { topicsCommand } from "./topics.js";
+import { topicsCommand } from "./topics/topics.js";
 
 export const proglogCommands: readonly ProglogCommand[] = [
   produceCommand,

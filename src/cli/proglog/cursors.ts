@@ -13,7 +13,7 @@ import type { ProglogCommand, RunCommand } from "./command.js";
 import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, logFlag } from "./flags.js";
-import { notePartition } from "./partition-notes.js";
+import { notePartition } from "./topics/partition-notes.js";
 import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 

@@ -27,10 +27,10 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
   overloaded: "Try again later, or send less at once.",
 };
 
-/** Returns the line for an error. */
-export function errorLineOf(error: unknown): string {
+/** Returns the line for an error. @param own Remedies that replace the usual ones. */
+export function errorLineOf(error: unknown, own: typeof remedies = {}): string {
   const message = messageOf(error).replace(/\.*$/, "");
   if (!(error instanceof ProglogError)) return `${message}.`;
-  const remedy = remedies[error.code];
+  const remedy = own[error.code] ?? remedies[error.code];
   return `${message} (${error.code}).${remedy === undefined ? "" : ` ${remedy}`}`;
 }

@@ -20,7 +20,7 @@ import type { SplitArguments } from "../proglog-node/node-flags.js";
 import type { ProglogCommand, RunCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, textFlag, textOf } from "./flags.js";
-import { partitionCounts } from "./partition-notes.js";
+import { partitionCounts } from "./topics/partition-notes.js";
 import { tableLines } from "./table.js";
 
 type Action =

@@ -24,7 +24,7 @@ import {
   textOf,
   textsOf,
 } from "./flags.js";
-import { notePartition, noteQueues } from "./partition-notes.js";
+import { notePartition, noteQueues } from "./topics/partition-notes.js";
 import {
   harmless,
   jobJson,

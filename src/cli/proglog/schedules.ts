@@ -18,7 +18,7 @@ import { noneIfForbidden } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { durationOf, isOn, logFlag, pairsOf, textFlag, textOf } from "./flags.js";
 import { isJson } from "./json-lines.js";
-import { notePartition } from "./partition-notes.js";
+import { notePartition } from "./topics/partition-notes.js";
 import { harmless } from "./queue-lines.js";
 import { tableLines } from "./table.js";
 

@@ -1,4 +1,7 @@
-/** The schemas of topics and consumer groups (common/api/topics.ts). */
+/**
+ * The schemas of topics and consumer groups, which are part of those in schemas.ts.
+ * They describe the types in common/api/topics.ts.
+ */
 import { groupStates } from "../../common/api/topics.js";
 import { integer, schema, text } from "./description.js";
 

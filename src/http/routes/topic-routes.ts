@@ -1,5 +1,6 @@
 /**
  * /topics and /groups: Kafka's topics and consumer groups, each as one thing with its partitions.
+ * The operations check which topics the caller may use, because most paths don't name one.
  */
 import type { ErrorCode } from "../../common/errors.js";
 import { integer, json, listing, pageOf, query, schema, text } from "../openapi/description.js";

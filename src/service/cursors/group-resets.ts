@@ -70,7 +70,7 @@ export class GroupResets {
     return { group: name, topic, isNew, partitions };
   }
 
-  /** Returns the ids of the topic's logs. @throws ProglogError unless all offsets can be set now. */
+  /** Returns the ids of the topic's logs. @throws ProglogError unless all can be reset now. */
   #check({ name, log: topic }: ResetGroupRequest): readonly number[] {
     const { topics, offsets } = this.#parts;
     const ids = topics.get(topic)?.partitions;

@@ -47,7 +47,7 @@ export interface GroupsParts {
   readonly offsets: GroupOffsets;
 }
 
-/** What the leader has about one group. */
+/** The cursors and the members of one group. */
 interface Known {
   readonly name: string;
   /** All cursors with its name, even those of other readers. */

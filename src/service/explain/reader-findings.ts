@@ -133,7 +133,7 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
       `Retention has deleted ${total(overtaken, "deleted", "record")} that ` +
         `${readerNames(overtaken)} hadn't reached.`,
       log === undefined
-        ? "Start the group's members, or move it with proglog groups reset. Let the topic keep more."
+        ? "Start the group, or move it with proglog groups reset. Let the topic keep more."
         : "Move such a cursor to the start of its log with proglog cursors set, or delete it. " +
           "Let the log keep more.",
     ]),
@@ -141,7 +141,8 @@ function explainCursors({ readers }: ReaderFacts): Finding[] {
       `Up to ${counted(lag, "record")} wait for ${readerNames(behind)}.`,
       log === undefined
         ? "Run proglog groups to see whether each group has members, and whether its lag falls."
-        : "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody uses.",
+        : "Run proglog cursors --all to see whether each one moves. Delete cursors that nobody " +
+          "uses.",
     ]),
   ];
 }

@@ -53,6 +53,8 @@ export class Program {
       {
         servers: hosts.map((host) => `${host}:8400`),
         discovery: onlyHost === undefined,
+        // The model reads single partitions on purpose.
+        onWarning: () => undefined,
         clock: this.#process,
         random: new SeededRandom(seed, `client of ${name}`),
         requestTimeoutMs: clients.timeoutMs,

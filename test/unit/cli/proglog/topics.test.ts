@@ -205,7 +205,7 @@ test("without a Kafka port, stored members count until their sessions would end"
   await done(leader().cursors.groups.members.save(stored, 0));
   const reset = async () => run("groups", "reset", "g", "--topic", "clicks", "--to", "latest");
   expect(await json("groups")).toMatchObject([{ state: "stable", memberCount: 1 }]);
-  expect((await reset()).complaints.join()).toContain("has members");
+  expect((await reset()).complaints.join()).toMatch(/has members.*groups show to see/);
   await cluster.advance(61_000);
   expect((await reset()).code).toBe(exitCodes.done);
   expect(leader().replica.groups.all()).toEqual([]);

@@ -1,12 +1,16 @@
-/** `proglog topics`: lists Kafka's topics, or shows one with its partitions and settings. */
+/**
+ * `proglog topics`: lists Kafka's topics, or shows one with its partitions and settings.
+ *
+ * It changes nothing, because `proglog logs` already changes and deletes whole topics.
+ */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
-import type { TopicDescription } from "../../common/api/topics.js";
-import type { ProglogCommand } from "./command.js";
-import { isOn, textFlag, textOf } from "./flags.js";
-import { retentionText } from "./logs.js";
-import { tableLines } from "./table.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
+import type { TopicDescription } from "../../../common/api/topics.js";
+import type { ProglogCommand } from "../command.js";
+import { isOn, textFlag, textOf } from "../flags.js";
+import { retentionText } from "../logs.js";
+import { tableLines } from "../table.js";
 import { printing } from "./topic-steps.js";
 
 export const topicsCommand: ProglogCommand = {

@@ -5,20 +5,20 @@
  */
 import type { Argv } from "yargs";
 
-import { UsageError } from "../../agent/options/usage-error.js";
+import { UsageError } from "../../../agent/options/usage-error.js";
 import type {
   GroupDescription,
   GroupMember,
   GroupReset,
   GroupSummary,
-} from "../../common/api/topics.js";
-import { counted } from "../../service/explain/types.js";
-import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand } from "./command.js";
-import { isOn, textFlag, textOf } from "./flags.js";
-import { harmless } from "./queue-lines.js";
-import { tableLines } from "./table.js";
-import { parseTime, timeForms } from "./time-flag.js";
+} from "../../../common/api/topics.js";
+import { counted } from "../../../service/explain/types.js";
+import type { SplitArguments } from "../../proglog-node/node-flags.js";
+import type { ProglogCommand, RunCommand } from "../command.js";
+import { isOn, textFlag, textOf } from "../flags.js";
+import { harmless } from "../queue-lines.js";
+import { tableLines } from "../table.js";
+import { parseTime, timeForms } from "../time-flag.js";
 import { printing } from "./topic-steps.js";
 
 /** A row of the list names at most this many topics. */
