@@ -35,7 +35,7 @@ export function runConfig(
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     surroundings.complain(error.message);
-    return exitCodes.usage;
+    return exitCodes.couldNotRun;
   }
 }
 

@@ -94,7 +94,7 @@ describe("config", () => {
     writeFileSync(file, JSON.stringify({ tokens: [{ ...entry, right: "wirte" }] }));
     const flags = ["--access-file", file, "--log-level", "silent"];
     const config = await proglogNode(["config", ...flags]);
-    expect(config.code).toBe(2);
+    expect(config.code).toBe(1);
     expect(config.stdout).toContain("flag --access-file");
     expect(config.stderr).toContain("needs a right in entry 1");
     for (const words of [
@@ -102,7 +102,7 @@ describe("config", () => {
       ["gateway", "--join", "127.0.0.1:1"],
     ]) {
       const { code, stderr } = await proglogNode([...words, ...flags]);
-      expect({ code, stderr }).toEqual({ code: 2, stderr: config.stderr });
+      expect({ code, stderr }).toEqual({ code: 1, stderr: config.stderr });
     }
     writeFileSync(file, JSON.stringify({ tokens: [entry] }));
     expect(await proglogNode(["config", ...flags])).toMatchObject({ code: 0, stderr: "" });
