@@ -8,7 +8,7 @@
  * adds the isolation level, 4 the leader epoch, and 7 the highest time. Version 6 is flexible.
  * Versions 3 and 5 only change how clients handle throttling and errors.
  */
-import { ProglogError } from "../../common/errors.js";
+import { unlessAborted } from "../../common/abort.js";
 import type { Lane } from "../../common/work-budget.js";
 import { api } from "../api.js";
 import type { Api, KafkaCall } from "../api.js";
@@ -93,9 +93,27 @@ class Offsets {
   }
 
   async list(asked: ValueOf<typeof request>, call: KafkaCall): Promise<ValueOf<typeof response>> {
-    const { clock, services } = this.#parts;
-    const deadlineMs = clock.now() + searchMs;
-    const mayGoOn = (): boolean => clock.now() < deadlineMs && !call.signal.aborted;
+    const searching = new AbortController();
+    // Every client asks again after this error.
+    const giveUp = (): void => searching.abort(new KafkaError("leaderNotAvailable"));
+    const timer = this.#parts.clock.setTimer(searchMs, giveUp);
+    call.signal.addEventListener("abort", giveUp);
+    if (call.signal.aborted) giveUp();
+    try {
+      return await this.#list(asked, call, searching.signal);
+    } finally {
+      timer.cancel();
+      call.signal.removeEventListener("abort", giveUp);
+    }
+  }
+
+  /** @param signal Aborts when the request may no longer search. */
+  async #list(
+    asked: ValueOf<typeof request>,
+    call: KafkaCall,
+    signal: AbortSignal,
+  ): Promise<ValueOf<typeof response>> {
+    const { services } = this.#parts;
     const checkLeader = await onLeader(this.#parts, async () => services.logs.confirmLead());
     const topics = [];
     for (const { name, partitions } of asked.topics) {
@@ -106,7 +124,7 @@ class Offsets {
         try {
           checkLeader();
           const log = logOf(this.#parts, call, "read", { topic: name, index });
-          results.push(resultOf(index, codes.none, await this.#find(log, timeMs, mayGoOn)));
+          results.push(resultOf(index, codes.none, await this.#find(log, timeMs, signal)));
         } catch (error) {
           results.push(resultOf(index, failureOf(error, "partition").errorCode, none));
         }
@@ -115,36 +133,30 @@ class Offsets {
     return { topics };
   }
 
-  async #find(log: number, timeMs: number, mayGoOn: () => boolean): Promise<TimedOffset> {
+  async #find(log: number, timeMs: number, signal: AbortSignal): Promise<TimedOffset> {
     const { startOffset, endOffset } = this.#parts.services.logs.records(log).bounds();
     if (timeMs === latest) return { ...none, offset: endOffset };
     if (timeMs === earliest) return { ...none, offset: startOffset };
     if (timeMs < highest) throw new KafkaError("unsupportedVersion");
-    const index = this.#indexOf(log);
-    for (;;) {
-      try {
-        const found = await (timeMs === highest
-          ? index.findHighest(mayGoOn)
-          : index.find(timeMs, mayGoOn));
-        if (found !== "unfinished") return found ?? none;
-        index.complete(this.#parts.stopping);
-        // Every client asks again after this error.
-        throw new KafkaError("leaderNotAvailable");
-      } catch (error) {
-        // After a trim, the search starts again with what is left.
-        if (!(error instanceof ProglogError) || error.code !== "offset-trimmed") throw error;
-      }
-    }
+    signal.throwIfAborted();
+    const search = this.#indexOf(log).find(timeMs === highest ? "highest" : timeMs, signal);
+    return (await unlessAborted(search, signal)) ?? none;
   }
 
   #indexOf(log: number): TimeIndex {
-    const { logs, topics } = this.#parts.services;
+    const { services, stopping } = this.#parts;
+    const { logs, topics, replica } = services;
     const known = this.#indexes.get(log);
     if (known !== undefined) return known;
     for (const other of this.#indexes.keys()) {
       if (topics.partitionOf(other) === undefined) this.#indexes.delete(other);
     }
-    const index = new TimeIndex(logs.records(log), this.#lane);
+    const index = new TimeIndex({
+      records: logs.records(log),
+      sealed: async () => replica.times.of(log),
+      lane: this.#lane,
+      stopping,
+    });
     this.#indexes.set(log, index);
     return index;
   }

@@ -1,147 +1,219 @@
 /**
  * Finds the first record of a log whose own time isn't older than a given one.
  *
- * Producers' times can run backwards, so a binary search doesn't work. Instead, the index keeps the
- * highest time of each MiB. It is only in memory, and grows when a search needs more of the log.
+ * Producers' times can run backwards, so a binary search doesn't work. Instead, a search skips the
+ * sealed segments whose highest time is too low. It reads the segment that has the answer, and
+ * perhaps the first one, whose highest time may be that of a trimmed record. A search for the
+ * highest time also reads the last one.
+ *
+ * Of the segments that it has read, the index remembers the highest time of each MiB, so that the
+ * next search reads little. Invariant: only one search runs at a time.
  */
-import type { Lane } from "../../common/work-budget.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { ProglogError } from "../../common/errors.js";
 import { nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { latestTimeOf, recordTime } from "../../common/record-time.js";
+import type { Lane } from "../../common/work-budget.js";
+import type { SegmentTime } from "../../replica/segment-times.js";
 import type { LogService } from "../../service/api.js";
+import { DamageError } from "../../storage/damage.js";
 import { sliceCount } from "./batch-layout.js";
 import { batchesFrom } from "./partitions.js";
 
 const stretchBytes = 1024 * 1024;
-
-/** The records from `from` to just before `to`. */
-interface Stretch {
-  readonly from: number;
-  to: number;
-  bytes: number;
-  highestMs: number;
-}
 
 export interface TimedOffset {
   readonly offset: number;
   readonly timeMs: number;
 }
 
-export class TimeIndex {
-  readonly #records: LogService;
-  readonly #lane: Lane;
-  #stretches: Stretch[] = [];
-  /** The step that is under way. All searches share it. */
-  #growing: Promise<void> | undefined;
-  #isCompleting = false;
+/** The records from `from` to just before `to`. */
+interface Stretch {
+  readonly from: number;
+  to: number;
+  bytes: number;
+  /** The first record with the highest time. It may have been trimmed since. */
+  latest: TimedOffset;
+}
 
-  constructor(records: LogService, lane: Lane) {
-    this.#records = records;
-    this.#lane = lane;
+export interface TimeIndexParts {
+  readonly records: LogService;
+  /** The log's sealed segments, in order. */
+  readonly sealed: () => Promise<readonly SegmentTime[]>;
+  readonly lane: Lane;
+  /** Ends a search that has started. */
+  readonly stopping: AbortSignal;
+}
+
+const nothing: TimedOffset = { offset: -1, timeMs: -Infinity };
+
+export class TimeIndex {
+  readonly #parts: TimeIndexParts;
+  /** Each connection waits for at most one search. */
+  readonly #searches = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
+  /** By the base offset of their segment. They have no gaps, and may reach beyond its end. */
+  readonly #stretches = new Map<number, Stretch[]>();
+
+  constructor(parts: TimeIndexParts) {
+    this.#parts = parts;
   }
 
   /**
    * Searches the records that the log has now.
    *
-   * @param mayGoOn Asked before each step.
-   * @returns Undefined if all records are older, or "unfinished" if the search was ended.
-   * @throws ProglogError
+   * @param wanted A time, or "highest" for the first record with the highest time.
+   * @param signal Only ends the wait for other searches. A search that has started goes on, so that
+   *   it's quick when the client asks again.
+   * @returns Undefined if all records are older.
+   * @throws ProglogError, or the reason of a signal.
    */
-  async find(
-    timeMs: number,
-    mayGoOn: () => boolean,
-  ): Promise<TimedOffset | undefined | "unfinished"> {
-    const { endOffset } = this.#records.bounds();
-    // All records before `from` are too old. The stretches before `at` have been looked at.
-    let [from, at, stretches] = [0, 0, this.#stretches];
-    while (mayGoOn()) {
-      from = Math.max(from, this.#records.bounds().startOffset);
-      if (from >= endOffset) return undefined;
-      if (stretches !== this.#stretches) [at, stretches] = [0, this.#stretches];
-      const isPassed = (one: Stretch | undefined): boolean =>
-        one !== undefined && (one.to <= from || one.highestMs < timeMs);
-      // The last stretch may still grow, so the next round looks at it again.
-      while (at < stretches.length - 1 && isPassed(stretches[at])) at += 1;
-      const stretch = stretches[at];
-      const to = stretch?.to ?? 0;
-      if (stretch !== undefined && !isPassed(stretch)) {
-        const found = await this.#scan(Math.max(from, stretch.from), to, timeMs);
-        if (found !== undefined) return found;
-      } else if (to < endOffset) await this.#grow();
-      from = Math.max(from, to);
-    }
-    return "unfinished";
+  async find(wanted: number | "highest", signal: AbortSignal): Promise<TimedOffset | undefined> {
+    let found: TimedOffset | undefined;
+    await this.#searches.run(signal, async () => {
+      found = await this.#search(wanted);
+    });
+    return found;
   }
 
-  /** Finds the first record with the highest time. Otherwise like `find`. */
-  async findHighest(mayGoOn: () => boolean): Promise<TimedOffset | undefined | "unfinished"> {
-    if ((await this.find(Infinity, mayGoOn)) === "unfinished") return "unfinished";
-    const { startOffset } = this.#records.bounds();
-    const [first, ...others] = this.#stretches.filter(({ to }) => to > startOffset);
-    if (first === undefined) return undefined;
-    let highestMs = others.reduce((ms, one) => Math.max(ms, one.highestMs), -Infinity);
-    // The first stretch may have its time from a record that is trimmed.
-    for await (const slice of this.#slices(startOffset)) {
-      highestMs = Math.max(highestMs, latestTimeOf(slice));
-      if (slice.offset + slice.count >= first.to) break;
-    }
-    const found = await this.find(highestMs, mayGoOn);
-    // Only a trim in the meantime can have removed the record.
-    return found ?? this.findHighest(mayGoOn);
-  }
-
-  /** Indexes the rest of the log in the background, so that the next search is quick. */
-  complete(signal: AbortSignal): void {
-    if (this.#isCompleting) return;
-    this.#isCompleting = true;
-    void this.find(Infinity, () => !signal.aborted)
-      // The next search runs into the same error, and reports it.
-      .catch(() => undefined)
-      .finally(() => (this.#isCompleting = false));
-  }
-
-  async #scan(from: number, to: number, timeMs: number): Promise<TimedOffset | undefined> {
-    for await (const slice of this.#slices(from)) {
-      for (let [ordinal, at] = [0, 0]; ordinal < slice.count; ordinal += 1) {
-        const ownMs = recordTime(slice, at);
-        if (ownMs >= timeMs) return { offset: slice.offset + ordinal, timeMs: ownMs };
-        at = nextRecordPosition(slice.records, at);
+  async #search(wanted: number | "highest"): Promise<TimedOffset | undefined> {
+    for (;;) {
+      try {
+        const segments = await this.#segments();
+        return await (wanted === "highest"
+          ? this.#highest(segments)
+          : this.#first(segments, wanted));
+      } catch (error) {
+        // After a trim, the search starts again with what is left.
+        if (!(error instanceof ProglogError) || error.code !== "offset-trimmed") throw error;
       }
-      if (slice.offset + slice.count >= to) break;
+    }
+  }
+
+  get #startOffset(): number {
+    return this.#parts.records.bounds().startOffset;
+  }
+
+  /** All segments with records. The highest time of the last one isn't known. */
+  async #segments(): Promise<readonly SegmentTime[]> {
+    const { endOffset } = this.#parts.records.bounds();
+    const sealed = await this.#parts.sealed().catch(noneIfDamaged);
+    const active = { baseOffset: sealed.at(-1)?.endOffset ?? 0, endOffset, latestMs: Infinity };
+    const startOffset = this.#startOffset;
+    const segments = [...sealed, active].filter((one) => one.endOffset > startOffset);
+    const kept = new Set(segments.map(({ baseOffset }) => baseOffset));
+    for (const base of this.#stretches.keys()) if (!kept.has(base)) this.#stretches.delete(base);
+    return segments;
+  }
+
+  async #first(segments: readonly SegmentTime[], timeMs: number): Promise<TimedOffset | undefined> {
+    for (const segment of segments.filter(({ latestMs }) => latestMs >= timeMs)) {
+      for await (const slice of this.#slicesWith(segment, timeMs)) {
+        const found = firstIn(slice, timeMs);
+        if (found !== undefined) return found;
+      }
     }
     return undefined;
   }
 
-  async #grow(): Promise<void> {
-    await (this.#growing ??= this.#addStretch().finally(() => (this.#growing = undefined)));
+  /** Reads the parts of a segment that may have a record of this time or a later one. */
+  async *#slicesWith(segment: SegmentTime, timeMs: number): AsyncGenerator<RecordBatch, void> {
+    for (const { from, to, latest } of this.#stretchesOf(segment)) {
+      if (latest.timeMs >= timeMs) yield* this.#slices(from, to);
+    }
+    for await (const slice of this.#unseen(segment)) {
+      this.#note(segment, slice);
+      yield slice;
+    }
   }
 
-  async #addStretch(): Promise<void> {
-    const { startOffset } = this.#records.bounds();
-    if ((this.#stretches[0]?.to ?? Infinity) <= startOffset) {
-      this.#stretches = this.#stretches.filter(({ to }) => to > startOffset);
-    }
-    let last = this.#stretches.at(-1);
-    for await (const slice of this.#slices(last?.to ?? 0)) {
-      if (last === undefined || last.bytes >= stretchBytes) {
-        last = { from: slice.offset, to: slice.offset, bytes: 0, highestMs: -Infinity };
-        this.#stretches.push(last);
+  /** Reads the segments from the highest time down, until none of the rest can be better. */
+  async #highest(segments: readonly SegmentTime[]): Promise<TimedOffset | undefined> {
+    const hopes = segments.map((one) => ({ ...one, offset: one.baseOffset, timeMs: one.latestMs }));
+    let best = nothing;
+    for (const segment of hopes.sort(byRank)) {
+      if (byRank(best, segment) < 0) break;
+      for await (const slice of this.#unseen(segment)) this.#note(segment, slice);
+      for (const stretch of this.#stretchesOf(segment)) {
+        if (stretch.latest.offset < this.#startOffset) await this.#refresh(stretch);
+        if (byRank(stretch.latest, best) < 0) best = stretch.latest;
       }
-      last.to = slice.offset + slice.count;
-      last.bytes += slice.records.length;
-      last.highestMs = Math.max(last.highestMs, latestTimeOf(slice));
-      if (last.bytes >= stretchBytes) return;
     }
+    return best === nothing ? undefined : best;
   }
 
-  /** Starts later if `from` has been trimmed. */
-  async *#slices(from: number): AsyncGenerator<RecordBatch, void> {
-    const offset = Math.max(from, this.#records.bounds().startOffset);
-    for await (const batch of batchesFrom(this.#records, offset)) {
+  /** Finds the highest time among the records of a stretch that aren't trimmed. */
+  async #refresh(stretch: Stretch): Promise<void> {
+    let latest = nothing;
+    for await (const slice of this.#slices(stretch.from, stretch.to)) {
+      latest = latestWith(latest, slice);
+    }
+    stretch.latest = latest;
+  }
+
+  #stretchesOf({ baseOffset }: SegmentTime): Stretch[] {
+    const stretches = this.#stretches.get(baseOffset) ?? [];
+    this.#stretches.set(baseOffset, stretches);
+    return stretches;
+  }
+
+  /** Reads the part of a segment that has no stretches yet. */
+  #unseen(segment: SegmentTime): AsyncGenerator<RecordBatch, void> {
+    const from = this.#stretchesOf(segment).at(-1)?.to ?? segment.baseOffset;
+    return this.#slices(from, segment.endOffset);
+  }
+
+  /** Adds the next slice of a segment to its stretches. */
+  #note(segment: SegmentTime, slice: RecordBatch): void {
+    const stretches = this.#stretchesOf(segment);
+    let last = stretches.at(-1);
+    if (last === undefined || last.bytes >= stretchBytes) {
+      last = { from: slice.offset, to: slice.offset, bytes: 0, latest: nothing };
+      stretches.push(last);
+    }
+    last.to = slice.offset + slice.count;
+    last.bytes += slice.records.length;
+    last.latest = latestWith(last.latest, slice);
+  }
+
+  /** Starts later if `from` has been trimmed. The last slice may reach beyond `to`. */
+  async *#slices(from: number, to: number): AsyncGenerator<RecordBatch, void> {
+    const { records, lane, stopping } = this.#parts;
+    const offset = Math.max(from, this.#startOffset);
+    if (offset >= to) return;
+    for await (const batch of batchesFrom(records, offset)) {
       for (const slice of slicesOf(batch, sliceCount)) {
-        await this.#lane.take(1 + slice.count / 128 + slice.records.length / 16_384);
+        await lane.take(1 + slice.count / 64 + slice.records.length / 16_384);
+        stopping.throwIfAborted();
         yield slice;
+        if (slice.offset + slice.count >= to) return;
       }
     }
   }
+}
+
+/** The log then counts as one segment, so a search only fails if it reaches the damage. */
+function noneIfDamaged(error: unknown): SegmentTime[] {
+  if (error instanceof DamageError) return [];
+  throw error;
+}
+
+/** Sorts the highest time first, and equal times by their offsets. */
+function byRank(one: TimedOffset, other: TimedOffset): number {
+  return one.timeMs === other.timeMs ? one.offset - other.offset : other.timeMs - one.timeMs;
+}
+
+function firstIn(slice: RecordBatch, timeMs: number): TimedOffset | undefined {
+  for (let [ordinal, at] = [0, 0]; ordinal < slice.count; ordinal += 1) {
+    const ownMs = recordTime(slice, at);
+    if (ownMs >= timeMs) return { offset: slice.offset + ordinal, timeMs: ownMs };
+    at = nextRecordPosition(slice.records, at);
+  }
+  return undefined;
+}
+
+/** The first record with the highest time, of an earlier one and those of a slice. */
+function latestWith(earlier: TimedOffset, slice: RecordBatch): TimedOffset {
+  const latestMs = latestTimeOf(slice);
+  return latestMs > earlier.timeMs ? (firstIn(slice, latestMs) ?? earlier) : earlier;
 }

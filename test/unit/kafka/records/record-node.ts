@@ -34,6 +34,8 @@ export interface Terms {
   readonly signal?: AbortSignal;
 }
 
+type Options = Parameters<typeof nodeOptions>[0];
+
 export class RecordNode {
   /** What Kafka's APIs are told. */
   isLeader = true;
@@ -46,7 +48,7 @@ export class RecordNode {
   /** Resolves when the connection may start its next request. */
   #proceeded: Promise<unknown> = Promise.resolve();
 
-  private constructor(limits: NodeLimits, disk?: SimulatedDisk) {
+  private constructor(limits: NodeLimits, disk?: SimulatedDisk, options?: Options) {
     const schedule = (_: number, run: () => void): void =>
       void this.#simulation.schedule(this.diskMs, run);
     const addresses = { nodeName: "n1", httpAddr: "n1:80", rpcAddr: "n1:81" };
@@ -57,15 +59,19 @@ export class RecordNode {
       limits,
       network: new SimulatedNetwork(this.#simulation, new SeededRandom(3)),
       random: new SeededRandom(4),
-      options: nodeOptions({ ...addresses, ...sizes, diskFreeBytesMin: 0 }, "host"),
+      options: nodeOptions({ ...addresses, ...sizes, diskFreeBytesMin: 0, ...options }, "host"),
       onFailed: (_, error) => {
         throw error;
       },
     });
   }
 
-  static async start(limits: NodeLimits = {}, disk?: SimulatedDisk): Promise<RecordNode> {
-    const node = new RecordNode(limits, disk);
+  static async start(
+    limits: NodeLimits = {},
+    disk?: SimulatedDisk,
+    options?: Options,
+  ): Promise<RecordNode> {
+    const node = new RecordNode(limits, disk, options);
     await node.#start();
     const { topics, logs } = node.core;
     // Creating a topic would raise the format.
