@@ -200,7 +200,9 @@ export function encodeParts(parts: readonly Part[], timestampMs: number): Buffer
     countAll += count;
   }
   const header = { preambleBytes, bodyBytes, timestampMs, count: countAll, ...unplaced };
-  sealFrame(frame, { kind: frameKinds.logRecords, ...header });
+  // The records of a single part are the whole body.
+  const bodyCrc = parts.length === 1 ? frame.readUInt32BE(frameHeaderBytes + 12) : undefined;
+  sealFrame(frame, { kind: frameKinds.logRecords, ...header }, bodyCrc);
   return frame;
 }
 

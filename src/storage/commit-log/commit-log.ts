@@ -19,6 +19,7 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
+import { crc32After } from "../../common/crc32-after.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -324,7 +325,8 @@ export class CommitLog {
     const pad = bytes - frameHeaderBytes - records.length;
     const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
     const position = segment.bytes;
-    for (const buffer of buffers) segment.checksum = crc32(buffer, segment.checksum);
+    segment.checksum = crc32After(crc32(header, segment.checksum), records, append.recordsCrc);
+    if (pad > 0) segment.checksum = crc32(padding.subarray(0, pad), segment.checksum);
     segment.noteFrame(offset, position);
     segment.bytes += bytes;
     segment.endOffset = offset + count;
