@@ -96,9 +96,7 @@ function* readLogs(
     yield 0.2;
     const log = replica.logTable.nameOf(id);
     if (log === undefined || !replica.logs.has(id)) continue;
-    const { segments, startOffset, endOffset } = replica.logs.stateOf(id);
-    const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
-    logs.set(id, { log, startOffset, endOffset, bytes });
+    logs.set(id, { log, ...replica.logs.boundsOf(id), bytes: replica.logs.bytesOf(id) });
   }
   yield replica.cursors.size / 20;
   const cursors = replica.cursors.rows().flatMap(({ log: id, name, offset }) => {

@@ -139,7 +139,7 @@ export class Groups {
       const topic = topicAt(row);
       const before = lags.get(topic);
       if (before === undefined) continue;
-      const unread = unreadAt(row.offset, logs.stateOf(row.log));
+      const unread = unreadAt(row.offset, logs.boundsOf(row.log));
       lags.set(topic, before + unread.lag);
       lag += unread.lag;
       deleted += unread.deleted ?? 0;
@@ -154,7 +154,7 @@ export class Groups {
     const { replica, topics } = this.#parts;
     const name = cursorNameOf(group);
     return (topics.get(topic)?.partitions ?? []).map((id, partition) => {
-      const ends = replica.logs.stateOf(id);
+      const ends = replica.logs.boundsOf(id);
       const log = partitionName(topic, partition);
       const place = { topic, partition, log, endOffset: ends.endOffset };
       const row = replica.cursors.find(id, name);

@@ -92,8 +92,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const id = this.idOf(name);
     if (id === undefined) return undefined;
     const { retentionBytes, retentionMs, keys } = { ...retention, ...logTable.settingsOf(id) };
-    const { segments, startOffset, endOffset } = logs.stateOf(id);
-    const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
+    const { startOffset, endOffset } = logs.boundsOf(id);
+    const bytes = logs.bytesOf(id);
     const retained = { retentionBytes, retentionMs };
     const indexedOffset = replica.keys.indexedOffset(id);
     const indexed =

@@ -35,6 +35,7 @@ import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
 import {
   Segment,
+  bytesIn,
   filesOf,
   logDirectory,
   namedDirectory,
@@ -135,6 +136,8 @@ export class CommitLog {
   #segments: Segment[] = [];
   /** Segments below the start whose files still exist, because a checkpoint may name them. */
   #trimmed: Segment[] = [];
+  /** Size of all segments but the active one. Undefined after the list has changed. */
+  #sealedBytes: number | undefined;
   #startOffset = 0;
   #endOffset = 0;
   #isClosed = false;
@@ -233,6 +236,12 @@ export class CommitLog {
     return this.#load.unwrittenBytes > this.#options.unwrittenBytesMax;
   }
 
+  /** Plain size of the segments, including bytes that aren't written yet. */
+  get bytes(): number {
+    this.#sealedBytes ??= bytesIn(this.#segments.slice(0, -1));
+    return this.#sealedBytes + (this.#segments.at(-1)?.bytes ?? 0);
+  }
+
   /** True while the disk is full. */
   get isFull(): boolean {
     return this.#writes.isFull;
@@ -284,6 +293,7 @@ export class CommitLog {
     };
     const parts = { disk: this.#disk, place: this.#options, accept };
     this.#segments = await restoreSegments(parts, state.segments, kept);
+    this.#sealedBytes = undefined;
     this.#startOffset = state.startOffset;
     this.#endOffset = state.endOffset;
     this.#state = undefined;
@@ -348,6 +358,7 @@ export class CommitLog {
     if (active !== undefined) active.isSealed = true;
     const segment = new Segment(this.#disk, this.#options, this.#endOffset, new SparseIndex());
     this.#segments.push(segment);
+    this.#sealedBytes = undefined;
     return segment;
   }
 
@@ -455,6 +466,7 @@ export class CommitLog {
     // `#segments` gets a new array, so that a running loop over the old array can finish.
     this.#trimmed.push(...this.#segments.slice(0, count));
     this.#segments = this.#segments.slice(count);
+    this.#sealedBytes = undefined;
     this.#tail.trim(this.#startOffset);
     if (this.#replacesTrimmed) this.#replacer.stop(segmentTrimmed());
   }

@@ -23,7 +23,14 @@ import type { Disk } from "../disk/disk.js";
 import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
-import { incomingName, logDirectory, namedDirectory, sealedFrom, segmentPath } from "./segment.js";
+import {
+  bytesIn,
+  incomingName,
+  logDirectory,
+  namedDirectory,
+  sealedFrom,
+  segmentPath,
+} from "./segment.js";
 import type { SegmentId, SegmentRef } from "./segment.js";
 
 /** Called for damage in a segment. */
@@ -49,6 +56,7 @@ export class CommitLogs {
   readonly #shares: CommitLogShares;
   /** The states of the named logs that are resting. */
   readonly #resting = new Map<number, LogState>();
+  readonly #restingBytes = new WeakMap<LogState, number>();
   /** The named logs that aren't resting. */
   readonly #awake = new Map<number, CommitLog>();
   /** Logs that were used since the last time that logs were put to rest. */
@@ -178,6 +186,16 @@ export class CommitLogs {
     const found = this.#ifAwake(log) ?? this.#resting.get(log);
     const { startOffset, endOffset } = present(found, "the log exists");
     return { startOffset, endOffset };
+  }
+
+  /** Plain size of a log's segments. It is as quick as `boundsOf`. */
+  bytesOf(log: number): number {
+    const awake = this.#ifAwake(log);
+    if (awake !== undefined) return awake.bytes;
+    const state = this.stateOf(log);
+    const bytes = this.#restingBytes.get(state) ?? bytesIn(state.segments);
+    this.#restingBytes.set(state, bytes);
+    return bytes;
   }
 
   /** A log's segments from an offset on, without the active one. Doesn't wake the log. */
@@ -371,11 +389,7 @@ export class CommitLogs {
 
   /** Size of the segments of all logs, including bytes that aren't written yet. */
   get bytes(): number {
-    let bytes = 0;
-    for (const log of this.all()) {
-      for (const segment of this.stateOf(log).segments) bytes += segment.bytes;
-    }
-    return bytes;
+    return this.all().reduce((sum, log) => sum + this.bytesOf(log), 0);
   }
 
   /** Number of named logs with records that may not be durable. */

@@ -103,6 +103,10 @@ export function sealedFrom<Item extends Pick<SegmentId, "baseOffset">>(
   return segments.slice(first, Math.max(first, Math.min(segments.length - 1, first + countMax)));
 }
 
+export function bytesIn(segments: readonly Pick<SegmentRef, "bytes">[]): number {
+  return segments.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
 /** Where a log keeps its segments. */
 export interface SegmentPlace {
   readonly directory: string;

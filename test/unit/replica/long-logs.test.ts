@@ -36,6 +36,14 @@ function diskOf(node: TestNode): SimulatedDisk {
   return simulated.get(node)?.disk ?? expect.unreachable();
 }
 
+/** Lets virtual time pass until the work is done. */
+async function done<T>(cluster: TestCluster, work: Promise<T>): Promise<T> {
+  let isDone = false;
+  const ending = work.finally(() => (isDone = true));
+  await cluster.until(() => isDone);
+  return ending;
+}
+
 function eventOf(nth: number): string {
   return JSON.stringify({ nth, type: "order-placed", note: "as usual ".repeat(4500) });
 }
@@ -101,7 +109,7 @@ test("nothing is compressed without the option, or before disk format 4", async 
 test("a damaged segment without another copy stays as it is, and holds up no other", async () => {
   const { cluster, client, node } = await start({ compress: true }, 1);
   await fill(client.log("default"), 7);
-  await coreOf(node).replica.logs.sync();
+  await done(cluster, coreOf(node).replica.logs.sync());
   diskOf(node).corrupt(segmentPath({ log: 0, baseOffset: 0 }), 100, 1);
   await cluster.advance(30_000);
   expect(smallFiles(node)).toEqual([false, true, true]);
@@ -118,7 +126,7 @@ test("the times of segments outlast a crash, and are read again only if their fi
     await fill(log, 2);
     await cluster.advance(1000);
   }
-  const times = await coreOf(node).replica.times.of(1);
+  const times = await done(cluster, coreOf(node).replica.times.of(1));
   expect(times).toHaveLength(5);
   for (const { endOffset, latestMs } of times) {
     expect((await log.read(endOffset - 1)).timestampMs).toBe(latestMs);
@@ -129,14 +137,13 @@ test("the times of segments outlast a crash, and are read again only if their fi
     node.crash();
     await node.restart();
     const counting = countingReads(diskOf(node), (path) => path.startsWith("logs/"));
-    const asked = coreOf(node).replica.times.of(1);
+    expect(await done(cluster, coreOf(node).replica.times.of(1))).toEqual(times);
     await cluster.advance(2000);
-    expect(await asked).toEqual(times);
     expect(counting.bytes() > 0).toBe(isDamaged);
   }
   await client.deleteLog("events");
   await cluster.advance(2000);
-  expect(await diskOf(node).list("times")).toEqual([]);
+  expect(await done(cluster, diskOf(node).list("times"))).toEqual([]);
 });
 
 test("appends, commits and jobs don't list the segments of their log", async () => {
