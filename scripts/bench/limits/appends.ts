@@ -104,7 +104,8 @@ const limits: readonly Limit[] = [
     name: "Produce: 65 535 headers",
     run: async (stage) => produceUnary(stage, 1, { headers: mostHeaders() }),
   },
-  { name: "Produce: 4096 calls", run: async (stage) => produceUnary(stage, 4096, {}) },
+  // The limit of 4096 includes the calls of other nodes.
+  { name: "Produce: 4000 calls", run: async (stage) => produceUnary(stage, 4000, {}) },
   { name: "ProduceStream: 16 384 records", run: async (stage) => produceStreams(stage, 1, 16_384) },
   { name: "ProduceStream: 1024 streams", run: async (stage) => produceStreams(stage, 1024, 4) },
   {

@@ -62,6 +62,8 @@ export const patienceMs = 300_000;
 const patience = ["--request-timeout-ms", String(patienceMs)];
 /** Work in the background, such as indexing, has this long to show after the last answer. */
 const afterMs = 700;
+/** A connection that is replaced would count twice for a moment, and could exceed the limit. */
+const agentOptions = { keepAlive: true, maxFreeSockets: Infinity };
 const probe = pathToFileURL(join(import.meta.dirname, "turn-probe.mjs")).href;
 
 export class Stage {
@@ -69,7 +71,7 @@ export class Stage {
   readonly #flags: readonly string[];
   readonly #done = new Set<Step>();
   readonly #ids = new Map<string, number>();
-  #agent = new Agent({ keepAlive: true });
+  #agent = new Agent(agentOptions);
   #clients: LogClient[] = [];
   #gateway: { readonly run: Run; readonly url: string } | undefined;
   /** Where HTTP requests go, if not to the leader. */
@@ -231,7 +233,7 @@ export class Stage {
     for (const client of this.#clients) client.close();
     this.#clients = [];
     this.#agent.destroy();
-    this.#agent = new Agent({ keepAlive: true });
+    this.#agent = new Agent(agentOptions);
   }
 
   async close(): Promise<void> {
