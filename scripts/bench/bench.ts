@@ -2,7 +2,7 @@
  * `npm run bench`: measures how fast three real nodes on this machine acknowledge records, and how
  * fast the machine itself is. docs/internals/performance.md explains the results.
  *
- * Except for limits and queues, it has no pass or fail: a figure is valid only for its machine.
+ * Only limits, growth and queues can pass or fail. Other figures are valid only for their machine.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -25,9 +25,10 @@ import { startAll, startNames, startOne } from "./points/starts.js";
 import type { Start } from "./points/starts.js";
 import { compareBullmq, redisMissing, redisVersion } from "./queues/bullmq.js";
 import { tryQueues } from "./queues/try-queues.js";
-import { growLoads, growLog, growthTable } from "./sizes/growth.js";
+import { tryGrowth } from "./sizes/growth/try-growth.js";
 import { compareLogs } from "./sizes/many-logs.js";
 import { watchMemory } from "./sizes/memory.js";
+import { growLoads, growLog, growthTable } from "./sizes/tenfold.js";
 
 const root = join(import.meta.dirname, "..", "..");
 const peerPrograms = {
@@ -99,8 +100,9 @@ function describePeer({ peer }: BenchOptions): string | undefined {
 }
 
 async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
-  const { records, logs, isGrowth, within, timing, runInMs, peer } = options;
+  const { records, logs, isTenfold, within, timing, runInMs, peer } = options;
   if (options.isLimits) return tryLimits(options, say);
+  if (options.isGrowth) return tryGrowth(options, say);
   if (options.isKafka) return compareKcat(options, say);
   if (options.isQueues) return tryQueues(options, say);
   if (peer === "nats" || peer === "redis") return comparePeer(peer, options, say);
@@ -117,7 +119,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
   if (records !== undefined) {
     return withStage({ within }, async ({ cluster }) => watchMemory(cluster, records));
   }
-  if (isGrowth) {
+  if (isTenfold) {
     const sizes = await withStage({ within }, async ({ cluster }) => {
       await runIn(cluster, runInMs);
       return growLoads(cluster, timing, say);
@@ -125,7 +127,7 @@ async function measureWanted(options: BenchOptions, say: Say): Promise<object> {
     const log = await growLog({ flags: nodeFlags, within }, say);
     const rows = [...sizes, ...log];
     say(["", ...growthTable(rows)].join("\n"));
-    return { growth: rows };
+    return { tenfold: rows };
   }
   if (logs === undefined) return measureAll(options, say);
   return withStage({ within }, async ({ cluster }) => {

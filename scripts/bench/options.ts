@@ -18,7 +18,10 @@ const help = `npm run bench -- [options]
   --quick          measure fewer points, in rounds of 1 s
   --records N      instead, append N records of 128 B, 1024 in flight, and report the memory
   --logs N         instead, compare N named logs with one
-  --growth         instead, compare the usual sizes with ten times as much
+  --tenfold        instead, compare the usual loads with ten times as much
+  --growth         instead, measure the costs of large logs, and fail if one misses its aim
+  --sizes N,N      with --growth: the records in a log (default 500000,5000000)
+  --segments N,N   with --growth: the segments of a log (default 1000,10000)
   --limits         instead, try each documented limit, and fail if one stalls a node
   --queues         instead, try work queues (--only kills, --only delayed), and fail at a miss
   --jobs N         jobs for each measurement (default 100000, with --peer bullmq 20000)
@@ -28,12 +31,41 @@ const help = `npm run bench -- [options]
   --warm-up N      run each round for N seconds before it is measured (default 1.5)
   --run-in N       put the nodes under load for N seconds before the first point (default 25)
   --window N       divide the records in flight into N batches (default 2)
-  --only TEXT      measure only points or limits whose names contain TEXT ("128 B", "http,sse")
+  --only TEXT      measure only points or rows whose names contain TEXT ("128 B", "http,sse")
   --within DIR     directory for the nodes' data (default: the temporary one; --limits: /dev/shm)
   --no-build       use the existing dist directory
 `;
 
 const peers = ["etcd", "nats", "redis", "bullmq"] as const;
+
+const flags = {
+  json: { type: "boolean", default: false },
+  peer: { type: "string" },
+  against: { type: "string" },
+  rounds: { type: "string" },
+  quick: { type: "boolean", default: false },
+  "no-build": { type: "boolean", default: false },
+  records: { type: "string" },
+  logs: { type: "string" },
+  tenfold: { type: "boolean", default: false },
+  growth: { type: "boolean", default: false },
+  sizes: { type: "string", default: "500000,5000000" },
+  segments: { type: "string", default: "1000,10000" },
+  limits: { type: "boolean", default: false },
+  kafka: { type: "boolean", default: false },
+  queues: { type: "boolean", default: false },
+  jobs: { type: "string" },
+  workers: { type: "string" },
+  delayed: { type: "string" },
+  seconds: { type: "string" },
+  "warm-up": { type: "string" },
+  "run-in": { type: "string" },
+  set: { type: "string", default: "usual" },
+  window: { type: "string" },
+  only: { type: "string" },
+  within: { type: "string" },
+  help: { type: "boolean", default: false },
+} as const;
 
 export interface BenchOptions {
   readonly isJson: boolean;
@@ -45,7 +77,10 @@ export interface BenchOptions {
   readonly rounds: number;
   readonly records: number | undefined;
   readonly logs: number | undefined;
+  readonly isTenfold: boolean;
   readonly isGrowth: boolean;
+  readonly sizes: readonly number[];
+  readonly segments: readonly number[];
   readonly isLimits: boolean;
   readonly isKafka: boolean;
   readonly isQueues: boolean;
@@ -66,33 +101,7 @@ export interface BenchOptions {
 
 /** @returns The help if it is wanted. @throws Error if an option is unknown or wrong. */
 export function readOptions(): BenchOptions | string {
-  const { values } = parseArgs({
-    options: {
-      json: { type: "boolean", default: false },
-      peer: { type: "string" },
-      against: { type: "string" },
-      rounds: { type: "string" },
-      quick: { type: "boolean", default: false },
-      "no-build": { type: "boolean", default: false },
-      records: { type: "string" },
-      logs: { type: "string" },
-      growth: { type: "boolean", default: false },
-      limits: { type: "boolean", default: false },
-      kafka: { type: "boolean", default: false },
-      queues: { type: "boolean", default: false },
-      jobs: { type: "string" },
-      workers: { type: "string" },
-      delayed: { type: "string" },
-      seconds: { type: "string" },
-      "warm-up": { type: "string" },
-      "run-in": { type: "string" },
-      set: { type: "string", default: "usual" },
-      window: { type: "string" },
-      only: { type: "string" },
-      within: { type: "string" },
-      help: { type: "boolean", default: false },
-    },
-  });
+  const { values } = parseArgs({ options: flags });
   if (values.help) return help;
   const peer = peers.find((name) => name === values.peer);
   if (peer !== values.peer) throw new Error(`--peer must be one of ${peers.join(", ")}`);
@@ -108,7 +117,10 @@ export function readOptions(): BenchOptions | string {
     rounds: numberOf(values.rounds) ?? roundCount,
     records: numberOf(values.records),
     logs: numberOf(values.logs),
+    isTenfold: values.tenfold,
     isGrowth: values.growth,
+    sizes: countsOf("--sizes", values.sizes),
+    segments: countsOf("--segments", values.segments),
     isLimits: values.limits,
     isKafka: values.kafka,
     isQueues: values.queues,
@@ -125,6 +137,11 @@ export function readOptions(): BenchOptions | string {
     // The limits are measured in processor time, so they needn't wait for a disk.
     within: values.within ?? (values.limits ? "/dev/shm" : tmpdir()),
   };
+}
+
+function countsOf(flag: string, text: string): number[] {
+  if (/^[1-9]\d*(,[1-9]\d*)*$/.test(text)) return text.split(",").map(Number);
+  throw new Error(`${flag} must be whole numbers with commas in between`);
 }
 
 function numberOf(text: string | undefined): number | undefined {

@@ -1,0 +1,127 @@
+/**
+ * The processor time of single calls in a log with many segments, compared with one that has ten.
+ * Each log has a node of its own, and the nodes take turns.
+ *
+ * 10 000 real segments would take at least 10 GiB. So these have one record each: while a node is
+ * stopped, the segment size in its checkpoint is changed (docs/reference/formats.md).
+ */
+import { EventEmitter, once } from "node:events";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+
+import { Level } from "level";
+
+import type { Client } from "../../../../src/index.js";
+import type { NodeProcess } from "../../../../test/support/cluster/harness.js";
+import { median } from "../../../../test/support/cluster/poll.js";
+import { mebibyte } from "../../limits/stage.js";
+import { usageOf } from "../../machine/usage.js";
+import type { BenchOptions } from "../../options.js";
+import { filesIn, restart, startNodes } from "./nodes.js";
+import type { Nodes } from "./nodes.js";
+import { spaced } from "./trial.js";
+import type { Figure, Row, Trial } from "./trial.js";
+
+const fewSegments = 10;
+const [roundCount, callCount] = [7, 150];
+/** The same as with few segments, give or take the noise. */
+const aim = { most: 1.2 };
+
+/** One call that can be repeated. */
+interface Caller {
+  call(): Promise<unknown>;
+  close?(): Promise<unknown>;
+}
+
+const kinds: readonly (Row & { open(client: Client): Promise<Caller> })[] = [
+  {
+    name: "an append, processor time ÷ that with 10 segments",
+    aim,
+    open: async (client) => ({ call: async () => client.produce("x") }),
+  },
+  {
+    name: "an append and a commit, processor time ÷ that with 10 segments",
+    aim,
+    open: async (client) => {
+      const start = await client.endOffset();
+      const loop = client.consume({ cursor: "reader", start, follow: true });
+      const records = loop[Symbol.asyncIterator]();
+      const call = async (): Promise<void> => {
+        const [next] = await Promise.all([records.next(), client.produce("x")]);
+        if (next.done === true) throw new Error("The loop has ended.");
+        await next.value.commit();
+      };
+      return { call, close: async () => records.return?.() };
+    },
+  },
+  {
+    name: "a job, processor time ÷ that with 10 segments",
+    aim,
+    open: async (client) => {
+      const jobs = new EventEmitter();
+      const worker = client.queue("workers", { from: "latest" }).work(() => void jobs.emit("job"));
+      await worker.ready;
+      const call = async () => Promise.all([once(jobs, "job"), client.produce("x")]);
+      return { call, close: async () => worker.close() };
+    },
+  },
+];
+
+async function restartWithSegmentBytes(node: NodeProcess, segmentBytes: number): Promise<void> {
+  await node.terminate();
+  const checkpoint = new Level(join(node.dataDir, "checkpoint"), { compression: false });
+  const meta = JSON.parse((await checkpoint.get("meta")).slice(8)) as object;
+  const json = JSON.stringify({ ...meta, segmentBytes });
+  await checkpoint.put("meta", crc32(json).toString(16).padStart(8, "0") + json);
+  await checkpoint.close();
+  await restart(node);
+}
+
+async function makeSegments({ node, client }: Nodes, count: number): Promise<void> {
+  await restartWithSegmentBytes(node, 1);
+  // Appends at the same time could share a frame, and so a segment.
+  for (let at = 0; at < count; at += 1) await client.produce("x");
+  await restartWithSegmentBytes(node, 64 * mebibyte);
+  const found = filesIn(node, "log").filter(({ name }) => name.endsWith(".log")).length;
+  if (found !== count) throw new Error(`The log has ${found} segments instead of ${count}.`);
+}
+
+/** @returns For each node, the median of its microseconds for one call. */
+async function costsOf(sides: readonly Nodes[], kind: (typeof kinds)[number]): Promise<number[]> {
+  const turns = await Promise.all(
+    sides.map(async ({ node, client }) => {
+      return { pid: node.pid, caller: await kind.open(client), costs: new Array<number>() };
+    }),
+  );
+  for (let round = 0; round < roundCount; round += 1) {
+    for (const { pid, caller, costs } of turns) {
+      const before = usageOf(pid).cpuMicroseconds;
+      for (let nth = 0; nth < callCount; nth += 1) await caller.call();
+      costs.push((usageOf(pid).cpuMicroseconds - before) / callCount);
+    }
+  }
+  for (const { caller } of turns) await caller.close?.();
+  return turns.map(({ costs }) => median(costs));
+}
+
+async function* measure({ segments, within }: BenchOptions): AsyncIterable<Figure> {
+  const sides: Nodes[] = [];
+  try {
+    for (const count of [fewSegments, ...segments]) {
+      const nodes = await startNodes({ within });
+      sides.push(nodes);
+      await makeSegments(nodes, count);
+    }
+    for (const row of kinds) {
+      const [few = NaN, ...many] = await costsOf(sides, row);
+      for (const [at, cost] of many.entries()) {
+        const size = `${spaced(segments[at] ?? NaN)} segments`;
+        yield { row, size, value: cost / few, detail: `${spaced(cost)} and ${spaced(few)} µs` };
+      }
+    }
+  } finally {
+    await Promise.all(sides.map(async (nodes) => nodes[Symbol.asyncDispose]()));
+  }
+}
+
+export const segmentTrial: Trial = { rows: kinds, measure };

@@ -1,0 +1,90 @@
+/**
+ * `npm run bench -- --growth`: measures costs that must stay low while a log grows, and compares
+ * each with its aim. To add a cost, add a trial.
+ */
+import { inspect } from "node:util";
+
+import { markdownTable } from "../../markdown-table.js";
+import type { BenchOptions } from "../../options.js";
+import { clientTrials } from "./client-memory.js";
+import { compressionTrials } from "./compression.js";
+import { kafkaTrial } from "./kafka.js";
+import { keyTrials } from "./keys.js";
+import { plainLogTrial } from "./plain-log.js";
+import { segmentTrial } from "./segments.js";
+import { spaced } from "./trial.js";
+import type { Figure, Row } from "./trial.js";
+
+const trials = [
+  ...keyTrials,
+  plainLogTrial,
+  ...clientTrials,
+  segmentTrial,
+  ...compressionTrials,
+  kafkaTrial,
+];
+
+/** Undefined if there is no figure. */
+function isMet({ row: { aim }, value }: Figure): boolean | undefined {
+  if (value === undefined) return undefined;
+  return "most" in aim ? value <= aim.most : value >= aim.least;
+}
+
+function short(value: number): string {
+  return value >= 100 ? spaced(value) : String(Number(value.toPrecision(3)));
+}
+
+function cellsOf(figure: Figure) {
+  const { row, size = "", value, detail = "" } = figure;
+  return {
+    row: row.name,
+    size,
+    figure: value === undefined ? "–" : short(value),
+    aim: "most" in row.aim ? `≤ ${short(row.aim.most)}` : `≥ ${short(row.aim.least)}`,
+    met: value === undefined ? "–" : isMet(figure) === true ? "yes" : "NO",
+    detail,
+  };
+}
+
+/** Sets the exit code to 1 if a row misses its aim, or if a trial fails. */
+export async function tryGrowth(
+  options: BenchOptions,
+  say: (line: string) => void,
+): Promise<object> {
+  const { only = "" } = options;
+  const isWanted = ({ name }: Row): boolean =>
+    only.split("|").some((text) => name.toLowerCase().includes(text));
+  const wanted = trials.filter(({ rows }) => rows.some(isWanted));
+  if (wanted.length === 0) throw new Error(`No row has "${only}" in its name.`);
+  const figures: Figure[] = [];
+  for (const trial of wanted) {
+    try {
+      for await (const figure of trial.measure(options)) {
+        if (!isWanted(figure.row)) continue;
+        figures.push(figure);
+        say(Object.values(cellsOf(figure)).filter(Boolean).join("; "));
+      }
+    } catch (error) {
+      process.stderr.write(`${trial.rows.find(isWanted)?.name}: FAILED: ${inspect(error)}\n`);
+      process.exitCode = 1;
+    }
+  }
+  const rows = wanted.flatMap((trial) => trial.rows);
+  figures.sort((one, other) => rows.indexOf(one.row) - rows.indexOf(other.row));
+  const columns = (["row", "size", "figure", "aim", "met", "detail"] as const).map((title) => ({
+    title,
+    of: (figure: Figure) => cellsOf(figure)[title],
+    isText: title !== "figure" && title !== "aim",
+  }));
+  say(["", ...markdownTable(columns, figures)].join("\n"));
+  const missed = figures.filter((figure) => isMet(figure) === false);
+  if (missed.length > 0) {
+    say(`\n${missed.length} of ${figures.length} figures miss their aim.`);
+    process.exitCode = 1;
+  }
+  const growth = figures.map((figure) => {
+    const { row, ...measured } = figure;
+    return { name: row.name, aim: row.aim, ...measured, isMet: isMet(figure) };
+  });
+  return { growth };
+}
