@@ -27,6 +27,8 @@ export interface JsonVisitor {
 }
 
 const stepBytes = 32 * 1024;
+/** A visitor may decode each name and value, which takes much longer than to scan it. */
+const stepVisits = 1024;
 /** The cost of a step, in the units of `WorkBudget`. */
 const stepWork = 200;
 
@@ -59,6 +61,7 @@ class Scan {
   #fault: JsonFault["kind"] | undefined;
   #line = 1;
   #lineStart = 0;
+  #visitCount = 0;
 
   constructor(bytes: Buffer, visitor: JsonVisitor | undefined) {
     this.#bytes = bytes;
@@ -69,7 +72,8 @@ class Scan {
   /** @returns True if there is more to do. */
   step(): boolean {
     const stop = Math.min(this.#bytes.length, this.#at + stepBytes);
-    while (this.#at < stop) {
+    this.#visitCount = 0;
+    while (this.#at < stop && this.#visitCount < stepVisits) {
       if (this.#isInString ? this.#string(stop) : this.#token()) continue;
       this.#fault ??= "syntax";
       return false;
@@ -161,8 +165,9 @@ class Scan {
   #ended(what: keyof JsonVisitor): true {
     const depth = this.#closers.length;
     this.#next = what === "name" ? "colon" : "comma";
-    if (depth === 1 || depth === 2) {
-      this.#visitor?.[what](depth, this.#compact, this.#starts[depth] ?? 0, this.#length);
+    if (this.#visitor !== undefined && (depth === 1 || depth === 2)) {
+      this.#visitCount += 1;
+      this.#visitor[what](depth, this.#compact, this.#starts[depth] ?? 0, this.#length);
     }
     return true;
   }

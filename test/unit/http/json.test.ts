@@ -27,6 +27,11 @@ function valuesOf(text: string, count = 1): string[] {
   return recordsIn(finish(parsed(text)).request.records, count).map(({ value }) => String(value));
 }
 
+test("a step decodes at most 1024 short headers", () => {
+  const headers = Object.fromEntries(Array.from({ length: 20 * 1024 }, (_, at) => [at, ""]));
+  expect([...parsed(JSON.stringify({ message: "", headers }))].length).toBeGreaterThan(20);
+});
+
 describe("the depth", () => {
   test("may be 64 levels, but not 65", () => {
     expect(scanned("[".repeat(64) + "]".repeat(64))).toBeTypeOf("string");
