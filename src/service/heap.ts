@@ -43,9 +43,17 @@ export class Heap<Item> {
     items[at] = item;
   }
 
-  /** The first item that is current. */
-  peek(): Item | undefined {
-    while (this.#items.length > 0 && !this.#isCurrent(this.#items[0] as Item)) this.pop();
+  /**
+   * The first item that is current.
+   *
+   * @param dropMax After it has dropped this many outdated items, it returns the next, which may be
+   *   outdated too.
+   */
+  peek(dropMax = Infinity): Item | undefined {
+    for (let left = dropMax; left > 0 && this.#items.length > 0; left -= 1) {
+      if (this.#isCurrent(this.#items[0] as Item)) break;
+      this.pop();
+    }
     return this.#items[0];
   }
 

@@ -30,6 +30,8 @@ export interface RunnerParts {
 const openMax = 1000;
 /** The cost of a run, in the units of `WorkBudget`. */
 const runWork = 5;
+/** Replaced and deleted schedules are dropped in steps of this many, each with this cost. */
+const [dropMax, dropWork] = [256, 64];
 const retryMs = 1000;
 /** The time may be corrected, above all just after an election. So the runner looks this often. */
 const lookMs = { least: 1000, most: 60_000 };
@@ -77,7 +79,8 @@ export class Runner {
 
   /** The schedule that has been due for longest; undefined if none is due. */
   get oldestDue(): ScheduleRow | undefined {
-    let oldest = this.#coming.peek();
+    const first = this.#coming.peek(dropMax);
+    let oldest = first !== undefined && this.#isCurrent(first) ? first : undefined;
     for (const row of this.#open)
       if (row.nextMs < (oldest?.nextMs ?? Infinity) && this.#isCurrent(row)) oldest = row;
     return oldest !== undefined && oldest.nextMs <= this.#parts.replica.nowMs()
@@ -108,7 +111,16 @@ export class Runner {
     if (offsetMs < this.#offsetMs - toleranceMs) void this.#moveBack();
     this.#offsetMs = offsetMs;
     this.#isLooking = true;
-    for (let row = this.#coming.peek(); row !== undefined; row = this.#coming.peek()) {
+    for (
+      let row = this.#coming.peek(dropMax);
+      row !== undefined;
+      row = this.#coming.peek(dropMax)
+    ) {
+      if (!this.#isCurrent(row)) {
+        await replica.budget.lane("schedules").take(dropWork);
+        if (this.#signal.aborted) return;
+        continue;
+      }
       const nowMs = replica.nowMs();
       if (row.nextMs > nowMs || this.#open.size >= openMax) break;
       this.#coming.pop();

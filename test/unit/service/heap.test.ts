@@ -23,3 +23,11 @@ test("drops outdated items that never come first", () => {
   expect(heap.peek()).toBeUndefined();
   expect(checks).toBeLessThan(100);
 });
+
+test("drops only as many outdated items at once as the caller allows", () => {
+  let currentFrom = 0;
+  const heap = new Heap<number>(Number, (item) => item >= currentFrom);
+  for (let item = 0; item < 1000; item += 1) heap.push(item);
+  currentFrom = 250;
+  expect([1, 2, 3, 4].map(() => heap.peek(100))).toEqual([100, 200, 250, 250]);
+});

@@ -44,6 +44,20 @@ test("each planned time has one record, with the schedule's name as its key", as
   ]);
 });
 
+test("a schedule runs after hundreds that were due before it have been deleted", async () => {
+  const { cluster, core, run, put, planned } = await start();
+  const names = Array.from({ length: 600 }, (_, at) => `gone-${at}`);
+  const { schedules } = core();
+  const value = Buffer.from("tick");
+  await run(
+    Promise.all(names.map(async (name) => schedules.put({ log, name, value, everyMs: 5000 }))),
+  );
+  const { nextMs } = (await put({ everyMs: 6000 })).schedule;
+  await run(Promise.all(names.map(async (name) => schedules.delete({ log, name }))));
+  await cluster.advance(7000);
+  expect(await planned()).toEqual([nextMs]);
+});
+
 test("a declaration moves the next run only if its rule is new", async () => {
   const { cluster, core, put } = await start();
   const { nextMs } = (await put({ everyMs: hourMs })).schedule;
