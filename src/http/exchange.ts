@@ -31,7 +31,7 @@ export class ClientGoneError extends Error {
 }
 
 /** Thousands of clients may go at once, and a new error for each would be slow. */
-const clientGone = new ClientGoneError();
+export const clientGone = new ClientGoneError();
 
 /** The error for streams and for waiting requests when the node stops. */
 export function stopping(): ProglogError {
@@ -265,11 +265,17 @@ export class Exchange {
   /**
    * Marks the exchange as over. The HTTP server calls this, because a pipelined answer whose turn
    * hasn't come emits no event when its connection closes.
+   *
+   * @param turn The listeners are called once this resolves. By default, they are called at once.
    */
-  markClosed(): void {
+  markClosed(turn?: Promise<void>): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    for (const listener of this.#whenClosed.splice(0)) listener();
+    const tell = (): void => {
+      for (const listener of this.#whenClosed.splice(0)) listener();
+    };
+    if (turn === undefined) tell();
+    else void turn.then(tell);
   }
 
   /** Cuts the connection, so that the client can't mistake a partial answer for a complete one. */

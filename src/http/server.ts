@@ -127,7 +127,8 @@ export class HttpServer {
       if (this.#connections.size >= options.connectionsMax) this.#makeRoom();
       socket.once("close", () => {
         this.#connections.delete(socket);
-        for (const exchange of exchanges) exchange.markClosed();
+        // Thousands of connections may close at once, and each has a stream or a wait to end.
+        for (const exchange of exchanges) exchange.markClosed(this.#host.callLane.take(callWork));
       });
     });
     server.on("request", (request, response) => {

@@ -13,7 +13,7 @@ import type { RangeStart } from "../../service/api.js";
 import { offsetAt, streamTo } from "../../service/records/search.js";
 import { batchesOf, Round } from "../../service/records/tails.js";
 import type { Delivery } from "../../service/records/tails.js";
-import { ClientGoneError, stopping } from "../exchange.js";
+import { clientGone, stopping } from "../exchange.js";
 import type { Exchange } from "../exchange.js";
 import { integer } from "../openapi/description.js";
 import { invalid } from "../request/json-body.js";
@@ -93,7 +93,7 @@ export async function serveStream(exchange: Exchange, type: StreamType): Promise
     streams.delete(stop);
     exchange.signal.removeEventListener("abort", gone);
     // Abort first, because `return()` doesn't resolve while the generator waits for records.
-    stop.abort(new ClientGoneError());
+    stop.abort(clientGone);
     await batches.return().catch(() => undefined);
   }
 }
