@@ -55,24 +55,30 @@ export class Retention {
 
   /** False if a check can find nothing, so a test's cluster needn't make it on time. */
   get #mayTrim(): boolean {
-    const { replica, options } = this.#parts;
+    const { replica } = this.#parts;
     if (!replica.isLeader) return false;
     return replica.logTable.all().some((log) => {
-      const { retentionBytes, retentionMs } = { ...options, ...replica.logTable.settingsOf(log) };
+      const { retentionBytes, retentionMs } = this.#keptBy(log);
       return retentionBytes !== 0 || retentionMs !== 0;
     });
   }
 
+  /** Takes only two fields. Copying whole rows would be a long step with 10 000 logs. */
+  #keptBy(log: number): Kept {
+    const { replica, options } = this.#parts;
+    const { retentionBytes = options.retentionBytes, retentionMs = options.retentionMs } =
+      replica.logTable.settingsOf(log) ?? options;
+    return { log, retentionBytes, retentionMs };
+  }
+
   async #look(): Promise<void> {
-    const { replica, trims, options, logger } = this.#parts;
+    const { replica, trims, logger } = this.#parts;
     replica.retryRemoval();
     if (!replica.isLeader) return;
     const settings = new Map(
       replica.logTable.all().map((log) => [log, replica.logTable.settingsOf(log)]),
     );
-    const wanted = await trims.wanted(
-      Array.from(settings, ([log, set]) => ({ ...options, ...set, log })),
-    );
+    const wanted = await trims.wanted(Array.from(settings.keys(), (log) => this.#keptBy(log)));
     // A trim must not follow an entry that tells the cluster to keep the records.
     const trim = wanted.filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log));
     if (trim.length === 0 || !replica.isLeader || !replica.isLogTableSettled) return;
