@@ -75,14 +75,14 @@ export const consumeCommand: ProglogCommand = {
   usage: "consume",
   summary: "Print records",
   examples: [
-    ["proglog consume", "the whole log, a record per line"],
+    ["proglog consume", "the log, a record per line"],
     ["proglog consume --from -10 --follow", "the last ten, then new ones"],
-    ["proglog consume --from 42 --limit 1 --json", "record 42 with its key and headers"],
+    ["proglog consume --from 42 --limit 1 --json", "record 42 with key and headers"],
     ["proglog consume --from 42 --limit 1 --raw", "only the bytes of record 42"],
     ["proglog consume --key order-7", "only the records with this key"],
-    ["proglog consume --contains ada --from -1h", "search the values of the last hour"],
+    ["proglog consume --contains ada --from -1h", "search the last hour"],
     ["proglog consume --topic orders --json", "all partitions of a topic"],
-    ["proglog consume --cursor mails --exclusive -f", "one of several readers at a time"],
+    ["proglog consume --cursor mails --exclusive -f", "one reader at a time"],
   ],
   addFlags: (yargs: Argv) =>
     yargs

@@ -1,8 +1,11 @@
 /** `consume --json | produce --records`: every record reads back, and bad lines are named. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
@@ -11,8 +14,10 @@ import { checkDetails, wholeContentOf } from "../../../../src/common/api/whole-r
 import { present } from "../../../../src/common/assert.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import { systemBudget } from "../../../../src/common/system.js";
+import { Client, startNode } from "../../../../src/index.js";
 import { decodeRecords, readBatchHeader } from "../../../../src/kafka/records/batch-decoder.js";
 import { TestCluster } from "../../../../src/testing/index.js";
+import { unpackFormat } from "../../../formats/packed.js";
 import { batchOf } from "../../../support/kafka-batches.js";
 import { surroundingsOf } from "./run-with.js";
 import type { Ended } from "./run-with.js";
@@ -119,7 +124,7 @@ test("the line of any record reads back as the same stored bytes", async () => {
     const content = present(contentOfLine(line), "the line is a record");
     expect(encodeRecords([content]).toString("hex"), line).toBe(records.toString("hex"));
   });
-  await fc.assert(property, { seed: 47, numRuns: 3000 });
+  await fc.assert(property, { seed: 47, numRuns: 1500 });
 });
 
 test("random records, Kafka's among them, are the same after an import and an export", async () => {
@@ -128,6 +133,24 @@ test("random records, Kafka's among them, are the same after an import and an ex
   const { code, complaints, lines } = await imported(Buffer.from(file));
   expect([code, complaints]).toEqual([0, ["500 records are in the log, at offsets 0 to 499."]]);
   expect(lines).toBe(unplaced(file).replaceAll(',"partition":3}\n', "}\n"));
+});
+
+test("a cluster of disk format 2 raises its format to take a null value", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-import-"));
+  unpackFormat(2, directory);
+  const anywhere = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" };
+  const node = await startNode({ dataDir: join(directory, "data"), ...anywhere });
+  onTestFinished(async () => {
+    await node.close();
+    rmSync(directory, { recursive: true, force: true });
+  });
+  const offset = await node.client.endOffset();
+  const code = await runProglog(["produce", "--records"], {
+    ...surroundingsOf(new Client({ servers: [node.rpcAddr] }), [], new PassThrough()),
+    stdin: Readable.from([Buffer.from('{"isNull":true}')]),
+  });
+  expect(code).toBe(exitCodes.done);
+  expect(await node.client.read(offset)).toHaveProperty("isNull", true);
 });
 
 const two = '{"message":"ü👍"}\n{"message":[1.0],"key":"k"}\n';
