@@ -7,7 +7,8 @@ import { parseDuration } from "../../agent/options/duration.js";
 import { parseTimestamp } from "../../common/api/time-text.js";
 
 /** What `parseTime` takes, for help and errors. */
-export const timeForms = `a time such as -1h, 2026-01-31, "2026-01-31 12:00" or 2026-01-31T12:00:00Z`;
+export const timeForms =
+  'a time such as -1h, 2026-01-31, "2026-01-31 12:00" or 2026-01-31T12:00:00Z';
 
 const timePattern =
   /^(\d{4}-\d\d-\d\d)(?:[Tt ](\d\d:\d\d)(:\d\d(?:\.\d{1,9})?)?([Zz]|[+-]\d\d:\d\d)?)?$/;
