@@ -27,7 +27,7 @@ import { StateMachine } from "../../machine/state-machine.js";
 import type { Configuration, Member } from "../../raft/index.js";
 import { inputOf } from "../../replica/applier.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
-import { keysDirectory } from "../../replica/key-indexes.js";
+import { keysDirectory } from "../../replica/indexes/key-indexes.js";
 import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";

@@ -13,7 +13,7 @@ import {
   valuePosition,
 } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import { recordTime } from "../../common/record-time.js";
+import { recordTime } from "../../storage/record-time.js";
 import { batchAt, batchAttributes, batchVersion } from "./batch-layout.js";
 import { signedBytes, Sink, Source } from "./bytes.js";
 import { crc32c } from "./crc32c.js";

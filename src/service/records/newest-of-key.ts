@@ -1,4 +1,8 @@
-/** Finds where the newest records of a key start, for a read with `last`. */
+/**
+ * Finds where the newest records of a key start, for a read with `last`.
+ *
+ * It reads only the index, from its newest part backwards, so the key's history costs nothing.
+ */
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
@@ -18,8 +22,7 @@ interface IndexWait {
 }
 
 /**
- * Returns the offset of the first of the key's `last` records in a range, or the range's end. It
- * reads only the index, from its newest part backwards, so the key's history costs nothing.
+ * Returns the offset of the first of the key's `last` records in a range, or the range's end.
  *
  * @throws ProglogError `unavailable` if the index doesn't reach the end of the range in time.
  */
@@ -36,8 +39,6 @@ export async function startOfNewest(
       const end = await waitFor(clock, index.reach(range.to), limits);
       if (end === "aborted") break;
       if (end === "timeout") throw stillIndexing(index.to, range.to);
-      // The log has been deleted.
-      if (index.to < range.to) break;
     }
     const offsets = await index.newest(key, last, range);
     if (offsets !== undefined) return offsets[0] ?? range.to;

@@ -19,7 +19,7 @@
 import { crc32 } from "node:zlib";
 
 import { assert } from "../../common/assert.js";
-import { crc32After } from "../../common/crc32-after.js";
+import { crc32After } from "../crc32-after.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { RecordBatch } from "../../common/record.js";

@@ -157,8 +157,16 @@ export class KeyIndex {
     await this.#following;
   }
 
-  /** Like `follow`, but it ends at an offset, even if the log keeps growing. */
+  /**
+   * Like `follow`, but it ends at an offset, even if the log keeps growing. It may end too early,
+   * so the caller must check `to`.
+   *
+   * @throws ProglogError `unavailable` if the log doesn't reach the offset any more.
+   */
   async reach(offset: number): Promise<void> {
+    if (offset > this.#parts.log.endOffset) {
+      throw new ProglogError("unavailable", "The log is being deleted or replaced. Retry.");
+    }
     let reached = (): void => undefined;
     try {
       await new Promise<void>((resolve, reject) => {

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { encodeRecords } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
 import { WorkBudget } from "../../../src/common/work-budget.js";
-import { KeyIndexes, keysDirectory } from "../../../src/replica/key-indexes.js";
-import type { KeyIndexesParts } from "../../../src/replica/key-indexes.js";
+import { KeyIndexes, keysDirectory } from "../../../src/replica/indexes/key-indexes.js";
+import type { KeyIndexesParts } from "../../../src/replica/indexes/key-indexes.js";
 import { countingOpenFiles, manualClock, quickDisk, settled } from "../storage/simulated.js";
 
 const records = encodeRecords([{ key: "a", value: Buffer.from("x") }]);

@@ -5,17 +5,17 @@
  * An index is built in the background, and never delays an append. It stays open as long as its log
  * keeps it, so that no record is read twice. All indexes share limits on memory and on open files.
  */
-import { setRoutineTimer } from "../common/clock.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { ConcurrencyLimit } from "../common/concurrency-limit.js";
-import { ProglogError } from "../common/errors.js";
-import type { WorkBudget } from "../common/work-budget.js";
-import type { RecordBatch } from "../common/record.js";
-import type { Logger } from "../observability/logger.js";
-import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { KeyIndex } from "../storage/keys/key-index.js";
-import { OpenRuns } from "../storage/keys/key-run.js";
+import { setRoutineTimer } from "../../common/clock.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { ProglogError } from "../../common/errors.js";
+import type { WorkBudget } from "../../common/work-budget.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { Logger } from "../../observability/logger.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { KeyIndex } from "../../storage/keys/key-index.js";
+import { OpenRuns } from "../../storage/keys/key-run.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
@@ -102,17 +102,17 @@ export class KeyIndexes {
   }
 
   /**
-   * Completes the indexes that lack records, one after the other, lets unused ones rest, and deletes
-   * those whose log no longer keeps an index.
+   * Completes the indexes that lack records, one after the other, lets unused ones rest, and
+   * deletes those whose log no longer keeps an index.
    */
   async #look(): Promise<void> {
     const { disk } = this.#parts;
     this.#stored ??= new Set((await disk.list(keysDirectory)).map(Number));
     const stored = this.#stored;
-    const kept = new Set(this.#parts.kept());
+    const { keeps } = this.#parts;
     const nowMs = this.#parts.clock.now();
     for (const [log, opened] of this.#opened) {
-      if (!kept.has(log)) {
+      if (!keeps(log)) {
         this.#opened.delete(log);
         await opened.index.close();
         stored.add(log);
@@ -124,7 +124,7 @@ export class KeyIndexes {
       }
     }
     for (const log of stored) {
-      if (kept.has(log) || this.#opened.has(log)) continue;
+      if (keeps(log) || this.#opened.has(log)) continue;
       await disk.removeTree(directoryOf(log));
       stored.delete(log);
       this.#complete.delete(log);
@@ -136,7 +136,9 @@ export class KeyIndexes {
     }
     await this.#shrink();
     // The short ones first, so that they don't wait for an index that takes minutes.
-    const lacking = [...kept].filter((log) => !this.#complete.has(log) || this.#lagOf(log) > 0);
+    const lacking = this.#parts
+      .kept()
+      .filter((log) => !this.#complete.has(log) || this.#lagOf(log) > 0);
     const lags = new Map(lacking.map((log) => [log, this.#lagOf(log)]));
     for (const [log, lag] of [...lags].sort(([, one], [, other]) => one - other)) {
       if (this.#isClosed || this.#memoryCount > 2 * this.#memoryMax) return;

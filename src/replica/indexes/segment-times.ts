@@ -13,18 +13,18 @@
  */
 import { crc32 } from "node:zlib";
 
-import { setRoutineTimer } from "../common/clock.js";
-import type { Clock, Timer } from "../common/clock.js";
-import { latestTimeOf } from "../common/record-time.js";
-import type { RecordBatch } from "../common/record.js";
-import type { WorkBudget } from "../common/work-budget.js";
-import type { Logger } from "../observability/logger.js";
-import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
-import type { SegmentRef } from "../storage/commit-log/segment.js";
-import { isTrimmedError } from "../storage/commit-log/trimmed.js";
-import { readWholeFile, removeIfThere, replaceFile } from "../storage/disk/disk.js";
-import type { Disk } from "../storage/disk/disk.js";
-import { RateLimit } from "./rate-limit.js";
+import { setRoutineTimer } from "../../common/clock.js";
+import type { Clock, Timer } from "../../common/clock.js";
+import { latestTimeOf } from "../../storage/record-time.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { WorkBudget } from "../../common/work-budget.js";
+import type { Logger } from "../../observability/logger.js";
+import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
+import { readWholeFile, removeIfThere, replaceFile } from "../../storage/disk/disk.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { RateLimit } from "../rate-limit.js";
 
 export interface SegmentTimesParts {
   readonly disk: Disk;

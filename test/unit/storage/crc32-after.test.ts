@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 
 import { expect, test } from "vitest";
 
-import { crc32After } from "../../../src/common/crc32-after.js";
+import { crc32After } from "../../../src/storage/crc32-after.js";
 
 test.each([0, 1, 4095, 4096, 65_537, 2 ** 24 - 1])("continues over %i bytes", (length) => {
   const bytes = Buffer.alloc(length, "proglog");

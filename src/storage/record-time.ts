@@ -10,8 +10,8 @@ import {
   recordTimeBytes,
   timeAt,
   valuePosition,
-} from "./record.js";
-import type { RecordBatch } from "./record.js";
+} from "../common/record.js";
+import type { RecordBatch } from "../common/record.js";
 
 const { hasTime } = recordAttributes;
 
