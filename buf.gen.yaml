@@ -1,6 +1,7 @@
 version: v2
 plugins:
-  - local: [node, node_modules/ts-proto/protoc-gen-ts_proto]
+  # scripts/tools.ts puts it in the path.
+  - local: protoc-gen-ts_proto
     out: src/gen
     # Of google/rpc/error_details.proto, errors use only ErrorInfo and RetryInfo.
     exclude_types:

@@ -19,11 +19,13 @@ import { dirname, join, relative } from "node:path";
 
 import { assetsModule, assetsPath } from "./dashboard.js";
 import { descriptorsModule, descriptorsPath } from "./descriptors.js";
+import { useTools } from "./tools.js";
 
 /** The content of files by their path. A file without content must not exist. */
 type Files = Iterable<readonly [path: string, content: string | Buffer | undefined]>;
 
 const isCheck = process.argv.includes("--check");
+const tools = await useTools();
 
 function filesUnder(directory: string): string[] {
   return readdirSync(directory, { recursive: true, withFileTypes: true })
@@ -32,7 +34,7 @@ function filesUnder(directory: string): string[] {
 }
 
 function buf(...words: readonly string[]): void {
-  execFileSync(process.execPath, ["node_modules/@bufbuild/buf/bin/buf", ...words], {
+  execFileSync(process.execPath, [join(tools, "@bufbuild/buf/bin/buf"), ...words], {
     stdio: "inherit",
   });
 }

@@ -4,6 +4,8 @@
  */
 import { spawnSync } from "node:child_process";
 
+import { useTools } from "./tools.js";
+
 const checks = [
   "eslint . --max-warnings 0",
   "prettier --check --log-level warn .",
@@ -13,6 +15,7 @@ const checks = [
 ];
 const fixes = ["tsx scripts/gen.ts", "eslint . --fix", "prettier --write --log-level warn ."];
 
+await useTools();
 for (const command of process.argv.includes("--fix") ? fixes : checks) {
   if (spawnSync(command, { shell: true, stdio: "inherit" }).status === 0) continue;
   process.stderr.write(`This command failed: ${command}\n`);

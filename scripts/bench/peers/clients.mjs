@@ -2,6 +2,8 @@
  * The usual Node.js clients of NATS and Redis, behind the methods of proglog's client that the
  * benchmark calls. Each keeps as many appends in flight as proglog's `ready()` allows.
  */
+import { loadPeerPackage } from "./load-package.mjs";
+
 const waitingMax = 4096;
 /** How many records a reader asks for at once. */
 const pageRecords = 4096;
@@ -34,7 +36,7 @@ function producer(append) {
 export const clients = {
   /** nats.ts has created the stream. */
   async nats(servers) {
-    const { connect } = await import("nats");
+    const { connect } = loadPeerPackage("nats");
     const connection = await connect({ servers, ignoreClusterUpdates: true, noAsyncTraces: true });
     const jetstream = connection.jetstream({ timeout: 30_000 });
     return {
@@ -58,7 +60,7 @@ export const clients = {
   },
 
   async redis([server]) {
-    const { Redis } = await import("ioredis");
+    const { Redis } = loadPeerPackage("ioredis");
     const redis = new Redis(`redis://${server}`, { enableAutoPipelining: true });
     return {
       ...producer((value) => redis.xadd(stream, "*", "v", value)),

@@ -1,5 +1,6 @@
 /** Starts NATS or Redis on free ports of 127.0.0.1, for a comparison of the clients' points. */
 import { mkdtempSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 
 import { until } from "../../../test/support/cluster/poll.js";
@@ -7,6 +8,7 @@ import { freePort } from "../../../test/support/cluster/ports.js";
 import { ClientProcess } from "../loads/client-process.js";
 import type { ClusterPids } from "../points/measure.js";
 import type { ClientStage } from "../points/stage.js";
+import { usePeerPackages } from "./packages.js";
 import { Server } from "./server.js";
 
 interface Started {
@@ -22,6 +24,7 @@ export async function withPeer<T>(
   within: string,
   run: (stage: ClientStage) => Promise<T>,
 ): Promise<T> {
+  await usePeerPackages();
   const directory = mkdtempSync(join(within, `${system}-`));
   const servers: Server[] = [];
   const launch: Launch = async (...args) => {
@@ -75,16 +78,27 @@ async function startNats(directory: string, launch: Launch): Promise<Started> {
   return { address: leader.address, pids: { leader: leader.pid, followers } };
 }
 
+/** What `createStream` uses of the package `nats`, whose own types aren't installed. */
+interface Nats {
+  readonly connect: (options: object) => Promise<{
+    jetstreamManager(options: object): Promise<{
+      streams: { add(settings: object): Promise<{ cluster?: { leader?: string } }> };
+    }>;
+    close(): Promise<void>;
+  }>;
+}
+
 /** @returns The name of the stream's leader. */
 async function createStream(servers: string[]): Promise<string> {
-  const { connect, StorageType } = await import("nats");
+  const load = createRequire(await usePeerPackages());
+  const { connect } = load("nats") as Nats;
   const connection = await connect({ servers, ignoreClusterUpdates: true });
   try {
     return await until("JetStream to create a stream", async () => {
       const { streams } = await connection.jetstreamManager({ timeout: 1000 });
       const { cluster } = await streams.add({
         name: "bench",
-        storage: StorageType.File,
+        storage: "file",
         num_replicas: 3,
       });
       return cluster?.leader;

@@ -10,6 +10,7 @@ import { median } from "../../../test/support/cluster/poll.js";
 import { freePort } from "../../../test/support/cluster/ports.js";
 import { markdownTable } from "../markdown-table.js";
 import type { BenchOptions } from "../options.js";
+import { usePeerPackages } from "../peers/packages.js";
 import { QueueProcess, createQueue, serversOf, tell } from "./queue-process.js";
 
 export const redisMissing =
@@ -84,6 +85,7 @@ export async function compareBullmq(
   { jobs = 20_000, rounds }: BenchOptions,
   say: (line: string) => void,
 ): Promise<object> {
+  await usePeerPackages();
   await (await createQueue(cluster)).close();
   const [own, peer] = await withRedis(cluster.directory, async (redisPort) => {
     const ours = new Side("proglog", new QueueProcess(serversOf(cluster)));

@@ -8,6 +8,8 @@ import { openSync, writeSync } from "node:fs";
 import { performance } from "node:perf_hooks";
 import { setTimeout as pause } from "node:timers/promises";
 
+import { loadPeerPackage } from "../peers/load-package.mjs";
+
 const place = JSON.parse(process.argv[2]);
 const batchJobs = 1000;
 const batchesAtOnce = 4;
@@ -26,7 +28,7 @@ async function openProglog() {
 }
 
 async function openBullmq() {
-  const { Queue, Worker } = await import("bullmq");
+  const { Queue, Worker } = loadPeerPackage("bullmq");
   const connection = { host: "127.0.0.1", port: place.redisPort };
   const queue = new Queue("bench", { connection, defaultJobOptions: { removeOnComplete: true } });
   await queue.waitUntilReady();
