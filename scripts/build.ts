@@ -8,7 +8,7 @@
  *   dist/THIRD-PARTY-LICENSES.txt  the licences of what is bundled
  *
  * Invariant: a package in `dependencies` is never bundled, so that users can audit and replace it.
- * Development dependencies that the code imports are bundled (ADR-0026).
+ * Development dependencies that the code imports are bundled (ADR-0026, ADR-0046).
  *
  * The build doesn't check types, so that it's quick. `npm run types` does.
  */
