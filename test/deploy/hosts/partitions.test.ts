@@ -3,6 +3,7 @@
  * majority goes on, and the other acknowledges nothing. At the end, all nodes have every
  * acknowledged record, in one order.
  */
+import { randomBytes } from "node:crypto";
 import { performance } from "node:perf_hooks";
 
 import { afterAll, expect } from "vitest";
@@ -200,14 +201,16 @@ hostTest("writes go on through slow, congested links", ["network"], async () => 
     // Three of the four followers are slow, so a quorum needs at least one of them.
     for (const at of slowed) await network.slow(at, 128);
     try {
+      // On a busy machine, the small records don't fill the links. This one is larger than what a
+      // link lets through at once, so its packets must wait on any machine.
+      await until("a large record to be acknowledged", async () => {
+        const value = randomBytes(9000).toString("base64");
+        return (await workload.writeOnce("large", value)) ? true : undefined;
+      });
       const start = performance.now();
       await workload.untilMore(100, 60_000);
-      // A slow machine sends so little that the links may not have delayed a packet yet. So wait
-      // until they have.
-      const delayed = await until("packets to be late", async () => {
-        const count = await network.delayedCount();
-        return count > 0 ? count : undefined;
-      });
+      const delayed = await network.delayedCount();
+      expect(delayed).toBeGreaterThan(0);
       report(`100 writes in ${Math.round(performance.now() - start)} ms, ${delayed} packets late`);
     } finally {
       for (const at of slowed) await network.slow(at, undefined);

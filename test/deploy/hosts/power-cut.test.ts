@@ -11,13 +11,13 @@ import { performance } from "node:perf_hooks";
 import { expect } from "vitest";
 
 import { handOver } from "../../support/cluster/members.js";
-import { report } from "../../support/cluster/poll.js";
+import { briefly, report } from "../../support/cluster/poll.js";
 import { anyOf, Workload } from "../../support/cluster/workload.js";
 import { DiskCluster } from "./disk-cluster.js";
 import { hostTest } from "./requirements.js";
 
 const rounds = Number(process.env["PROGLOG_POWER_ROUNDS"] ?? 3);
-const testTimeoutMs = 120_000 + rounds * 30_000;
+const testTimeoutMs = 180_000 + rounds * 90_000;
 
 /**
  * With files this small, a new file, a checkpoint and the removal of an old file come every few
@@ -83,6 +83,7 @@ class Reigns {
         const status = await node.status(1_000).catch(() => undefined);
         if (status?.leader?.name === node.name) this.termByNode.set(node.name, status.term);
       }
+      await briefly();
     }
   }
 }

@@ -73,7 +73,7 @@ export function hostTest(
   name: string,
   needs: readonly Need[],
   body: () => Promise<void>,
-  timeoutMs = 180_000,
+  timeoutMs = 300_000,
 ): void {
   test(name, { timeout: timeoutMs }, async (context) => {
     for (const need of needs) {

@@ -24,10 +24,12 @@ function copyProject(project: string): void {
 
 async function useCluster(wine: Wine, project: string): Promise<void> {
   const cluster = wine.start(project, wine.node, "bin/proglog-node.js", "cluster", "--nodes", "3");
-  const announced = await until("the cluster's announcement", () => {
+  const announcement = async (): Promise<string | undefined> => {
     const output = cluster.output();
-    return Promise.resolve(/Ctrl-C stops|proglog-node: /.test(output) ? output : undefined);
-  });
+    return /Ctrl-C stops|proglog-node: /.test(output) ? output : undefined;
+  };
+  // Under Wine, four processes need much processor time to start.
+  const announced = await until("the cluster's announcement", announcement, { timeoutMs: 300_000 });
   expect(announced).toContain("3 of 3 nodes vote");
   writeFileSync(join(project, "append.txt"), /curl -L.*/.exec(announced)?.[0] ?? "");
   await wine.run(project, wine.node, "program.mjs");

@@ -82,6 +82,16 @@ export async function briefly(ms = 20): Promise<void> {
   await pause(ms);
 }
 
+/**
+ * How much longer a client in the background rests after a request that took this long.
+ *
+ * Slow answers mean a busy machine. A client that kept its pace would take the processors from the
+ * nodes that the test waits for. As requests take longer, a fault still finds some under way.
+ */
+export function givingWayMs(tookMs: number): number {
+  return Math.min(100, 2 * Math.max(0, tookMs - 3));
+}
+
 /** The median. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);

@@ -14,7 +14,7 @@ import type { AppendAttempt, FinalLog, HeldRecord } from "../../simulation/histo
 import type { NodeProcess, TestCluster } from "./harness.js";
 import { ask, produce, readAll } from "./http-client.js";
 import type { Page } from "./http-client.js";
-import { briefly, deadlineMs, until } from "./poll.js";
+import { briefly, deadlineMs, givingWayMs, until } from "./poll.js";
 
 let workloadCount = 0;
 
@@ -29,6 +29,8 @@ export class Workload {
   readonly #loops: Promise<void>[] = [];
   #isOver = false;
   #acknowledgedCount = 0;
+  /** How many calls of `untilMore` are waiting. */
+  #waitCount = 0;
 
   /**
    * @param valueBytes Minimum length of each value.
@@ -55,6 +57,7 @@ export class Workload {
   /** Waits until this many more writes have been acknowledged. */
   async untilMore(count: number, timeoutMs = deadlineMs): Promise<void> {
     const goal = this.#acknowledgedCount + count;
+    this.#waitCount += 1;
     await until(
       `${count} more acknowledged writes`,
       async () => {
@@ -62,7 +65,29 @@ export class Workload {
         throw new Error(`${this.#acknowledgedCount} of ${goal}`);
       },
       { timeoutMs },
-    );
+    ).finally(() => (this.#waitCount -= 1));
+  }
+
+  /**
+   * Posts one value to a random node, and records the answer.
+   *
+   * @param value No other write may have it.
+   * @returns True if it was acknowledged.
+   */
+  async writeOnce(client: string, value: string): Promise<boolean> {
+    const begun = { client, values: [value], invokedAt: performance.now() };
+    const attempt = this.#recorder.beginAppend(begun);
+    const result = await produce(anyOf(this.#cluster.nodes).httpUrl, value);
+    const returnedAt = performance.now();
+    if (result.kind === "acknowledged") {
+      this.#acknowledgedCount += 1;
+      const outcome = { type: "ok", offset: result.offset } as const;
+      this.#recorder.endAppend(attempt, { returnedAt, outcome });
+      return true;
+    }
+    this.#recorder.endAppend(attempt, { returnedAt, outcome: { type: result.kind } });
+    this.refusals.set(result.why, (this.refusals.get(result.why) ?? 0) + 1);
+    return false;
   }
 
   /** Lets writers and readers finish their current requests. */
@@ -95,24 +120,16 @@ export class Workload {
   }
 
   async #write(writer: number): Promise<void> {
+    let failedInRow = 0;
     for (let count = 0; !this.#isOver; count += 1) {
-      const node = anyOf(this.#cluster.nodes);
       const value = `${this.#prefix}-${writer}-${count}`.padEnd(this.#valueBytes, ".");
-      const client = `writer-${writer}`;
-      const begun = { client, values: [value], invokedAt: performance.now() };
-      const attempt = this.#recorder.beginAppend(begun);
-      const result = await produce(node.httpUrl, value);
-      const returnedAt = performance.now();
-      if (result.kind === "acknowledged") {
-        this.#acknowledgedCount += 1;
-        const outcome = { type: "ok", offset: result.offset } as const;
-        this.#recorder.endAppend(attempt, { returnedAt, outcome });
-        if (this.#restMs > 0) await briefly(this.#restMs);
-        continue;
+      const start = performance.now();
+      failedInRow = (await this.writeOnce(`writer-${writer}`, value)) ? 0 : failedInRow + 1;
+      // While the cluster is down, attempts only slow down the nodes that are starting.
+      if (failedInRow > 0) await briefly(20 * Math.min(failedInRow, 8));
+      else if (this.#restMs > 0) {
+        await briefly(this.#restMs + this.#givingWayMs(performance.now() - start));
       }
-      this.#recorder.endAppend(attempt, { returnedAt, outcome: { type: result.kind } });
-      this.refusals.set(result.why, (this.refusals.get(result.why) ?? 0) + 1);
-      await briefly();
     }
   }
 
@@ -135,8 +152,14 @@ export class Workload {
           this.#recorder.read({ ...read, from: offset, result });
         }
       }
-      await briefly();
+      await briefly(20 + this.#givingWayMs(returnedAt - invokedAt));
     }
+  }
+
+  /** Clients keep their pace if the test waits for their writes, wants no rests, or fills files. */
+  #givingWayMs(tookMs: number): number {
+    const keepsPace = this.#waitCount > 0 || this.#restMs === 0 || this.#valueBytes > 0;
+    return keepsPace ? 0 : givingWayMs(tookMs);
   }
 }
 
