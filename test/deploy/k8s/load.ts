@@ -10,7 +10,7 @@ import { performance } from "node:perf_hooks";
 import { expect } from "vitest";
 
 import { produce, readAll } from "../../support/cluster/http-client.js";
-import { briefly, until } from "../../support/cluster/poll.js";
+import { briefly, givingWayMs, until } from "../../support/cluster/poll.js";
 
 const restMs = 100;
 
@@ -32,8 +32,9 @@ export class Load {
     this.longestGapMs = 0;
     this.#loops = Array.from({ length: writerCount }, async () => {
       while (!this.#isOver) {
+        const start = performance.now();
         await this.#append(url);
-        await briefly(restMs);
+        await briefly(restMs + givingWayMs(performance.now() - start));
       }
     });
   }

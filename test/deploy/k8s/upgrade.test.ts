@@ -76,7 +76,8 @@ describe("while a pod is down", () => {
     const resume = { updateStrategy: "RollingUpdate" };
     await expect(namespace.upgrade(resume)).rejects.toThrow(`aren't ready: ${setName}-0.`);
     expect(await release.ids()).toEqual(before);
-    await namespace.kubectl("delete", "pod", `${setName}-0`);
+    // kubectl can wait forever if the successor, which has the same name, comes very quickly.
+    await namespace.kubectl("delete", "pod", `${setName}-0`, "--wait=false");
     await until("the first pod to be back", async () =>
       (await namespace.statefulSet()).status.availableReplicas === 3 ? true : undefined,
     );
