@@ -163,6 +163,7 @@ export default tseslint.config(
       "eslint.config.js",
       "scripts/ci-reporter.ts",
       "scripts/stuck-reporter.ts",
+      "scripts/time-reporter.ts",
     ],
     rules: { "no-restricted-syntax": "off" },
   },

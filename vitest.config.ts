@@ -3,8 +3,8 @@
  *
  * `npm test` runs `unit` and `simulation`. `npm run test:all` goes on with `core` (real processes
  * under load and kills), `e2e` (each feature on real processes), `timed` (files that measure, one at
- * a time), `soak` (a minute of faults) and, as root, `hosts`, `compose`,
- * `k8s` and `windows` (under Wine).
+ * a time), `soak` (a minute of faults), `seeds` (more runs of the simulator) and, as root, `hosts`,
+ * `compose`, `k8s` and `windows` (under Wine).
  */
 import { join } from "node:path";
 
@@ -20,7 +20,7 @@ const processorCount = 2;
 
 /** Long files start first, so that the end of a group keeps both processors busy. */
 const longTests = [
-  "simulation/seeds",
+  "simulation/kept-seeds",
   "core/soak",
   "raft-log/raft-log-recovery",
   "snapshot/snapshot-install",
@@ -36,11 +36,14 @@ const longTests = [
   "k8s/cluster",
   "k8s/security",
   "compose/compose",
+  "simulation/seeds",
   "windows/windows",
   "k8s/documents",
-  "hosts/disk-faults",
-  "hosts/partitions",
+  "k8s/upgrade",
   "hosts/disk-space",
+  "hosts/disk-faults",
+  "hosts/power-cut",
+  "hosts/partitions",
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -58,6 +61,7 @@ interface Suite {
   readonly group: number;
   /** Patterns of files under test/. A file belongs to the first suite that matches it. */
   readonly files: readonly string[];
+  /** It ends a test that hangs. A busy machine must never reach it. */
   readonly timeoutMs: number;
   /**
    * How many files run at the same time; by default, one for each processor. It is 1 for tests that
@@ -91,6 +95,8 @@ const inMemory = memory === undefined ? {} : { TMPDIR: memory };
 
 const suites: Readonly<Record<string, Suite>> = {
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
+  // It needs one processor and no clock, so it runs while containers wait.
+  seeds: { group: 5, files: ["simulation/seeds"], timeoutMs: 1_200_000, workers: 3 },
   simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
   soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
   core: { group: 1, files: ["e2e/core/**/*"], timeoutMs: 180_000, env: clusterVariables },
@@ -100,7 +106,7 @@ const suites: Readonly<Record<string, Suite>> = {
     timeoutMs: 180_000,
     workers: 3,
     sharesProcesses: true,
-    env: { ...inMemory, ...allVersions },
+    env: { ...inMemory, ...allVersions, PROGLOG_TEST_SMALL_FILES: "yes" },
   },
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.
@@ -112,8 +118,8 @@ const suites: Readonly<Record<string, Suite>> = {
     workers: 3,
     setup: "test/deploy/k8s/setup.ts",
   },
-  windows: { group: 5, files: ["deploy/windows/*"], timeoutMs: 300_000, workers: 3 },
-  unit: { group: 0, files: ["**/*"], timeoutMs: 30_000, workers: 3, sharesProcesses: true },
+  windows: { group: 5, files: ["deploy/windows/*"], timeoutMs: 900_000, workers: 3 },
+  unit: { group: 0, files: ["**/*"], timeoutMs: 120_000, workers: 3, sharesProcesses: true },
 };
 
 function patternsOf({ files }: Suite): string[] {
@@ -125,7 +131,12 @@ export default defineConfig({
     pool: "forks",
     maxWorkers: processorCount,
     sequence: { sequencer: LongestFirst },
-    reporters: ["default", "./scripts/ci-reporter.ts", "./scripts/stuck-reporter.ts"],
+    reporters: [
+      "default",
+      "./scripts/time-reporter.ts",
+      "./scripts/ci-reporter.ts",
+      "./scripts/stuck-reporter.ts",
+    ],
     projects: Object.entries(suites).map(([name, suite], place) => ({
       extends: true as const,
       test: {

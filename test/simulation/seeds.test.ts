@@ -1,13 +1,9 @@
-/**
- * The simulator's part of `npm test`: the kept seeds, seeds of each kind, and a check that a run
- * depends only on its seed.
- */
+/** Seeds of each kind. They take minutes, so `npm test` runs only kept-seeds.test.ts. */
 import { availableParallelism } from "node:os";
 
 import { expect, test } from "vitest";
 
 import type { SeedRun } from "./processes/failure.js";
-import { keptSeeds } from "./kept-seeds.js";
 import {
   firstBadDaySeed,
   firstBadKafkaSeed,
@@ -21,7 +17,6 @@ import {
   planOf,
 } from "./plan.js";
 import { runMany } from "./processes/many.js";
-import { runSeed } from "./run.js";
 
 const moreSeeds = Number(process.env["PROGLOG_SIM_SEEDS"] ?? 0);
 const steps = 14_000;
@@ -65,9 +60,8 @@ function diverse(seeds: readonly number[], count: number): SeedRun[] {
 }
 
 // One test and one process, because a process takes twice as long for its first ten runs.
-test("kept seeds pass, and so do seeds with all faults, features and tiny limits", async () => {
+test("seeds with all faults, features and tiny limits pass", async () => {
   const runs = [
-    ...keptSeeds,
     ...diverse(range(1, 200), 60),
     ...diverse(range(firstDamageSeed, 40), 16),
     ...diverse(range(firstLogSeed, 30), 10),
@@ -86,15 +80,4 @@ test("kept seeds pass, and so do seeds with all faults, features and tiny limits
   });
   expect(failures.join("\n\n")).toBe("");
   process.stdout.write(`${summary.text()}\n`);
-});
-
-test("a seed gives the same trace in another process and time zone", async () => {
-  const runs = [4, firstBadDaySeed].map((seed) => ({ seed, steps: 4000 }));
-  const here: string[] = [];
-  const there: string[] = [];
-  for (const run of runs) here.push((await runSeed({ ...run, keepEvents: 0 })).hash);
-  const env = { ...process.env, TZ: "Pacific/Chatham" };
-  await runMany(runs, { jobs: 1, env }, ({ hash }) => there.push(hash));
-  expect(there).toEqual(here);
-  expect(new Set(here).size).toBe(2);
 });

@@ -220,7 +220,7 @@ describe("the index of documents", () => {
 describe("the workflow", () => {
   test("tests with the command that the README names", () => {
     const command = "npm ci && npm test";
-    // It installs once, and checks the types between the two halves of the command.
+    // It installs once, and gets the tools between the two halves of the command.
     expect(read(".ci/run")).toMatch(/^ *npm ci$[^]*^tested "npm test"$/m);
     if (existsSync(join(root, "README.md"))) expect(read("README.md")).toContain(command);
   });

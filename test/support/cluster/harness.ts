@@ -43,6 +43,17 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
+/**
+ * A new node fills its first files of the Raft log with zeros, which takes a quarter of the
+ * processor time of its start. So the suite `e2e` uses smaller files, unless a flag says otherwise.
+ */
+function smallFiles(args: readonly string[]): Record<string, string> {
+  const isWanted = process.env["PROGLOG_TEST_SMALL_FILES"] !== undefined;
+  // A file must hold two records.
+  const hasOwnLimit = args.some((word) => word.startsWith("--max-record-bytes"));
+  return isWanted && !hasOwnLimit ? { PROGLOG_RAFT_LOG_FILE_BYTES: "4MiB" } : {};
+}
+
 const running = new Set<ChildProcess>();
 
 function killAll(): void {
@@ -176,7 +187,9 @@ export class NodeProcess {
   start(flags: readonly string[] = []): void {
     if (this.isRunning) throw new Error(`${this.name} is already running`);
     this.#isStopped = false;
-    this.#run = new Run([...this.args, ...flags], this.logPath, this.#launch);
+    const args = [...this.args, ...flags];
+    const env = { ...smallFiles(args), ...this.#launch.env };
+    this.#run = new Run(args, this.logPath, { ...this.#launch, env });
   }
 
   async kill9(): Promise<Exit> {

@@ -1,0 +1,67 @@
+/**
+ * Prints where the time of a test run goes: the seconds of each suite, and of the slowest files.
+ *
+ * Each suite also gets the share of the processors that nothing used, except for programs with a
+ * lowered priority. If that share is small, only less work makes the suite quicker.
+ */
+import { cpus } from "node:os";
+
+import type { Reporter, TestModule } from "vitest/node";
+
+const slowFileCount = 20;
+
+interface Moment {
+  readonly atMs: number;
+  /** Processor time since the machine started: all of it, and the part that was spare. */
+  readonly allMs: number;
+  readonly spareMs: number;
+}
+
+function now(): Moment {
+  let [allMs, spareMs] = [0, 0];
+  for (const { times } of cpus()) {
+    allMs += times.user + times.sys + times.irq + times.nice + times.idle;
+    spareMs += times.nice + times.idle;
+  }
+  return { atMs: performance.now(), allMs, spareMs };
+}
+
+function row(ms: number, text: string): string {
+  return `${(ms / 1000).toFixed(0).padStart(6)} s  ${text}`;
+}
+
+export default class TimeReporter implements Reporter {
+  /** When the first file of each suite started, and when the last one ended. */
+  readonly #suites = new Map<string, { readonly start: Moment; end: Moment }>();
+
+  onTestModuleStart({ project }: TestModule): void {
+    if (this.#suites.has(project.name)) return;
+    const start = now();
+    this.#suites.set(project.name, { start, end: start });
+  }
+
+  onTestModuleEnd({ project }: TestModule): void {
+    const suite = this.#suites.get(project.name);
+    if (suite !== undefined) suite.end = now();
+  }
+
+  onTestRunEnd(testModules: readonly TestModule[]): void {
+    if (testModules.length < 2) return;
+    const files = testModules
+      .map((file) => ({ name: file.relativeModuleId, ms: file.diagnostic().duration }))
+      .sort((one, other) => other.ms - one.ms)
+      .slice(0, slowFileCount);
+    const suites = Array.from(this.#suites, ([name, { start, end }]) => {
+      const spare = (end.spareMs - start.spareMs) / Math.max(1, end.allMs - start.allMs);
+      const text = `${name}, with ${Math.round(100 * spare)} % of the processors to spare`;
+      return row(end.atMs - start.atMs, text);
+    });
+    const lines = [
+      "The slowest files:",
+      ...files.map(({ name, ms }) => row(ms, name)),
+      "The suites, some of which run at the same time:",
+      ...suites,
+    ];
+    process.stdout.write(`${lines.join("\n")}\n`);
+  }
+}
