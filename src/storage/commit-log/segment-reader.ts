@@ -147,19 +147,15 @@ async function readFrom(
   bytesMax: number,
 ): Promise<RecordBatch[]> {
   const batches: RecordBatch[] = [];
-  let bytes = 0;
   let expected = offset;
   for await (const frame of segment.framesFrom(offset, bytesMax)) {
     const batch = batchOf(frame);
-    if (batches.length > 0 && bytes + batch.records.length > bytesMax) break;
     // The first frame may start before the offset. The others follow without gaps or repeats.
     if (batches.length > 0 ? batch.offset !== expected : batch.offset > expected) {
       throw new DamageError(segment.path, frame.position, `offset ${String(expected)} is missing`);
     }
     batches.push(batch);
-    bytes += batch.records.length;
     expected = batch.offset + batch.count;
-    if (bytes >= bytesMax) break;
   }
   if (batches.length === 0) {
     throw new DamageError(segment.path, segment.bytes, `offset ${String(offset)} is missing`);

@@ -55,6 +55,15 @@ export interface LocatedFrame {
   readonly bytes: Buffer;
 }
 
+/** How a segment's frames are read. */
+interface ReadPlan {
+  /** How many bytes to read at a position. A larger frame is read whole. */
+  readonly bytesAt: (position: number) => number;
+  /** False ends the read before a frame. */
+  readonly isWanted?: (header: FrameHeader) => boolean;
+  readonly isFresh?: boolean;
+}
+
 /** Bytes to read at once. */
 const readBytes = 256 * 1024;
 /** A reader that wants little gets this much at first. The index has a frame every 4 KiB. */
@@ -403,20 +412,31 @@ export class Segment {
   /**
    * Reads frames, starting with the one that contains the offset.
    *
-   * @param bytesWanted About how much the caller will read.
+   * @param bytesMax It ends before a further frame that would bring the records beyond this size.
    * @throws DamageError at the first frame that isn't what was written.
    */
   async *framesFrom(
     offset: number,
-    bytesWanted = readBytes,
+    bytesMax = Infinity,
   ): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
       const index = await this.#usableIndex();
+      let bytes = 0;
+      const plan: ReadPlan = {
+        // A read ends soon after the start of a frame, so that the next call reads little again.
+        bytesAt: (position) => {
+          const end = index.positionBelow(position + Math.min(readBytes, bytesMax - bytes));
+          return Math.max(0, end - position) + smallReadBytes;
+        },
+        isWanted: ({ bodyBytes }) => bytes === 0 || bytes + bodyBytes <= bytesMax,
+      };
       const from = index.floor(offset - this.baseOffset);
-      const stepBytes = Math.min(readBytes, bytesWanted + smallReadBytes);
-      for await (const frame of this.#frames(await this.file(), from, { stepBytes })) {
-        if (frame.header.key + frame.header.count > offset) yield frame;
+      for await (const frame of this.#frames(await this.file(), from, plan)) {
+        if (frame.header.key + frame.header.count <= offset) continue;
+        bytes += frame.header.bodyBytes;
+        yield frame;
+        if (bytes >= bytesMax) return;
       }
     } finally {
       this.#readerCount -= 1;
@@ -486,7 +506,10 @@ export class Segment {
   async *frames(from: number): AsyncGenerator<LocatedFrame, void, undefined> {
     this.#readerCount += 1;
     try {
-      yield* this.#frames(await this.file(), from, { stepBytes: readBytes, isFresh: from === 0 });
+      yield* this.#frames(await this.file(), from, {
+        bytesAt: () => readBytes,
+        isFresh: from === 0,
+      });
     } finally {
       this.#readerCount -= 1;
       this.#closeIfRetired();
@@ -496,22 +519,23 @@ export class Segment {
   async *#frames(
     file: DiskFile,
     from: number,
-    { stepBytes, isFresh }: { readonly stepBytes: number; readonly isFresh?: boolean },
+    { bytesAt, isWanted, isFresh }: ReadPlan,
   ): AsyncGenerator<LocatedFrame, void, undefined> {
     let chunk: Buffer = Buffer.alloc(0);
     let chunkPosition = from;
     let position = from;
     while (position < this.writtenBytes) {
       const at = position - chunkPosition;
-      const located = locate(chunk, at, position);
+      const header = readHeader(chunk, at);
+      if (header !== undefined && isWanted?.(header) === false) return;
+      const located = header && locate(chunk, at, { header, position });
       if (located !== undefined && this.#isOurs(located.header, chunk, at)) {
         yield located;
         position += located.bytes.length;
         continue;
       }
-      const header = readHeader(chunk, at);
       // At least the whole frame, if its header is known.
-      const wanted = Math.max(stepBytes, header === undefined ? 0 : frameBytesOf(header));
+      const wanted = Math.max(bytesAt(position), header === undefined ? 0 : frameBytesOf(header));
       if (
         located !== undefined ||
         chunk.length - at >= Math.min(wanted, this.writtenBytes - position)
@@ -546,9 +570,11 @@ export function isFrameOf({ log, baseOffset }: SegmentId, header: FrameHeader): 
 }
 
 /** The frame that starts at `at` in the chunk, if the chunk contains the whole frame. */
-function locate(chunk: Buffer, at: number, position: number): LocatedFrame | undefined {
-  const header = readHeader(chunk, at);
-  if (header === undefined) return undefined;
+function locate(
+  chunk: Buffer,
+  at: number,
+  { header, position }: Omit<LocatedFrame, "bytes">,
+): LocatedFrame | undefined {
   const end = at + frameBytesOf(header);
   if (end > chunk.length) return undefined;
   return { header, position, bytes: chunk.subarray(at, end) };

@@ -56,11 +56,20 @@ export class SparseIndex {
 
   /** Position of the last indexed frame at or before the offset, or 0 if there is none. */
   floor(relativeOffset: number): number {
+    return this.#positionUpTo(this.#offsets, relativeOffset);
+  }
+
+  /** Position of the last indexed frame that starts at or before a position, or 0. */
+  positionBelow(position: number): number {
+    return this.#positionUpTo(this.#positions, position);
+  }
+
+  #positionUpTo(values: Uint32Array, valueMax: number): number {
     let low = 0;
     let high = this.#count;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((this.#offsets[middle] ?? 0) <= relativeOffset) low = middle + 1;
+      if ((values[middle] ?? 0) <= valueMax) low = middle + 1;
       else high = middle;
     }
     return low === 0 ? 0 : (this.#positions[low - 1] ?? 0);

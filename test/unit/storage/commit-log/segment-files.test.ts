@@ -1,12 +1,22 @@
 /**
  * How segment files are created, completed and closed while readers use other segments.
  */
+import { crc32 } from "node:zlib";
+
 import { expect, test } from "vitest";
 
+import { encodeRecords } from "../../../../src/common/record.js";
 import type { CommitLog } from "../../../../src/storage/commit-log/commit-log.js";
 import { settledSegments } from "../settled-segments.js";
-import { countingOpenFiles, outcomeOf, quickDisk, settled, slowDisk } from "../simulated.js";
-import { add, openCommitLog, readAll, smallLog, uncached } from "./commit-log-bench.js";
+import {
+  countingOpenFiles,
+  countingReads,
+  outcomeOf,
+  quickDisk,
+  settled,
+  slowDisk,
+} from "../simulated.js";
+import { add, openCommitLog, readAll, smallLog, uncached, valueOf } from "./commit-log-bench.js";
 
 test("readers of old segments don't disturb a segment that is being completed", async () => {
   const disk = quickDisk();
@@ -139,3 +149,21 @@ test("files that many readers opened at once are closed again", async () => {
   await settled();
   expect(counted.openCount()).toBe(0);
 });
+
+test.each([1, 100, 600, 6000])(
+  "reads batches of %i records little more than once",
+  async (count) => {
+    const counting = countingReads(quickDisk(), (path) => path.endsWith(".log"));
+    const { log } = await openCommitLog(counting.disk, undefined, uncached);
+    const value = (offset: number) => ({ value: Buffer.from(valueOf(offset)) });
+    while (log.endOffset < 12_000) {
+      const records = encodeRecords(
+        Array.from({ length: count }, (_, at) => value(log.endOffset + at)),
+      );
+      log.append({ count, term: 1, timestampMs: 1, records, recordsCrc: crc32(records) }, 2 ** 30);
+    }
+    await log.sync();
+    expect(await readAll(log, 0, 256 * 1024)).toBe(12_000);
+    expect(counting.bytes() / log.bytes).toBeLessThan(1.15);
+  },
+);
