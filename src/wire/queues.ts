@@ -127,12 +127,12 @@ export function selectionToWire<Request extends api.JobSelection>(
 }
 
 export function selectionFromWire(wire: gen.ListJobsRequest): api.JobSelection {
-  const { state, offsets, key } = present(wire.selection, "selection");
+  const { state, offsets, key, hasFailed } = present(wire.selection, "selection");
   const selection = {
     state: oneOf(state, "state", "dead", "delayed", "waiting", "active", "any"),
     offsets: offsets?.items.map((offset) => offsetFrom(offset, "offsets")),
   };
-  return { ...present(wire.queue, "queue"), ...selection, key };
+  return { ...present(wire.queue, "queue"), ...selection, key, hasFailed };
 }
 
 export function statusToWire(job: api.JobStatus): gen.GetJobResponse {

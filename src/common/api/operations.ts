@@ -201,14 +201,14 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   deleteQueue: { ...write, subject: theQueue },
   takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
   settleJobs: ofWorker,
-  listJobs: { ...leaderRead, isNewer: hasNewerState },
+  listJobs: { ...leaderRead, isNewer: isNewerSelection },
   changeJobs: {
     ...write,
     isSlow: true,
     isBulk: true,
     subject: theJobs,
     ticketLog: ({ log }) => log,
-    isNewer: hasNewerState,
+    isNewer: isNewerSelection,
   },
   findJob: { ...leaderRead, isNewer: true, waitMs: ({ waitMs = 0 }) => waitMs },
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
@@ -243,8 +243,8 @@ function hasNewerSetting({ settings }: queue.PutQueueRequest): boolean {
   return Object.keys(newerQueueDefaults).some((name) => Reflect.get(settings, name) !== undefined);
 }
 
-function hasNewerState({ state }: queue.JobSelection): boolean {
-  return state !== "dead" && state !== "delayed";
+function isNewerSelection({ state, hasFailed }: queue.JobSelection): boolean {
+  return (state !== "dead" && state !== "delayed") || hasFailed !== undefined;
 }
 
 function theSchedule({ log, name }: schedule.InSchedule): string {

@@ -272,6 +272,8 @@ export interface JobSelection extends InQueue {
   readonly state: Exclude<JobStateName, "finished"> | "any";
   readonly offsets?: readonly number[] | undefined;
   readonly key?: string | undefined;
+  /** Among delayed jobs, true selects the retries, and false those that are planned for later. */
+  readonly hasFailed?: boolean | undefined;
 }
 
 export interface ListJobsRequest extends JobSelection {

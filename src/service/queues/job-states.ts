@@ -52,11 +52,14 @@ export function describeJob(dispatcher: Dispatcher, untried: ParkedJob): api.Job
 /** Those of the jobs that are in the selected state now. */
 export function inState(
   dispatcher: Dispatcher,
-  { state }: Pick<api.JobSelection, "state">,
+  { state, hasFailed }: Pick<api.JobSelection, "state" | "hasFailed">,
   offsets: readonly number[],
 ): number[] {
   const nowMs = dispatcher.parts.replica.nowMs();
+  const hasError = (offset: number): boolean =>
+    dispatcher.queue.jobs.parked(offset)?.error !== undefined;
   return offsets.filter((offset) => {
+    if (hasFailed !== undefined && hasFailed !== hasError(offset)) return false;
     const now = stateOf(dispatcher, offset, nowMs);
     return state === "any" ? now !== "finished" : now === state;
   });

@@ -963,7 +963,11 @@ export interface JobSelection {
   /** "dead" or "delayed". From release 0.4.0 on, also "waiting", "active" or "any". */
   state: string;
   offsets: Offsets | undefined;
-  key?: string | undefined;
+  key?:
+    | string
+    | undefined;
+  /** From release 0.4.0 on: only jobs with a failed attempt, or only those without one. */
+  hasFailed?: boolean | undefined;
 }
 
 export interface ListJobsRequest {
@@ -7007,7 +7011,7 @@ export const SettleJobsResponse: MessageFns<SettleJobsResponse> = {
 };
 
 function createBaseJobSelection(): JobSelection {
-  return { state: "", offsets: undefined, key: undefined };
+  return { state: "", offsets: undefined, key: undefined, hasFailed: undefined };
 }
 
 export const JobSelection: MessageFns<JobSelection> = {
@@ -7020,6 +7024,9 @@ export const JobSelection: MessageFns<JobSelection> = {
     }
     if (message.key !== undefined) {
       writer.uint32(26).string(message.key);
+    }
+    if (message.hasFailed !== undefined) {
+      writer.uint32(32).bool(message.hasFailed);
     }
     return writer;
   },
@@ -7059,6 +7066,14 @@ export const JobSelection: MessageFns<JobSelection> = {
             }
 
             message.key = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.hasFailed = reader.bool();
             continue;
           }
         }

@@ -52,6 +52,16 @@ describe("a job's state", () => {
     await expect(job(6)).rejects.toMatchObject({ code: "offset-out-of-range" });
   });
 
+  test("tells retries from jobs that are planned for later", async () => {
+    const { addOneOfEach, take, offsets, cancel } = await start();
+    await addOneOfEach();
+    await take();
+    expect(await offsets("delayed", { hasFailed: true })).toEqual([2]);
+    expect(await offsets("delayed", { hasFailed: false })).toEqual([4]);
+    expect(await cancel({ state: "delayed", hasFailed: true })).toBe(1);
+    expect(await offsets("delayed")).toEqual([4]);
+  });
+
   test("can be awaited until the job ends, the time is over, or the queue is deleted", async () => {
     const { cluster, run, queues, add, take, done, job } = await start();
     await add(null, null);
