@@ -97,36 +97,54 @@ const file: Route = {
   serve: (exchange, name) => sendAsset(exchange, name === pageName ? "" : name),
 };
 
+const rightsContent = json(
+  objectOf({
+    canWrite: { type: "boolean" },
+    reason: { type: ["string", "null"], description: "Why the caller may not write" },
+    canAdminister: { type: "boolean" },
+    adminReason: {
+      type: ["string", "null"],
+      description: "Why the caller may not create, change or delete the log",
+    },
+  }),
+);
+
 const rights: Route = {
   method: "GET",
   path: "/logs/{name}/rights",
   needs: "read",
   log: "named",
   operationId: "showRights",
-  summary: "Say whether the caller may write to a log, its cursors and its queues",
-  responses: {
-    200: {
-      description: "The answer. The log needn't exist",
-      content: json(
-        objectOf({
-          canWrite: { type: "boolean" },
-          reason: { type: ["string", "null"], description: "Why the caller may not write" },
-        }),
-      ),
-    },
-  },
-  serve(exchange, log) {
-    const reason = whyNoWrites(exchange, log);
-    exchange.sendJson(200, JSON.stringify({ canWrite: reason === null, reason }));
-  },
+  summary: "Say whether the caller may change a log, its records, its cursors and its queues",
+  responses: { 200: { description: "The answer. The log needn't exist", content: rightsContent } },
+  serve: (exchange, log) => sendRights(exchange, log),
 };
 
-export const dashboardRoutes: readonly Route[] = [page, file, rights];
+/** For the buttons that create something, before the user has named a log. */
+const anyRights: Route = {
+  method: "GET",
+  path: "/dashboard/rights",
+  needs: "read",
+  operationId: "showAnyRights",
+  summary: "Say whether the caller may change at least one log",
+  responses: { 200: { description: "The answer", content: rightsContent } },
+  serve: (exchange) => sendRights(exchange, undefined),
+};
 
-function whyNoWrites(exchange: Exchange, log: string): string | null {
+export const dashboardRoutes: readonly Route[] = [page, anyRights, file, rights];
+
+function sendRights(exchange: Exchange, log: string | undefined): void {
+  const reason = whyNot(exchange, "write", log);
+  const adminReason = whyNot(exchange, "admin", log);
+  const [canWrite, canAdminister] = [reason === null, adminReason === null];
+  exchange.sendJson(200, JSON.stringify({ canWrite, reason, canAdminister, adminReason }));
+}
+
+function whyNot(exchange: Exchange, right: "write" | "admin", log?: string): string | null {
   try {
-    const scope = exchange.scopeOf("write");
-    return scope.has(log) ? null : scope.denied("may not write to this log").message;
+    const scope = exchange.scopeOf(right);
+    if (log === undefined || scope.has(log)) return null;
+    return scope.denied(`may not ${right === "write" ? "write to" : "change"} this log`).message;
   } catch (error) {
     if (error instanceof ProglogError && error.code === "permission-denied") return error.message;
     throw error;

@@ -162,20 +162,29 @@ describe("GET /", () => {
   });
 });
 
-test("GET /logs/{name}/rights says why a caller may not write", async () => {
+test("GET /logs/{name}/rights says why a caller may not write or administer", async () => {
   const limited = { name: "shop", right: "write", token: "shop-token-for-tests", logs: ["shop*"] };
   const access = new Access({ tokens: [...accessContent.tokens, limited] });
   const gateway = await startGateway({}, undefined, access);
   const ask = async (log: string, headers: Record<string, string>): Promise<Response> =>
     call(gateway, `/logs/${log}/rights`, { headers });
-  const allowed = { canWrite: true, reason: null };
-  expect(await jsonOf(await ask("default", bearer("write")))).toEqual(allowed);
+  const allowed = { canWrite: true, reason: null, canAdminister: true, adminReason: null };
+  const writes = {
+    ...allowed,
+    canAdminister: false,
+    adminReason: expect.stringContaining("append, but not"),
+  };
+  expect(await jsonOf(await ask("default", bearer("admin")))).toEqual(allowed);
+  expect(await jsonOf(await ask("default", bearer("write")))).toEqual(writes);
   expect(await jsonOf(await ask("default", bearer("read")))).toEqual({
     canWrite: false,
     reason: "The token of reads may read, but not append.",
+    canAdminister: false,
+    adminReason: expect.stringContaining("may read, but not"),
   });
   const shop = { authorization: `Bearer ${limited.token}` };
-  expect(await jsonOf(await ask("shop-1", shop))).toEqual(allowed);
+  expect(await jsonOf(await ask("shop-1", shop))).toEqual(writes);
+  expect(await jsonOf(await call(gateway, "/dashboard/rights", { headers: shop }))).toEqual(writes);
   await expectProblem(await ask("default", shop), 403, "permission-denied");
   expect(await jsonOf(await call(await startGateway(), "/logs/any/rights"))).toEqual(allowed);
 });

@@ -15,6 +15,7 @@ const needs: Readonly<Record<string, Right>> = {
   "post /Data": "write",
   "post /data": "write",
   "post /dashboard/append": "write",
+  "get /dashboard/rights": "read",
   "get /Data/outcome": "write",
   "get /data/outcome": "write",
   "post /Data/outcome": "write",
