@@ -9,6 +9,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 
 import type { ClusterStatus } from "../../common/api/cluster-status.js";
+import { topicOf } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import { address, linkTo } from "./data/address.js";
 import { clockTime } from "./data/format.js";
@@ -22,10 +23,13 @@ import { useSignal } from "./data/signal.js";
 import { verdictOf } from "./data/verdict.js";
 import type { Verdict } from "./data/verdict.js";
 import { ClusterPage } from "./pages/cluster.js";
+import { GroupPage } from "./pages/group.js";
+import { GroupsPage } from "./pages/groups.js";
 import { LogPage } from "./pages/log.js";
 import { Overview } from "./pages/overview.js";
 import { QueuePage } from "./pages/queue.js";
 import { QueuesPage } from "./pages/queues.js";
+import { TopicPage } from "./pages/topic.js";
 import { Dialogs } from "./parts/actions.js";
 import { Chip, Heading, Spoken } from "./parts/basics.js";
 import { SignIn } from "./parts/sign-in.js";
@@ -34,6 +38,11 @@ import { SignIn } from "./parts/sign-in.js";
 const sections = [
   ["Logs", [], "M4 6h16M4 12h16M4 18h10"],
   ["Queues", ["queues"], "M3 8l9-4 9 4-9 4zM3 12.5l9 4 9-4M3 17l9 4 9-4"],
+  [
+    "Groups",
+    ["groups"],
+    "M9 5a3 3 0 100 6 3 3 0 000-6M3 20a6 6 0 0112 0M16 5.3a3 3 0 010 5.4M21 20a6 6 0 00-3-5.2",
+  ],
   ["Cluster", ["cluster"], "M4 4h16v7H4zM4 14h16v7H4zM8 7.5h.1M8 17.5h.1"],
 ] as const;
 
@@ -56,7 +65,7 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
   const shown = useRef(page);
   useEffect(() => {
     const state = isLost ? "No answer" : `${props.server}: ${verdict?.title ?? "Connecting"}`;
-    document.title = [state, ...path.slice(-1), "proglog"].join(" · ");
+    document.title = visible([state, ...path.slice(-1), "proglog"].join(" · "));
     if (shown.current === page) return;
     shown.current = page;
     main.current?.focus();
@@ -92,21 +101,27 @@ function Frame(props: { readonly server: string; readonly hasToken: boolean }): 
 
 function Page({ status }: { readonly status: ClusterStatus | undefined }): VNode {
   const { path } = address.value;
-  const [section, log, part, queue] = path;
-  // Two pages show the rate of all logs, and share its history.
+  const [section, name, part, queue] = path;
+  // Several pages need the rates of all logs, and share their history.
   const logs = usePoll<RatedLogs>(
     "logs",
-    async (round, before) => rated(await round.list<LogDescription>("logs"), before),
-    { hasRates: true, isPaused: log !== undefined || section === "queues" },
+    async (round, before) => rated(await round.list<LogDescription>(["logs"]), before),
+    { hasRates: true, isPaused: name !== undefined && section !== "groups" },
   );
-  if (log === undefined) {
-    if (section === undefined || section === "logs") return <Overview logs={logs} />;
-    if (section === "queues") return <QueuesPage />;
+  const all = logs.value?.logs ?? [];
+  const key = path.join("/");
+  if (name === undefined) {
+    if (section === undefined || section === "logs" || section === "topics")
+      return <Overview logs={logs} />;
+    if (section === "queues") return <QueuesPage logs={all} />;
+    if (section === "groups") return <GroupsPage logs={all} />;
     if (section === "cluster") return <ClusterPage status={status} logs={logs} />;
-  } else if (section === "logs") {
-    const key = path.join("/");
-    if (part === undefined) return <LogPage key={key} name={log} />;
-    if (part === "queues" && queue) return <QueuePage key={key} log={log} name={queue} />;
+  } else if (part === undefined) {
+    if (section === "logs") return <LogPage key={key} name={name} />;
+    if (section === "topics") return <TopicPage key={key} name={topicOf(name)} />;
+    if (section === "groups") return <GroupPage key={key} name={name} logs={all} />;
+  } else if (section === "logs" && part === "queues" && queue) {
+    return <QueuePage key={key} log={name} name={queue} />;
   }
   return <Heading title="There is no such page" above={[["Logs", linkTo([])]]} />;
 }
@@ -119,7 +134,7 @@ function Side(props: {
 }): VNode {
   const { path } = address.value;
   const { problem, atMs } = props.cluster;
-  const current = path[2] ?? (path[0] === "logs" ? undefined : path[0]);
+  const current = path[2] ?? (path[0] === "logs" || path[0] === "topics" ? undefined : path[0]);
   const old = atMs === undefined ? "No answer" : `As of ${clockTime(atMs)}`;
   return (
     <header>

@@ -131,7 +131,7 @@ describe.each(["node", "gateway"])("on a %s", (kind) => {
     const reason = "The token of reads may read, but not append.";
     const buttons = {
       "logs/secret/queues/senders": ["Pause", "Retry job 0", "Drop job 0", "Drop all dead jobs"],
-      "logs/secret/queues/senders?tab=delayed": ["Run job 4", "Run all delayed jobs"],
+      "logs/secret/queues/senders?tab=delayed": ["Run job 4", "Run all planned jobs"],
       "logs/secret?tab=cursors": ["Reset billing"],
       "logs/secret?append=1": ["Append"],
     };

@@ -112,7 +112,7 @@ describe("the overview", () => {
     stage.expectQuiet();
   });
 
-  test("searches, sorts and pages, and a reload keeps all that", async () => {
+  test("filters, sorts and pages, and a reload keeps all that", async () => {
     await Promise.all(Array.from({ length: 52 }, async (_, at) => stage.makeLog(`shop-${at}`)));
     // The node's pages are short, so that the dashboard has to ask for several.
     await page.route(/\/logs(\?|$)/, async (route) => {
@@ -121,7 +121,7 @@ describe("the overview", () => {
       await route.continue({ url: url.href });
     });
     await stage.open("");
-    await page.getByLabel("Search all logs").fill("SHOP");
+    await page.getByLabel("Filter all logs").fill("SHOP");
     await stage.press(stage.link("Name"));
     await stage.shows("tbody", /^shop-0\s[^]*shop-9\s[^]*shop-10\s/);
     await stage.shows("[aria-sort=ascending]", /^Name/);
@@ -131,7 +131,7 @@ describe("the overview", () => {
     await page.reload();
     await stage.shows("tbody", /^shop-1\s/);
     expect(await stage.texts("tbody th")).toEqual(["shop-1", "shop-0"]);
-    await page.getByLabel("Search all logs").fill("nowhere");
+    await page.getByLabel("Filter all logs").fill("nowhere");
     await stage.shows(".empty", /Nothing matches/);
   });
 });

@@ -124,7 +124,7 @@ export class Stage {
 
   /** Checks that the page is no wider than these windows. */
   async expectFit(...widths: readonly number[]): Promise<void> {
-    const overflow = `[document.documentElement, ...document.querySelectorAll(".card, .tiles > *")]
+    const overflow = `[document.documentElement, ...document.querySelectorAll(".card, .tiles > *, dialog")]
       .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)
       .map(({ textContent }) => textContent.slice(0, 40))`;
     for (const width of [...widths, 1280]) {
@@ -164,7 +164,7 @@ export class Stage {
     await this.press(this.link("Delayed 4"));
     await this.press(this.button("Run job 5"));
     await expectQueue(/^1 job will run/, { delayed: 3, waiting: 4 });
-    await this.agree("Drop all delayed jobs");
+    await this.agree("Drop all planned jobs");
     await expectQueue(/^Dropped 3 jobs\./, { delayed: 0, waiting: 4 });
     await this.press(this.button("Resume"));
     await expectQueue(/runs again/, { paused: false });

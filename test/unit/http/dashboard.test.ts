@@ -405,9 +405,10 @@ describe("what needs attention", () => {
     (slowest, rate, texts) => {
       const sizes = { bytes: 0, retentionBytes: 0, retentionMs: 0, rate };
       const log = { name: "a", id: 1, startOffset: 500, endOffset: 1000, ...sizes };
-      const cursor = { log: "a", name: "c~1", id: 1, holder: null, epoch: 0, movedAt: "" };
+      const cursor = { log: "a", id: 1, holder: null, epoch: 0, movedAt: "" };
       const cursors = [999, slowest].map((offset) => ({
         ...cursor,
+        name: `c${offset}`,
         offset,
         ...unreadAt(offset, log),
       }));

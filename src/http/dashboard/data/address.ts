@@ -16,7 +16,8 @@ export interface Address {
 }
 
 type ParameterName =
-  "tab" | "search" | "sort" | "page" | "from" | "key" | "record" | "as" | "append";
+  | ("tab" | "search" | "sort" | "page" | "from" | "key" | "record" | "as" | "append")
+  | ("retriesFrom" | "contains" | "since" | "until" | "all" | "partition");
 
 /** The current address. */
 export const address = new Signal(currentAddress());

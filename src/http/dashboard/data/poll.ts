@@ -10,6 +10,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { webClock } from "../../../client/core/web-system.js";
 import type { Timer } from "../../../common/clock.js";
 import { pathOf } from "./address.js";
+import type { Parameters } from "./address.js";
 import { problemOf, request } from "./requests.js";
 import type { Problem, Sending } from "./requests.js";
 import { Signal } from "./signal.js";
@@ -54,12 +55,12 @@ export class Round {
   }
 
   /** All pages of a list. The last segment of its path is also the field with its items. */
-  async list<Item>(...segments: readonly string[]): Promise<Item[]> {
+  async list<Item>(segments: readonly string[], parameters: Parameters = {}): Promise<Item[]> {
     type Page = { next?: string | null } & Record<string, Item[]>;
     const items: Item[] = [];
     let after: string | undefined;
     do {
-      const page = await this.json<Page>(pathOf(segments, { after }));
+      const page = await this.json<Page>(pathOf(segments, { ...parameters, after }));
       items.push(...(page[segments.at(-1) ?? ""] ?? []));
       after = page.next ?? undefined;
     } while (after !== undefined);

@@ -54,6 +54,9 @@ export interface RecordPage {
   readonly next: number | null;
   readonly startOffset?: number;
   readonly endOffset?: number;
+  /** Only for a search: the offsets at which this page starts, and before which the search ends. */
+  readonly from?: number;
+  readonly to?: number;
 }
 
 /** Reads an answer that is a page. */
@@ -85,6 +88,18 @@ function messagesIn(text: string, wanted: number): string[] {
     before = token;
   }
   return found;
+}
+
+/** Cuts the records out of a page, each as one line of JSON. */
+export function recordTextsIn(text: string): string[] {
+  const found: string[] = [];
+  let [depth, start] = [0, 0];
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if (depth === 2 && token === "{") start = index;
+    depth += depthChange(token);
+    if (depth === 2 && token === "}") found.push(text.slice(start, index + 1));
+  }
+  return found.map((record) => record.replace(/[\r\n]/g, " "));
 }
 
 function depthChange(token: string): number {

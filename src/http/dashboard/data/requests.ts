@@ -76,6 +76,10 @@ export interface Sending {
 
 /** Returns the body of a successful answer. The browser doesn't store it. @throws Problem */
 export async function request(path: string, sending: Sending = {}): Promise<Blob> {
+  return (await send(path, sending)).body;
+}
+
+async function send(path: string, sending: Sending): Promise<{ status: number; body: Blob }> {
   const { token, state } = access.value;
   if (state !== "open") throw new Problem();
   const { timeoutMs = 15_000, ...init } = sending;
@@ -92,7 +96,7 @@ export async function request(path: string, sending: Sending = {}): Promise<Blob
     const response = await fetch(path, { ...init, ...how, headers });
     // A late answer may refuse an old token, not the one that was typed since.
     if (token === access.value.token) note(response, token);
-    if (response.ok) return await response.blob();
+    if (response.ok) return { status: response.status, body: await response.blob() };
     throw new Problem((await response.json()) as object);
   } catch (error) {
     throw error instanceof Problem ? error : new Problem();
@@ -107,15 +111,33 @@ export async function requestChange(path: string, sending: Sending): Promise<Blo
   return request(await withTicket(path), sending);
 }
 
+/**
+ * Creates a log or a queue, and never changes one that exists.
+ *
+ * @param what Starts the sentence that says so, such as "The log orders".
+ */
+export async function requestCreation(path: string, fields: object, what: string): Promise<void> {
+  const body = JSON.stringify({ ...fields, ifNew: true });
+  const { status } = await send(await withTicket(path), { method: "PUT", body });
+  if (status === 201) return;
+  throw new Problem({ code: "exists", detail: `${what} already exists.`, outcome: "not_applied" });
+}
+
+/** Throws the error of a request that had to come before a change, as the error of that change. */
+export function unsent(error: unknown): never {
+  const { code, message } = problemOf(error);
+  throw new Problem({ code, detail: message, outcome: "not_applied" });
+}
+
 async function withTicket(path: string): Promise<string> {
   try {
     const { ticket } = JSON.parse(await (await request("ticket")).text()) as { ticket: string };
     return `${path}${path.includes("?") ? "&" : "?"}ticket=${encodeURIComponent(ticket)}`;
   } catch (error) {
-    const { code, message } = problemOf(error);
+    const { code } = problemOf(error);
     // The leader runs an older release, or so does the node behind a load balancer.
     if (code === "unsafe-change" || code === "not-found") return path;
-    throw new Problem({ code, detail: message, outcome: "not_applied" });
+    return unsent(error);
   }
 }
 

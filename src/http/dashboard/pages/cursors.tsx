@@ -7,14 +7,15 @@ import { useState } from "preact/hooks";
 
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import { linkTo, pathOf } from "../data/address.js";
-import { cursorConcerns } from "../data/attention.js";
+import { readerConcerns } from "../data/attention.js";
 import type { RatedLog } from "../data/attention.js";
 import { count } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
 import { Action } from "../parts/actions.js";
-import { Concerns, fieldOf, Time, Trouble } from "../parts/basics.js";
+import { Concerns, fieldOf, Lag, Time, Trouble } from "../parts/basics.js";
+import { PartitionNotice } from "../parts/partition.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 
@@ -29,8 +30,12 @@ export function CursorList(
 ): VNode {
   const { log, cursors } = props;
   const columns: Column<CursorDescription>[] = [
-    { title: "Name", cell: ({ name }) => visible(name), rank: ({ name }) => name },
-    { title: "Status", kind: "wide", cell: (one) => <Concerns of={cursorConcerns(one, log)} /> },
+    { title: "Name", cell: (one) => <Name {...one} />, rank: ({ name, group }) => group ?? name },
+    {
+      title: "Status",
+      kind: "wide",
+      cell: (one) => <Concerns of={readerConcerns(one, log.rate)} />,
+    },
     {
       title: "Offset",
       kind: "number",
@@ -39,21 +44,7 @@ export function CursorList(
       ),
       rank: ({ offset }) => offset,
     },
-    {
-      title: "Lag",
-      kind: "number",
-      cell: ({ lag, deleted }) => (
-        <>
-          {count(lag)}
-          {deleted !== undefined && (
-            <small>
-              <br />+ {count(deleted)} deleted
-            </small>
-          )}
-        </>
-      ),
-      rank: ({ lag }) => lag,
-    },
+    { title: "Lag", kind: "number", cell: (one) => <Lag {...one} />, rank: ({ lag }) => lag },
     { title: "Holder", cell: ({ holder }) => visible(holder ?? "–") },
     { title: "Last moved", kind: "tight", cell: ({ movedAt }) => <Time at={movedAt} /> },
     { title: "Actions", kind: "actions", cell: (cursor) => <Reset {...props} cursor={cursor} /> },
@@ -67,7 +58,7 @@ export function CursorList(
         rows={cursors.value}
         hasFailed={cursors.problem !== undefined}
         idOf={({ id }) => id}
-        textOf={({ name, holder }) => `${name} ${holder ?? ""}`}
+        textOf={({ name, group, holder }) => `${group ?? name} ${holder ?? ""}`}
         order="Lag"
         empty="This log has no cursors. A cursor appears when a reader first saves its place."
       />
@@ -75,10 +66,19 @@ export function CursorList(
   );
 }
 
+function Name({ name, group }: CursorDescription): VNode {
+  if (group === undefined) return <>{visible(name)}</>;
+  return (
+    <>
+      <a href={linkTo(["groups", group])}>{visible(group)}</a> <span class="sub">Kafka group</span>
+    </>
+  );
+}
+
 function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescription }): VNode {
-  const name = visible(cursor.name);
-  const change = async (form: HTMLFormElement | undefined): Promise<string> => {
-    const offset = Number(form && fieldOf(form, "offset"));
+  const name = visible(cursor.group ?? cursor.name);
+  const submit = async (form: HTMLFormElement): Promise<string> => {
+    const offset = Number(fieldOf(form, "offset"));
     const body = JSON.stringify({ offset, reset: true, id: cursor.id, logId: log.id });
     await requestChange(pathOf(["logs", log.name, "cursors", cursor.name]), {
       method: "PUT",
@@ -90,10 +90,9 @@ function Reset({ log, refusal, cursor }: InLog & { readonly cursor: CursorDescri
   const body = <Target log={log} cursor={cursor} />;
   return (
     <Action
-      change={change}
       refusal={refusal ?? held}
       label={`Reset ${name}`}
-      question={{ title: `Reset the cursor ${name}?`, body, verb: "Reset" }}
+      form={{ title: `Reset the cursor ${name}?`, body, verb: "Reset", submit }}
     >
       Reset
     </Action>
@@ -115,6 +114,7 @@ function Target(props: {
         move it forward, its reader skips records.
       </p>
       <p>Stop its readers first. A running Kafka consumer would overwrite the new offset.</p>
+      <PartitionNotice log={props.log}>The other partitions stay as they are.</PartitionNotice>
       <label>
         New offset
         <input

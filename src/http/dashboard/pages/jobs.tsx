@@ -3,6 +3,7 @@
  * The page asks before it drops a job, and before it changes all jobs at once.
  */
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 
 import { errorSummary, jobErrorOf } from "../../../common/api/job-error.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
@@ -20,36 +21,103 @@ import type { Column } from "../parts/table.js";
 
 const pageJobs = 25;
 
-const states = {
-  dead: { title: "Dead jobs", time: "Died", run: "Retry", route: "retry" },
-  delayed: { title: "Delayed jobs", time: "Due", run: "Run", route: "run" },
-  waiting: { title: "Waiting jobs", time: "Due", run: undefined, route: "" },
-  active: { title: "Active jobs", time: "Due", run: undefined, route: "" },
-} as const;
-
 /** The states whose jobs can be listed. */
-export const listedStates = Object.keys(states) as (keyof typeof states)[];
+export const listedStates = ["dead", "delayed", "waiting", "active"] as const;
+
+interface JobList {
+  readonly state: (typeof listedStates)[number];
+  readonly title: string;
+  /** The text of the button that runs jobs, and the end of its path. */
+  readonly run?: readonly [text: string, route: string];
+  /** Selects a part of the delayed jobs, and says what happens to the other part. */
+  readonly part?: { readonly hasFailed: "true" | "false"; readonly others: string };
+}
+
+const delayed = { state: "delayed", run: ["Run", "run"] } as const;
+const lists: Readonly<Record<JobList["state"] | "retries" | "planned", JobList>> = {
+  dead: { state: "dead", title: "Dead jobs", run: ["Retry", "retry"] },
+  waiting: { state: "waiting", title: "Waiting jobs" },
+  active: { state: "active", title: "Active jobs" },
+  delayed: { ...delayed, title: "Delayed jobs" },
+  retries: {
+    ...delayed,
+    title: "Retries",
+    part: { hasFailed: "true", others: "Jobs that are planned for later stay as they are." },
+  },
+  planned: {
+    ...delayed,
+    title: "Planned jobs",
+    part: { hasFailed: "false", others: "Retries stay as they are." },
+  },
+};
 
 const workerColumn: Column<ShownRecord> = {
   title: "Worker",
   cell: ({ worker = "–" }) => visible(worker),
 };
 
-interface JobsProps {
+interface InQueue {
   readonly queue: QueueStatus;
-  readonly state: keyof typeof states;
   readonly refusal: string | undefined;
 }
 
+interface JobsProps extends InQueue {
+  readonly list: keyof typeof lists;
+}
+
+/** The retries and the planned jobs, or one list if the leader is too old to tell them apart. */
+export function DelayedJobs(props: InQueue): VNode {
+  const [isOlder, setOlder] = useState(false);
+  if (isOlder) return <Jobs key="all" {...props} list="delayed" />;
+  return (
+    <>
+      <Jobs {...props} list="retries" onOlder={() => setOlder(true)} />
+      <Jobs {...props} list="planned" />
+    </>
+  );
+}
+
 /** The table of jobs. */
-export function Jobs(props: JobsProps): VNode {
-  const { queue, state } = props;
-  const { from } = address.value.query;
-  const parameters = { id: queue.id, from, limit: pageJobs };
+export function Jobs(props: JobsProps & { readonly onOlder?: () => void }): VNode {
+  const { queue, list } = props;
+  const { state, title, part } = lists[list];
+  // The retries share their page with the planned jobs.
+  const [id, place] =
+    list === "retries" ? [list, "retriesFrom" as const] : ["jobs", "from" as const];
+  const from = address.value.query[place];
+  const parameters = { id: queue.id, from, hasFailed: part?.hasFailed, limit: pageJobs };
   const path = pathOf(["logs", queue.log, "queues", queue.name, state], parameters);
   const polled = usePoll(path, async (round) => pageOf(await round.text(path)));
-  const { title, time } = states[state];
-  const columns: Column<ShownRecord>[] = [
+  useEffect(() => {
+    if (polled.problem?.code === "unsafe-change") props.onOlder?.();
+  });
+  const next = polled.value?.next ?? undefined;
+  const hasJobs = part ? from !== undefined || polled.value?.records[0] : queue[state] > 0;
+  return (
+    <Card id={id} title={title} tools={hasJobs && <Buttons {...props} />}>
+      <Trouble of={polled} what="the jobs" />
+      <Table
+        title={title}
+        columns={columnsOf(props)}
+        rows={polled.value?.records}
+        hasFailed={polled.problem !== undefined}
+        idOf={({ offset }) => offset}
+        empty={`There are no ${from === undefined ? "" : "more "}${title.toLowerCase()}.`}
+      />
+      {(from !== undefined || next !== undefined) && (
+        <div class="card-foot">
+          <Step to={from !== undefined && linkWith({ [place]: "" })}>First</Step>
+          <Step to={next !== undefined && linkWith({ [place]: next })}>Next</Step>
+        </div>
+      )}
+    </Card>
+  );
+}
+
+function columnsOf(props: JobsProps): Column<ShownRecord>[] {
+  const { queue, list } = props;
+  const time = list === "dead" ? "Died" : "Due";
+  return [
     {
       title: "Offset",
       kind: "tight",
@@ -59,7 +127,7 @@ export function Jobs(props: JobsProps): VNode {
     },
     { title: "Key", cell: (job) => <Key record={job} /> },
     {
-      title: "Value and last error",
+      title: list === "planned" ? "Value" : "Value and last error",
       kind: "wide",
       cell: (job) => (
         <>
@@ -68,7 +136,7 @@ export function Jobs(props: JobsProps): VNode {
         </>
       ),
     },
-    ...(state === "active" ? [workerColumn] : []),
+    ...(list === "active" ? [workerColumn] : []),
     { title: "Attempts", kind: "number", cell: ({ attempt = 0 }) => count(attempt) },
     { title: time, kind: "tight", cell: ({ diedAt, dueAt = "" }) => <Time at={diedAt ?? dueAt} /> },
     {
@@ -77,46 +145,24 @@ export function Jobs(props: JobsProps): VNode {
       cell: ({ offset }) => <Buttons {...props} offset={offset} />,
     },
   ];
-  const next = polled.value?.next ?? undefined;
-  return (
-    <Card id="jobs" title={title} tools={queue[state] > 0 && <Buttons {...props} />}>
-      <Trouble of={polled} what="the jobs" />
-      <Table
-        title={title}
-        columns={columns}
-        rows={polled.value?.records}
-        hasFailed={polled.problem !== undefined}
-        idOf={({ offset }) => offset}
-        empty={`There are no ${from === undefined ? "" : "more "}${state} jobs.`}
-      />
-      {(from !== undefined || next !== undefined) && (
-        <div class="card-foot">
-          <Step to={from !== undefined && linkWith({ from: "" })}>First</Step>
-          <Step to={next !== undefined && linkWith({ from: next })}>Next</Step>
-        </div>
-      )}
-    </Card>
-  );
 }
 
 /** The buttons for the job with this offset, or for all jobs. */
-function Buttons({
-  queue,
-  state,
-  refusal,
-  offset,
-}: JobsProps & { readonly offset?: number }): VNode {
-  const { run, route } = states[state];
+function Buttons(props: JobsProps & { readonly offset?: number }): VNode {
+  const { queue, refusal, offset } = props;
+  const { state, title, part, run: [run, route] = [] } = lists[props.list];
   const isAll = offset === undefined;
-  const which = isAll ? `all ${state} jobs` : `job ${offset}`;
+  const which = isAll ? `all ${title.toLowerCase()}` : `job ${offset}`;
+  const selection = { id: queue.id, offsets: offset, hasFailed: part?.hasFailed };
   const path = ["logs", queue.log, "queues", queue.name, state];
   const send = async (method: "POST" | "DELETE", segments: string[]): Promise<string> => {
-    const answer = await requestChange(pathOf(segments, { id: queue.id, offsets: offset }), {
+    const answer = await requestChange(pathOf(segments, selection), {
       method,
     });
     return counted((JSON.parse(await answer.text()) as { count: number }).count, "job");
   };
-  const there = isAll ? `The queue has ${counted(queue[state], `${state} job`)}. ` : "";
+  const covered = part?.others ?? `The queue has ${counted(queue[state], `${state} job`)}.`;
+  const there = isAll ? `${covered} ` : "";
   const runs = <p>{there}Workers get them as soon as they are free.</p>;
   const stops = state === "active" && "The worker is told to stop, but may have done the work. ";
   const drops = (
@@ -127,7 +173,7 @@ function Buttons({
   );
   return (
     <>
-      {run && (
+      {run && route && (
         <Action
           change={async () => `${await send("POST", [...path, route])} will run now.`}
           refusal={refusal}

@@ -1,24 +1,29 @@
 /**
- * The page of one log: its records, cursors, queues, schedules and settings.
+ * The page of one log: its records, a search, its cursors, queues, schedules and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
 import type { VNode } from "preact";
 
+import { topicOf } from "../../../common/api/log-description.js";
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, duration, known, short, size } from "../data/format.js";
+import { count, known, short, size } from "../data/format.js";
 import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { Refusal, useRefusal } from "../parts/actions.js";
-import { Card, Chip, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { PartitionNotice } from "../parts/partition.js";
 import { AppendForm } from "./append.js";
 import { CursorList } from "./cursors.js";
+import { LogSettings } from "./log-settings.js";
+import { CreateQueue } from "./queue-settings.js";
 import { QueueList, useQueues } from "./queues.js";
 import { Records } from "./records.js";
 import { Schedules } from "./schedules.js";
+import { Search } from "./search.js";
 
 /** The page of the log with this name. */
 export function LogPage({ name }: { readonly name: string }): VNode {
@@ -30,15 +35,14 @@ export function LogPage({ name }: { readonly name: string }): VNode {
   const isGone = polled.problem?.code === "unknown-log";
   const lastSeen = polled.value?.logs[0];
   const log = isGone ? undefined : lastSeen;
-  const [, topic, partition] = /^(.+)~(\d+)$/.exec(name) ?? [];
+  const covers =
+    address.value.query.tab === "settings"
+      ? "The settings belong to the whole topic."
+      : "This page covers only this partition.";
   const isAppending = address.value.query.append !== undefined;
   return (
     <>
-      <Heading
-        title={name}
-        above={[["Logs", linkTo([])]]}
-        beside={topic && <Chip>Partition {partition} of a Kafka topic</Chip>}
-      >
+      <Heading title={name} above={[["Logs", linkTo([])]]}>
         {log && (
           <a
             class="button primary"
@@ -50,6 +54,8 @@ export function LogPage({ name }: { readonly name: string }): VNode {
         )}
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
+      {log && <PartitionNotice log={log}>{covers}</PartitionNotice>}
+      {log && <Indexing log={log} />}
       <Refusal reason={refusal} />
       {isAppending && lastSeen && <AppendForm log={lastSeen} refusal={refusal} />}
       {log && <Parts key={log.id} log={log} refusal={refusal} />}
@@ -57,16 +63,28 @@ export function LogPage({ name }: { readonly name: string }): VNode {
   );
 }
 
+function Indexing({ log }: { readonly log: LogDescription }): VNode | null {
+  const { indexedOffset, endOffset } = log;
+  if (indexedOffset === undefined) return null;
+  return (
+    <p id="indexing" class="notice plain">
+      <strong>This node is still building the index by key.</strong> It has reached offset{" "}
+      {count(indexedOffset)} of {count(endOffset)}.
+    </p>
+  );
+}
+
 function Parts(props: { readonly log: RatedLog; readonly refusal: string | undefined }): VNode {
   const { log } = props;
   const { name, startOffset, endOffset } = log;
   const cursors = usePoll(name, async (round) =>
-    round.list<CursorDescription>("logs", name, "cursors"),
+    round.list<CursorDescription>(["logs", name, "cursors"]),
   );
   const queues = useQueues(name);
   const named = address.value.query.tab;
   const tab =
-    ["cursors", "queues", "schedules", "settings"].find((one) => one === named) ?? "records";
+    ["search", "cursors", "queues", "schedules", "settings"].find((one) => one === named) ??
+    "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
   return (
     <>
@@ -85,6 +103,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         current={tab}
         tabs={[
           ["records", "Records"],
+          ["search", "Search"],
           ["cursors", "Cursors", known(cursors.value?.length, count)],
           ["queues", "Queues", known(queues.value?.length, count)],
           ["schedules", "Schedules"],
@@ -92,29 +111,13 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         ]}
       />
       {tab === "records" && <Records log={log} />}
+      {tab === "search" && <Search logs={[log]} />}
       {tab === "cursors" && <CursorList {...props} cursors={cursors} />}
-      {tab === "queues" && <QueueList queues={queues} />}
+      {tab === "queues" && (
+        <QueueList queues={queues} tools={<CreateQueue log={log} logs={[]} />} />
+      )}
       {tab === "schedules" && <Schedules {...props} />}
-      {tab === "settings" && <Settings log={log} />}
+      {tab === "settings" && <LogSettings topic={topicOf(name)} />}
     </>
-  );
-}
-
-function Settings({ log }: { readonly log: LogDescription }): VNode {
-  const { id, retentionMs, retentionBytes, keys } = log;
-  return (
-    <Card title="Settings">
-      <div class="card-body">
-        <Facts
-          as="list"
-          facts={[
-            ["Retention by age", retentionMs === 0 ? "no limit" : duration(retentionMs)],
-            ["Retention by size", retentionBytes === 0 ? "no limit" : size(retentionBytes)],
-            ["Index by key", keys === true ? "on" : "off"],
-            ["Id", id],
-          ]}
-        />
-      </div>
-    </Card>
   );
 }

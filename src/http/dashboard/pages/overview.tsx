@@ -1,5 +1,5 @@
 /**
- * The overview of all logs, with the reader of each that is furthest behind.
+ * The overview of all logs, with the reader of each that is furthest behind. A topic is one row.
  * The rows appear with the logs. Cursors and queues join them when their lists have arrived.
  */
 import type { VNode } from "preact";
@@ -9,7 +9,7 @@ import type { CursorDescription } from "../../../common/api/log-description.js";
 import { linkTo } from "../data/address.js";
 import { logRows, severityOf } from "../data/attention.js";
 import type { LogRow } from "../data/attention.js";
-import { count, known, short, size } from "../data/format.js";
+import { count, counted, known, short, size } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
@@ -19,15 +19,21 @@ import { Concerns, Facts, Heading, Trouble } from "../parts/basics.js";
 import { Plot } from "../parts/plot.js";
 import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
+import { CreateLog } from "./log-settings.js";
 import { useQueues } from "./queues.js";
 
-const recordsOf = ({ startOffset, endOffset }: LogRow): number => endOffset - startOffset;
+const recordsOf = ({ records }: LogRow): number => records;
 const lagOf = ({ slowest }: LogRow): number => slowest?.lag ?? -1;
 
 const columns: readonly Column<LogRow>[] = [
   {
     title: "Name",
-    cell: ({ name }) => <a href={linkTo(["logs", name])}>{visible(name)}</a>,
+    cell: ({ name, partitions }) => (
+      <>
+        <a href={linkTo([partitions > 1 ? "topics" : "logs", name])}>{visible(name)}</a>
+        {partitions > 1 && <span class="sub">{counted(partitions, "partition")}</span>}
+      </>
+    ),
     rank: ({ name }) => name,
   },
   {
@@ -48,20 +54,23 @@ const columns: readonly Column<LogRow>[] = [
   { title: "Size", kind: "number", cell: ({ bytes }) => size(bytes), rank: ({ bytes }) => bytes },
   {
     title: "Slowest reader",
-    cell: ({ name, slowest }) =>
-      slowest ? (
-        <a href={linkTo(["logs", name], { tab: "cursors" })}>{visible(slowest.name)}</a>
-      ) : (
-        "–"
-      ),
+    kind: "long",
+    cell: ({ slowest }) => (slowest ? <Reader cursor={slowest} /> : "–"),
   },
   { title: "Lag", kind: "number", cell: ({ slowest }) => known(slowest?.lag, count), rank: lagOf },
 ];
 
+function Reader({ cursor }: { readonly cursor: CursorDescription }): VNode {
+  const { log, name, group } = cursor;
+  const link =
+    group === undefined ? linkTo(["logs", log], { tab: "cursors" }) : linkTo(["groups", group]);
+  return <a href={link}>{visible(group ?? name)}</a>;
+}
+
 /** The first page. */
 export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode {
   // The cursors wait for the logs, so that they don't delay the first rows.
-  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>("cursors"), {
+  const cursors = usePoll("cursors", async (round) => round.list<CursorDescription>(["cursors"]), {
     isPaused: logs.value === undefined,
   });
   const queues = useQueues();
@@ -74,7 +83,9 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
   const dead = queues.value && sumOf(queues.value, (queue) => queue.dead);
   return (
     <>
-      <Heading title="Logs" />
+      <Heading title="Logs">
+        <CreateLog />
+      </Heading>
       <Trouble of={logs} what="the logs" />
       <Trouble of={cursors} what="the cursors" />
       <Trouble of={queues} what="the queues" />
@@ -98,7 +109,7 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
         rows={rows}
         hasFailed={logs.problem !== undefined}
         idOf={({ id }) => id}
-        textOf={({ name, slowest }) => `${name} ${slowest?.name ?? ""}`}
+        textOf={({ name, slowest }) => `${name} ${slowest?.group ?? slowest?.name ?? ""}`}
         order="Status"
         empty="There are no logs that you may read."
       />

@@ -1,12 +1,13 @@
 /**
- * The page of one queue: its counts over time, its jobs, its workers and its settings.
+ * The page of one queue: its counts over time, its jobs, workers and settings, and the schedules
+ * of its log.
  * Changes name the queue's id, so they never reach a newer queue with the same name.
  */
 import type { VNode } from "preact";
 
 import { webClock } from "../../../client/core/web-system.js";
+import type { LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
-import { newerQueueDefaults } from "../../../common/api/queues.js";
 import { address, linkTo, pathOf } from "../data/address.js";
 import { queueConcerns } from "../data/attention.js";
 import { count, duration, short } from "../data/format.js";
@@ -17,10 +18,13 @@ import { rateOf, withPoint } from "../data/samples.js";
 import type { Point } from "../data/samples.js";
 import { Action, Refusal, useRefusal } from "../parts/actions.js";
 import { Card, Concerns, Facts, Heading, Tabs, Trouble } from "../parts/basics.js";
+import { PartitionNotice } from "../parts/partition.js";
 import { Plot } from "../parts/plot.js";
 import { Table } from "../parts/table.js";
-import { Jobs, listedStates } from "./jobs.js";
+import { DelayedJobs, Jobs, listedStates } from "./jobs.js";
+import { QueueSettings } from "./queue-settings.js";
 import { countsOf } from "./queues.js";
+import { Schedules } from "./schedules.js";
 
 const jobLines = [
   ["Waiting", "blue"],
@@ -56,6 +60,10 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
   const polled = usePoll<History>(path, async (round, before) =>
     withStatus(await round.json<QueueStatus>(path), before),
   );
+  const logPath = pathOf(["logs", log]);
+  const ofLog = usePoll(logPath, async (round) => round.json<LogDescription>(logPath), {
+    everyMs: 10_000,
+  }).value;
   const refusal = useRefusal(log);
   const isGone = polled.problem?.code.startsWith("unknown-") === true;
   const history = isGone ? undefined : polled.value;
@@ -79,16 +87,31 @@ export function QueuePage({ log, name }: { readonly log: string; readonly name: 
         )}
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this queue" />
+      {queue && ofLog && (
+        <PartitionNotice log={ofLog}>This queue gets no records of the others.</PartitionNotice>
+      )}
+      {queue?.counting && (
+        <p id="counting" class="notice plain">
+          <strong>The leader is still counting.</strong> Until it has finished, some delayed jobs
+          count as waiting.
+        </p>
+      )}
       <Refusal reason={refusal} />
-      {history && <Parts key={queue?.id} {...history} refusal={refusal} />}
+      {history && <Parts key={queue?.id} {...history} log={ofLog} refusal={refusal} />}
     </>
   );
 }
 
-function Parts(props: History & { readonly refusal: string | undefined }): VNode {
-  const { queue, refusal } = props;
+function Parts(
+  props: History & {
+    readonly log: LogDescription | undefined;
+    readonly refusal: string | undefined;
+  },
+): VNode {
+  const { queue, log, refusal } = props;
   const named = address.value.query.tab;
-  const tab = [...listedStates, "workers", "settings"].find((one) => one === named) ?? "dead";
+  const tab =
+    [...listedStates, "workers", "schedules", "settings"].find((one) => one === named) ?? "dead";
   const state = listedStates.find((one) => one === tab);
   const oldest = queue.waiting === 0 ? "–" : duration(queue.oldestMs);
   return (
@@ -106,10 +129,12 @@ function Parts(props: History & { readonly refusal: string | undefined }): VNode
           ["waiting", "Waiting", count(queue.waiting)],
           ["active", "Active", count(queue.active)],
           ["workers", "Workers", count(queue.workers.length)],
+          ["schedules", "Schedules"],
           ["settings", "Settings"],
         ]}
       />
-      {state && <Jobs queue={queue} state={state} refusal={refusal} />}
+      {state === "delayed" && <DelayedJobs queue={queue} refusal={refusal} />}
+      {state && state !== "delayed" && <Jobs queue={queue} list={state} refusal={refusal} />}
       {tab === "workers" && (
         <Card title="Workers">
           <Table
@@ -124,33 +149,8 @@ function Parts(props: History & { readonly refusal: string | undefined }): VNode
           />
         </Card>
       )}
-      {tab === "settings" && <Settings queue={queue} />}
+      {tab === "schedules" && log && <Schedules log={log} refusal={refusal} />}
+      {tab === "settings" && <QueueSettings queue={queue} refusal={refusal} />}
     </>
-  );
-}
-
-function Settings({ queue }: { readonly queue: QueueStatus }): VNode {
-  const { only, activeMax, startsMax, startsPerMs } = { ...newerQueueDefaults, ...queue };
-  const starts = `${count(startsMax)} in ${duration(startsPerMs)}`;
-  return (
-    <Card title="Settings">
-      <div class="card-body">
-        <Facts
-          as="list"
-          facts={[
-            ["Attempts", count(queue.attempts)],
-            ["First backoff", duration(queue.backoffMs)],
-            ["Longest backoff", duration(queue.backoffMsMax)],
-            ["Lease", duration(queue.leaseMs)],
-            ["Dead jobs stay", duration(queue.deadMs)],
-            ["Order", queue.order === "key" ? "by key" : "none"],
-            ["Jobs of a key", only === "newest" ? "only the newest" : "all"],
-            ["Most active jobs", activeMax === 0 ? "no limit" : count(activeMax)],
-            ["Most starts", startsMax === 0 ? "no limit" : starts],
-            ["Id", queue.id],
-          ]}
-        />
-      </div>
-    </Card>
   );
 }

@@ -6,8 +6,8 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { LogDescription } from "../../../common/api/log-description.js";
-import { address, go, linkWith } from "../data/address.js";
-import { count, offsetOf } from "../data/format.js";
+import { address, go, linkTo, linkWith } from "../data/address.js";
+import { count, counted, offsetOf } from "../data/format.js";
 import { newestRecords, pageFrom } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { RecordPage, ShownRecord } from "../data/record-text.js";
@@ -67,19 +67,29 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
           <Paging log={log} page={page} />
         </div>
         <Trouble of={polled} what="the records" />
+        {problem?.code === "keys-not-kept" && (
+          <p class="card-body">
+            <a href={linkTo(["logs", log.name], { tab: "search", key })}>Search without an index</a>
+          </p>
+        )}
         <Table
           title={isFollowing ? "Records, newest first" : "Records, oldest first"}
           columns={columns}
           rows={isFollowing ? page?.records.toReversed() : page?.records}
           idOf={({ offset }) => offset}
           chosenId={chosen}
-          empty={isFollowing ? "There are no records yet." : "There are no records on this page."}
+          empty={isFollowing ? noRecords(log, key) : "There are no records on this page."}
           hasFailed={problem !== undefined}
         />
       </Card>
       <Spoken text={newest === undefined ? "" : `Newest offset: ${newest}.`} everyMs={20_000} />
     </div>
   );
+}
+
+function noRecords({ startOffset, endOffset }: LogDescription, key: string): string {
+  if (key === "" || startOffset === endOffset) return "There are no records yet.";
+  return `None of ${counted(endOffset - startOffset, "record")} has this key.`;
 }
 
 function Paging(props: {

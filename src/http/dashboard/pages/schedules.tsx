@@ -11,6 +11,7 @@ import { count } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { requestChange } from "../data/requests.js";
+import { exactDuration } from "../data/settings.js";
 import { Action } from "../parts/actions.js";
 import { Card, Step, Time, Trouble } from "../parts/basics.js";
 import { Table } from "../parts/table.js";
@@ -18,7 +19,6 @@ import type { Column } from "../parts/table.js";
 
 const pageSchedules = 50;
 const keyLengthMax = 30;
-const units = Object.entries({ h: 3_600_000, min: 60_000, s: 1000 });
 
 interface InLog {
   readonly log: LogDescription;
@@ -84,14 +84,8 @@ function Name({ name, key }: Schedule): VNode {
   );
 }
 
-/** Unlike `duration`, this never rounds. */
-function intervalOf(everyMs: number): string {
-  const [unit, unitMs] = units.find(([, ms]) => everyMs % ms === 0) ?? ["ms", 1];
-  return `${count(everyMs / unitMs)} ${unit}`;
-}
-
 function Rule({ cron, timeZone = "UTC", everyMs = 0 }: Schedule): VNode {
-  if (cron === undefined) return <>every {intervalOf(everyMs)}</>;
+  if (cron === undefined) return <>every {exactDuration(everyMs)}</>;
   return (
     <>
       <code>{visible(cron, 200)}</code> <span class="sub">{visible(timeZone)}</span>

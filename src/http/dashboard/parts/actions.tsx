@@ -1,5 +1,5 @@
 /**
- * Buttons that change something, the question before a destructive change, and its result.
+ * Buttons that change something, the question or the form before a change, and its result.
  *
  * A button that can't be used stays in the order of the keyboard, and says why. The question lives
  * outside of the tables, so it stays open while their rows change.
@@ -14,18 +14,36 @@ import { problemOf } from "../data/requests.js";
 import { Signal, useSignal } from "../data/signal.js";
 import type { Parent } from "./basics.js";
 
-/** A change. It gets the form of the question, and returns a sentence that says what it did. */
-type Change = (form: HTMLFormElement | undefined) => Promise<string>;
-
-interface Question {
+interface Shown {
   readonly title: string;
   readonly body: ComponentChildren;
   /** The text of the button that agrees. */
   readonly verb: string;
 }
 
-const asked = new Signal<(Question & { readonly change: Change }) | undefined>(undefined);
-const result = new Signal<{ tone: "good" | "bad"; text: string } | undefined>(undefined);
+/** The question before a destructive change. It closes as soon as the user agrees. */
+interface Question extends Shown {
+  /** The name that the user has to type first. */
+  readonly name?: string;
+}
+
+/** A form stays open until its change has succeeded, so that a mistake loses nothing. */
+interface Form extends Shown {
+  /** Makes the change, and returns a sentence that says what it did. */
+  readonly submit: (form: HTMLFormElement) => Promise<string>;
+}
+
+/** Makes a change, and returns a sentence that says what it did. */
+type Change = () => Promise<string>;
+type Asked = Form | (Question & { readonly change: Change });
+
+interface Result {
+  readonly tone: "good" | "bad";
+  readonly text: string;
+}
+
+const asked = new Signal<Asked | undefined>(undefined);
+const result = new Signal<Result | undefined>(undefined);
 address.listen(() => {
   asked.set(undefined);
   result.set(undefined);
@@ -37,13 +55,13 @@ const outcomes: Readonly<Record<string, string>> = {
   unknown: "The change may have been made.",
 };
 
-/** Why the user may not write to a log; undefined if the user may. */
-export function useRefusal(log: string): string | undefined {
-  const path = pathOf(["logs", log, "rights"]);
-  const { value } = usePoll(path, async (round) => round.json<{ reason: string | null }>(path), {
-    everyMs: 30_000,
-  });
-  return value === undefined ? unknownRights : (value.reason ?? undefined);
+/** Why the user lacks a right in this log, or else in every log; undefined if the user has it. */
+export function useRefusal(log?: string, right: "write" | "admin" = "write"): string | undefined {
+  type Rights = Partial<Record<"reason" | "adminReason", string | null>>;
+  const path = pathOf(log === undefined ? ["dashboard", "rights"] : ["logs", log, "rights"]);
+  const { value } = usePoll(path, async (round) => round.json<Rights>(path), { everyMs: 30_000 });
+  if (value === undefined) return unknownRights;
+  return value[right === "write" ? "reason" : "adminReason"] ?? undefined;
 }
 
 /** Tells people without a pointer why the buttons are disabled. */
@@ -64,36 +82,36 @@ export function isSecondClick({ detail }: MouseEvent): boolean {
   return detail > 1;
 }
 
-/** A button that makes a change, after a question if there is one. */
-export function Action(
-  props: Parent & {
-    readonly change: Change;
-    /** Why it is disabled. */
-    readonly refusal: string | undefined;
-    readonly question?: Question;
-    /** For screen readers, if the text alone doesn't say what the button changes. */
-    readonly label?: string;
-    readonly isDangerous?: boolean;
-  },
-): VNode {
-  const { change, refusal, question } = props;
+type ActionProps = Parent & {
+  /** Why it is disabled. */
+  readonly refusal: string | undefined;
+  /** For screen readers, if the text alone doesn't say what the button changes. */
+  readonly label?: string;
+  readonly isDangerous?: boolean;
+  readonly isPrimary?: boolean;
+} & ({ readonly change: Change; readonly question?: Question } | { readonly form: Form });
+
+/** A button that makes a change, after a question or a form if there is one. */
+export function Action(props: ActionProps): VNode {
+  const { refusal } = props;
   const [isBusy, setBusy] = useState(false);
   const press = async (): Promise<void> => {
     // A phone or a keyboard can't show the title.
     if (refusal !== undefined) result.set({ tone: "bad", text: refusal });
     if (refusal !== undefined || isBusy) return;
-    if (question !== undefined) {
-      asked.set({ ...question, change });
-      return;
+    result.set(undefined);
+    if ("form" in props) asked.set(props.form);
+    else if (props.question) asked.set({ ...props.question, change: props.change });
+    else {
+      setBusy(true);
+      result.set(await make(props.change));
+      setBusy(false);
     }
-    setBusy(true);
-    await make(change, undefined);
-    setBusy(false);
   };
   return (
     <button
       type="button"
-      class={props.isDangerous ? "danger" : undefined}
+      class={props.isDangerous ? "danger" : props.isPrimary ? "primary" : undefined}
       aria-label={props.label}
       aria-disabled={refusal !== undefined || isBusy}
       title={refusal}
@@ -105,15 +123,15 @@ export function Action(
   );
 }
 
-async function make(change: Change, form: HTMLFormElement | undefined): Promise<void> {
-  result.set(undefined);
+async function make(change: Change): Promise<Result> {
   try {
-    result.set({ tone: "good", text: await change(form) });
+    return { tone: "good", text: await change() };
   } catch (error) {
     const { message, outcome } = problemOf(error);
-    result.set({ tone: "bad", text: `${message} ${outcomes[outcome ?? ""] ?? ""}` });
+    return { tone: "bad", text: `${message} ${outcomes[outcome ?? ""] ?? ""}` };
+  } finally {
+    refresh();
   }
-  refresh();
 }
 
 /** The open question, and the result of the last change. The page has this once. */
@@ -122,7 +140,7 @@ export function Dialogs(): VNode {
   const said = useSignal(result);
   return (
     <>
-      {question && <Dialog {...question} />}
+      {question && <Dialog shown={question} />}
       <div id="result" role="status">
         {said && (
           <p class={`notice ${said.tone}`}>
@@ -137,29 +155,78 @@ export function Dialogs(): VNode {
   );
 }
 
-function Dialog({ title, body, verb, change }: Question & { readonly change: Change }): VNode {
+function Dialog({ shown }: { readonly shown: Asked }): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
+  const [typed, type] = useState("");
+  const [state, setState] = useState<Result | "busy" | undefined>(undefined);
   useLayoutEffect(() => dialog.current?.showModal(), []);
+  const name = "change" in shown ? shown.name : undefined;
+  const isReady = state !== "busy" && (name === undefined || typed.trim() === name);
+  // The browser reports a close later, when another question may be open.
+  const close = (): void => {
+    dialog.current?.close();
+    if (asked.value === shown) asked.set(undefined);
+  };
+  const agree = async (form: HTMLFormElement): Promise<void> => {
+    setState("busy");
+    if ("change" in shown) close();
+    const made = await make("change" in shown ? shown.change : async () => shown.submit(form));
+    if (made.tone === "bad" && dialog.current?.open === true) {
+      setState(made);
+      return;
+    }
+    close();
+    result.set(made);
+  };
   return (
-    <dialog ref={dialog} aria-labelledby="question" onClose={() => asked.set(undefined)}>
+    <dialog ref={dialog} aria-labelledby="question" onClose={close}>
       <form
+        autocomplete="off"
         onSubmit={(event) => {
           event.preventDefault();
-          void make(change, event.currentTarget);
-          dialog.current?.close();
+          if (isReady) void agree(event.currentTarget);
         }}
       >
-        <h2 id="question">{title}</h2>
-        {body}
+        <h2 id="question">{shown.title}</h2>
+        {shown.body}
+        {name !== undefined && <Confirmation name={name} onType={type} />}
+        {typeof state === "object" && (
+          <p class="notice bad" role="alert">
+            {visible(state.text, 500)}
+          </p>
+        )}
         <div class="row end">
-          <button type="button" onClick={() => dialog.current?.close()}>
+          <button type="button" onClick={close}>
             Cancel
           </button>
-          <button type="submit" class="primary danger">
-            {verb}
+          <button
+            type="submit"
+            class={"change" in shown ? "primary danger" : "primary"}
+            aria-disabled={!isReady}
+          >
+            {shown.verb}
           </button>
         </div>
       </form>
     </dialog>
+  );
+}
+
+function Confirmation(props: {
+  readonly name: string;
+  readonly onType: (typed: string) => void;
+}): VNode {
+  return (
+    <label>
+      <span>
+        Type <code>{visible(props.name)}</code> to confirm
+      </span>
+      <input
+        type="text"
+        spellcheck={false}
+        autocapitalize="off"
+        onInput={(event) => props.onType(event.currentTarget.value)}
+      />
+    </label>
   );
 }

@@ -6,9 +6,9 @@ import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 
 import { webClock } from "../../../client/core/web-system.js";
-import { linkWith } from "../data/address.js";
+import { address, linkTo } from "../data/address.js";
 import type { Concern } from "../data/attention.js";
-import { fullTime } from "../data/format.js";
+import { count, fullTime, known } from "../data/format.js";
 import type { Polled } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import type { Tone } from "../data/verdict.js";
@@ -100,20 +100,35 @@ export function Concerns({ of }: { readonly of: readonly Concern[] }): VNode {
   );
 }
 
+/** A reader's lag, with the unread records that retention has deleted. */
+export function Lag(props: { readonly lag: number | null; readonly deleted?: number }): VNode {
+  const { lag, deleted = 0 } = props;
+  return (
+    <>
+      {known(lag, count)}
+      {deleted > 0 && (
+        <small>
+          <br />+ {count(deleted)} deleted
+        </small>
+      )}
+    </>
+  );
+}
+
 /** Links to the parts of a page. The first is the default. */
 export function Tabs(props: {
   readonly current: string;
   readonly tabs: readonly (readonly [name: string, text: string, count?: string])[];
 }): VNode {
-  const fresh = { from: "", key: "", record: "", as: "", page: "", sort: "", search: "" };
+  const { path, query } = address.value;
   return (
     <nav class="tabs" aria-label="Parts of this page">
-      {props.tabs.map(([name, text, count], at) => (
+      {props.tabs.map(([name, text, number], at) => (
         <a
-          href={linkWith({ ...fresh, tab: at === 0 ? "" : name })}
+          href={linkTo(path, { tab: at === 0 ? "" : name, append: query.append })}
           aria-current={name === props.current ? "page" : undefined}
         >
-          {text} {count !== undefined && <span class="count">{count}</span>}
+          {text} {number !== undefined && <span class="count">{number}</span>}
         </a>
       ))}
     </nav>

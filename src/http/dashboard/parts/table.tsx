@@ -1,5 +1,5 @@
 /**
- * Tables. `Table` shows the rows that it gets, and `List` also searches, sorts and pages them.
+ * Tables. `Table` shows the rows that it gets, and `List` also filters, sorts and pages them.
  *
  * A row keeps its element, so a link in it keeps the focus while the numbers change. On a phone,
  * each row becomes a block with the names of its columns.
@@ -18,8 +18,11 @@ const byName = new Intl.Collator("en", { numeric: true });
 export interface Column<Row> {
   readonly title: string;
   readonly cell: (row: Row) => ComponentChildren;
-  /** `number` is aligned to the right. `wide` takes a whole line on a phone. */
-  readonly kind?: "number" | "wide" | "tight" | "actions";
+  /**
+   * `number` is aligned to the right. On a phone, `wide` and `long` take a whole line, and `long`
+   * keeps its title.
+   */
+  readonly kind?: "number" | "wide" | "long" | "tight" | "actions";
   /** What a `List` sorts by. Texts ascend and numbers descend, until the user reverses that. */
   readonly rank?: (row: Row) => number | string;
 }
@@ -39,7 +42,7 @@ interface TableProps<Row> {
 /** A table of rows. */
 export function Table<Row>(
   props: TableProps<Row> & {
-    readonly chosenId?: number | undefined;
+    readonly chosenId?: number | string | undefined;
     readonly head?: (column: Column<Row>) => VNode;
   },
 ): VNode | null {
@@ -80,52 +83,66 @@ function plainHead({ title, kind }: Pick<Column<never>, "title" | "kind">): VNod
   );
 }
 
-/** A card with a table whose search, order and page are in the address. */
+/** A card with a table whose filter, order and page are in the address. */
 export function List<Row>(
   props: TableProps<Row> & {
-    /** The text in which the search looks. */
+    /** The text in which the filter looks. */
     readonly textOf: (row: Row) => string;
     /** The title of the column that sorts the rows at first. */
     readonly order: string;
+    /** Shown beside the filter. */
+    readonly tools?: ComponentChildren;
   },
 ): VNode {
   const { title, columns, rows, textOf } = props;
-  const { search = "", sort = props.order, page = "" } = address.value.query;
+  const { search = "", sort = props.order } = address.value.query;
   const found = useMemo(() => {
     const wanted = search.trim().toLowerCase();
     const matching = rows?.filter((row) => textOf(row).toLowerCase().includes(wanted));
     return matching && sorted(matching, columns, sort);
   }, [rows, search, sort]);
-  const pages = Math.ceil((found?.length ?? 0) / pageRows);
-  const at = Math.max(1, Math.min(offsetOf(page) ?? 1, pages));
-  const searchField = (
-    <input
-      type="search"
-      placeholder="Search"
-      aria-label={`Search ${title.toLowerCase()}`}
-      value={search}
-      onInput={(event) => go(linkWith({ search: event.currentTarget.value, page: "" }), "replace")}
-    />
+  const page = found && paged(found);
+  const tools = (
+    <>
+      <input
+        type="search"
+        placeholder="Filter"
+        aria-label={`Filter ${title.toLowerCase()}`}
+        value={search}
+        onInput={(event) =>
+          go(linkWith({ search: event.currentTarget.value, page: "" }), "replace")
+        }
+      />
+      {props.tools}
+    </>
   );
   return (
-    <Card title={title} tools={searchField}>
+    <Card title={title} tools={tools}>
       <Table
         {...props}
-        rows={found?.slice((at - 1) * pageRows, at * pageRows)}
-        empty={rows?.length === 0 ? props.empty : "Nothing matches the search."}
+        rows={page?.rows}
+        empty={rows?.length === 0 ? props.empty : "Nothing matches the filter."}
         head={(column) => sortingHead(column, sort)}
       />
-      {pages > 1 && (
-        <div class="card-foot">
-          <span class="note">
-            Page {count(at)} of {count(pages)}
-          </span>
-          <Step to={at > 1 && linkWith({ page: at - 1 })}>Previous</Step>
-          <Step to={at < pages && linkWith({ page: at + 1 })}>Next</Step>
-        </div>
-      )}
+      {page?.foot}
     </Card>
   );
+}
+
+/** The rows of the page that the address names, and the links to the other pages. */
+export function paged<Row>(all: readonly Row[]): { rows: Row[]; foot: VNode | false } {
+  const pages = Math.ceil(all.length / pageRows);
+  const at = Math.max(1, Math.min(offsetOf(address.value.query.page ?? "") ?? 1, pages));
+  const foot = pages > 1 && (
+    <div class="card-foot">
+      <span class="note">
+        Page {count(at)} of {count(pages)}
+      </span>
+      <Step to={at > 1 && linkWith({ page: at - 1 })}>Previous</Step>
+      <Step to={at < pages && linkWith({ page: at + 1 })}>Next</Step>
+    </div>
+  );
+  return { rows: all.slice((at - 1) * pageRows, at * pageRows), foot };
 }
 
 /** @param sort The title of a column, after a minus if the order is reversed. */
