@@ -174,7 +174,7 @@ export class HttpServer {
         );
       };
       this.#server.once("error", fail);
-      this.#server.listen({ host, port, backlog: 1024 }, () => {
+      this.#server.listen({ host, port, backlog: 4096 }, () => {
         this.#server.off("error", fail);
         this.#server.on("error", (error) => {
           this.#host.logger.error({ error }, "http-server-error");
