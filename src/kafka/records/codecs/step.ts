@@ -1,6 +1,6 @@
 /**
- * How the decoders divide their work into steps, in the units of `WorkBudget`. Between steps, the event
- * loop can do other work.
+ * How the decoders divide their work into steps, in the units of `WorkBudget`. Between steps, the
+ * event loop can do other work.
  */
 
 /** A step ends once it has written this many bytes. */
