@@ -1512,318 +1512,318 @@ abel",{children:["Log",s("input",{name:"log",list:"log-names",required:!0,sp\
 ellcheck:!1,autocapitalize:"off",onInput:l=>o(l.currentTarget.value)})]}),s(\
 "datalist",{id:"log-names",children:i.map(({name:l})=>s("option",{value:l}))\
 }),r?.partitions!==void 0&&s("p",{class:"notice warn",role:"status",children\
-:["The queue will get only the records of partition ",Be(r.name),". The topi\
-c"," ",L(it(r.name))," has ",C(r.partitions)," partitions, and each needs it\
-s own queue."]})]})}function pp(){let[e,t]=ue(!1);return s("div",{class:"set\
-tings",children:[s("label",{children:["First job",s("select",{name:"from",on\
-Change:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"e\
-arliest",children:"the oldest record"}),s("option",{value:"latest",children:\
-"the next new record"}),s("option",{value:"offset",children:"at an offset"})\
-]})]}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"numbe\
-r",min:0,required:!0})]})]})}function Tc(e){let{queue:t}=e,{only:n,activeMax\
-:o,startsMax:r,startsPerMs:i}={...Ui,...t},l=\`\${C(r)} in \${pt(i)}\`,a=s(O\
-,{children:[s(gp,{...e}),s(hp,{...e})]});return s(_e,{id:"settings",title:"S\
-ettings",tools:a,children:s("div",{class:"card-body",children:s(Ie,{as:"list\
-",facts:[["Attempts",C(t.attempts)],["First backoff",pt(t.backoffMs)],["Long\
-est backoff",pt(t.backoffMsMax)],["Lease",pt(t.leaseMs)],["Dead jobs stay",p\
-t(t.deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs of a key",n===\
-"newest"?"only the newest":"all"],["Most active jobs",o===0?"no limit":C(o)]\
-,["Most starts",r===0?"no limit":l],["Id",t.id]]})})})}function gp({queue:e,\
-refusal:t}){let{log:n,name:o,id:r,workers:i,...l}=e,a={fields:Yi,values:{...\
-Mc,...l}},c=async m=>{let h=Yo(m,a);if(Object.keys(h).length===0)return"Noth\
-ing was changed.";let _=JSON.stringify({...h,id:r});return await gt(se(["log\
-s",n,"queues",o]),{method:"PUT",body:_}),\`Changed the settings of \${o}.\`}\
-,f=s(Ko,{...a});return s(Ze,{form:{title:\`Change the settings of \${L(o)}\`\
-,body:f,verb:"Save",submit:c},refusal:t,label:"Change the settings",children\
-:"Change"})}function hp({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i\
-,active:l,delayed:a,dead:c}=e,f=async()=>(await gt(se(["logs",n,"queues",o],\
-{id:r}),{method:"DELETE"}),Wt(Y(["logs",n],{tab:"queues"}),"replace"),\`Dele\
-ted the queue \${o}.\`),m=s("p",{children:["The queue has ",Te(i+l+a+c,"unfi\
-nished job"),". The records stay in the log ",L(n),". A worker that starts l\
-ater may create the queue again, and then gets jobs that were already done."\
-]});return s(Ze,{change:f,refusal:t,question:{title:\`Delete the queue \${L(\
-o)}?\`,body:m,verb:"Delete",name:o},isDangerous:!0,children:"Delete the queu\
-e"})}var yp={tone:"plain",text:"Still counting"},Rc=[["Waiting",({waiting:e}\
-)=>e],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead\
-:e})=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]];functio\
-n bp(e){let t=n=>xr(n).concat(e.has(n)?Qi:[]);return[{title:"Name",cell:({lo\
-g:n,name:o})=>s(O,{children:[s("a",{href:Y(["logs",n,"queues",o]),children:L\
-(o)}),s("span",{class:"sub",children:L(n)})]}),rank:({name:n})=>n},{title:"S\
-tatus",kind:"wide",cell:n=>s(Qt,{of:t(n).concat(n.counting?yp:[])}),rank:n=>\
-Uo(t(n))},...Rc.map(([n,o])=>({title:n,kind:"number",cell:r=>C(o(r)),rank:o}\
-))]}function Cr(e){let t=e===void 0?["queues"]:["logs",e,"queues"];return ae\
-(t.join("/"),async n=>n.list(t))}function tl(e){return Rc.map(([t,n])=>{let \
-o=e&&me(e,n);return[t,Se(o,C),t==="Dead"&&!!o&&"bad"]})}function Lc({logs:e}\
-){let t=Cr();return s(O,{children:[s(Je,{title:"Queues",children:s(Ss,{logs:\
-e})}),s(Ie,{as:"tiles",facts:tl(t.value)}),s(nl,{queues:t,logs:e})]})}functi\
-on nl(e){let{queues:t,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitio\
-ns:a})=>[it(l),a])),i=hs(t.value??[],l=>r.get(l)??1);return s(O,{children:[s\
-(ve,{of:t,what:"the queues"}),s($t,{title:"All queues",columns:bp(new Set(i)\
-),tools:o,rows:t.value,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:\
-({log:l,name:a})=>\`\${l}/\${a}\`,order:"Status",empty:"There are no queues.\
- Create one, or start a worker."})]})}var ol=({records:e})=>e,Nc=({slowest:e\
-})=>e?.lag??-1,_p=[{title:"Name",cell:({name:e,partitions:t})=>s(O,{children\
-:[s("a",{href:Y([t>1?"topics":"logs",e]),children:L(e)}),t>1&&s("span",{clas\
-s:"sub",children:Te(t,"partition")})]}),rank:({name:e})=>e},{title:"Status",\
-kind:"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?s(Qt,{of:e}):"\\u\
-2013",rank:e=>Uo(e.concerns)*1e15+(e.concerns.length>0?Nc(e):0)},{title:"Rec\
-ords/s",kind:"number",cell:({rate:e})=>Se(e,en),rank:({rate:e})=>e??0},{titl\
-e:"Records",kind:"number",cell:e=>C(ol(e)),rank:ol},{title:"Size",kind:"numb\
-er",cell:({bytes:e})=>Gt(e),rank:({bytes:e})=>e},{title:"Slowest reader",kin\
-d:"long",cell:({slowest:e})=>e?s(wp,{cursor:e}):"\\u2013"},{title:"Lag",kind\
-:"number",cell:({slowest:e})=>Se(e?.lag,C),rank:Nc}];function wp({cursor:e})\
-{let{log:t,name:n,group:o}=e,r=o===void 0?Y(["logs",t],{tab:"cursors"}):Y(["\
-groups",o]);return s("a",{href:r,children:L(o??n)})}function Oc({logs:e}){le\
-t t=ae("cursors",async a=>a.list(["cursors"]),{isPaused:e.value===void 0}),n\
-=Cr(),o=wn(()=>e.value&&yc(e.value.logs,t.value,n.value),[e.value,t.value,n.\
-value]),r=t.value&&o?.filter(({concerns:a})=>a.length>0).length,i=t.value&&m\
-e(t.value,a=>a.lag),l=n.value&&me(n.value,a=>a.dead);return s(O,{children:[s\
-(Je,{title:"Logs",children:s(Cc,{})}),s(ve,{of:e,what:"the logs"}),s(ve,{of:\
-t,what:"the cursors"}),s(ve,{of:n,what:"the queues"}),s("div",{class:"summar\
-y",children:[s(Ie,{as:"tiles",facts:[["Logs",Se(o?.length,C)],["Records",Se(\
-o&&me(o,ol),C)],["Size",Se(o&&me(o,({bytes:a})=>a),Gt)],["Need attention",Se\
-(r,C),!!r&&"warn"],["Total lag",Se(i,C)],["Dead jobs",Se(l,C),!!l&&"bad"]]})\
-,s(rl,{title:"Appends to all logs",of:e.value})]}),s($t,{title:"All logs",co\
-lumns:_p,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})=>a,textOf:({name:\
-a,slowest:c})=>\`\${a} \${c?.group??c?.name??""}\`,order:"Status",empty:"The\
-re are no logs that you may read."})]})}function rl(e){let t=[["Records/s","\
-blue"]];return s(io,{title:e.title,lines:t,points:e.of?.points,format:en})}v\
-ar vp=1e3,xp=5e3;function Dc(e){let{status:t}=e;if(t===void 0)return s(Je,{t\
-itle:"Cluster"});let{tone:n,title:o,text:r}=es(t),i=t.readOnly||t.leader===n\
-ull;return s(O,{children:[s(Je,{title:"Cluster",children:s("span",{class:"no\
-te",children:["Id ",s("code",{children:t.clusterId??"none yet"})]})}),s("p",\
-{id:"verdict",class:\`notice \${n}\`,children:[s("strong",{children:[o,"."]}\
-)," ",L(r)]}),s(Ie,{as:"tiles",facts:[["Leader",L(t.leader?.name??"none")],[\
-"Writes",i?"refused":"accepted",i&&"bad"],["Term",C(t.term)],["Commit index"\
-,C(t.commitIndex)],["Applied index",C(t.appliedIndex)],["End of default",C(t\
-.endOffset)]]}),s(Sp,{status:t}),s("div",{class:"pair",children:[s(rl,{title\
-:"Appends to all logs",of:e.logs.value}),s(Pp,{status:t})]}),s(Mp,{})]})}var\
- Cs=({node:e},t)=>t===e.id&&e.name===Do.value;function Ac(e){let t=Ea(e.http\
-Addr,location);return t===void 0?s(O,{children:L(e.name)}):s("a",{href:t,chi\
-ldren:L(e.name)})}function sl(e){return e!==null?s(O,{children:C(e)}):s("spa\
-n",{class:"note",children:"unknown"})}var kp=[{title:"Role",cell:({role:e,vo\
-ter:t})=>s(O,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("span"\
-,{class:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cell:({aliv\
-e:e,lastContactMs:t})=>s(O,{children:[s(ut,{tone:e?"good":"bad",children:e?"\
-reachable":"unreachable"}),s("span",{class:"sub",children:t===null?"":t===0?\
-"now":\`\${pt(t)} ago\`})]})},{title:"Lag in entries",kind:"number",cell:({l\
-ag:e})=>(e??0)<vp?sl(e):s("b",{class:"warn",children:sl(e)})},{title:"Match \
-index",kind:"number",cell:({matchIndex:e})=>sl(e)},{title:"gRPC address",cel\
-l:({rpcAddr:e})=>s("code",{children:L(e)})}];function Sp({status:e}){let{mem\
-bers:t,node:n,leader:o,source:r}=e,i=\`As only \${L(n.name)} sees them, beca\
-use it has no contact with a leader\`,l=r==="leader"?"As the leader sees the\
-m":i,a=Cs(e,o?.id)?"As this node, the leader, sees them":l;return s(_e,{id:"\
-members",title:"Members",tools:s("span",{class:"note",children:a}),children:\
-s(dt,{title:"Members",columns:[{title:"Member",cell:f=>{let m=Object.entries\
-(f.tags??{}).map(h=>h.join("="));return s(O,{children:[Cs(e,f.id)?L(f.name):\
-s(Ac,{...f}),Cs(e,f.id)&&s("span",{class:"note",children:" this node"}),s("c\
-ode",{class:"sub",children:L([f.httpAddr,...m].join(" "))})]})}},...kp],rows\
-:t.toSorted((f,m)=>f.name.localeCompare(m.name,"en",{numeric:!0})),idOf:({id\
-:f})=>f,empty:"This node doesn't belong to a cluster yet."})})}function Cp(e\
-,t){let n={atMs:ze.wallNow(),histogram:Ta(e)},{samples:o=[],points:r}=t??{},\
-i=o.filter(c=>c.atMs>=n.atMs-xp),l=i[0]??o.at(-1),a=[.5,.99].map(c=>Ra(l?.hi\
-stogram,n.histogram,c)).map(c=>c&&c*1e3);return{samples:[...i,n],points:Zn(r\
-,{atMs:n.atMs,values:a})}}function Pp({status:e}){let{leader:t}=e,n=Cs(e,t?.\
-id),{value:o,problem:r}=ae("metrics",async(l,a)=>Cp(await l.text("metrics"),\
-a),{hasRates:!0,weight:4,isPaused:!n});return s(io,{title:"Append latency",l\
-ines:[["p50","blue"],["p99","amber"]],points:o?.points,format:pt,children:[n\
-?r?.message??"Appends that this node answered, estimated from buckets.":"Onl\
-y the leader measures appends.",!n&&t&&s(O,{children:[" See ",s(Ac,{...t}),"\
-."]})]})}function Mp(){let e="cluster/explain",{value:t}=ae(e,async o=>o.jso\
-n(e),{everyMs:1e4});if(!t?.findings.length)return null;let n={error:"bad",wa\
-rning:"warn",info:"plain"};return s(_e,{title:"Findings",children:s("ul",{cl\
-ass:"card-body",children:t.findings.map(({code:o,severity:r,detail:i,action:\
-l})=>s("li",{children:[s(ut,{tone:n[r],children:o})," ",L(i),s("span",{class\
-:"sub",children:L(l)})]}))})})}var Vc=5,Tp={stable:"good",rebalancing:"warn"\
-,empty:"plain"};function il(e=""){return ae(e,async t=>t.list(["groups"],{to\
-pic:e}))}function ll({state:e}){return s(ut,{tone:Tp[e],children:e})}functio\
-n $c({logs:e}){return s(O,{children:[s(Je,{title:"Groups"}),s(al,{groups:il(\
-),logs:e})]})}function al(e){let{groups:t}=e,n=bs(e.logs);return s(O,{childr\
-en:[s(ve,{of:t,what:"the groups"}),s($t,{title:"All groups",columns:[{title:\
-"Name",cell:({name:r})=>s("a",{href:Y(["groups",r]),children:L(r)}),rank:({n\
-ame:r})=>r},{title:"Status",kind:"wide",cell:r=>s(Qt,{of:kr(r,n)}),rank:r=>U\
-o(kr(r,n))},{title:"State",cell:({state:r})=>s(ll,{state:r})},{title:"Member\
-s",kind:"number",cell:({memberCount:r})=>C(r),rank:({memberCount:r})=>r},{ti\
-tle:"Lag",kind:"number",cell:r=>s(Vo,{...r}),rank:({lag:r})=>r},{title:"Topi\
-cs",kind:"long",cell:({topics:r})=>s(Rp,{topics:r})}],rows:t.value,hasFailed\
-:t.problem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.m\
-ap(({topic:l})=>l)].join(" "),order:"Status",empty:"There are no groups. A g\
-roup appears when a Kafka consumer joins it."})]})}function Rp({topics:e}){l\
-et t=e.length-Vc;return s("span",{class:"row",children:[e.slice(0,Vc).map(({\
-topic:n})=>s("a",{href:Y(["topics",n]),children:L(n)})),t>0&&s("span",{class\
-:"note",children:["and ",C(t)," more"]}),e.length===0&&"\\u2013"]})}function\
- Ec(e){let t=Xi(e.name),n=ae(t,async i=>i.json(t)),o=n.problem?.code==="unkn\
-own-cursor",r=o?void 0:n.value;return s(O,{children:[s(Je,{title:e.name,abov\
-e:[["Groups",Y(["groups"])]],beside:r&&s(Qt,{of:kr(r,bs(e.logs))})}),s(ve,{o\
-f:o?{problem:n.problem}:n,what:"this group"}),r&&s(Lp,{group:r})]})}function\
- Lp({group:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted\
-:l=0}=e,a=oe.value.query.tab==="members"?"members":"lag";return s(O,{childre\
-n:[s(Ie,{as:"tiles",facts:[["State",s(ll,{state:t})],["Members",C(n)],["Topi\
-cs",C(o.length)],["Partitions",C(r.length)],["Lag",C(i)],["Deleted unread",C\
-(l),l>0&&"bad"]]}),s(Dn,{current:a,tabs:[["lag","Lag"],["members","Members",\
-C(n)]]}),a==="lag"&&s(Np,{group:e}),a==="lag"&&s(Op,{group:e}),a==="members"\
-&&s(Dp,{group:e})]})}function Np({group:e}){let t=ln();return s(_e,{id:"topi\
-cs",title:"Topics",children:s(dt,{title:"Topics",columns:[{title:"Topic",cel\
-l:({topic:o})=>s("a",{href:Y(["topics",o]),children:L(o)})},{title:"Lag",kin\
-d:"number",cell:({lag:o})=>C(o)},{title:"Actions",kind:"actions",cell:({topi\
-c:o})=>s(Vp,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o\
-,empty:"The group hasn't read a topic yet."})})}function Op({group:e}){let t\
-=new Map(e.members.map(o=>[o.id,o]));return s($t,{title:"Partitions",columns\
-:[{title:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(O,{children:[\
-s("a",{href:Y(["logs",i],{from:l??""}),children:["Partition ",r]}),s("span",\
-{class:"sub",children:L(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`\
-},{title:"Offset",kind:"number",cell:({offset:o})=>Se(o,C)},{title:"End offs\
-et",kind:"number",cell:({endOffset:o})=>C(o)},{title:"Lag",kind:"number",cel\
-l:o=>s(Vo,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({\
-member:o})=>L(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last move\
-d",kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(Mt,{at:o})}],rows:e\
-.partitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`\
-,order:"Name",empty:"The group has no partitions."})}function Dp({group:e}){\
-let t=new Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t.get(i)??0)+(\
-l??0));let n=({id:i})=>t.get(i)??0;return s($t,{title:"Members",columns:[{ti\
-tle:"Name",cell:({clientId:i,instanceId:l,id:a})=>s(O,{children:[L(l??i,200)\
-," ",s("span",{class:"sub",children:L(a,300)})]}),rank:({clientId:i,instance\
-Id:l})=>l??i},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children\
-:L(i,100)})},{title:"Lag",kind:"number",cell:i=>C(n(i)),rank:n},{title:"Part\
-itions",kind:"long",cell:i=>s(Ap,{...i})}],rows:e.members,idOf:({id:i})=>i,t\
-extOf:({id:i,clientId:l,instanceId:a,host:c})=>[i,l,a,c].join(" "),order:"Na\
-me",empty:e.memberCount>0?"You may not read all topics of the members, so th\
-ey aren't shown.":"The group has no members."})}function Ap({assigned:e}){re\
-turn s(O,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:[L(t,2\
-49),": ",n.join(", ")]})),e.length===0&&"none"]})}function Vp(e){let{group:t\
-,topic:n,refusal:o}=e,r=async a=>{let c=Oe(a,"to"),f=c==="time"?Math.max(0,n\
-ew Date(Oe(a,"time")).getTime()):c,m=JSON.stringify({topic:n,to:f}),h=await \
-gt(Xi(t.name,"reset"),{method:"POST",body:m}),{partitions:_}=JSON.parse(awai\
-t h.text()),y=C(me(_,v=>v.lag));return\`Reset \${Te(_.length,"partition")} o\
-f \${n}. The lag is \${y} now.\`},i="The group has members. Stop them first.\
-",l=\`Reset the group \${L(t.name)}?\`;return s(Ze,{form:{title:l,body:s($p,\
-{topic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),labe\
-l:\`Reset in \${L(n)}\`,children:"Reset"})}function $p({topic:e}){let[t,n]=u\
-e(!1);return s(O,{children:[s("p",{children:["This moves the group in all pa\
-rtitions of the topic ",L(e),". If you move it back, it gets records again. \
-If you move it forward, it skips records."]}),s("label",{children:["Move to"\
-,s("select",{name:"to",onChange:o=>n(o.currentTarget.value==="time"),childre\
-n:[s("option",{value:"earliest",children:"the oldest record"}),s("option",{v\
-alue:"latest",children:"the end"}),s("option",{value:"time",children:"the fi\
-rst record from a time on"})]})]}),t&&s("label",{children:["Time",s("input",\
-{name:"time",type:"datetime-local",step:1,max:"9999-12-31T23:59",required:!0\
-})]})]})}function Zo(e){let{name:t,partitions:n}=e.log,o=it(t);return n===vo\
-id 0&&o===t?null:s("p",{class:"notice plain partition",children:[s("strong",\
-{children:["Partition ",Be(t)," ",n!==void 0&&\`of \${C(n)}\`]})," ","of the\
- topic ",s("a",{href:Y(["topics",o]),children:L(o)}),". ",e.children]})}var \
-Ep={not_applied:"Nothing was appended.",unknown:"It may have been appended. \
-It's safe to press Append again: nothing is appended twice.",applied:"It was\
- appended."},Fp="The log was deleted and created again. To append to it, ope\
-n this form again.";function Fc(e){let[t]=ue(e.log),n=e.refusal??(t.id===e.l\
-og.id?void 0:Fp),o=Ue(null),r=Ue(void 0),[i,l]=ue(void 0),a=f=>o.current?.qu\
-erySelector(\`[name=\${f}]\`)?.focus();gn(()=>a("message"),[]);let c=async()\
-=>{if(o.current===null||n!==void 0||i==="busy")return;let f=qp(o.current);if\
-(typeof f!="string"){a(f.field),l(s("p",{class:"fault",children:L(f.fault)})\
-);return}l("busy"),r.current?.body!==f&&(r.current={body:f,key:\`dashboard-\$\
-{ga.uuid()}\`});let{said:m,isAppended:h}=await Hp(t,r.current);h&&(r.current\
-=void 0),l(m),Xn()};return s(_e,{id:"append",title:"Append a record",tools:s\
-(qe,{to:ce({append:""}),children:"Close"}),children:s("form",{ref:o,class:"c\
-ard-body",autocomplete:"off",onKeyDown:f=>jp(f,c),onSubmit:f=>{f.preventDefa\
-ult(),c()},children:[s(Ip,{}),s("div",{class:"row",children:[s("button",{typ\
-e:"submit",class:"primary","aria-disabled":n!==void 0||i==="busy",title:n,on\
-Click:f=>el(f)&&f.preventDefault(),children:"Append"}),s("span",{class:"note\
-",children:n??"or press Ctrl+Enter"})]}),s("div",{role:"status",children:i==\
-="busy"?"Appending\\u2026":i})]})})}function jp(e,t){if(e.key!=="Enter"||e.i\
-sComposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTex\
-tAreaElement||((n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function\
- Ip(){return s("div",{class:"fields",children:[s("label",{class:"whole",chil\
-dren:["Value",s("textarea",{name:"message",rows:4,spellcheck:!1})]}),s("labe\
-l",{children:["Store as",s("select",{name:"form",children:[s("option",{child\
-ren:"Text"}),s("option",{children:"JSON"})]})]}),s("label",{children:["Key (\
-optional)",s("input",{name:"key",type:"text",spellcheck:!1})]}),s("label",{c\
-hildren:["Headers (optional)",s("textarea",{name:"headers",rows:1,spellcheck\
-:!1,placeholder:"name: value"})]})]})}function qp(e){let t=Oe(e,"message"),n\
-=Oe(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(i){return{field:"message",\
-fault:\`This isn't JSON: \${i.message}\`}}let o=new Map;for(let i of Oe(e,"h\
-eaders").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];\
-if(l===void 0)return{field:"headers",fault:"Write each header as name: value\
-."};if(o.has(l.trim()))return{field:"headers",fault:"Name each header only o\
-nce."};o.set(l.trim(),a)}let r=JSON.stringify({json:n,key:Oe(e,"key")||void \
-0,headers:o.size>0?Object.fromEntries(o):void 0});return\`{"message":\${n?t:\
-JSON.stringify(t)},\${r.slice(1)}\`}async function Hp({name:e,id:t},n){let o\
-=t===0?"dashboard/append":se(["logs",e,"data"],{id:t}),{body:r,key:i}=n,l=ze\
-.now();try{let c=await(await nn(o,{method:"POST",headers:{"Idempotency-Key":\
-i},body:r})).text(),{offset:f,duplicate:m}=JSON.parse(c),h=\` in \${pt(ze.no\
-w()-l)}, on the disks of a majority\`;return{said:s("p",{class:"notice good"\
-,children:[m?"Already appended":"Appended"," at offset"," ",s("a",{href:ce({\
-tab:"",record:f}),children:C(f)}),m?"":h,"."]}),isAppended:!0}}catch(a){let{\
-message:c,outcome:f}=tn(a);n.isInDoubt||=f==="unknown";let m=n.isInDoubt&&f!\
-=="applied"?"unknown":f;return{said:s("p",{class:"notice bad",children:\`\${\
-L(c)} \${Ep[m??""]??""}\`}),isAppended:!1}}}function jc(e){let{log:t,cursors\
-:n}=e;return s(O,{children:[s(ve,{of:n,what:"the cursors"}),s($t,{title:"Cur\
-sors",columns:[{title:"Name",cell:r=>s(zp,{...r}),rank:({name:r,group:i})=>i\
-??r},{title:"Status",kind:"wide",cell:r=>s(Qt,{of:ys(r,t.rate)})},{title:"Of\
-fset",kind:"number",cell:({offset:r})=>s("a",{href:Y(["logs",t.name],{from:r\
-}),children:C(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:r=>\
-s(Vo,{...r}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>L(r??"\\u\
-2013")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>s(Mt,{at:r})},{\
-title:"Actions",kind:"actions",cell:r=>s(Wp,{...e,cursor:r})}],rows:n.value,\
-hasFailed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,group:i,holder\
-:l})=>\`\${i??r} \${l??""}\`,order:"Lag",empty:"This log has no cursors. A c\
-ursor appears when a reader first saves its place."})]})}function zp({name:e\
-,group:t}){return t===void 0?s(O,{children:L(e)}):s(O,{children:[s("a",{href\
-:Y(["groups",t]),children:L(t)})," ",s("span",{class:"sub",children:"Kafka g\
-roup"})]})}function Wp({log:e,refusal:t,cursor:n}){let o=L(n.group??n.name),\
-r=async a=>{let c=Number(Oe(a,"offset")),f=JSON.stringify({offset:c,reset:!0\
-,id:n.id,logId:e.id});return await gt(se(["logs",e.name,"cursors",n.name]),{\
-method:"PUT",body:f}),\`The cursor \${o} is at offset \${C(c)} now.\`},i=n.h\
-older===null?void 0:"A reader holds this cursor. Stop it first.",l=s(Gp,{log\
-:e,cursor:n});return s(Ze,{refusal:t??i,label:\`Reset \${o}\`,form:{title:\`\
-Reset the cursor \${o}?\`,body:l,verb:"Reset",submit:r},children:"Reset"})}f\
-unction Gp(e){let{startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor\
-,i=Math.max(e.log.endOffset,n+r+o),[l,a]=ue(String(n));return s(O,{children:\
-[s("p",{children:["It is at offset ",C(n),". If you move it back, its reader\
- gets records again. If you move it forward, its reader skips records."]}),s\
-("p",{children:"Stop its readers first. A running Kafka consumer would overw\
-rite the new offset."}),s(Zo,{log:e.log,children:"The other partitions stay \
-as they are."}),s("label",{children:["New offset",s("input",{name:"offset",t\
-ype:"number",required:!0,min:t,max:i,value:l,onInput:c=>a(c.currentTarget.va\
-lue)})]}),s("div",{class:"row",children:[s("button",{type:"button",onClick:(\
-)=>a(String(t)),children:["Start: ",C(t)]}),s("button",{type:"button",onClic\
-k:()=>a(String(i)),children:["End: ",C(i)]})]})]})}var ao={row:300,card:2e4}\
-,Ps=4096,Ic=200;function uo({record:e,max:t=80}){let{key:n,keyBytes:o}=e;ret\
-urn o!==void 0?s(cl,{base64:o,max:t/4}):n===void 0||n===""?s("span",{class:"\
-note",children:n===""?"empty":"\\u2013"}):s("code",{children:ul(n,t)})}funct\
-ion ul(e,t){return L(e,t)+(e.length>t?"\\u2026":"")}function cl({base64:e,ma\
-x:t}){return s(O,{children:[s(ut,{children:"bytes"})," ",s("code",{children:\
-ka(e,t)})]})}function co({record:{message:e,form:t}}){if(t==="null")return s\
-(ut,{children:"no value"});if(t==="bytes")return s(cl,{base64:e,max:16});if(\
-e==="")return s("span",{class:"note",children:"empty"});let n=e.length-ao.ro\
-w;return s(O,{children:[s("code",{class:"preview",children:L(e,ao.row)}),n>0\
-&&s("span",{class:"note",children:Te(n,"more character")})]})}function Ms(e)\
-{let{log:t,offset:n}=e,o=mr(t,{offset:n}),r=ae(o,async a=>ha(await a.text(o)\
-),{everyMs:1/0}),i=Ue(null);mt(()=>{let a=document.activeElement;return()=>{\
-a instanceof HTMLElement&&a.focus({preventScroll:!0})}},[]),mt(()=>{i.curren\
-t?.contains(document.activeElement)||i.current?.focus()},[n]);let l=s(qe,{to\
-:ce({record:"",as:""}),children:"Close"});return s("div",{class:"beside",ref\
-:i,tabIndex:-1,children:s(_e,{id:"record",title:\`Record \${C(n)}\`,tools:l,\
-children:[s(ve,{of:r,what:"this record"}),r.value&&s(Qp,{record:r.value,path\
-:o}),s("div",{class:"card-foot",children:[s(qe,{to:n>t.startOffset&&ce({reco\
-rd:n-1}),children:"Previous"}),s(qe,{to:n+1<t.endOffset&&ce({record:n+1}),ch\
-ildren:"Next"}),s(qe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:\
-"Newest"})]})]})})}function Qp({record:e,path:t}){let{timestamp:n,producedAt\
-Ms:o,form:r,message:i,headers:l={}}=e,a=Object.entries(l).map(([h,_])=>({nam\
-e:h,value:_})),c=e.headerList??a,f=[["Time",s(Mt,{at:n})]];o!==void 0&&f.pus\
-h(["Producer's time",No(o)]),f.push(["Key",s(uo,{record:e,max:ao.card})]);le\
-t m=r==="bytes"?Gt(atob(i).length):Te(i.length,"character");return f.push(["\
-Value",r==="null"?s(co,{record:e}):\`\${r}, \${m}\`]),s("div",{class:"card-b\
-ody",children:[s(Ie,{as:"list",facts:f}),c.length>0&&s("h3",{children:"Heade\
-rs"}),c.length>0&&s(Ie,{as:"list",facts:c.slice(0,Ic).map(Up)}),r!=="null"&&\
-s(Bp,{record:e,path:t}),s("p",{class:"note",children:[i.length>ao.card||c.le\
-ngth>Ic?"This is only a part. ":"",s("a",{href:t,onClick:Zr,children:"Show a\
-ll as JSON"})]})]})}function Up({name:e,value:t,encoding:n}){let o=ul(e,1e3)\
-;return t===null?[o,s(ut,{children:"no value"})]:n==="base64"?[o,s(cl,{base6\
-4:t,max:Ps})]:[o,s("code",{children:ul(t,ao.card)})]}function Bp({record:e,p\
-ath:t}){let{message:n,form:o}=e,r=wn(()=>o==="bytes"?void 0:wa(n,ao.card),[e\
-]),i=[...r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=i.find(f=>f===o\
-e.value.query.as)??i[0],a={Accept:"application/octet-stream"},c=ae(t,async f\
-=>{let m=await f.blob(t,{headers:a}),h=va(new Uint8Array(await m.slice(0,Ps)\
-.arrayBuffer()));return m.size>Ps?\`\${h}
+:["The queue gets only the records of partition ",Be(r.name),". The topic","\
+ ",L(it(r.name))," has ",C(r.partitions)," partitions, and each needs its ow\
+n queue."]})]})}function pp(){let[e,t]=ue(!1);return s("div",{class:"setting\
+s",children:[s("label",{children:["First job",s("select",{name:"from",onChan\
+ge:n=>t(n.currentTarget.value==="offset"),children:[s("option",{value:"earli\
+est",children:"the oldest record"}),s("option",{value:"latest",children:"the\
+ next new record"}),s("option",{value:"offset",children:"at an offset"})]})]\
+}),e&&s("label",{children:["Offset",s("input",{name:"offset",type:"number",m\
+in:0,required:!0})]})]})}function Tc(e){let{queue:t}=e,{only:n,activeMax:o,s\
+tartsMax:r,startsPerMs:i}={...Ui,...t},l=\`\${C(r)} in \${pt(i)}\`,a=s(O,{ch\
+ildren:[s(gp,{...e}),s(hp,{...e})]});return s(_e,{id:"settings",title:"Setti\
+ngs",tools:a,children:s("div",{class:"card-body",children:s(Ie,{as:"list",fa\
+cts:[["Attempts",C(t.attempts)],["First backoff",pt(t.backoffMs)],["Longest \
+backoff",pt(t.backoffMsMax)],["Lease",pt(t.leaseMs)],["Dead jobs stay",pt(t.\
+deadMs)],["Order",t.order==="key"?"by key":"none"],["Jobs of a key",n==="new\
+est"?"only the newest":"all"],["Most active jobs",o===0?"no limit":C(o)],["M\
+ost starts",r===0?"no limit":l],["Id",t.id]]})})})}function gp({queue:e,refu\
+sal:t}){let{log:n,name:o,id:r,workers:i,...l}=e,a={fields:Yi,values:{...Mc,.\
+..l}},c=async m=>{let h=Yo(m,a);if(Object.keys(h).length===0)return"Nothing \
+was changed.";let _=JSON.stringify({...h,id:r});return await gt(se(["logs",n\
+,"queues",o]),{method:"PUT",body:_}),\`Changed the settings of \${o}.\`},f=s\
+(Ko,{...a});return s(Ze,{form:{title:\`Change the settings of \${L(o)}\`,bod\
+y:f,verb:"Save",submit:c},refusal:t,label:"Change the settings",children:"Ch\
+ange"})}function hp({queue:e,refusal:t}){let{log:n,name:o,id:r,waiting:i,act\
+ive:l,delayed:a,dead:c}=e,f=async()=>(await gt(se(["logs",n,"queues",o],{id:\
+r}),{method:"DELETE"}),Wt(Y(["logs",n],{tab:"queues"}),"replace"),\`Deleted \
+the queue \${o}.\`),m=s("p",{children:["The queue has ",Te(i+l+a+c,"unfinish\
+ed job"),". The records stay in the log ",L(n),". A worker that starts later\
+ may create the queue again, and then gets jobs that were already done."]});\
+return s(Ze,{change:f,refusal:t,question:{title:\`Delete the queue \${L(o)}?\
+\`,body:m,verb:"Delete",name:o},isDangerous:!0,children:"Delete the queue"})\
+}var yp={tone:"plain",text:"Still counting"},Rc=[["Waiting",({waiting:e})=>e\
+],["Active",({active:e})=>e],["Delayed",({delayed:e})=>e],["Dead",({dead:e})\
+=>e],["Done",({done:e})=>e],["Workers",({workers:e})=>e.length]];function bp\
+(e){let t=n=>xr(n).concat(e.has(n)?Qi:[]);return[{title:"Name",cell:({log:n,\
+name:o})=>s(O,{children:[s("a",{href:Y(["logs",n,"queues",o]),children:L(o)}\
+),s("span",{class:"sub",children:L(n)})]}),rank:({name:n})=>n},{title:"Statu\
+s",kind:"wide",cell:n=>s(Qt,{of:t(n).concat(n.counting?yp:[])}),rank:n=>Uo(t\
+(n))},...Rc.map(([n,o])=>({title:n,kind:"number",cell:r=>C(o(r)),rank:o}))]}\
+function Cr(e){let t=e===void 0?["queues"]:["logs",e,"queues"];return ae(t.j\
+oin("/"),async n=>n.list(t))}function tl(e){return Rc.map(([t,n])=>{let o=e&\
+&me(e,n);return[t,Se(o,C),t==="Dead"&&!!o&&"bad"]})}function Lc({logs:e}){le\
+t t=Cr();return s(O,{children:[s(Je,{title:"Queues",children:s(Ss,{logs:e})}\
+),s(Ie,{as:"tiles",facts:tl(t.value)}),s(nl,{queues:t,logs:e})]})}function n\
+l(e){let{queues:t,logs:n=[],tools:o}=e,r=new Map(n.map(({name:l,partitions:a\
+})=>[it(l),a])),i=hs(t.value??[],l=>r.get(l)??1);return s(O,{children:[s(ve,\
+{of:t,what:"the queues"}),s($t,{title:"All queues",columns:bp(new Set(i)),to\
+ols:o,rows:t.value,hasFailed:t.problem!==void 0,idOf:({id:l})=>l,textOf:({lo\
+g:l,name:a})=>\`\${l}/\${a}\`,order:"Status",empty:"There are no queues. Cre\
+ate one, or start a worker."})]})}var ol=({records:e})=>e,Nc=({slowest:e})=>\
+e?.lag??-1,_p=[{title:"Name",cell:({name:e,partitions:t})=>s(O,{children:[s(\
+"a",{href:Y([t>1?"topics":"logs",e]),children:L(e)}),t>1&&s("span",{class:"s\
+ub",children:Te(t,"partition")})]}),rank:({name:e})=>e},{title:"Status",kind\
+:"wide",cell:({concerns:e,isChecked:t})=>t||e.length>0?s(Qt,{of:e}):"\\u2013\
+",rank:e=>Uo(e.concerns)*1e15+(e.concerns.length>0?Nc(e):0)},{title:"Records\
+/s",kind:"number",cell:({rate:e})=>Se(e,en),rank:({rate:e})=>e??0},{title:"R\
+ecords",kind:"number",cell:e=>C(ol(e)),rank:ol},{title:"Size",kind:"number",\
+cell:({bytes:e})=>Gt(e),rank:({bytes:e})=>e},{title:"Slowest reader",kind:"l\
+ong",cell:({slowest:e})=>e?s(wp,{cursor:e}):"\\u2013"},{title:"Lag",kind:"nu\
+mber",cell:({slowest:e})=>Se(e?.lag,C),rank:Nc}];function wp({cursor:e}){let\
+{log:t,name:n,group:o}=e,r=o===void 0?Y(["logs",t],{tab:"cursors"}):Y(["grou\
+ps",o]);return s("a",{href:r,children:L(o??n)})}function Oc({logs:e}){let t=\
+ae("cursors",async a=>a.list(["cursors"]),{isPaused:e.value===void 0}),n=Cr(\
+),o=wn(()=>e.value&&yc(e.value.logs,t.value,n.value),[e.value,t.value,n.valu\
+e]),r=t.value&&o?.filter(({concerns:a})=>a.length>0).length,i=t.value&&me(t.\
+value,a=>a.lag),l=n.value&&me(n.value,a=>a.dead);return s(O,{children:[s(Je,\
+{title:"Logs",children:s(Cc,{})}),s(ve,{of:e,what:"the logs"}),s(ve,{of:t,wh\
+at:"the cursors"}),s(ve,{of:n,what:"the queues"}),s("div",{class:"summary",c\
+hildren:[s(Ie,{as:"tiles",facts:[["Logs",Se(o?.length,C)],["Records",Se(o&&m\
+e(o,ol),C)],["Size",Se(o&&me(o,({bytes:a})=>a),Gt)],["Need attention",Se(r,C\
+),!!r&&"warn"],["Total lag",Se(i,C)],["Dead jobs",Se(l,C),!!l&&"bad"]]}),s(r\
+l,{title:"Appends to all logs",of:e.value})]}),s($t,{title:"All logs",column\
+s:_p,rows:o,hasFailed:e.problem!==void 0,idOf:({id:a})=>a,textOf:({name:a,sl\
+owest:c})=>\`\${a} \${c?.group??c?.name??""}\`,order:"Status",empty:"There a\
+re no logs that you may read."})]})}function rl(e){let t=[["Records/s","blue\
+"]];return s(io,{title:e.title,lines:t,points:e.of?.points,format:en})}var v\
+p=1e3,xp=5e3;function Dc(e){let{status:t}=e;if(t===void 0)return s(Je,{title\
+:"Cluster"});let{tone:n,title:o,text:r}=es(t),i=t.readOnly||t.leader===null;\
+return s(O,{children:[s(Je,{title:"Cluster",children:s("span",{class:"note",\
+children:["Id ",s("code",{children:t.clusterId??"none yet"})]})}),s("p",{id:\
+"verdict",class:\`notice \${n}\`,children:[s("strong",{children:[o,"."]})," \
+",L(r)]}),s(Ie,{as:"tiles",facts:[["Leader",L(t.leader?.name??"none")],["Wri\
+tes",i?"refused":"accepted",i&&"bad"],["Term",C(t.term)],["Commit index",C(t\
+.commitIndex)],["Applied index",C(t.appliedIndex)],["End of default",C(t.end\
+Offset)]]}),s(Sp,{status:t}),s("div",{class:"pair",children:[s(rl,{title:"Ap\
+pends to all logs",of:e.logs.value}),s(Pp,{status:t})]}),s(Mp,{})]})}var Cs=\
+({node:e},t)=>t===e.id&&e.name===Do.value;function Ac(e){let t=Ea(e.httpAddr\
+,location);return t===void 0?s(O,{children:L(e.name)}):s("a",{href:t,childre\
+n:L(e.name)})}function sl(e){return e!==null?s(O,{children:C(e)}):s("span",{\
+class:"note",children:"unknown"})}var kp=[{title:"Role",cell:({role:e,voter:\
+t})=>s(O,{children:[s("span",{class:\`chip \${e}\`,children:e}),s("span",{cl\
+ass:"sub",children:t?"voter":"no vote"})]})},{title:"Health",cell:({alive:e,\
+lastContactMs:t})=>s(O,{children:[s(ut,{tone:e?"good":"bad",children:e?"reac\
+hable":"unreachable"}),s("span",{class:"sub",children:t===null?"":t===0?"now\
+":\`\${pt(t)} ago\`})]})},{title:"Lag in entries",kind:"number",cell:({lag:e\
+})=>(e??0)<vp?sl(e):s("b",{class:"warn",children:sl(e)})},{title:"Match inde\
+x",kind:"number",cell:({matchIndex:e})=>sl(e)},{title:"gRPC address",cell:({\
+rpcAddr:e})=>s("code",{children:L(e)})}];function Sp({status:e}){let{members\
+:t,node:n,leader:o,source:r}=e,i=\`As only \${L(n.name)} sees them, because \
+it has no contact with a leader\`,l=r==="leader"?"As the leader sees them":i\
+,a=Cs(e,o?.id)?"As this node, the leader, sees them":l;return s(_e,{id:"memb\
+ers",title:"Members",tools:s("span",{class:"note",children:a}),children:s(dt\
+,{title:"Members",columns:[{title:"Member",cell:f=>{let m=Object.entries(f.t\
+ags??{}).map(h=>h.join("="));return s(O,{children:[Cs(e,f.id)?L(f.name):s(Ac\
+,{...f}),Cs(e,f.id)&&s("span",{class:"note",children:" this node"}),s("code"\
+,{class:"sub",children:L([f.httpAddr,...m].join(" "))})]})}},...kp],rows:t.t\
+oSorted((f,m)=>f.name.localeCompare(m.name,"en",{numeric:!0})),idOf:({id:f})\
+=>f,empty:"This node doesn't belong to a cluster yet."})})}function Cp(e,t){\
+let n={atMs:ze.wallNow(),histogram:Ta(e)},{samples:o=[],points:r}=t??{},i=o.\
+filter(c=>c.atMs>=n.atMs-xp),l=i[0]??o.at(-1),a=[.5,.99].map(c=>Ra(l?.histog\
+ram,n.histogram,c)).map(c=>c&&c*1e3);return{samples:[...i,n],points:Zn(r,{at\
+Ms:n.atMs,values:a})}}function Pp({status:e}){let{leader:t}=e,n=Cs(e,t?.id),\
+{value:o,problem:r}=ae("metrics",async(l,a)=>Cp(await l.text("metrics"),a),{\
+hasRates:!0,weight:4,isPaused:!n});return s(io,{title:"Append latency",lines\
+:[["p50","blue"],["p99","amber"]],points:o?.points,format:pt,children:[n?r?.\
+message??"Appends that this node answered, estimated from buckets.":"Only th\
+e leader measures appends.",!n&&t&&s(O,{children:[" See ",s(Ac,{...t}),"."]}\
+)]})}function Mp(){let e="cluster/explain",{value:t}=ae(e,async o=>o.json(e)\
+,{everyMs:1e4});if(!t?.findings.length)return null;let n={error:"bad",warnin\
+g:"warn",info:"plain"};return s(_e,{title:"Findings",children:s("ul",{class:\
+"card-body",children:t.findings.map(({code:o,severity:r,detail:i,action:l})=\
+>s("li",{children:[s(ut,{tone:n[r],children:o})," ",L(i),s("span",{class:"su\
+b",children:L(l)})]}))})})}var Vc=5,Tp={stable:"good",rebalancing:"warn",emp\
+ty:"plain"};function il(e=""){return ae(e,async t=>t.list(["groups"],{topic:\
+e}))}function ll({state:e}){return s(ut,{tone:Tp[e],children:e})}function $c\
+({logs:e}){return s(O,{children:[s(Je,{title:"Groups"}),s(al,{groups:il(),lo\
+gs:e})]})}function al(e){let{groups:t}=e,n=bs(e.logs);return s(O,{children:[\
+s(ve,{of:t,what:"the groups"}),s($t,{title:"All groups",columns:[{title:"Nam\
+e",cell:({name:r})=>s("a",{href:Y(["groups",r]),children:L(r)}),rank:({name:\
+r})=>r},{title:"Status",kind:"wide",cell:r=>s(Qt,{of:kr(r,n)}),rank:r=>Uo(kr\
+(r,n))},{title:"State",cell:({state:r})=>s(ll,{state:r})},{title:"Members",k\
+ind:"number",cell:({memberCount:r})=>C(r),rank:({memberCount:r})=>r},{title:\
+"Lag",kind:"number",cell:r=>s(Vo,{...r}),rank:({lag:r})=>r},{title:"Topics",\
+kind:"long",cell:({topics:r})=>s(Rp,{topics:r})}],rows:t.value,hasFailed:t.p\
+roblem!==void 0,idOf:({name:r})=>r,textOf:({name:r,topics:i})=>[r,...i.map((\
+{topic:l})=>l)].join(" "),order:"Status",empty:"There are no groups. A group\
+ appears when a Kafka consumer joins it."})]})}function Rp({topics:e}){let t\
+=e.length-Vc;return s("span",{class:"row",children:[e.slice(0,Vc).map(({topi\
+c:n})=>s("a",{href:Y(["topics",n]),children:L(n)})),t>0&&s("span",{class:"no\
+te",children:["and ",C(t)," more"]}),e.length===0&&"\\u2013"]})}function Ec(\
+e){let t=Xi(e.name),n=ae(t,async i=>i.json(t)),o=n.problem?.code==="unknown-\
+cursor",r=o?void 0:n.value;return s(O,{children:[s(Je,{title:e.name,above:[[\
+"Groups",Y(["groups"])]],beside:r&&s(Qt,{of:kr(r,bs(e.logs))})}),s(ve,{of:o?\
+{problem:n.problem}:n,what:"this group"}),r&&s(Lp,{group:r})]})}function Lp(\
+{group:e}){let{state:t,memberCount:n,topics:o,partitions:r,lag:i,deleted:l=0\
+}=e,a=oe.value.query.tab==="members"?"members":"lag";return s(O,{children:[s\
+(Ie,{as:"tiles",facts:[["State",s(ll,{state:t})],["Members",C(n)],["Topics",\
+C(o.length)],["Partitions",C(r.length)],["Lag",C(i)],["Deleted unread",C(l),\
+l>0&&"bad"]]}),s(Dn,{current:a,tabs:[["lag","Lag"],["members","Members",C(n)\
+]]}),a==="lag"&&s(Np,{group:e}),a==="lag"&&s(Op,{group:e}),a==="members"&&s(\
+Dp,{group:e})]})}function Np({group:e}){let t=ln();return s(_e,{id:"topics",\
+title:"Topics",children:s(dt,{title:"Topics",columns:[{title:"Topic",cell:({\
+topic:o})=>s("a",{href:Y(["topics",o]),children:L(o)})},{title:"Lag",kind:"n\
+umber",cell:({lag:o})=>C(o)},{title:"Actions",kind:"actions",cell:({topic:o}\
+)=>s(Vp,{group:e,topic:o,refusal:t})}],rows:e.topics,idOf:({topic:o})=>o,emp\
+ty:"The group hasn't read a topic yet."})})}function Op({group:e}){let t=new\
+ Map(e.members.map(o=>[o.id,o]));return s($t,{title:"Partitions",columns:[{t\
+itle:"Name",cell:({topic:o,partition:r,log:i,offset:l})=>s(O,{children:[s("a\
+",{href:Y(["logs",i],{from:l??""}),children:["Partition ",r]}),s("span",{cla\
+ss:"sub",children:L(o)})]}),rank:({topic:o,partition:r})=>\`\${o} \${r}\`},{\
+title:"Offset",kind:"number",cell:({offset:o})=>Se(o,C)},{title:"End offset"\
+,kind:"number",cell:({endOffset:o})=>C(o)},{title:"Lag",kind:"number",cell:o\
+=>s(Vo,{...o}),rank:({lag:o})=>o??-1},{title:"Member",kind:"long",cell:({mem\
+ber:o})=>L(t.get(o??"")?.clientId||(o??"\\u2013"),200)},{title:"Last moved",\
+kind:"tight",cell:({movedAt:o})=>o===null?"\\u2013":s(Mt,{at:o})}],rows:e.pa\
+rtitions,idOf:({log:o})=>o,textOf:({log:o,member:r})=>\`\${o} \${r??""}\`,or\
+der:"Name",empty:"The group has no partitions."})}function Dp({group:e}){let\
+ t=new Map;for(let{member:i,lag:l}of e.partitions)t.set(i,(t.get(i)??0)+(l??\
+0));let n=({id:i})=>t.get(i)??0;return s($t,{title:"Members",columns:[{title\
+:"Name",cell:({clientId:i,instanceId:l,id:a})=>s(O,{children:[L(l??i,200)," \
+",s("span",{class:"sub",children:L(a,300)})]}),rank:({clientId:i,instanceId:\
+l})=>l??i},{title:"Host",kind:"tight",cell:({host:i})=>s("code",{children:L(\
+i,100)})},{title:"Lag",kind:"number",cell:i=>C(n(i)),rank:n},{title:"Partiti\
+ons",kind:"long",cell:i=>s(Ap,{...i})}],rows:e.members,idOf:({id:i})=>i,text\
+Of:({id:i,clientId:l,instanceId:a,host:c})=>[i,l,a,c].join(" "),order:"Name"\
+,empty:e.memberCount>0?"You may not read all topics of the members, so they \
+aren't shown.":"The group has no members."})}function Ap({assigned:e}){retur\
+n s(O,{children:[e.map(({topic:t,partitions:n})=>s("div",{children:[L(t,249)\
+,": ",n.join(", ")]})),e.length===0&&"none"]})}function Vp(e){let{group:t,to\
+pic:n,refusal:o}=e,r=async a=>{let c=Oe(a,"to"),f=c==="time"?Math.max(0,new \
+Date(Oe(a,"time")).getTime()):c,m=JSON.stringify({topic:n,to:f}),h=await gt(\
+Xi(t.name,"reset"),{method:"POST",body:m}),{partitions:_}=JSON.parse(await h\
+.text()),y=C(me(_,v=>v.lag));return\`Reset \${Te(_.length,"partition")} of \$\
+{n}. The lag is \${y} now.\`},i="The group has members. Stop them first.",l=\
+\`Reset the group \${L(t.name)}?\`;return s(Ze,{form:{title:l,body:s($p,{top\
+ic:n}),verb:"Reset",submit:r},refusal:o??(t.memberCount>0?i:void 0),label:\`\
+Reset in \${L(n)}\`,children:"Reset"})}function $p({topic:e}){let[t,n]=ue(!1\
+);return s(O,{children:[s("p",{children:["This moves the group in all partit\
+ions of the topic ",L(e),". If you move it back, it gets records again. If y\
+ou move it forward, it skips records."]}),s("label",{children:["Move to",s("\
+select",{name:"to",onChange:o=>n(o.currentTarget.value==="time"),children:[s\
+("option",{value:"earliest",children:"the oldest record"}),s("option",{value\
+:"latest",children:"the end"}),s("option",{value:"time",children:"the first \
+record from a time on"})]})]}),t&&s("label",{children:["Time",s("input",{nam\
+e:"time",type:"datetime-local",step:1,max:"9999-12-31T23:59",required:!0})]}\
+)]})}function Zo(e){let{name:t,partitions:n}=e.log,o=it(t);return n===void 0\
+&&o===t?null:s("p",{class:"notice plain partition",children:[s("strong",{chi\
+ldren:["Partition ",Be(t)," ",n!==void 0&&\`of \${C(n)}\`]})," ","of the top\
+ic ",s("a",{href:Y(["topics",o]),children:L(o)}),". ",e.children]})}var Ep={\
+not_applied:"Nothing was appended.",unknown:"It may have been appended. It's\
+ safe to press Append again: nothing is appended twice.",applied:"It was app\
+ended."},Fp="The log was deleted and created again. To append to it, open th\
+is form again.";function Fc(e){let[t]=ue(e.log),n=e.refusal??(t.id===e.log.i\
+d?void 0:Fp),o=Ue(null),r=Ue(void 0),[i,l]=ue(void 0),a=f=>o.current?.queryS\
+elector(\`[name=\${f}]\`)?.focus();gn(()=>a("message"),[]);let c=async()=>{i\
+f(o.current===null||n!==void 0||i==="busy")return;let f=qp(o.current);if(typ\
+eof f!="string"){a(f.field),l(s("p",{class:"fault",children:L(f.fault)}));re\
+turn}l("busy"),r.current?.body!==f&&(r.current={body:f,key:\`dashboard-\${ga\
+.uuid()}\`});let{said:m,isAppended:h}=await Hp(t,r.current);h&&(r.current=vo\
+id 0),l(m),Xn()};return s(_e,{id:"append",title:"Append a record",tools:s(qe\
+,{to:ce({append:""}),children:"Close"}),children:s("form",{ref:o,class:"card\
+-body",autocomplete:"off",onKeyDown:f=>jp(f,c),onSubmit:f=>{f.preventDefault\
+(),c()},children:[s(Ip,{}),s("div",{class:"row",children:[s("button",{type:"\
+submit",class:"primary","aria-disabled":n!==void 0||i==="busy",title:n,onCli\
+ck:f=>el(f)&&f.preventDefault(),children:"Append"}),s("span",{class:"note",c\
+hildren:n??"or press Ctrl+Enter"})]}),s("div",{role:"status",children:i==="b\
+usy"?"Appending\\u2026":i})]})})}function jp(e,t){if(e.key!=="Enter"||e.isCo\
+mposing)return;let n=e.ctrlKey||e.metaKey;!n&&e.target instanceof HTMLTextAr\
+eaElement||((n||e.repeat)&&e.preventDefault(),n&&!e.repeat&&t())}function Ip\
+(){return s("div",{class:"fields",children:[s("label",{class:"whole",childre\
+n:["Value",s("textarea",{name:"message",rows:4,spellcheck:!1})]}),s("label",\
+{children:["Store as",s("select",{name:"form",children:[s("option",{children\
+:"Text"}),s("option",{children:"JSON"})]})]}),s("label",{children:["Key (opt\
+ional)",s("input",{name:"key",type:"text",spellcheck:!1})]}),s("label",{chil\
+dren:["Headers (optional)",s("textarea",{name:"headers",rows:1,spellcheck:!1\
+,placeholder:"name: value"})]})]})}function qp(e){let t=Oe(e,"message"),n=Oe\
+(e,"form")==="JSON";try{n&&JSON.parse(t)}catch(i){return{field:"message",fau\
+lt:\`This isn't JSON: \${i.message}\`}}let o=new Map;for(let i of Oe(e,"head\
+ers").match(/\\S.*/g)??[]){let[,l,a=""]=/^([^:]+):\\s*(.*)$/.exec(i)??[];if(\
+l===void 0)return{field:"headers",fault:"Write each header as name: value."}\
+;if(o.has(l.trim()))return{field:"headers",fault:"Name each header only once\
+."};o.set(l.trim(),a)}let r=JSON.stringify({json:n,key:Oe(e,"key")||void 0,h\
+eaders:o.size>0?Object.fromEntries(o):void 0});return\`{"message":\${n?t:JSO\
+N.stringify(t)},\${r.slice(1)}\`}async function Hp({name:e,id:t},n){let o=t=\
+==0?"dashboard/append":se(["logs",e,"data"],{id:t}),{body:r,key:i}=n,l=ze.no\
+w();try{let c=await(await nn(o,{method:"POST",headers:{"Idempotency-Key":i},\
+body:r})).text(),{offset:f,duplicate:m}=JSON.parse(c),h=\` in \${pt(ze.now()\
+-l)}, on the disks of a majority\`;return{said:s("p",{class:"notice good",ch\
+ildren:[m?"Already appended":"Appended"," at offset"," ",s("a",{href:ce({tab\
+:"",record:f}),children:C(f)}),m?"":h,"."]}),isAppended:!0}}catch(a){let{mes\
+sage:c,outcome:f}=tn(a);n.isInDoubt||=f==="unknown";let m=n.isInDoubt&&f!=="\
+applied"?"unknown":f;return{said:s("p",{class:"notice bad",children:\`\${L(c\
+)} \${Ep[m??""]??""}\`}),isAppended:!1}}}function jc(e){let{log:t,cursors:n}\
+=e;return s(O,{children:[s(ve,{of:n,what:"the cursors"}),s($t,{title:"Cursor\
+s",columns:[{title:"Name",cell:r=>s(zp,{...r}),rank:({name:r,group:i})=>i??r\
+},{title:"Status",kind:"wide",cell:r=>s(Qt,{of:ys(r,t.rate)})},{title:"Offse\
+t",kind:"number",cell:({offset:r})=>s("a",{href:Y(["logs",t.name],{from:r}),\
+children:C(r)}),rank:({offset:r})=>r},{title:"Lag",kind:"number",cell:r=>s(V\
+o,{...r}),rank:({lag:r})=>r},{title:"Holder",cell:({holder:r})=>L(r??"\\u201\
+3")},{title:"Last moved",kind:"tight",cell:({movedAt:r})=>s(Mt,{at:r})},{tit\
+le:"Actions",kind:"actions",cell:r=>s(Wp,{...e,cursor:r})}],rows:n.value,has\
+Failed:n.problem!==void 0,idOf:({id:r})=>r,textOf:({name:r,group:i,holder:l}\
+)=>\`\${i??r} \${l??""}\`,order:"Lag",empty:"This log has no cursors. A curs\
+or appears when a reader first saves its place."})]})}function zp({name:e,gr\
+oup:t}){return t===void 0?s(O,{children:L(e)}):s(O,{children:[s("a",{href:Y(\
+["groups",t]),children:L(t)})," ",s("span",{class:"sub",children:"Kafka grou\
+p"})]})}function Wp({log:e,refusal:t,cursor:n}){let o=L(n.group??n.name),r=a\
+sync a=>{let c=Number(Oe(a,"offset")),f=JSON.stringify({offset:c,reset:!0,id\
+:n.id,logId:e.id});return await gt(se(["logs",e.name,"cursors",n.name]),{met\
+hod:"PUT",body:f}),\`The cursor \${o} is at offset \${C(c)} now.\`},i=n.hold\
+er===null?void 0:"A reader holds this cursor. Stop it first.",l=s(Gp,{log:e,\
+cursor:n});return s(Ze,{refusal:t??i,label:\`Reset \${o}\`,form:{title:\`Res\
+et the cursor \${o}?\`,body:l,verb:"Reset",submit:r},children:"Reset"})}func\
+tion Gp(e){let{startOffset:t}=e.log,{offset:n,lag:o,deleted:r=0}=e.cursor,i=\
+Math.max(e.log.endOffset,n+r+o),[l,a]=ue(String(n));return s(O,{children:[s(\
+"p",{children:["It is at offset ",C(n),". If you move it back, its reader ge\
+ts records again. If you move it forward, its reader skips records."]}),s("p\
+",{children:"Stop its readers first. A running Kafka consumer would overwrit\
+e the new offset."}),s(Zo,{log:e.log,children:"The other partitions stay as \
+they are."}),s("label",{children:["New offset",s("input",{name:"offset",type\
+:"number",required:!0,min:t,max:i,value:l,onInput:c=>a(c.currentTarget.value\
+)})]}),s("div",{class:"row",children:[s("button",{type:"button",onClick:()=>\
+a(String(t)),children:["Start: ",C(t)]}),s("button",{type:"button",onClick:(\
+)=>a(String(i)),children:["End: ",C(i)]})]})]})}var ao={row:300,card:2e4},Ps\
+=4096,Ic=200;function uo({record:e,max:t=80}){let{key:n,keyBytes:o}=e;return\
+ o!==void 0?s(cl,{base64:o,max:t/4}):n===void 0||n===""?s("span",{class:"not\
+e",children:n===""?"empty":"\\u2013"}):s("code",{children:ul(n,t)})}function\
+ ul(e,t){return L(e,t)+(e.length>t?"\\u2026":"")}function cl({base64:e,max:t\
+}){return s(O,{children:[s(ut,{children:"bytes"})," ",s("code",{children:ka(\
+e,t)})]})}function co({record:{message:e,form:t}}){if(t==="null")return s(ut\
+,{children:"no value"});if(t==="bytes")return s(cl,{base64:e,max:16});if(e==\
+="")return s("span",{class:"note",children:"empty"});let n=e.length-ao.row;r\
+eturn s(O,{children:[s("code",{class:"preview",children:L(e,ao.row)}),n>0&&s\
+("span",{class:"note",children:Te(n,"more character")})]})}function Ms(e){le\
+t{log:t,offset:n}=e,o=mr(t,{offset:n}),r=ae(o,async a=>ha(await a.text(o)),{\
+everyMs:1/0}),i=Ue(null);mt(()=>{let a=document.activeElement;return()=>{a i\
+nstanceof HTMLElement&&a.focus({preventScroll:!0})}},[]),mt(()=>{i.current?.\
+contains(document.activeElement)||i.current?.focus()},[n]);let l=s(qe,{to:ce\
+({record:"",as:""}),children:"Close"});return s("div",{class:"beside",ref:i,\
+tabIndex:-1,children:s(_e,{id:"record",title:\`Record \${C(n)}\`,tools:l,chi\
+ldren:[s(ve,{of:r,what:"this record"}),r.value&&s(Qp,{record:r.value,path:o}\
+),s("div",{class:"card-foot",children:[s(qe,{to:n>t.startOffset&&ce({record:\
+n-1}),children:"Previous"}),s(qe,{to:n+1<t.endOffset&&ce({record:n+1}),child\
+ren:"Next"}),s(qe,{to:t.endOffset>0&&ce({record:t.endOffset-1}),children:"Ne\
+west"})]})]})})}function Qp({record:e,path:t}){let{timestamp:n,producedAtMs:\
+o,form:r,message:i,headers:l={}}=e,a=Object.entries(l).map(([h,_])=>({name:h\
+,value:_})),c=e.headerList??a,f=[["Time",s(Mt,{at:n})]];o!==void 0&&f.push([\
+"Producer's time",No(o)]),f.push(["Key",s(uo,{record:e,max:ao.card})]);let m\
+=r==="bytes"?Gt(atob(i).length):Te(i.length,"character");return f.push(["Val\
+ue",r==="null"?s(co,{record:e}):\`\${r}, \${m}\`]),s("div",{class:"card-body\
+",children:[s(Ie,{as:"list",facts:f}),c.length>0&&s("h3",{children:"Headers"\
+}),c.length>0&&s(Ie,{as:"list",facts:c.slice(0,Ic).map(Up)}),r!=="null"&&s(B\
+p,{record:e,path:t}),s("p",{class:"note",children:[i.length>ao.card||c.lengt\
+h>Ic?"This is only a part. ":"",s("a",{href:t,onClick:Zr,children:"Show all \
+as JSON"})]})]})}function Up({name:e,value:t,encoding:n}){let o=ul(e,1e3);re\
+turn t===null?[o,s(ut,{children:"no value"})]:n==="base64"?[o,s(cl,{base64:t\
+,max:Ps})]:[o,s("code",{children:ul(t,ao.card)})]}function Bp({record:e,path\
+:t}){let{message:n,form:o}=e,r=wn(()=>o==="bytes"?void 0:wa(n,ao.card),[e]),\
+i=[...r?["JSON"]:[],...o==="bytes"?[]:["Text"],"Bytes"],l=i.find(f=>f===oe.v\
+alue.query.as)??i[0],a={Accept:"application/octet-stream"},c=ae(t,async f=>{\
+let m=await f.blob(t,{headers:a}),h=va(new Uint8Array(await m.slice(0,Ps).ar\
+rayBuffer()));return m.size>Ps?\`\${h}
 \${Te(m.size-Ps,"more byte")}\`:h},{everyMs:1/0,isPaused:l!=="Bytes"});retur\
 n s(O,{children:[s("nav",{class:"switch","aria-label":"Show the value as",ch\
 ildren:i.map(f=>s("a",{href:ce({as:f}),"aria-current":f===l?"true":void 0,ch\

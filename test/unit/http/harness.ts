@@ -99,7 +99,7 @@ function expectDescribed(target: string, method: string, response: Response): vo
     .replace(/\/jobs\/[^/]+$/, "/jobs/{offset}")
     .replace(/\/schedules\/[^/]+$/, "/schedules/{schedule}")
     .replace(/^(\/cluster\/members)\/.+$/, "$1/{id}")
-    .replace(/^(\/dashboard)\/(?!append$).+$/, "$1/{file}");
+    .replace(/^(\/dashboard)\/(?!append$|rights$).+$/, "$1/{file}");
   const paths = openApi.paths as Record<string, Record<string, { responses: object }>>;
   const operation = paths[path]?.[method];
   if (operation === undefined) {

@@ -59,7 +59,7 @@ export function CreateQueue(props: InLogs): VNode {
   );
 }
 
-/** Asks for the log if the page has none, and warns if the log is only a part of a topic. */
+/** Asks for the log on a page without one, and warns if the log is only a part of a topic. */
 function LogField({ log, logs }: InLogs): VNode {
   const [typed, type] = useState("");
   const chosen = log ?? logs.find(({ name }) => name === typed.trim());
@@ -86,7 +86,7 @@ function LogField({ log, logs }: InLogs): VNode {
       </datalist>
       {chosen?.partitions !== undefined && (
         <p class="notice warn" role="status">
-          The queue will get only the records of partition {partitionOf(chosen.name)}. The topic{" "}
+          The queue gets only the records of partition {partitionOf(chosen.name)}. The topic{" "}
           {visible(topicOf(chosen.name))} has {count(chosen.partitions)} partitions, and each needs
           its own queue.
         </p>

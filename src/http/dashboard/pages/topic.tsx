@@ -1,4 +1,7 @@
-/** The page of a topic: its partitions, a search in all of them, its groups and its settings. */
+/**
+ * The page of a topic: its partitions, a search in all of them, its groups and its settings.
+ * Everything on it covers all partitions. Each partition links to the page of its log.
+ */
 import type { VNode } from "preact";
 
 import { partitionOf } from "../../../common/api/log-description.js";

@@ -1,4 +1,7 @@
-/** Says that a page covers only one partition, so that nobody takes it for the whole topic. */
+/**
+ * Says that a page covers only one partition, so that nobody takes it for the whole topic.
+ * The first partition needs this most, because its log has the name of the topic.
+ */
 import type { VNode } from "preact";
 
 import { partitionOf, topicOf } from "../../../common/api/log-description.js";

@@ -1,4 +1,7 @@
-/** The controls of a form for settings, and the settings that the user has changed in them. */
+/**
+ * The controls of a form for settings, and the settings that the user has changed in them.
+ * The controls keep their own values, so newer data never overwrite what is being typed.
+ */
 import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 
