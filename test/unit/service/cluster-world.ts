@@ -135,6 +135,8 @@ export class ClusterWorld {
       lag: this.lag,
       logs: { at: () => log ?? { startOffset: 3, endOffset: 8 } },
       timestampsAheadMs: 0,
+      keys: { building: () => [] },
+      keyMemory: { count: 0, oldestAgeMs: 0, hasForgotten: false },
       nowMs: () => this.#clock.wallNow(),
       addresses: {
         current: (member: Member) => this.heard.get(member.id) ?? member,
