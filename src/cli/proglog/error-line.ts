@@ -31,6 +31,8 @@ const remedies: Readonly<Partial<Record<ErrorCode, string>>> = {
 export function errorLineOf(error: unknown, own: typeof remedies = {}): string {
   const message = messageOf(error).replace(/\.*$/, "");
   if (!(error instanceof ProglogError)) return `${message}.`;
-  const remedy = own[error.code] ?? remedies[error.code];
+  // At a limit of the cluster, waiting doesn't help, and the message says what does.
+  const isLasting = error.code === "overloaded" && !error.retryable;
+  const remedy = isLasting ? undefined : (own[error.code] ?? remedies[error.code]);
   return `${message} (${error.code}).${remedy === undefined ? "" : ` ${remedy}`}`;
 }

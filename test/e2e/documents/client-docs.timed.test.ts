@@ -220,7 +220,7 @@ describe("what each call does without a quorum", () => {
     ],
   };
   const ofHttpClient: Calls = {
-    "`produce`": [
+    "`produce`, `produceBatch`, and those of a `producer`": [
       async () => http.produce("late"),
       async () => {
         const servers = [few.node(0).httpUrl];
@@ -241,9 +241,9 @@ describe("what each call does without a quorum", () => {
     "`status()`": [async () => http.status()],
   };
 
-  /** The rows of a table: the call, how long it waits, and what happens then. */
-  function rowsBelow(head: string): string[][] {
-    const [, table = ""] = read("docs/guide/client-errors.md").split(`| call of ${head} `);
+  /** The rows of the table: the call, how long it waits, and what happens then. */
+  function tableRows(): string[][] {
+    const [, table = ""] = read("docs/guide/client-errors.md").split("| call of `Client` ");
     const lines = (table.split("\n\n")[0] ?? "").split("\n").slice(2);
     return lines.map((line) =>
       line
@@ -275,8 +275,9 @@ describe("what each call does without a quorum", () => {
   test.concurrent.each([
     { head: "`Client`", calls: ofClient },
     { head: "`HttpClient`", calls: ofHttpClient },
-  ])("matches the table of $head", async ({ head, calls }) => {
-    const rows = rowsBelow(head);
+  ])("matches the table with $head", async ({ calls }) => {
+    expect(tableRows().map(([name]) => name)).toEqual(Object.keys(ofClient));
+    const rows = tableRows().filter(([name = ""]) => name in calls);
     expect(rows.map(([name]) => name)).toEqual(Object.keys(calls));
     const wrong = rows.flatMap(([name = "", waits = "", then = ""]) =>
       (calls[name] ?? []).map(async (call, nth) => {

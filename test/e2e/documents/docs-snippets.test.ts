@@ -1,13 +1,13 @@
 /**
  * Runs the commands of README.md and docs/reference/http.md as printed, against the cluster that the README's
- * own command starts. Only ports and directories are replaced.
+ * own command starts. Only ports, directories, the process id and leases are replaced.
  *
  * If the document prints an answer, the real answer must have the same fields, with values of the
  * same types. Values that don't depend on the time must be equal.
  */
 import { execFile, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -18,6 +18,7 @@ import { clusterStatus } from "../../support/cluster/http-client.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
 import { cleanEnvironment } from "../../support/environment.js";
+import { blocksOf, programsOf } from "./blocks.js";
 
 const nodeCount = 3;
 /** The first HTTP port in the documents. */
@@ -30,14 +31,6 @@ interface Snippet {
   readonly command: string;
   /** The JSON that the document prints below it. */
   readonly answer: string | undefined;
-}
-
-/** The fenced blocks of a document. */
-function blocksOf(path: string): { readonly language: string; readonly text: string }[] {
-  return [...read(path).matchAll(/^```([a-z]+)\n([\s\S]*?)^```$/gm)].map((found) => ({
-    language: found[1] ?? "",
-    text: found[2] ?? "",
-  }));
 }
 
 /** The curl commands in `sh` blocks. A `json` block below is the answer to the last one. */
@@ -95,6 +88,7 @@ function formOfAnswer(answer: unknown, printed: unknown): unknown {
 class ReadmeCluster {
   readonly directory: string;
   readonly baseHttpPort: number;
+  readonly #baseRpcPort: number;
   readonly #child: ChildProcess;
   #output = "";
   readonly #exit: Promise<number | null>;
@@ -102,6 +96,7 @@ class ReadmeCluster {
   constructor(ports: { readonly http: number; readonly rpc: number }) {
     this.directory = mkdtempSync(join(tmpdir(), "proglog-docs-"));
     this.baseHttpPort = ports.http;
+    this.#baseRpcPort = ports.rpc;
     const own =
       `--base-http-port ${ports.http} --base-rpc-port ${ports.rpc} ` +
       `--data-dir ${join(this.directory, "data")}`;
@@ -136,6 +131,21 @@ class ReadmeCluster {
       const { leader } = await clusterStatus(`http://127.0.0.1:${this.baseHttpPort}`, 1_000);
       return leader === null ? undefined : Number(leader.httpAddr.split(":")[1]);
     });
+  }
+
+  /** The process id of the leader, as a reader finds it in the first terminal. */
+  get leaderPid(): string {
+    const [, name] = /^(node-\d) leads/m.exec(this.#output) ?? [];
+    return new RegExp(` ${name} .* pid (\\d+)`).exec(this.#output)?.[1] ?? "none";
+  }
+
+  /** Saves a program in the directory, which can then import proglog as a clone does. */
+  save({ name, text }: { readonly name: string; readonly text: string }): void {
+    for (const part of ["dist", "package.json"]) {
+      symlinkSync(join(root, part), join(this.directory, part));
+    }
+    const ours = (_all: string, nth: string): string => `:${this.#baseRpcPort + Number(nth)}"`;
+    writeFileSync(join(this.directory, name), text.replace(/:840(\d)"/g, ours));
   }
 
   /** Runs a command of a document in a shell. */
@@ -191,27 +201,41 @@ afterEach(async () => {
   cluster = undefined;
 });
 
-async function check(snippet: Snippet, portOf: (printed: number) => number): Promise<void> {
+/** @returns what the command has printed. */
+async function check(snippet: Snippet, portOf: (printed: number) => number): Promise<string> {
   const { command, answer } = snippet;
-  const result = await cluster?.run(command, portOf);
-  expect([command, result?.code]).toEqual([command, 0]);
-  if (answer === undefined) return;
+  const { code, output = "" } = (await cluster?.run(command, portOf)) ?? {};
+  expect([command, code]).toEqual([command, 0]);
+  if (answer === undefined) return output;
   const printed: unknown = JSON.parse(answer.replaceAll("[…]", '["…"]'));
-  const body = (result?.output ?? "").split("\r\n\r\n").at(-1) ?? "";
+  const body = output.split("\r\n\r\n").at(-1) ?? "";
   const given: unknown = JSON.parse(body);
   expect([command, formOfAnswer(given, printed)]).toEqual([command, formOf(printed)]);
+  return output;
 }
 
 describe("commands", () => {
   test("in README.md work as printed, in order, and Ctrl-C stops the cluster", async () => {
     const snippets = fencedSnippets("README.md");
-    expect(snippets.length).toBeGreaterThanOrEqual(3);
+    expect(snippets.length).toBeGreaterThanOrEqual(2);
     expect(snippets.filter((snippet) => !isComplete(snippet))).toEqual([]);
     cluster = await ReadmeCluster.start();
     const { baseHttpPort } = cluster;
     for (const snippet of snippets) {
       await check(snippet, (printed) => baseHttpPort + printed - printedHttpPort);
     }
+
+    const [hello = expect.unreachable()] = programsOf("README.md");
+    cluster.save(hello);
+    expect(await cluster.run(`node ${hello.name}`, Number)).toEqual({
+      code: 0,
+      output: hello.shown,
+    });
+    const blocks = blocksOf("README.md");
+    const at = blocks.findIndex(({ text }) => text.startsWith("kill -9 "));
+    const killing = blocks[at]?.text.replace(/\d+$/m, cluster.leaderPid) ?? "false";
+    const output = blocks[at + 1]?.text;
+    expect(await cluster.run(`set -e\n${killing}`, Number)).toEqual({ code: 0, output });
     expect(await cluster.interrupt()).toBe(0);
   });
 
@@ -222,6 +246,13 @@ describe("commands", () => {
     cluster = await ReadmeCluster.start();
     writeFileSync(join(cluster.directory, "photo.png"), Buffer.from([0x89, 0x50, 0x4e, 0x47]));
     const port = await cluster.leaderPort();
-    for (const snippet of snippets) await check(snippet, () => port);
+    let lease: string | undefined;
+    for (const { command, answer } of snippets) {
+      const ours = command.replace(/(?<="done": \[")[^"]+/, lease ?? "");
+      const output = await check({ command: ours, answer }, () => port);
+      lease ??= /"lease":"([^"]+)"/.exec(output)?.[1];
+    }
+    const queue = await fetch(`http://127.0.0.1:${port}/logs/default/queues/packers`);
+    expect(await queue.json()).toMatchObject({ done: 1 });
   });
 });

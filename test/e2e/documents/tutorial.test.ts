@@ -13,10 +13,11 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-import { read, root } from "../../repo/tidy/tree.js";
+import { root } from "../../repo/tidy/tree.js";
 import { until } from "../../support/cluster/poll.js";
 import { freePorts } from "../../support/cluster/ports.js";
 import { cleanEnvironment } from "../../support/environment.js";
+import { blocksOf } from "./blocks.js";
 
 const printed = { http: 5000, rpc: 8400 };
 const nodeCount = 3;
@@ -113,18 +114,16 @@ afterEach(async () => {
 });
 
 test("the commands of the tutorial print what it shows", async () => {
-  const blocks = [
-    ...read("docs/guide/tutorial.md").matchAll(/^```([a-z]+)\n([\s\S]*?)^```$/gm),
-  ].map(([, language = "", text = ""]) => ({ language, text }));
+  const blocks = blocksOf("docs/guide/tutorial.md");
   let setUp = "";
   let cluster: Terminal | undefined;
   let follower: Terminal | undefined;
   for (const [at, { language, text }] of blocks.entries()) {
     const next = blocks[at + 1];
     const shown = next?.language === "text" ? next.text : undefined;
-    if (language === "ts") {
+    if (language === "js") {
       const program = withPorts(text, printed, ours);
-      writeFileSync(join(clone, "orders.ts"), program);
+      writeFileSync(join(clone, "orders.mjs"), program);
     } else if (language !== "sh") {
       continue;
     } else if (text.startsWith("git clone")) {

@@ -17,7 +17,7 @@ import {
 } from "node:fs";
 import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { promisify } from "node:util";
 
 import { build } from "esbuild";
@@ -27,6 +27,7 @@ import { read, root } from "../../repo/tidy/tree.js";
 import { report, until } from "../../support/cluster/poll.js";
 import { freePort } from "../../support/cluster/ports.js";
 import { skipWithout } from "../../support/needs.js";
+import { programsOf } from "../documents/blocks.js";
 import { installTimeoutMs, makeProject } from "./project.js";
 
 const run = promisify(execFile);
@@ -70,18 +71,19 @@ async function node(...words: readonly string[]): Promise<string> {
   return stdout + stderr;
 }
 
-/** Saves and runs the README's program as the README says. Only the address is another. */
-async function runReadmeProgram(rpcAddr: string): Promise<string> {
-  const steps = /`(hello\.\w+)`[^]*?`node \1`[^]*?^```[jt]s\n([^]*?)^```$/m;
-  const [, name = "", program = ""] =
-    steps.exec(readFileSync(installed("README.md"), "utf8")) ?? [];
-  const servers = /servers: \[.*\]/;
-  expect(program).toMatch(servers);
-  writeFileSync(join(app, name), program.replace(servers, `servers: ["${rpcAddr}"]`));
-  return node(name);
+/** Saves and runs the programs of an installed page. Only the address of the nodes is another. */
+async function runPrograms(page: string, rpcAddr: string): Promise<void> {
+  const programs = programsOf(relative(root, installed(page)));
+  expect(programs).toHaveLength(2);
+  for (const { name, text, shown } of programs) {
+    writeFileSync(join(app, name), text.replace(/servers: \[.*\]/, `servers: ["${rpcAddr}"]`));
+    // Records that a page has appended in earlier steps aren't in this log.
+    const own = shown.replace(/^(\d+ .*\n)*\d+ /, "");
+    expect((await node(name)).slice(-own.length)).toBe(own);
+  }
 }
 
-test("the installed commands and the README's program append to a node and read it", async () => {
+test("the installed commands and the programs of the README and the tutorial work", async () => {
   const http = `127.0.0.1:${await freePort()}`;
   const rpc = `127.0.0.1:${await freePort()}`;
   const env = {
@@ -103,7 +105,8 @@ test("the installed commands and the README's program append to a node and read 
     });
     expect(produced).toBe("0\n");
     expect((await run("npx", ["proglog", "consume"], inApp)).stdout).toBe("first\n");
-    expect(await runReadmeProgram(rpc)).toBe("1 hello\n");
+    await runPrograms("README.md", rpc);
+    await runPrograms("docs/guide/tutorial.md", rpc);
   } finally {
     child.kill("SIGTERM");
     expect(await ended).toEqual([0, null]);

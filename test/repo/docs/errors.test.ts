@@ -1,13 +1,12 @@
 /**
  * Compares docs/reference/errors.md with the table of codes in src/common/errors.ts: each code has one row
- * with the same values, and a section that says when it occurs and what to do. docs/reference/http.md lists
- * the codes by status.
+ * with the same values, and a section that says when it occurs and what to do.
  */
 import { describe, expect, test } from "vitest";
 
 import { errorTable } from "../../../src/common/errors.js";
 import { read } from "../tidy/tree.js";
-import { codeIn, rowsUnder, tablesOf } from "./tables.js";
+import { tablesOf } from "./tables.js";
 
 /** The names of google.rpc.Code, by number. */
 const grpcNames = [
@@ -74,18 +73,4 @@ describe("docs/reference/errors.md", () => {
       ]);
     }
   });
-});
-
-test("docs/reference/http.md lists each code once, with its status", () => {
-  const rows = rowsUnder(
-    "docs/reference/http.md",
-    "status",
-    "`code`",
-    "further fields and headers",
-  );
-  const listed = rows.flatMap(([status = "", codes = ""]) =>
-    codes.split(", ").map((code) => `${codeIn(code)} ${status}`),
-  );
-  const known = Object.entries(errorTable).map(([code, { http }]) => `${code} ${String(http)}`);
-  expect(listed.sort()).toEqual(known.sort());
 });

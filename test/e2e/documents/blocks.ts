@@ -1,0 +1,18 @@
+/** Reads the code blocks of a page, for the tests that run them. */
+import { read } from "../../repo/tidy/tree.js";
+
+/** The fenced blocks of a page. */
+export function blocksOf(path: string): { readonly language: string; readonly text: string }[] {
+  return [...read(path).matchAll(/^```([a-z]+)\n([\s\S]*?)^```$/gm)].map((found) => ({
+    language: found[1] ?? "",
+    text: found[2] ?? "",
+  }));
+}
+
+/** The programs of a page, each with the file that the page names before it, and its output. */
+export function programsOf(path: string): Readonly<Record<"name" | "text" | "shown", string>>[] {
+  const steps = /`(\w+\.mjs)`[^]*?^```js\n([^]*?)^```$[^]*?^```text\n([^]*?)^```$/gm;
+  return [...read(path).matchAll(steps)].map(([, name = "", text = "", shown = ""]) => {
+    return { name, text, shown };
+  });
+}

@@ -1,0 +1,25 @@
+/** The README's figures are those of docs/internals/performance.md, the bad ones too. */
+import { expect, test } from "vitest";
+
+import { read } from "../tidy/tree.js";
+import { tablesOf } from "./tables.js";
+
+function rowsOf(path: string, firstHeading: string): readonly (readonly string[])[] {
+  return tablesOf(path).find(({ header }) => header[0] === firstHeading)?.rows ?? [];
+}
+
+const page = "docs/internals/performance.md";
+const nameIn = (cell = ""): string | undefined => cell.split(/\W/)[0];
+
+test("the README has both ratios for each other system", () => {
+  const measured = rowsOf(page, "system").map(([name, , one, many]) => [nameIn(name), one, many]);
+  const shown = rowsOf("README.md", "compared with");
+  expect(measured).not.toEqual([]);
+  expect(shown.map(([name, one, many]) => [nameIn(name), one, many])).toEqual(measured);
+});
+
+test("the README has the ratio of processed jobs", () => {
+  const rates = rowsOf(page, "queue").map((row) => Number(row[2]?.replace(/\s/g, "")));
+  const [ours = 0, theirs = 0] = rates;
+  expect(read("README.md")).toContain(`${(ours / theirs).toFixed(1)} times as many jobs`);
+});
