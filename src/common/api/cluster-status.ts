@@ -75,7 +75,7 @@ export interface NamedMember {
 
 /** Something to know about the cluster, and what to do about it. */
 export interface Finding {
-  /** One of the codes in docs/reference/http.md. A newer node may have more. */
+  /** One of the codes in docs/troubleshooting.md. A newer node may have more. */
   readonly code: string;
   /**
    * `error`: something doesn't work now. `warning`: something may soon stop working. `info`: no

@@ -9,7 +9,7 @@ import type {
   Finding as ClientFinding,
 } from "../../common/api/cluster-status.js";
 
-/** Each code and its meaning. docs/reference/http.md has the same table. */
+/** Each code and its meaning. docs/troubleshooting.md says what to do about each. */
 export const findingTable = {
   "not-joined": "the node that you asked doesn't belong to a cluster yet",
   "not-a-member": "a node is running but isn't a member of its cluster any more",
