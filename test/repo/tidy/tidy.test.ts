@@ -153,7 +153,8 @@ describe("documents", () => {
   });
 
   test("give all decision records the same form", () => {
-    const badlyFormed = filesUnder("docs/adr").filter((path) => {
+    const records = filesUnder("docs/adr").filter((path) => !path.endsWith("/README.md"));
+    const badlyFormed = records.filter((path) => {
       const headings = [...read(path).matchAll(/^## (.+)$/gm)].map((found) => found[1]);
       const [title = ""] = read(path).split("\n");
       const number = /(\d{4})-/.exec(path)?.[1] ?? "no number";
@@ -208,11 +209,13 @@ describe("the changelog", () => {
 
 describe("the index of documents", () => {
   test("links to every page", () => {
-    const index = read("docs/README.md");
     const pages = filesUnder("docs").filter((path) => path.endsWith(".md"));
-    const unlisted = pages
-      .map((path) => path.slice("docs/".length))
-      .filter((path) => path !== "README.md" && !index.includes(`](${path})`));
+    const unlisted = pages.filter((path) => {
+      // The decision records have an index of their own.
+      const folder = /^docs\/adr\/\d/.test(path) ? "docs/adr/" : "docs/";
+      const index = `${folder}README.md`;
+      return path !== index && !read(index).includes(`](${path.slice(folder.length)})`);
+    });
     expect(unlisted).toEqual([]);
   });
 });
