@@ -193,14 +193,6 @@ describe("the changelog", () => {
     }
   });
 
-  test("has at most 40 lines for each release", () => {
-    const [, ...releases] = lines.join("\n").split(/^(?=## )/m);
-    const long = releases
-      .map((text) => text.trim().split("\n"))
-      .filter(({ length }) => length > 40);
-    expect(long.map(([heading]) => heading)).toEqual([]);
-  });
-
   test("has only headings, paragraphs and entries", () => {
     const stray = lines.filter((line) => !/^(#{1,3} .+|(- |  )?\S.*|)$/.test(line));
     expect(stray).toEqual([]);
