@@ -248,12 +248,14 @@ export class KeyIndex {
       this.#leaving = this.#recent;
       this.#recent = new RecentKeys(this.#leaving.to);
     }
-    const rows = this.#inTurns(this.#leaving.rows(), this.#leaving.rowCount);
-    const run = await this.#makeRun(this.#leaving, rows);
+    const leaving = this.#leaving;
+    const run = await this.#makeRun(leaving, this.#inTurns(leaving.rows(), leaving.rowCount));
+    // The index has started again from an earlier offset, so this run doesn't come next.
+    if (this.#leaving !== leaving) return this.#remove([run]);
     const { startOffset } = this.#parts.log;
     const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
     for (const key of this.#learnt.keys()) {
-      const last = this.#leaving.offsetsOf(key).at(-1);
+      const last = leaving.offsetsOf(key).at(-1);
       if (last !== undefined) this.#learnt.set(key, last);
     }
     this.#runs = [...this.#runs.slice(trimmed.length), run];
