@@ -14,7 +14,11 @@ import type { Clock, Timer } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { SegmentDiffersError, rebuildSegment } from "../../storage/commit-log/segment-rebuild.js";
+import {
+  SegmentDiffersError,
+  combinedCopy,
+  rebuildSegment,
+} from "../../storage/commit-log/segment-rebuild.js";
 import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
 import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
@@ -156,7 +160,11 @@ export class SegmentRepair {
     if (ref === undefined) return this.#rebuildActive(id, members);
     if (isOutvoted) return this.#adopt(ref, members);
     try {
-      return await this.#rebuild(ref, [this.#ownCopy(ref), ...this.#copiesOf(ref, members)]);
+      const copies = [this.#ownCopy(ref), ...this.#copiesOf(ref, members)];
+      const commitLog = this.#parts.logs.at(ref.log);
+      // A plain file gives its damaged bytes like any others, so combining wouldn't help.
+      const isCompressed = await commitLog.isCompressed(ref.baseOffset).catch(() => false);
+      return await this.#rebuild(ref, isCompressed ? [...copies, combinedCopy(copies)] : copies);
     } catch (error) {
       if (!(error instanceof SegmentDiffersError)) throw error;
     }

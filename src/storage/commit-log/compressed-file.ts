@@ -36,7 +36,7 @@ const version = 1;
 const headerBytes = 24;
 const rowBytes = 8;
 /** A read of one record decompresses a whole block, which takes about 0.3 ms. */
-const blockBytes = 128 * 1024;
+export const blockBytes = 128 * 1024;
 /** Maximum number of blocks that are decompressed in one turn of the event loop. */
 const blocksAtOnce = 8;
 /** Readers ask for overlapping ranges, so each open file keeps its last few blocks. */

@@ -12,6 +12,7 @@ import { DamageError } from "../damage.js";
 import { writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
 import { frameBytesOf, frameHeaderBytes, isBodyValid, readHeader } from "../frame.js";
+import { blockBytes } from "./compressed-file.js";
 import { isFrameOf, segmentPath } from "./segment.js";
 import type { SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
@@ -29,6 +30,35 @@ export interface SegmentCopy {
    *   copy isn't read again.
    */
   read(position: number, bytes: number): Promise<Buffer>;
+}
+
+/**
+ * A copy that takes each block from the first copy that can read it. A compressed copy loses a
+ * whole block to one flipped bit, and fails every read that touches the block. So a frame may be
+ * whole in no copy, although each of its bytes is in one.
+ */
+export function combinedCopy(copies: readonly SegmentCopy[]): SegmentCopy {
+  const readPart = async (position: number, bytes: number): Promise<Buffer | undefined> => {
+    for (const copy of copies) {
+      const part = await copy.read(position, bytes).catch(() => undefined);
+      if (part?.length === bytes) return part;
+    }
+    return undefined;
+  };
+  const read = async (position: number, bytes: number): Promise<Buffer> => {
+    const parts: Buffer[] = [];
+    for (let at = position; at < position + bytes;) {
+      const part = await readPart(
+        at,
+        Math.min(position + bytes - at, blockBytes - (at % blockBytes)),
+      );
+      if (part === undefined) break;
+      parts.push(part);
+      at += part.length;
+    }
+    return Buffer.concat(parts);
+  };
+  return { name: "combined", readBytes: blockBytes, read };
 }
 
 export interface RebuildParts {

@@ -95,6 +95,28 @@ test("an idle node compresses all sealed segments of all logs, and repairs them"
   ]);
 });
 
+test.each([[[1, 2, 3]], [[2, 3, 3]]])(
+  "compressed copies that are damaged in the blocks %j repair each other",
+  async (blocks) => {
+    const { cluster, client } = await start({ compress: true, scrubRestMs: 1000 });
+    await fill(client.log("default"), 3);
+    await cluster.until(() => cluster.nodes.every((one) => smallFiles(one)[0] === true));
+    const path = segmentPath({ log: 0, baseOffset: 0 });
+    const disks = cluster.nodes.map(diskOf);
+    const whole = disks[0]?.snapshotBytes(path) ?? expect.unreachable();
+    for (const [at, block] of blocks.entries()) {
+      const blockEnd = whole.readUInt32BE(24 + 8 * block);
+      disks[at]?.corrupt(path, blockEnd - 5, 1);
+    }
+    await cluster.advance(20_000);
+    expect(disks.map((disk) => disk.snapshotBytes(path)?.equals(whole))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  },
+);
+
 test("nothing is compressed without the option, or before disk format 4", async () => {
   const plain = await start({}, 1);
   const older = await start({ compress: true }, 1);
