@@ -53,6 +53,11 @@ export interface KeyMatches {
  */
 const sparseFactor = 32;
 const readBytes = 256 * 1024;
+/**
+ * A merge reads this much of all its runs together. Each read takes a turn of the event loop, so
+ * with small ones, merges would fall behind on a busy node.
+ */
+const mergeBytes = 8 * 1024 * 1024;
 /** Maximum number of keys whose last offset is cached after a look-up on disk. */
 const learntMax = 16 * 1024;
 /** Maximum number of offsets that `find` returns. */
@@ -306,7 +311,7 @@ export class KeyIndex {
     if (first === undefined || last === undefined) return;
     const merged = await this.#makeRun(
       { from: first.from, to: last.to, mark: last.mark },
-      this.#inTurns(mergedRows(old.map((run) => run.bytesFrom())), 0),
+      this.#inTurns(mergedRows(old.map((run) => run.allBytes(mergeBytes / old.length))), 0),
     );
     // Some of the old runs may have been dropped meanwhile.
     const isStillUsed = old.every((run) => this.#runs.includes(run));

@@ -122,25 +122,20 @@ export class KeyRun implements MarkedRange {
   }
 
   /**
-   * Reads encoded rows, beginning with the page where `start` is or would be.
+   * Reads rows, beginning with the page where `start` is or would be.
    *
    * @throws DamageError, DiskError
    */
-  async *bytesFrom(
-    start: KeyRow = { key: "", offset: 0 },
-  ): AsyncGenerator<Buffer, void, undefined> {
+  async *rowsFrom(start: KeyRow): AsyncGenerator<readonly KeyRow[], void, undefined> {
     this.#readerCount += 1;
     try {
       let wantedBytes = 0;
       for (let nth = ordinalWith(this.#sections, start); nth < this.#sections.length; nth += 1) {
         const pages = await this.#pagesOf(nth);
-        for (let from = ordinalWith(pages, start), to = from; from < pages.length; from = to) {
-          for (let bytes = 0; to < pages.length && bytes <= wantedBytes; to += 1) {
-            bytes += pages[to]?.bytes ?? 0;
-          }
-          const rows = await this.#read(pages.slice(from, to));
+        for (const some of groupsOf(pages.slice(ordinalWith(pages, start)), () => wantedBytes)) {
+          const rows = await this.#read(some);
           wantedBytes = Math.min(readBytesMax, wantedBytes + rows.length);
-          yield rows;
+          yield decodeRows(rows);
         }
       }
     } finally {
@@ -148,9 +143,17 @@ export class KeyRun implements MarkedRange {
     }
   }
 
-  /** Like `bytesFrom`, with the rows decoded. */
-  async *rowsFrom(start: KeyRow): AsyncGenerator<readonly KeyRow[], void, undefined> {
-    for await (const bytes of this.bytesFrom(start)) yield decodeRows(bytes);
+  /** Reads all rows, encoded, in parts of about this size. @throws DamageError, DiskError */
+  async *allBytes(partBytes: number): AsyncGenerator<Buffer, void, undefined> {
+    this.#readerCount += 1;
+    try {
+      for (const sections of groupsOf(this.#sections, () => partBytes / 16)) {
+        const pages = decodeSection(await this.#read(sections), sections[0]?.pagesAt ?? 0);
+        for (const some of groupsOf(pages, () => partBytes)) yield await this.#read(some);
+      }
+    } finally {
+      await this.#leave();
+    }
   }
 
   /**
@@ -229,6 +232,17 @@ export class KeyRun implements MarkedRange {
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.release();
+  }
+}
+
+/** Divides pages into groups. A group ends once it has more than `bytes()`. */
+function* groupsOf<Part extends Page>(
+  pages: readonly Part[],
+  bytes: () => number,
+): Generator<Part[], void> {
+  for (let from = 0, to = 0; from < pages.length; from = to) {
+    for (let sum = 0; to < pages.length && sum <= bytes(); to += 1) sum += pages[to]?.bytes ?? 0;
+    yield pages.slice(from, to);
   }
 }
 

@@ -57,7 +57,7 @@ const version = 2;
 const footerBytes = 44;
 /** A page or a section ends once it is this long. */
 const pageBytes = 2048;
-const writeBytes = 256 * 1024;
+const writeBytes = 1024 * 1024;
 const positionBytes = 6;
 
 export function damagedRun({ path }: Pick<DiskFile, "path">, position = 0): DamageError {

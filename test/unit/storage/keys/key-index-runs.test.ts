@@ -90,7 +90,7 @@ describe("a run", () => {
         sharedParts(disk),
         "merged",
         range,
-        mergedRows(runs.map((run) => run.bytesFrom())),
+        mergedRows(runs.map((run) => run.allBytes(20_000))),
       ),
     );
     const merged = await KeyRun.open(sharedParts(disk.fork("lose-unsynced")), "merged");
