@@ -119,9 +119,10 @@ export class KeyIndex {
     return this.#recent.rowCount + (this.#leaving?.rowCount ?? 0) + this.#learnt.size;
   }
 
-  /** Closes the files until they are needed, and forgets the look-ups. */
+  /** Closes the files until they are needed, and deletes those of trimmed records. */
   async rest(): Promise<void> {
     this.#learnt.clear();
+    await this.#removeTrimmed();
     for (const run of this.#runs) await run.release();
   }
 
@@ -257,16 +258,22 @@ export class KeyIndex {
     const run = await this.#makeRun(leaving, this.#inTurns(leaving.rows(), leaving.rowCount));
     // The index has started again from an earlier offset, so this run doesn't come next.
     if (this.#leaving !== leaving) return this.#remove([run]);
-    const { startOffset } = this.#parts.log;
-    const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
     for (const key of this.#learnt.keys()) {
       const last = leaving.offsetsOf(key).at(-1);
       if (last !== undefined) this.#learnt.set(key, last);
     }
-    this.#runs = [...this.#runs.slice(trimmed.length), run];
+    this.#runs = [...this.#runs, run];
     this.#leaving = undefined;
-    await this.#remove(trimmed);
+    await this.#removeTrimmed();
     this.merge();
+  }
+
+  async #removeTrimmed(): Promise<void> {
+    const { startOffset } = this.#parts.log;
+    const trimmed = this.#runs.filter(({ to }) => to <= startOffset);
+    if (trimmed.length === 0) return;
+    this.#runs = this.#runs.slice(trimmed.length);
+    await this.#remove(trimmed);
   }
 
   /** Merges runs in the background, as long as that is worth it. New runs are written meanwhile. */

@@ -308,6 +308,16 @@ describe("an index by key", () => {
     expect(await disk.list(directory)).toEqual([runName(3)]);
   });
 
+  test("deletes the runs of a trimmed log that gets no more records", async () => {
+    const [disk, log] = [quickDisk(), new Log()];
+    const index = await open(disk, log);
+    await addRuns(index, log, 2);
+    log.startOffset = 2;
+    await index.rest();
+    expect([await disk.list(directory), index.to]).toEqual([[], 2]);
+    expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: undefined, to: 2 });
+  });
+
   test.each([1, 2, 3])("keeps only the runs before run %i if that one is missing", async (lost) => {
     const [inner, log] = [quickDisk(), new Log()];
     const { disk, openCount } = countingOpenFiles(inner);
