@@ -23,7 +23,13 @@ import { guardedLogger, silentLogger } from "./observability/logger.js";
 import type { MembershipEvent } from "./service/api.js";
 
 /** Options that came after the release of the type `NodeOptions`, which can't require them. */
-type Later = "metricsSeriesMax" | "kafkaAddr" | "advertiseKafkaAddr" | "kafkaConnectionsMax";
+type Later =
+  | "metricsSeriesMax"
+  | "kafkaAddr"
+  | "advertiseKafkaAddr"
+  | "kafkaConnectionsMax"
+  | "compress"
+  | "compressBytesPerSecond";
 /** The options of a node. `proglog-node --help` describes each of them. */
 export type NodeOptions = Omit<AllOptions, Later> & Partial<Pick<AllOptions, Later>>;
 export type { RunningNode } from "./agent/running-node.js";
