@@ -53,7 +53,9 @@ export async function* streamTo(
     }
     const part = batch.offset < to ? cutOut(batch, batch.offset, to) : undefined;
     if (part !== undefined) yield part;
-    if (request.match !== undefined) yield progressTo(to);
+    // A range that ends before its start must not send the reader back.
+    const start = request.from.kind === "offset" ? request.from.offset : 0;
+    if (request.match !== undefined) yield progressTo(Math.max(start, to));
     return;
   }
 }

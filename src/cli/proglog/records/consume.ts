@@ -34,9 +34,9 @@ import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
-import { partitionsOf, tellOfPartitions } from "./partitions.js";
+import { fewAtOnce, partitionsOf, tellOfPartitions } from "./partitions.js";
 import { Patience } from "./patience.js";
-import { bounded, countsOf, flagsToContinue, placeForms, placesOf } from "./ranges.js";
+import { bounded, checkOrder, countsOf, flagsToContinue, placeForms, placesOf } from "./ranges.js";
 import type { Places, Range } from "./ranges.js";
 import { lineOf } from "./record-line.js";
 
@@ -244,13 +244,14 @@ class Consumption {
   }
 
   #records(): AsyncGenerator<Found, void> {
-    const { topic, to, cursor, exclusive, follow } = this.#plan;
+    const { topic, cursor, exclusive, follow } = this.#plan;
     const loops = this.#ranges.map((range) => {
       const place = cursor === undefined ? { from: range.from } : { cursor, exclusive };
-      const end = (topic ?? to) === undefined ? undefined : range.bounds?.end;
-      return this.#loop(range, { ...place, to: end, follow: follow && topic === undefined });
+      const to = range.bounds?.end;
+      return this.#loop(range, { ...place, to, follow: follow && topic === undefined });
     });
-    return follow && topic !== undefined ? this.#thenNew(byTime(loops)) : byTime(loops);
+    const old = byTime(loops, () => this.#patience.resume());
+    return follow && topic !== undefined ? this.#thenNew(old) : old;
   }
 
   /** Follows the partitions of a topic, after the records that they had at the start. */
@@ -283,7 +284,14 @@ class Consumption {
     if (search === undefined || cursor !== undefined || follow || this.#count > 0) return;
     const { all } = countsOf(this.#ranges);
     const few = all === 0 ? "There are no records to search." : "The only record doesn't match.";
-    this.#session.surroundings.complain(all < 2 ? few : `None of ${all} records matches.`);
+    const { complain } = this.#session.surroundings;
+    complain(all < 2 ? few : `None of ${all} records matches.`);
+    if (all === 0 || !/\P{ASCII}/u.test(search.contains ?? "")) return;
+    // Python's json.dumps and PHP's json_encode write such characters as escapes.
+    const escaped = search.contains?.replace(/[^ -~]/g, (unit) => {
+      return `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+    });
+    complain(`JSON may have this text with escapes. Search for that too: ${escaped ?? ""}`);
   }
 
   #tellHowToContinue(): void {
@@ -316,6 +324,7 @@ async function rangesOf(
   await client.status({ timeoutMs, signal });
   const names = topic === undefined ? [logName] : await partitionsOf(topic, session);
   const [froms, tos] = [plan.from?.(names.length, nowMs), plan.to?.(names.length, nowMs)];
+  checkOrder(froms?.[0], tos?.[0]);
   const ranges = names.map((name, at): Range => {
     const partition = topic === undefined ? undefined : at;
     return { log: client.log(name), partition, from: froms?.[at] ?? "earliest", next: undefined };
@@ -339,9 +348,7 @@ async function rangesOf(
   const isCounted = search !== undefined && cursor === undefined && !follow;
   if (!isCounted && (topic ?? tos) === undefined) return ranges;
   const limits = { consistency, timeoutMs, signal };
-  return Promise.all(
-    ranges.map(async (range, at) => bounded(range, tos?.[at] ?? "latest", limits)),
-  );
+  return fewAtOnce(ranges, async (range, at) => bounded(range, tos?.[at] ?? "latest", limits));
 }
 
 /**

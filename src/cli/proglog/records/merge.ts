@@ -6,6 +6,7 @@
  */
 import type { RecordLoop } from "../../../client/grpc/client-log.js";
 import type { ConsumedRecord } from "../../../client/grpc/record.js";
+import { fewAtOnce } from "./partitions.js";
 
 /** A record, and the position of its loop in the list. */
 export interface Found {
@@ -13,8 +14,15 @@ export interface Found {
   readonly at: number;
 }
 
-/** Yields the records by the time of their append, and those of the same time by partition. */
-export async function* byTime(loops: readonly RecordLoop[]): AsyncGenerator<Found, void> {
+/**
+ * Yields the records by the time of their append, and those of the same time by partition.
+ *
+ * @param onAnswer Is called when a partition has its first record, or has ended without one.
+ */
+export async function* byTime(
+  loops: readonly RecordLoop[],
+  onAnswer: () => void,
+): AsyncGenerator<Found, void> {
   /** The next record of each loop that has one. The earliest is last. */
   const heads: Found[] = [];
   const pull = async (at: number): Promise<void> => {
@@ -24,7 +32,7 @@ export async function* byTime(loops: readonly RecordLoop[]): AsyncGenerator<Foun
     heads.splice(heads.findLastIndex((head) => isLater(head, found)) + 1, 0, found);
   };
   try {
-    await Promise.all(loops.map(async (_, at) => pull(at)));
+    await fewAtOnce(loops, async (_, at) => pull(at).then(onAnswer));
     for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
       yield head;
       await pull(head.at);

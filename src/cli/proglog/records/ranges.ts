@@ -49,6 +49,12 @@ export function placesOf(split: SplitArguments, flag: string): Places | undefine
   };
 }
 
+/** Refuses two times in the wrong order, as in `--from -1h --to -2h`. @throws UsageError */
+export function checkOrder(from: From | undefined, to: From | undefined): void {
+  if (!(from instanceof Date && to instanceof Date) || from <= to) return;
+  throw new UsageError("--to is earlier than --from, so no record is between them.");
+}
+
 function parsePlace(text: string, nowMs: number): From | undefined {
   if (text === "earliest" || text === "latest") return text;
   const value = /^-?\d{1,16}$/.test(text) ? Number(text) : NaN;
@@ -65,17 +71,21 @@ export async function bounded(range: Range, to: From, limits: ReadOptions): Prom
   const last = await log.endOffset(limits);
   const offsetAt = async (place: From): Promise<number> => {
     if (place === "latest") return last;
-    if (typeof place === "number" && place >= 0) return place;
+    // Count back from the end of the range. The log's own end may have moved on since.
+    if (typeof place === "number") return place >= 0 ? place : Math.max(0, last + place);
     const records = log.consume({ ...limits, from: place });
     const first = await records.next().finally(async () => records.return());
     return first.done === true ? last : first.value.offset;
   };
-  const start = await offsetAt(from);
+  const wanted = await offsetAt(from);
+  const isOffset = typeof from === "number" && from >= 0;
+  const oldest = isOffset || from === "earliest" ? wanted : await offsetAt("earliest");
+  const start = Math.max(wanted, oldest);
   const end = Math.max(start, Math.min(last, await offsetAt(to)));
-  // Only `earliest` may skip records that are trimmed before the first one is read.
+  // A range that reaches back to the oldest record may skip those that are trimmed before its turn.
   return {
     ...range,
-    from: from === "earliest" ? from : start,
+    from: !isOffset && start === oldest ? "earliest" : start,
     bounds: { start, end },
     next: start,
   };

@@ -6,11 +6,12 @@ import { PassThrough, Writable } from "node:stream";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { Kafka, logLevel } from "kafkajs";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 
 import { runProglog } from "../../../../src/cli/proglog/command-line.js";
 import { exitCodes } from "../../../../src/cli/proglog/exit-codes.js";
 import type { ProglogSurroundings } from "../../../../src/cli/proglog/surroundings.js";
+import { ClientLog } from "../../../../src/client/grpc/client-log.js";
 import { HttpClient } from "../../../../src/client/http.js";
 import { Client, startNode } from "../../../../src/index.js";
 import type { EmbeddedNode } from "../../../../src/index.js";
@@ -30,8 +31,8 @@ beforeAll(async () => {
   const kafkaAddr = `127.0.0.1:${await freePort()}`;
   node = await startNode({ dataDir, httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0", kafkaAddr });
   const admin = new Kafka({ brokers: [kafkaAddr], logLevel: logLevel.NOTHING }).admin();
-  const topics = ["orders", "live", "long"].map((topic) => ({ topic, numPartitions: 3 }));
-  await admin.createTopics({ topics });
+  const topics = ["orders", "live", "long", "help"].map((topic) => ({ topic, numPartitions: 3 }));
+  await admin.createTopics({ topics: [...topics, { topic: "wide", numPartitions: 36 }] });
   await admin.disconnect();
   await node.client.createLog("orders-old");
   for (const [at, partition] of partitions.entries()) {
@@ -64,6 +65,7 @@ test.each([
   ["--contains o", "one two four", []],
   ["--contains o --from 1 --to -1", "two", []],
   ["--contains O", "", ["None of 4 records matches."]],
+  ["--contains für", "", ["None of 4 records matches.", expect.stringContaining("f\\u00fcr")]],
   ["--key k --from -3", "", ["None of 3 records matches."]],
   ["--contains o --from -1h --to now", "one two four", []],
   ["--contains o --to 2020-01-31", "", ["There are no records to search."]],
@@ -89,6 +91,7 @@ test.each([
   ["--topic orders --from 1,2", exitCodes.usage, "each of the 3 partitions"],
   ["--topic orders --cursor a", exitCodes.usage, "not both"],
   ["--to 5 -f", exitCodes.usage, "not both"],
+  ["--from -1h --to -2h", exitCodes.usage, "--to is earlier than --from"],
   ["--to 1h", exitCodes.usage, "such as -1h"],
 ])("consume %s fails", async (flags, code, why) => {
   const complaints = [expect.stringContaining(why)];
@@ -103,6 +106,45 @@ test("the JSON of a topic's record names its partition, and produce names its ow
   expect((await run("produce --log live old")).complaints).toEqual([
     expect.stringContaining("3 partitions. These records go to partition 0"),
   ]);
+});
+
+test("a topic can have the name help", async () => {
+  expect((await run("topics show help")).printed).toMatch(/^topic +help\n/);
+});
+
+/** Lets `after` run whenever the command has learnt where a log ends. */
+function watchEnds(after: () => Promise<unknown>, before = (): unknown => 0): void {
+  const ask = Reflect.get(ClientLog.prototype, "endOffset");
+  const spy = vi.spyOn(ClientLog.prototype, "endOffset");
+  spy.mockImplementation(async function (this: ClientLog, options) {
+    before();
+    const end = await ask.call(this, options);
+    await after();
+    return end;
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
+test.each(["--topic busy", "--log busy --contains x"])(
+  "consume %s prints the last records of a log that keeps growing",
+  async (flags) => {
+    await node.client.createLog("busy");
+    const append = async () => node.client.log("busy").produceBatch(["x1", "x2", "x3"]);
+    await append();
+    watchEnds(append);
+    expect((await run(`consume ${flags} --from -2`)).printed).toBe("x2\nx3\n");
+  },
+);
+
+test("the partitions of a topic are asked a few at a time", async () => {
+  await node.client.log("wide~35").produce("last");
+  let [open, most] = [0, 0];
+  watchEnds(
+    async () => (open -= 1),
+    () => (most = Math.max(most, (open += 1))),
+  );
+  expect((await run("consume --topic wide --from 0")).printed).toBe("last\n");
+  expect(most).toBe(32);
 });
 
 /** Runs a command, and sends it a signal once `isEnough` says so about its output. */
@@ -164,6 +206,11 @@ test.each([
   const lines = (await (await get(query, "application/x-ndjson")).text()).trim().split("\n");
   const records = lines.filter((line) => !line.startsWith('{"next"'));
   expect(records.map((line) => JSON.parse(line) as object)).toMatchObject(messages);
+});
+
+test("a stream never reports a place before its start", async () => {
+  const answer = await get("/Data?contains=o&from=3&to=1", "application/x-ndjson");
+  expect(await answer.text()).toBe('{"next":3}\n');
 });
 
 test.each([
