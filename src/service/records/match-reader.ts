@@ -29,7 +29,7 @@ export interface MatchReaderParts {
 
 /** If more than 1 / `denseShare` of the records match, the whole range is read. */
 const denseShare = 8;
-/** Number of records to read at the same time. */
+/** Number of records that one call reads with the help of the index. */
 const readsMax = 8;
 /** Number of records after which a call returns, even in the middle of a batch. */
 const scanCount = 1024;
@@ -109,13 +109,13 @@ export class MatchReader {
 
   /** Reads the batches of the first few offsets, each from that offset to its end. */
   async #readAt(offsets: readonly number[], to: number): Promise<Candidates | undefined> {
-    const wanted = offsets.slice(0, readsMax);
-    const read = await Promise.all(wanted.map(async (offset) => this.#parts.read(offset, 1)));
     const batches: RecordBatch[] = [];
-    for (const [ordinal, offset] of wanted.entries()) {
+    // One after the other, because several offsets may be in the same batch.
+    for (const offset of offsets.slice(0, readsMax)) {
       if (offset < endOf(batches)) continue;
-      const [batch] = read[ordinal] ?? [];
-      if (batch === undefined) return ordinal === 0 ? undefined : candidatesOf(batches, offset);
+      const [batch] = (await this.#parts.read(offset, 1)) ?? [];
+      if (batch === undefined)
+        return batches.length === 0 ? undefined : candidatesOf(batches, offset);
       batches.push(batch);
     }
     return candidatesOf(batches, offsets[readsMax] ?? to);

@@ -96,6 +96,11 @@ export class CommitLogShares {
   readonly tail: TailLimit;
   readonly open: OpenSegments;
   readonly load = new WriteLoad();
+  /**
+   * The indexes of the active segments of resting logs, about a 500th of their size. They have no
+   * file, so without this, the first read after a rest would read the whole segment.
+   */
+  readonly indexes = new WeakMap<SegmentRef, SparseIndex>();
   /** True if directories of named logs were created since `namedDirectory` was synced. */
   hasNewDirectories = false;
   /** Rises when a repair or a snapshot has replaced files of segments. */
@@ -211,7 +216,9 @@ export class CommitLog {
 
   /** A segment as `ref` describes it. Its file hasn't been opened yet. */
   #unread(ref: SegmentRef, isActive: boolean): Segment {
-    const segment = new Segment(this.#disk, this.#options, ref.baseOffset).sealAs(ref);
+    const index = this.#shares.indexes.get(ref);
+    this.#shares.indexes.delete(ref);
+    const segment = new Segment(this.#disk, this.#options, ref.baseOffset, index).sealAs(ref);
     segment.isSealed = !isActive;
     segment.isSettled = !isActive;
     segment.isUnchecked = isActive;
@@ -272,6 +279,8 @@ export class CommitLog {
       this.#reader.isSearching || this.#segments.some((segment) => segment.isBeingRead);
     if (isBusy || isInUse || !this.#writes.isAtRest) return undefined;
     const state = this.state();
+    const [ref, index] = [state.segments.at(-1), this.#segments.at(-1)?.index];
+    if (ref !== undefined && index !== undefined) this.#shares.indexes.set(ref, index);
     for (const segment of this.#segments) {
       this.#open.forget(segment);
       segment.release();

@@ -109,10 +109,11 @@ export class CommitLogs {
     const state = { segments, startOffset, endOffset };
     const damaged: [SegmentId, DamageError][] = [];
     const refs = (named?.logs ?? []).map((log) => log.state.segments);
-    await checkAtStart(disk, refs, (ref, error) => {
+    const indexes = await checkAtStart(disk, refs, (ref, error) => {
       if (!options.isRepairable || !isRepairable(error)) throw error;
       damaged.push([ref, error]);
     });
+    for (const [ref, index] of indexes) shares.indexes.set(ref, index);
     const first = await CommitLog.open(disk, clock, state, options, onFailed, shares);
     const logs = new CommitLogs({ disk, clock, options, onFailed }, first, shares);
     logs.#damaged = damaged;

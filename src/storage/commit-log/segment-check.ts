@@ -8,6 +8,7 @@ import { DamageError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
 import { Segment, logDirectory, segmentPath } from "./segment.js";
 import type { SegmentRef } from "./segment.js";
+import { SparseIndex } from "./sparse-index.js";
 
 function segmentOf(disk: Disk, ref: SegmentRef): Segment {
   const { log } = ref;
@@ -36,14 +37,16 @@ export interface FramesCheck {
 /**
  * Checks the written frames of a segment. If all are written, checks the segment's checksum too.
  *
+ * @returns The index of these frames.
  * @throws DamageError, DiskError
  */
 export async function checkFrames(
   disk: Disk,
   ref: SegmentRef,
   { writtenBytes, pace }: FramesCheck,
-): Promise<void> {
-  if (writtenBytes === 0) return;
+): Promise<SparseIndex> {
+  const index = new SparseIndex();
+  if (writtenBytes === 0) return index;
   const segment = segmentOf(disk, { ...ref, bytes: writtenBytes });
   let checksum = 0;
   let expected = ref.baseOffset;
@@ -52,6 +55,7 @@ export async function checkFrames(
       if (header.key !== expected) {
         throw new DamageError(segment.path, position, `offset ${String(expected)} is missing`);
       }
+      index.add(expected - ref.baseOffset, position);
       expected += header.count;
       checksum = crc32(bytes, checksum);
       if (pace !== undefined) await pace(bytes.length);
@@ -59,7 +63,7 @@ export async function checkFrames(
   } finally {
     await segment.close();
   }
-  if (writtenBytes < ref.bytes || checksum === ref.checksum) return;
+  if (writtenBytes < ref.bytes || checksum === ref.checksum) return index;
   throw new DamageError(segment.path, 0, "the segment's checksum is wrong");
 }
 
@@ -76,12 +80,14 @@ const startFilesMax = 8;
  * and be long enough, and the newest segment of each log must be intact.
  *
  * @param accept Called for each damaged segment. If it throws, the check ends with that error.
+ * @returns The indexes of the segments that were read.
  */
 export async function checkAtStart(
   disk: Disk,
   logs: readonly (readonly SegmentRef[])[],
   accept: (ref: SegmentRef, error: unknown) => void,
-): Promise<void> {
+): Promise<Map<SegmentRef, SparseIndex>> {
+  const indexes = new Map<SegmentRef, SparseIndex>();
   let leftBytes = startBytesMax;
   const checks = logs.flatMap((refs) =>
     refs.map((ref, at) => {
@@ -93,13 +99,15 @@ export async function checkAtStart(
   for (let from = 0; from < checks.length; from += startFilesMax) {
     const some = checks.slice(from, from + startFilesMax);
     const results = await Promise.allSettled(
-      some.map(async ({ ref, isRead }) =>
-        isRead ? checkFrames(disk, ref, { writtenBytes: ref.bytes }) : checkLength(disk, ref),
-      ),
+      some.map(async ({ ref, isRead }) => {
+        if (isRead) indexes.set(ref, await checkFrames(disk, ref, { writtenBytes: ref.bytes }));
+        else await checkLength(disk, ref);
+      }),
     );
     for (const [at, { ref }] of some.entries()) {
       const result = results[at];
       if (result?.status === "rejected") accept(ref, result.reason);
     }
   }
+  return indexes;
 }

@@ -224,6 +224,11 @@ export class Segment {
     return this.#ref;
   }
 
+  /** The index, if it is in memory. */
+  get index(): SparseIndex | undefined {
+    return this.#index;
+  }
+
   /** The store, if it is open. */
   get openFile(): DiskFile | undefined {
     return this.#file;

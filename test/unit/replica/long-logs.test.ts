@@ -188,17 +188,44 @@ test("appends, commits and jobs don't list the segments of their log", async () 
 });
 
 test("last() reads little, however long the key's history is", async () => {
-  const { cluster, client, node } = await start({ scrubBytesPerSecond: 0 }, 1);
+  const { cluster, client, node } = await start(
+    { segmentBytes: 2 ** 26, scrubBytesPerSecond: 0 },
+    1,
+  );
   const counting = countingReads(diskOf(node));
   await client.createLog("readings", { keys: true });
   const log = client.log("readings");
   const batchOf = (key: string) => Array.from({ length: 1000 }, () => ({ key, value: "21.5" }));
   for (let batch = 0; batch < 140; batch += 1)
     await log.produceBatch(batchOf(batch < 100 ? "a" : "b"));
+  const costOfLast = async (counted: typeof counting): Promise<number> => {
+    const before = counted.bytes();
+    expect((await log.stream("a").last())?.offset).toBe(99_999);
+    return counted.bytes() - before;
+  };
   await cluster.advance(5000);
-  const before = counting.bytes();
-  expect((await log.stream("a").last())?.offset).toBe(99_999);
-  expect(counting.bytes() - before).toBeLessThan(64 * 1024);
+  expect(await costOfLast(counting)).toBeLessThan(64 * 1024);
+  // The record is in the active segment, which has no index file.
+  const { logs } = coreOf(node).replica;
+  const awake = logs.at(1);
+  await cluster.advance(130_000);
+  expect(logs.at(1)).not.toBe(awake);
+  expect(await costOfLast(counting)).toBeLessThan(64 * 1024);
+  await node.stop();
+  await node.restart();
+  const again = countingReads(diskOf(node));
+  await cluster.advance(5000);
+  expect(await costOfLast(again)).toBeLessThan(64 * 1024);
+
+  const before = again.bytes();
+  const request = {
+    from: { kind: "earliest" },
+    match: { key: "a", last: 10 },
+    limit: 10,
+    bytesMax: 1000,
+  } as const;
+  const page = await done(cluster, coreOf(node).logs.records(1).list(request));
+  expect([page.records.length, again.bytes() - before < 64 * 1024]).toEqual([10, true]);
 });
 
 test("an index that is being built shows, and calls that wait for it say so", async () => {

@@ -85,8 +85,7 @@ test("the first search after a start reads at most two segments", async () => {
     await log.check(wanted);
     expect(log.read.size).toBeGreaterThan(0);
     expect(log.read.size).toBeLessThanOrEqual(2);
-    // The commit log reads ahead, and builds the index of its last segment from the file.
-    expect(Math.max(...log.read.values())).toBeLessThan(3 * segmentBytes);
+    expect(Math.max(...log.read.values())).toBeLessThan(1.05 * segmentBytes);
   }
   await log.check(highest);
   await log.check(501);

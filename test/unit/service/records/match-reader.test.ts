@@ -116,7 +116,8 @@ describe("reading by key", () => {
   test("reads only the records that the index names, and drops those with another key", async () => {
     const world = readerOf(sparse, { match: { keyPrefix: "want" }, alsoFound: [7, 510] });
     expect(await offsetsFrom(world, 0, 1_000_000)).toEqual(sparse);
-    expect(world.reads).toHaveLength(sparse.length + 2);
+    // One of the two others is in a batch that is read anyway.
+    expect(world.reads).toHaveLength(sparse.length + 1);
   });
 
   test("returns nothing if the records were trimmed, and goes on after them", async () => {
