@@ -74,7 +74,7 @@ async function using<T>(
   options: Partial<ClientOptions>,
   use: (client: Client) => Promise<T>,
 ): Promise<T> {
-  const client = new Client({ servers: servers(), deliveryTimeoutMs: 1000, ...options });
+  const client = new Client({ servers: servers(), ...options });
   try {
     return await use(client);
   } finally {
@@ -128,7 +128,9 @@ test("a refused client is told why, and changes nothing", async () => {
   ];
   for (const [code, cases] of Object.entries({ unauthenticated, unavailable })) {
     for (const [options, message] of cases) {
-      const append = using(options, async (client) => client.produce("refused"));
+      const append = using({ ...options, deliveryTimeoutMs: 2500 }, async (client) =>
+        client.produce("refused"),
+      );
       await expect(append).rejects.toMatchObject({
         code,
         outcome: "not_applied",

@@ -47,13 +47,18 @@ async function startReaders(kind: (typeof kinds)[number]) {
   const follow = (log: string, options: ConsumeOptions = {}) =>
     watchLoop(client.log(log).consume({ ...options, follow: true }));
   const grown = client.log("grown");
+  let searchedTo = 0;
+  const onProgress = (offset: number): void => void (searchedTo = offset);
   const lost = {
     "a loop of the default log": follow("default"),
     "a loop of a named log": follow("grown"),
     "a loop of a log that is shorter now": follow("shorter"),
     "a loop without a record": follow("grown", { from: "latest" }),
     "a loop whose key has a lost record": follow("grown", { key: "lost" }),
-    "a loop whose key has a new record where it has searched": follow("grown", { key: "new" }),
+    "a loop whose key has a new record where it has searched": follow("grown", {
+      key: "new",
+      onProgress,
+    }),
     "a loop with a cursor": follow("grown", { cursor: `follows-${kind}` }),
   };
   const kept = {
@@ -79,6 +84,7 @@ async function startReaders(kind: (typeof kinds)[number]) {
     prefix: await grown.table({ keyPrefix: "new" }),
     kept: await client.log("kept").table(),
   };
+  await soon(() => expect(searchedTo).toBe(3));
   return { client, lost, kept, held, decided, update: watch(update), tables };
 }
 
