@@ -78,9 +78,11 @@ async function restartWithSegmentBytes(node: NodeProcess, segmentBytes: number):
 }
 
 async function makeSegments({ node, client }: Nodes, count: number): Promise<void> {
+  // Now the checkpoint will cover the entry that sets the size, so no start applies it again.
+  await client.produce("x");
   await restartWithSegmentBytes(node, 1);
   // Appends at the same time could share a frame, and so a segment.
-  for (let at = 0; at < count; at += 1) await client.produce("x");
+  for (let at = 1; at < count; at += 1) await client.produce("x");
   await restartWithSegmentBytes(node, 64 * mebibyte);
   const found = filesIn(node, "log").filter(({ name }) => name.endsWith(".log")).length;
   if (found !== count) throw new Error(`The log has ${found} segments instead of ${count}.`);
