@@ -82,7 +82,11 @@ async function makeSegments({ node, client }: Nodes, count: number): Promise<voi
   await client.produce("x");
   await restartWithSegmentBytes(node, 1);
   // Appends at the same time could share a frame, and so a segment.
-  for (let at = 1; at < count; at += 1) await client.produce("x");
+  for (let at = 1; at < count; at += 1) {
+    await client.produce("x");
+    // A node writes such tiny segments only when it stops, and a stop has a time limit.
+    if (at % 1000 === 0) await restartWithSegmentBytes(node, 1);
+  }
   await restartWithSegmentBytes(node, 64 * mebibyte);
   const found = filesIn(node, "log").filter(({ name }) => name.endsWith(".log")).length;
   if (found !== count) throw new Error(`The log has ${found} segments instead of ${count}.`);
