@@ -53,7 +53,7 @@ export async function startGateway(
   options: GatewayOptions,
   logger: Logger,
 ): Promise<RunningGateway> {
-  const clock = systemClock;
+  const [clock, budget] = [systemClock, systemBudget];
   const security = openSecurity(options, clock);
   await security.verify();
   const { access, tls, credentials } = security;
@@ -65,7 +65,7 @@ export async function startGateway(
   const traceparent = (): string | undefined => (tracer === undefined ? undefined : untraced);
   const channels = new Channels({ clock, clusterId, credentials, limits, traceparent });
   const { nodeName, requestTimeoutMs, join } = options;
-  const ports = { channels, clock, budget: systemBudget, random: systemRandom };
+  const ports = { channels, clock, budget, random: systemRandom };
   const onLeaderLost = ({ rpcAddr }: LeaderHint): void => void peers.leaveIfSilent(rpcAddr);
   const members: GatewayMembers = new GatewayMembers({ ...ports, join, logger, onLeaderLost });
   const metrics = new GatewayMetrics(() => {
@@ -86,7 +86,7 @@ export async function startGateway(
     cluster,
     metrics: async () => metrics.text(),
     clock,
-    budget: systemBudget,
+    budget,
     logger,
     access,
     tls,
@@ -104,10 +104,8 @@ export async function startGateway(
     await Promise.all([peers.close(), channels.close(), tracer?.close(lastSpansMs)]);
   };
   try {
-    const address = await bindable(options.httpAddr);
-    const bound = await listenAt("--http-addr", address, async (host, port) =>
-      http.listen(host, port),
-    );
+    const at = await bindable(options.httpAddr);
+    const bound = await listenAt("--http-addr", at, async (host, port) => http.listen(host, port));
     members.start();
     watch.start();
     return {

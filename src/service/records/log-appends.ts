@@ -58,14 +58,11 @@ export class LogAppends {
     const count = this.#check(request);
     const log = this.#log.id;
     request.span?.set(appendAttributes(this.#log.name, count));
-    const { formats } = this.#replica;
-    // An import can bring details to a cluster that no Kafka client has used.
-    const isEarly = request.hasDetails === true && formats.applied < formatWithDetails;
-    if (isEarly && this.#replica.isLeader) await formats.raise();
+    if (this.#needsNewerFormat(request)) await this.#replica.formats.raise();
     if (!this.#replica.isLeader) {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
-    if (request.hasDetails === true) formats.require(formatWithDetails);
+    if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
     const { records, expectedOffset, producer, cursor: move, ifUnchanged, schedule } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
@@ -122,10 +119,14 @@ export class LogAppends {
       const guarded = { log, records, ifUnchanged, deadline: startMs + timeoutMs };
       this.#guard
         .propose({ ...guarded, producer, signal: options.signal }, done, propose)
-        .catch((error: unknown) => {
-          done(ProglogError.from(error));
-        });
+        .catch((error: unknown) => done(ProglogError.from(error)));
     });
+  }
+
+  /** An import can bring details to a cluster that no Kafka client has used. */
+  #needsNewerFormat({ hasDetails }: AppendRequest): boolean {
+    const { formats, isLeader } = this.#replica;
+    return hasDetails === true && isLeader && formats.applied < formatWithDetails;
   }
 
   /** The answer to an append that isn't new, as far as the applied entries show. */

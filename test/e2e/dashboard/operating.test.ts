@@ -202,7 +202,7 @@ describe("logs and queues", () => {
     await submit();
     await stage.shows("h1", /^audit$/);
     const created = await stage.send("GET", path);
-    expect([created.attempts, created.waiting + created.delayed]).toEqual([8, 5]);
+    expect([created.attempts, Number(created.waiting) + Number(created.delayed)]).toEqual([8, 5]);
 
     await stage.press(stage.link("Settings"));
     await stage.press(stage.button("Change the settings"));

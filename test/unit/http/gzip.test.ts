@@ -74,7 +74,8 @@ test.each([
   ["127.0.0.1", { "x-forwarded-for": "192.0.2.1" }, true],
 ])("for fetch from %s with the headers %j, gzip pays: %s", (remoteAddress, more, pays) => {
   const headers = { "accept-encoding": "gzip, deflate", ...more };
-  expect(paysForCaller({ headers, socket: { remoteAddress } } as IncomingMessage)).toBe(pays);
+  const request: unknown = { headers, socket: { remoteAddress } };
+  expect(paysForCaller(request as IncomingMessage)).toBe(pays);
 });
 
 test("a page stays plain if it hardly shrinks, or if too many pages wait", async () => {

@@ -123,7 +123,7 @@ function groupLines(group: GroupDescription): string[] {
     ["state", protocol === "" ? state : `${state}, assigned by ${protocol}`],
     ["members", `${memberCount}${hidden}`],
     ["lag", `${lag}${left}`],
-    ...(deleted === undefined ? [] : [["deleted", `${counted(deleted, "unread record")}`]]),
+    ...(deleted === undefined ? [] : [["deleted", counted(deleted, "unread record")]]),
   ]);
   const places = lagTable(
     ["TOPIC", "PARTITION", "OFFSET", "END", "LAG", "DELETED", "MOVED", "MEMBER"],
