@@ -162,8 +162,11 @@ test("a search by time works if the log starts after everything that is written"
 
 describe("after a restart", () => {
   test("damage in a log's newest segment doesn't keep the next segment from starting", async () => {
-    const node = await restarted([long]);
-    node.disk.corrupt(segmentPath({ log: 1, baseOffset: 0 }), 200, 2);
+    const before = await restarted([long]);
+    before.disk.corrupt(segmentPath({ log: 1, baseOffset: 0 }), 200, 2);
+    // This start can't build the segment's index, so sealing the segment tries again.
+    const node = await crashed(before, "kill", checkpointOf(before), { isRepairable: true });
+    expect(node.damaged.splice(0)).toEqual([{ log: 1, baseOffset: 0 }]);
     add(node, 1, long);
     await node.logs.sync();
     expect(node.damaged).toEqual([{ log: 1, baseOffset: 0 }]);
