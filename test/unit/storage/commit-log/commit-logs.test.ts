@@ -16,6 +16,7 @@ import {
   add,
   checkpointOf,
   closeAll,
+  crashed,
   long,
   open,
   restarted,
