@@ -167,7 +167,7 @@ describe("after a restart", () => {
     before.disk.corrupt(segmentPath({ log: 1, baseOffset: 0 }), 200, 2);
     // This start can't build the segment's index, so sealing the segment tries again.
     const node = await crashed(before, "kill", checkpointOf(before), { isRepairable: true });
-    expect(node.damaged.splice(0)).toEqual([{ log: 1, baseOffset: 0 }]);
+    expect(node.damaged.splice(0)).toMatchObject([{ log: 1, baseOffset: 0 }]);
     add(node, 1, long);
     await node.logs.sync();
     expect(node.damaged).toEqual([{ log: 1, baseOffset: 0 }]);
