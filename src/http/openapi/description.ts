@@ -49,6 +49,15 @@ export const logId = {
 /** Offsets, sequences and other safe integers. */
 export const integer = { type: "integer", minimum: 0, maximum: Number.MAX_SAFE_INTEGER } as const;
 
+/** The schema of an object that has all of these fields. */
+export function objectOf(properties: object, optional: object = {}): object {
+  return {
+    type: "object",
+    required: Object.keys(properties),
+    properties: { ...properties, ...optional },
+  };
+}
+
 /** The query parameters of a list of queues or cursors. */
 export const listing = [
   query("after", "The `next` of the page before", text),

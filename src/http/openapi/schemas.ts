@@ -9,7 +9,7 @@ import { errorTable } from "../../common/errors.js";
 import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
 import { producerNameBytesMax } from "../../service/records/producer.js";
-import { cursorId, epochRange, integer, schema, text, timestamp } from "./description.js";
+import { cursorId, epochRange, integer, objectOf, schema, text, timestamp } from "./description.js";
 import { topicSchemas } from "./topic-schemas.js";
 
 /** The limit counts bytes, so fewer characters fit if some of them aren't ASCII. */
@@ -45,15 +45,6 @@ export const queueSettings = {
   startsPerMs: { type: "integer", ...queueRanges.startsPerMs },
   only: { type: "string", enum: ["all", "newest"] },
 } as const;
-
-/** The schema of an object that has all of these fields. */
-export function objectOf(properties: object, optional: object = {}): object {
-  return {
-    type: "object",
-    required: Object.keys(properties),
-    properties: { ...properties, ...optional },
-  };
-}
 
 const tags = {
   type: "object",

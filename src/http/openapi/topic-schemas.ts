@@ -3,23 +3,18 @@
  * They describe the types in common/api/topics.ts.
  */
 import { groupStates } from "../../common/api/topics.js";
-import { integer, schema, text } from "./description.js";
+import { integer, objectOf, schema, text } from "./description.js";
 
 const integerOrNull = { ...integer, type: ["integer", "null"] } as const;
 const textOrNull = { type: ["string", "null"] } as const;
 const deleted = { ...integer, description: "Number of unread records that were deleted, if any" };
-
-function fields(required: object, optional: object = {}): object {
-  const properties = { ...required, ...optional };
-  return { type: "object", required: Object.keys(required), properties };
-}
 
 function listOf(items: object): object {
   return { type: "array", items };
 }
 
 export const topicSchemas = {
-  Topic: fields(
+  Topic: objectOf(
     {
       name: text,
       id: { ...integer, description: "The id of its first log" },
@@ -29,7 +24,7 @@ export const topicSchemas = {
       retentionMs: { ...integer, description: "0 keeps everything" },
       config: { type: "object", additionalProperties: text, description: "Kafka's settings" },
       partitions: listOf(
-        fields({
+        objectOf({
           ...{ partition: integer, log: text, id: integer },
           ...{ startOffset: integer, endOffset: integer, bytes: integer },
         }),
@@ -37,29 +32,29 @@ export const topicSchemas = {
     },
     { keys: { const: true, description: "Its records can be read by key" } },
   ),
-  GroupSummary: fields(
+  GroupSummary: objectOf(
     {
       name: text,
       state: { enum: groupStates },
       memberCount: integer,
       lag: { ...integer, description: "Unread records in the partitions that have an offset" },
-      topics: listOf(fields({ topic: text, lag: integer })),
+      topics: listOf(objectOf({ topic: text, lag: integer })),
     },
     { deleted },
   ),
   Group: {
     allOf: [
       schema("GroupSummary"),
-      fields({
+      objectOf({
         protocol: { ...text, description: "How the members share partitions, if it is stable" },
         members: listOf(
-          fields({
+          objectOf({
             ...{ id: text, instanceId: textOrNull, clientId: text, host: text },
-            assigned: listOf(fields({ topic: text, partitions: listOf(integer) })),
+            assigned: listOf(objectOf({ topic: text, partitions: listOf(integer) })),
           }),
         ),
         partitions: listOf(
-          fields(
+          objectOf(
             {
               ...{ topic: text, partition: integer, log: text, endOffset: integer },
               offset: { ...integerOrNull, description: "null if the group has no offset here" },
@@ -73,12 +68,12 @@ export const topicSchemas = {
       }),
     ],
   },
-  GroupReset: fields({
+  GroupReset: objectOf({
     group: text,
     topic: text,
     isNew: { type: "boolean", description: "The group had no offsets in this topic" },
     partitions: listOf(
-      fields({ partition: integer, before: integerOrNull, offset: integer, lag: integer }),
+      objectOf({ partition: integer, before: integerOrNull, offset: integer, lag: integer }),
     ),
   }),
 } as const;

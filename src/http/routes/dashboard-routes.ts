@@ -12,8 +12,7 @@ import { gzipSync } from "node:zlib";
 import { ProglogError } from "../../common/errors.js";
 import { dashboardAssets } from "../../gen/dashboard-assets.js";
 import type { Exchange } from "../exchange.js";
-import { json, text } from "../openapi/description.js";
-import { objectOf } from "../openapi/schemas.js";
+import { json, objectOf, text } from "../openapi/description.js";
 import type { Route } from "./route-table.js";
 
 const pageName = "index.html";

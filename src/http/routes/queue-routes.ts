@@ -14,12 +14,13 @@ import {
   json,
   listing,
   logId,
+  objectOf,
   pageOf,
   query,
   schema,
   text,
 } from "../openapi/description.js";
-import { delayMs, objectOf, queueSettings } from "../openapi/schemas.js";
+import { delayMs, queueSettings } from "../openapi/schemas.js";
 import { invalid } from "../request/json-body.js";
 import {
   isLarge,

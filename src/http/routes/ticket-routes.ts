@@ -2,8 +2,7 @@
  * /ticket, and the parameter with which a change says that it must not undo a later one
  * (service/tickets.ts).
  */
-import { json, query, text } from "../openapi/description.js";
-import { objectOf } from "../openapi/schemas.js";
+import { json, objectOf, query, text } from "../openapi/description.js";
 import { jsonRoute } from "./json-route.js";
 import type { Route } from "./route-table.js";
 
