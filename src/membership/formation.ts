@@ -4,10 +4,10 @@
  *
  * Each node keeps asking all addresses that it knows, and tells them which nodes it has heard from.
  * So all nodes arrive at the same list of nodes (the view), even if DNS gives each node only some
- * of the addresses. Once all nodes have had the same view for some time and every address answers,
- * the node with the lowest id (the founder) proposes a cluster. It founds the cluster when all
- * nodes have pledged to this proposal. The founder can require a pledge from every node instead of
- * a majority, because all nodes have just answered.
+ * of the addresses. Once all nodes have had the same view for some time and every address has
+ * answered, the node with the lowest id (the founder) proposes a cluster. It founds the cluster
+ * when all nodes have pledged to this proposal. The founder can require a pledge from every node
+ * instead of a majority, because all nodes have answered in the last few rounds.
  *
  * Invariants:
  * - A node is pledged to at most one proposal at a time, and the pledge is durable. A founder is

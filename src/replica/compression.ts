@@ -1,8 +1,8 @@
 /**
  * Compresses a node's sealed segments in the background, one at a time (`--compress`).
  *
- * A segment is compressed only after a durable checkpoint of disk format 4 names it as sealed. So a
- * start never has to cut a compressed file, and no older release opens one.
+ * A segment is compressed only after a durable checkpoint of disk format 4 names it as sealed. So
+ * no older release opens a compressed file, and a start cuts one only if that checkpoint is lost.
  *
  * Appends come first: they use up the rate, and compression gets what is left.
  */

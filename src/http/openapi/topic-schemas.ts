@@ -19,7 +19,7 @@ export const topicSchemas = {
       name: text,
       id: { ...integer, description: "The id of its first log" },
       records: { ...integer, description: "Number of records in all partitions" },
-      bytes: { ...integer, description: "Bytes of all partitions on disk" },
+      bytes: { ...integer, description: "Bytes of all partitions, before compression" },
       retentionBytes: { ...integer, description: "For each partition; 0 keeps everything" },
       retentionMs: { ...integer, description: "0 keeps everything" },
       config: { type: "object", additionalProperties: text, description: "Kafka's settings" },
