@@ -5,16 +5,7 @@
  * policy, or sends requests to another server, is broken.
  */
 import type { Page } from "playwright-core";
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  onTestFinished,
-  test,
-} from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
 import type { ClusterStatus } from "../../../src/common/api/cluster-status.js";
 import { openBrowser, whyNoBrowser } from "../../support/browser.js";
@@ -107,6 +98,7 @@ describe("the overview", () => {
     });
     await stage.press(stage.link("ledger"));
     await stage.shows("tbody", /^ledger\s+Reader behind\s+0\s+5\d\d\s[^]*audit\s+OK\s+490\s/);
+    await stage.keepWorker("reminders");
     await stage.visit("queues");
     await stage.shows("tbody", /^senders\s+reminders\s+4 dead jobs\s+0\s+0\s+4\s+4\s+0\s+1$/);
     stage.expectQuiet();
@@ -491,14 +483,7 @@ describe("every page", () => {
     async (name, view, places) => {
       const claim = `logs/${log}/cursors/billing/claim`;
       if (name.endsWith("cursors")) await stage.send("POST", claim, { holder: long });
-      if (name.endsWith("workers")) {
-        // The queue forgets a silent worker that has no jobs.
-        const worker = { worker: "w", workerName: long, max: 1, waitMs: 0, holding: [] };
-        const take = async () => stage.send("POST", `logs/${log}/queues/senders/take`, worker);
-        const timer = setInterval(() => void take(), 1000);
-        onTestFinished(() => clearInterval(timer));
-        await take();
-      }
+      if (name.endsWith("workers")) await stage.keepWorker(log, long);
       await stage.open(view);
       await page.locator("tbody tr").first().waitFor();
       for (const place of places) await stage.shows(place, hostileShown);

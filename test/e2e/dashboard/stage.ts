@@ -3,7 +3,7 @@
  * and check what the page has done.
  */
 import type { Locator, Page } from "playwright-core";
-import { expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
 import type { Browser } from "../../support/browser.js";
 import { ask } from "../../support/cluster/http-client.js";
@@ -67,6 +67,15 @@ export class Stage {
       await this.send("POST", `${queue}/settle`, { worker: "w", failed });
       return (await this.send("GET", queue)).dead === 4 ? true : undefined;
     });
+  }
+
+  /** Keeps a worker in a queue until the test ends. A queue forgets a silent one without jobs. */
+  async keepWorker(log: string, workerName = "mailer"): Promise<void> {
+    const worker = { worker: "w", workerName, max: 1, waitMs: 0, holding: [] };
+    const take = async () => this.send("POST", `logs/${log}/queues/senders/take`, worker);
+    const timer = setInterval(() => void take(), 1000);
+    onTestFinished(() => clearInterval(timer));
+    await take();
   }
 
   /** Loads the page again, with this view. */
