@@ -74,6 +74,7 @@ export const errorTable = {
   "sequence-too-old": row(409, 10, false, "not_applied", "The producer's sequence is too old"),
   "offset-out-of-range": row(404, 11, false, null, "There is no record at this offset yet"),
   "offset-trimmed": row(410, 11, false, null, "The log starts after this offset"),
+  "tombstones-purged": row(410, 11, false, null, "The reader may have missed a deletion"),
   "cannot-confirm": row(503, 14, true, null, "The end of the log can't be confirmed"),
   overloaded: row(429, 8, true, "not_applied", "The node is overloaded"),
   "disk-full": row(507, 8, true, "not_applied", "The disk is full"),

@@ -95,6 +95,11 @@ export interface RecordBatch {
   readonly records: Buffer;
 }
 
+/** True if a batch only stands for offsets whose records were removed (holes.ts). */
+export function isHole({ count, records }: Pick<RecordBatch, "count" | "records">): boolean {
+  return records.length === 0 && count > 0;
+}
+
 /** Size of the encoded record. */
 export function recordBytes(record: NewContent): number {
   let bytes = recordHeaderBytes + record.value.length;
@@ -340,6 +345,7 @@ export function cutOut(batch: RecordBatch, from: number, to: number): RecordBatc
   if (batch.offset > from || batchEnd <= from) return undefined;
   const end = Math.min(batchEnd, to);
   if (batch.offset === from && batchEnd === end) return batch;
+  if (isHole(batch)) return { ...batch, offset: from, count: end - from };
   const { records } = batch;
   const start = recordPosition(records, from - batch.offset);
   const stop = batchEnd === end ? records.length : recordPosition(records, end - batch.offset);
@@ -351,11 +357,11 @@ const sliceBytes = 256 * 1024;
 
 /**
  * Cuts a well-formed batch into parts that are quick to work through, without copying it. Each has
- * at most `countMax` records.
+ * at most `countMax` records. A hole stays whole.
  */
 export function* slicesOf(batch: RecordBatch, countMax: number): Generator<RecordBatch, void> {
   let rest = batch;
-  while (rest.count > countMax || rest.records.length > sliceBytes) {
+  while (!isHole(rest) && (rest.count > countMax || rest.records.length > sliceBytes)) {
     const { offset, records } = rest;
     let [count, end] = [0, 0];
     for (; count < countMax && end < sliceBytes; count += 1) end = nextRecordPosition(records, end);
@@ -375,6 +381,7 @@ const headerCounts = new WeakMap<object, number>();
 
 /** How much work it is to decode and convert a well-formed batch, in the units of `WorkBudget`. */
 export function batchWork({ count, records }: Pick<RecordBatch, "count" | "records">): number {
+  if (isHole({ count, records })) return 1;
   let headerCount = 0;
   for (let at = 0; at < records.length; at = nextRecordPosition(records, at)) {
     const attributes = records[at + 4] ?? 0;
@@ -540,8 +547,9 @@ export function eachKeyPlace(
   }
 }
 
-/** Decodes every record of a batch, with its offset. */
+/** Decodes every record of a batch, with its offset. A hole has none. */
 export function* decodeBatch(batch: RecordBatch): Generator<LogRecord> {
+  if (isHole(batch)) return;
   let at = 0;
   for (let ordinal = 0; ordinal < batch.count; ordinal += 1) {
     yield decodeFrom(batch, ordinal, at);

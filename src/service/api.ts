@@ -117,6 +117,11 @@ export interface ListRequest extends ReadOptions {
   readonly from: RangeStart;
   /** Return only these records. */
   readonly match?: RecordMatch | undefined;
+  /**
+   * For a reader that must see every tombstone: the log's `purgeCount` when the reader began. If
+   * tombstones that it hasn't passed were removed since, the read fails with `tombstones-purged`.
+   */
+  readonly purgeCount?: number | undefined;
   /** Maximum number of records, 1 to 10 000. */
   readonly limit: number;
   /** Maximum size of all records together. The first record is returned whatever its size. */
@@ -136,7 +141,7 @@ export interface ListPage {
   readonly next: number;
 }
 
-export interface StreamRequest extends ReadOptions {
+export interface StreamRequest extends ReadOptions, Pick<ListRequest, "purgeCount"> {
   readonly from: RangeStart;
   /** As in ListRequest. */
   readonly match?: RecordMatch | undefined;
@@ -179,7 +184,8 @@ export interface LogService {
     options?: { readonly forwarded?: boolean },
   ): Promise<AppendOutcome>;
   /**
-   * Reads the record at an offset. If this node has it, the answer is immediate.
+   * Reads the record at an offset. If this node has it, the answer is immediate. For a removed
+   * record, it is a stub.
    *
    * @param waitMs How long to wait for a record that doesn't exist yet, instead of failing.
    * @throws ProglogError offset-out-of-range (fields endOffset), offset-trimmed (fields
@@ -188,13 +194,17 @@ export interface LogService {
   read(offset: number, options?: ReadOptions & { readonly waitMs?: number }): Promise<LogRecord>;
   /**
    * Reads a page. With the default consistency, it includes every record that was acknowledged
-   * before the request, up to the limits.
+   * before the request, up to the limits. It leaves out removed records, except for the log's last
+   * offset, which gets a stub.
    */
   list(request: ListRequest): Promise<ListPage>;
   /**
    * Reads batches from `from` on, as fast as the caller takes them. The first batch starts exactly
    * at `from`. Without `follow`, the stream ends at the end of the log, as confirmed at the start
    * of the call.
+   *
+   * Without `match`, removed records come as holes (common/holes.ts), so the batches have no gaps.
+   * The log's last offset is never in a hole: if need be, it comes as a stub.
    *
    * With `match`, a batch without records says that there are no further matches before its offset.
    * Such a batch comes at least every second while the log grows, and at the end.

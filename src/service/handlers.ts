@@ -93,6 +93,9 @@ export const sharedHandlers: Handlers<
 
 const nothing = (): undefined => undefined;
 
+const notYet = async (): Promise<never> =>
+  Promise.reject(new ProglogError("not-found", "This node can't remove records."));
+
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   takeTicket: async ({ tickets }, { log }) => Promise.resolve({ ticket: tickets.take(log) }),
@@ -106,6 +109,10 @@ const handlers: Handlers<NodeServices> = {
   },
   putLog: async ({ logs }, { log, settings, ifNew }) => logs.put(log, settings, ifNew),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
+  compactLog: notYet,
+  erase: notYet,
+  listErasures: notYet,
+  wipeState: notYet,
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;
     const edit = (topic: Topic): TopicSettings =>

@@ -28,6 +28,7 @@ import {
   settingsToWire,
 } from "./logs.js";
 import * as queues from "./queues.js";
+import * as removal from "./removal.js";
 import * as schedules from "./schedules.js";
 import { offsetFrom } from "./records.js";
 import * as topics from "./topics.js";
@@ -156,6 +157,31 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     ],
     nothing,
   ),
+  compactLog: bind(
+    log.compactLog,
+    [
+      (asked) => ({ ...asked, offset: queues.longToWire(asked.offset) }),
+      (wire) => ({ ...wire, offset: queues.longFromWire(wire.offset, "offset") }),
+    ],
+    [same, same],
+  ),
+  erase: bind(
+    log.erase,
+    [removal.eraseToWire, same],
+    [
+      (erasure) => ({ erasure: removal.erasureToWire(erasure) }),
+      ({ erasure }) => removal.erasureFromWire(erasure),
+    ],
+  ),
+  listErasures: bind(
+    log.listErasures,
+    [
+      (asked) => ({ ...asked, from: queues.longToWire(asked.from) }),
+      (wire) => ({ ...wire, from: queues.longFromWire(wire.from, "from") }),
+    ],
+    [removal.pageToWire, removal.pageFromWire],
+  ),
+  wipeState: bind(cluster.getWipeState, [same, same], [same, same]),
   changeTopic: bind(cluster.changeTopic, [topicToWire, topicFromWire], [same, same]),
   createTopic: bind(cluster.createTopic, [topicToWire, topicFromWire], [same, same]),
   growTopic: bind(

@@ -24,7 +24,31 @@ export function logToWire(log: LogDescription): WireLog {
     keys: log.keys === true,
     indexedOffset: log.indexedOffset === undefined ? undefined : BigInt(log.indexedOffset),
     partitions: log.partitions,
+    compact: log.compact,
+    erasing: log.erasing,
+    ...converted(log, (value: number) => BigInt(value)),
   };
+}
+
+const removalNumbers = [
+  "compactAfterMs",
+  "tombstoneMs",
+  "compactedOffset",
+  "purgedOffset",
+  "purgeCount",
+] as const;
+
+/** Converts those numbers about compaction that a description has. */
+function converted<From, To>(
+  log: Readonly<Partial<Record<(typeof removalNumbers)[number], From | undefined>>>,
+  convert: (value: From, name: string) => To,
+): Partial<Record<(typeof removalNumbers)[number], To>> {
+  return Object.fromEntries(
+    removalNumbers.flatMap((name) => {
+      const value = log[name];
+      return value === undefined ? [] : [[name, convert(value, name)]];
+    }),
+  );
 }
 
 /** @throws ProglogError */
@@ -43,27 +67,39 @@ export function logFromWire(wire: WireLog | undefined): LogDescription {
       indexedOffset: offsetFrom(wire.indexedOffset, "indexed_offset"),
     }),
     ...(wire.partitions !== undefined && { partitions: wire.partitions }),
+    ...(wire.compact === true && { compact: true }),
+    ...(wire.erasing !== undefined && { erasing: wire.erasing }),
+    ...converted(wire, offsetFrom),
   };
 }
 
-type WireSettings = Pick<PutLogRequest, "retentionBytes" | "retentionMs" | "keys">;
+type WireSettings = Pick<PutLogRequest, keyof LogSettings>;
 
-export function settingsToWire({ retentionBytes, retentionMs, keys }: LogSettings): WireSettings {
+export function settingsToWire(settings: LogSettings): WireSettings {
+  const longOf = (value: number | undefined): bigint | undefined =>
+    value === undefined ? undefined : BigInt(value);
   return {
-    retentionBytes: retentionBytes === undefined ? undefined : BigInt(retentionBytes),
-    retentionMs: retentionMs === undefined ? undefined : BigInt(retentionMs),
-    keys,
+    retentionBytes: longOf(settings.retentionBytes),
+    retentionMs: longOf(settings.retentionMs),
+    keys: settings.keys,
+    compact: settings.compact,
+    compactAfterMs: longOf(settings.compactAfterMs),
+    tombstoneMs: longOf(settings.tombstoneMs),
   };
 }
 
 /** @throws ProglogError `invalid-request` */
-export function settingsFromWire({ retentionBytes, retentionMs, keys }: WireSettings): LogSettings {
-  const valueOf = (wire: bigint | undefined, name: string): number | undefined =>
-    wire === undefined ? undefined : offsetFrom(wire, name);
+export function settingsFromWire(wire: WireSettings): LogSettings {
+  const { keys, compact, compactAfterMs: afterMs, tombstoneMs } = wire;
+  const valueOf = (long: bigint | undefined, name: string): number | undefined =>
+    long === undefined ? undefined : offsetFrom(long, name);
   return {
-    retentionBytes: valueOf(retentionBytes, "retention_bytes"),
-    retentionMs: valueOf(retentionMs, "retention_ms"),
-    ...(keys === undefined ? {} : { keys }),
+    retentionBytes: valueOf(wire.retentionBytes, "retention_bytes"),
+    retentionMs: valueOf(wire.retentionMs, "retention_ms"),
+    ...(keys !== undefined && { keys }),
+    ...(compact !== undefined && { compact }),
+    ...(afterMs !== undefined && { compactAfterMs: valueOf(afterMs, "compact_after_ms") }),
+    ...(tombstoneMs !== undefined && { tombstoneMs: valueOf(tombstoneMs, "tombstone_ms") }),
   };
 }
 

@@ -252,6 +252,18 @@ const limits = {
     default: 32 * mebibyte,
     range: [1024, gibibyte],
   },
+  compactionBytesPerSecond: {
+    kind: "bytes",
+    help: "Rate at which the leader reads logs for compaction and erasure.",
+    default: 32 * mebibyte,
+    range: [1024, gibibyte],
+  },
+  compactionMemoryBytes: {
+    kind: "bytes",
+    help: "Memory for the keys of compaction. With too little, it reads a log several times.",
+    default: 64 * mebibyte,
+    range: [mebibyte, 4 * gibibyte],
+  },
   scrubBytesPerSecond: {
     kind: "bytes",
     help: "Rate at which sealed segments are checked for damage; 0 turns the checks off.",

@@ -172,6 +172,15 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
     send: ({ log, name, logId }) => ["DELETE", schedulePath(log, name), { logId }],
     take: nothing,
   },
+  compactLog: {
+    send: ({ log, waitMs = 0, ...fields }) => [
+      "POST",
+      `${logPath(log)}/compaction`,
+      { ...fields, waitMs },
+    ],
+  },
+  erase: { send: ({ log, ...fields }) => ["POST", `${logPath(log)}/erasures`, fields] },
+  listErasures: { send: ({ log, ...page }) => ["GET", `${logPath(log)}/erasures`, page] },
   explain: { send: () => ["GET", "/cluster/explain"] },
   addMember: { send: (member) => ["POST", "/cluster/members", member] },
   removeMember: { send: ({ id }) => ["DELETE", memberPath(id)], take: nothing },

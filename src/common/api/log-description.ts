@@ -26,7 +26,16 @@ export interface LogSettings {
   readonly retentionMs?: number | undefined;
   /** True: keep an index by key, so that records can be read by key. */
   readonly keys?: boolean | undefined;
+  /** True: keep only the newest record of each key. A log with queues can't have this. */
+  readonly compact?: boolean | undefined;
+  /** Compaction leaves newer records alone, in milliseconds; default 0. */
+  readonly compactAfterMs?: number | undefined;
+  /** How long a tombstone outlives the records of its key, in milliseconds; default a day. */
+  readonly tombstoneMs?: number | undefined;
 }
+
+/** The settings that disk format 4 adds. */
+export const removalSettings = ["compact", "compactAfterMs", "tombstoneMs"] as const;
 
 /** Describes a log, as GET /logs/{name} does. */
 export interface LogDescription {
@@ -47,6 +56,20 @@ export interface LogDescription {
   readonly indexedOffset?: number;
   /** If the log is one of several partitions of a Kafka topic: how many the topic has. */
   readonly partitions?: number;
+  /** True if the log keeps only the newest record of each key; otherwise missing. */
+  readonly compact?: true;
+  /** Only if the log is compacted, or has been given this setting. */
+  readonly compactAfterMs?: number;
+  /** Only if the log is compacted, or has been given this setting. */
+  readonly tombstoneMs?: number;
+  /** Only if the log is compacted: compaction has looked at the records below this offset. */
+  readonly compactedOffset?: number;
+  /** The offset after the last tombstone that was removed; missing if none was. */
+  readonly purgedOffset?: number;
+  /** Rises whenever tombstones are removed; missing if none were. */
+  readonly purgeCount?: number;
+  /** The number of erasures that aren't done; missing if there are none. */
+  readonly erasing?: number;
 }
 
 /** Which logs to list. */

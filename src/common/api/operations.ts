@@ -18,8 +18,10 @@ import type {
   OutcomeRequest,
   PutLog,
 } from "./log-description.js";
+import { removalSettings } from "./log-description.js";
 import type * as queue from "./queues.js";
 import { newerQueueDefaults } from "./queues.js";
+import type * as removal from "./removal.js";
 import type * as schedule from "./schedules.js";
 import type * as topic from "./topics.js";
 
@@ -82,6 +84,10 @@ interface Shapes {
     PutLog,
   ];
   deleteLog: [InLog & Ticketed, undefined];
+  compactLog: [removal.CompactRequest, removal.Compaction];
+  erase: [removal.EraseRequest & Ticketed, removal.Erasure];
+  listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
+  wipeState: [object, removal.WipeState];
   /** Replaces a topic's settings, if they are still those that `before` stands for. */
   changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];
   createTopic: [
@@ -180,8 +186,12 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   takeTicket: { ...read, at: "leader" },
   findLog: read,
   listLogs: read,
-  putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog },
+  putLog: { ...admin, repeat: "safe", isSlow: true, subject: theLog, isNewer: setsRemoval },
   deleteLog: { ...admin, subject: theLog },
+  compactLog: { ...admin, repeat: "safe", isSlow: true, isNewer: true, waitMs: askedWaitMs },
+  erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
+  listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
+  wipeState: { ...read, right: "node", isNewer: true },
   changeTopic: forKafka,
   createTopic: forKafka,
   growTopic: forKafka,
@@ -199,7 +209,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   findQueue: leaderRead,
   listQueues: { ...leaderRead, isListing: true },
   deleteQueue: { ...write, subject: theQueue },
-  takeJobs: { ...ofWorker, waitMs: ({ waitMs = 0 }) => waitMs },
+  takeJobs: { ...ofWorker, waitMs: askedWaitMs },
   settleJobs: ofWorker,
   listJobs: { ...leaderRead, isNewer: isNewerSelection },
   changeJobs: {
@@ -210,7 +220,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
     ticketLog: ({ log }) => log,
     isNewer: isNewerSelection,
   },
-  findJob: { ...leaderRead, isNewer: true, waitMs: ({ waitMs = 0 }) => waitMs },
+  findJob: { ...leaderRead, isNewer: true, waitMs: askedWaitMs },
   putSchedule: { ...write, repeat: "safe", isSlow: true, subject: theSchedule, isNewer: true },
   listSchedules: { ...read, isNewer: true },
   deleteSchedule: { ...write, repeat: "safe", subject: theSchedule, isNewer: true },
@@ -228,6 +238,18 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
 
 function theLog({ log }: InLog): string {
   return `log ${log}`;
+}
+
+function setsRemoval({ settings }: In<"putLog">): boolean {
+  return removalSettings.some((name) => settings[name] !== undefined);
+}
+
+function theKey({ log, key }: removal.EraseRequest): string {
+  return `key ${log}/${(typeof key === "string" ? new TextEncoder().encode(key) : key).join()}`;
+}
+
+function askedWaitMs({ waitMs = 0 }: { readonly waitMs?: number | undefined }): number {
+  return waitMs;
 }
 
 function theGroup({ log, name }: topic.ResetGroupRequest): string {

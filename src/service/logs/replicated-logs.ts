@@ -282,9 +282,10 @@ export function checkName(whole: string, what = "log"): void {
 }
 
 export function checkSettings(settings: LogSettings): void {
-  const { keys, ...retention } = settings;
-  if (keys !== undefined && typeof keys !== "boolean") {
-    throw new ProglogError("invalid-request", "keys must be true or false.");
+  const { keys, compact, ...retention } = settings;
+  for (const [name, value] of Object.entries({ keys, compact })) {
+    if (value === undefined || typeof value === "boolean") continue;
+    throw new ProglogError("invalid-request", `${name} must be true or false.`);
   }
   for (const [name, value] of Object.entries(retention)) {
     if (value === undefined || (Number.isSafeInteger(value) && value >= 0)) continue;

@@ -27,6 +27,18 @@ export const protobufFileName = "cluster/v1/cluster.proto";
 
 /** Membership and status of a cluster, for nodes and tools. */
 
+export interface GetWipeStateRequest {
+}
+
+export interface GetWipeStateResponse {
+  /** The member that answers. */
+  id: string;
+  /** Its disk has nothing that was removed before the entry with this index. */
+  index: number;
+  /** What keeps a later wipe from ending. With `damaged`, even this one doesn't count. */
+  obstacle?: string | undefined;
+}
+
 export interface Member {
   id: string;
   name: string;
@@ -255,6 +267,112 @@ export interface TrimPartitionRequest {
 export interface TrimPartitionResponse {
   startOffset: bigint;
 }
+
+function createBaseGetWipeStateRequest(): GetWipeStateRequest {
+  return {};
+}
+
+export const GetWipeStateRequest: MessageFns<GetWipeStateRequest> = {
+  encode(_: GetWipeStateRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetWipeStateRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetWipeStateRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseGetWipeStateResponse(): GetWipeStateResponse {
+  return { id: "", index: 0, obstacle: undefined };
+}
+
+export const GetWipeStateResponse: MessageFns<GetWipeStateResponse> = {
+  encode(message: GetWipeStateResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.id !== "") {
+      writer.uint32(10).string(message.id);
+    }
+    if (message.index !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.index)) !== BigInt(message.index)) {
+        throw new globalThis.Error("value provided for field BigInt(message.index) of type uint64 too large");
+      }
+      writer.uint32(16).uint64(BigInt(message.index));
+    }
+    if (message.obstacle !== undefined) {
+      writer.uint32(26).string(message.obstacle);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): GetWipeStateResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseGetWipeStateResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.id = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.index = longToNumber(reader.uint64());
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.obstacle = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
 
 function createBaseMember(): Member {
   return { id: "", name: "", rpcAddr: "", httpAddr: "", tags: {}, format: undefined };
@@ -2499,6 +2617,17 @@ export const ClusterServiceService = {
       Buffer.from(TrimPartitionResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): TrimPartitionResponse => TrimPartitionResponse.decode(value),
   },
+  /** Used by the leader to ask how far a member has cleared its disk of removed records. */
+  getWipeState: {
+    path: "/cluster.v1.ClusterService/GetWipeState" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: GetWipeStateRequest): Buffer => Buffer.from(GetWipeStateRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): GetWipeStateRequest => GetWipeStateRequest.decode(value),
+    responseSerialize: (value: GetWipeStateResponse): Buffer =>
+      Buffer.from(GetWipeStateResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): GetWipeStateResponse => GetWipeStateResponse.decode(value),
+  },
 } as const;
 
 export interface ClusterServiceServer extends UntypedServiceImplementation {
@@ -2539,6 +2668,8 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   createTopic: handleUnaryCall<CreateTopicRequest, CreateTopicResponse>;
   growTopic: handleUnaryCall<GrowTopicRequest, GrowTopicResponse>;
   trimPartition: handleUnaryCall<TrimPartitionRequest, TrimPartitionResponse>;
+  /** Used by the leader to ask how far a member has cleared its disk of removed records. */
+  getWipeState: handleUnaryCall<GetWipeStateRequest, GetWipeStateResponse>;
 }
 
 export interface ClusterServiceClient extends Client {
@@ -2788,6 +2919,22 @@ export interface ClusterServiceClient extends Client {
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: TrimPartitionResponse) => void,
   ): ClientUnaryCall;
+  /** Used by the leader to ask how far a member has cleared its disk of removed records. */
+  getWipeState(
+    request: GetWipeStateRequest,
+    callback: (error: ServiceError | null, response: GetWipeStateResponse) => void,
+  ): ClientUnaryCall;
+  getWipeState(
+    request: GetWipeStateRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: GetWipeStateResponse) => void,
+  ): ClientUnaryCall;
+  getWipeState(
+    request: GetWipeStateRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: GetWipeStateResponse) => void,
+  ): ClientUnaryCall;
 }
 
 export const ClusterServiceClient = makeGenericClientConstructor(
@@ -2798,6 +2945,17 @@ export const ClusterServiceClient = makeGenericClientConstructor(
   service: typeof ClusterServiceService;
   serviceName: string;
 };
+
+function longToNumber(int64: { toString(): string }): number {
+  const num = globalThis.Number(int64.toString());
+  if (num > globalThis.Number.MAX_SAFE_INTEGER) {
+    throw new globalThis.Error("Value is larger than Number.MAX_SAFE_INTEGER");
+  }
+  if (num < globalThis.Number.MIN_SAFE_INTEGER) {
+    throw new globalThis.Error("Value is smaller than Number.MIN_SAFE_INTEGER");
+  }
+  return num;
+}
 
 export interface MessageFns<T> {
   encode(message: T, writer?: BinaryWriter): BinaryWriter;

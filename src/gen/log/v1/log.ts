@@ -220,7 +220,26 @@ export interface LogDescription {
     | bigint
     | undefined;
   /** If it is one of several partitions of a topic: how many the topic has. */
-  partitions?: number | undefined;
+  partitions?:
+    | number
+    | undefined;
+  /** The settings of PutLogRequest, if the log is compacted or has been given them. */
+  compact?: boolean | undefined;
+  compactAfterMs?: bigint | undefined;
+  tombstoneMs?:
+    | bigint
+    | undefined;
+  /** Compaction has looked at the records below this offset. */
+  compactedOffset?:
+    | bigint
+    | undefined;
+  /** The offset after the last tombstone that was removed, and a count that rises with each removal. */
+  purgedOffset?: bigint | undefined;
+  purgeCount?:
+    | bigint
+    | undefined;
+  /** The number of erasures that aren't done. */
+  erasing?: number | undefined;
 }
 
 export interface GetLogRequest {
@@ -248,6 +267,18 @@ export interface PutLogRequest {
   /** Leave the settings of an existing log as they are. Releases before 0.4.0 ignore this. */
   ifNew?:
     | boolean
+    | undefined;
+  /** Keep only the newest record of each key. Releases before 0.4.0 ignore this and the next two. */
+  compact?:
+    | boolean
+    | undefined;
+  /** Compaction leaves newer records alone. */
+  compactAfterMs?:
+    | bigint
+    | undefined;
+  /** How long a tombstone outlives the records of its key. */
+  tombstoneMs?:
+    | bigint
     | undefined;
   /** From TakeTicket. */
   ticket?: string | undefined;
@@ -688,7 +719,14 @@ export interface ConsumeBatchesRequest {
    * be empty. `key` and `key_prefix` then work without an index, and `gaps` works without them.
    * Releases before 0.4.0 ignore this, so check the records that you get.
    */
-  contains?: string | undefined;
+  contains?:
+    | string
+    | undefined;
+  /**
+   * For a reader that must see every tombstone: the log's purge_count when the reader began. If
+   * tombstones that it hasn't passed were removed since, the stream ends with tombstones-purged.
+   */
+  purgeCount?: bigint | undefined;
 }
 
 export interface ConsumeBatchesResponse {
@@ -1110,6 +1148,76 @@ export interface DeleteScheduleRequest {
 }
 
 export interface DeleteScheduleResponse {
+}
+
+export interface CompactLogRequest {
+  log: string;
+  logId?:
+    | number
+    | undefined;
+  /** The offset of the first answer. Repeat the call with it until the answer has is_done. */
+  offset?:
+    | bigint
+    | undefined;
+  /** How long the node may wait for the end, at most 30 000. */
+  waitMs?: number | undefined;
+}
+
+export interface CompactLogResponse {
+  /** The compaction covers the records below this offset. */
+  offset: number;
+  isDone: boolean;
+  /** From 0 to 1. */
+  progress: number;
+  /** The log's size now. */
+  bytes: number;
+}
+
+export interface Erasure {
+  /** The offset of its tombstone. */
+  offset: number;
+  /** pending, values-removed or done. */
+  state: string;
+  /** When it was asked for (RFC 3339). */
+  startedAt: string;
+  /** What has to happen before its next state, in words. */
+  waitsFor: string[];
+}
+
+export interface EraseRequest {
+  log: string;
+  logId?: number | undefined;
+  key: Buffer;
+  /** From TakeTicket. */
+  ticket?: string | undefined;
+}
+
+export interface EraseResponse {
+  erasure: Erasure | undefined;
+}
+
+export interface ListErasuresRequest {
+  log: string;
+  logId?:
+    | number
+    | undefined;
+  /** The lowest offset to list. */
+  from?: bigint | undefined;
+  limit?:
+    | number
+    | undefined;
+  /** How long the node may wait for a change of the first erasure's state, at most 30 000. */
+  waitMs?:
+    | number
+    | undefined;
+  /** True if nobody waits for the erasures, so the leader needn't hurry. */
+  isPassive?: boolean | undefined;
+}
+
+export interface ListErasuresResponse {
+  erasures: Erasure[];
+  /** `from` for the next page. Missing on the last one. */
+  next?: bigint | undefined;
 }
 
 /** A log together with its further partitions. */
@@ -2301,6 +2409,13 @@ function createBaseLogDescription(): LogDescription {
     keys: false,
     indexedOffset: undefined,
     partitions: undefined,
+    compact: undefined,
+    compactAfterMs: undefined,
+    tombstoneMs: undefined,
+    compactedOffset: undefined,
+    purgedOffset: undefined,
+    purgeCount: undefined,
+    erasing: undefined,
   };
 }
 
@@ -2353,6 +2468,42 @@ export const LogDescription: MessageFns<LogDescription> = {
     }
     if (message.partitions !== undefined) {
       writer.uint32(160).uint32(message.partitions);
+    }
+    if (message.compact !== undefined) {
+      writer.uint32(168).bool(message.compact);
+    }
+    if (message.compactAfterMs !== undefined) {
+      if (BigInt.asUintN(64, message.compactAfterMs) !== message.compactAfterMs) {
+        throw new globalThis.Error("value provided for field message.compactAfterMs of type uint64 too large");
+      }
+      writer.uint32(176).uint64(message.compactAfterMs);
+    }
+    if (message.tombstoneMs !== undefined) {
+      if (BigInt.asUintN(64, message.tombstoneMs) !== message.tombstoneMs) {
+        throw new globalThis.Error("value provided for field message.tombstoneMs of type uint64 too large");
+      }
+      writer.uint32(184).uint64(message.tombstoneMs);
+    }
+    if (message.compactedOffset !== undefined) {
+      if (BigInt.asUintN(64, message.compactedOffset) !== message.compactedOffset) {
+        throw new globalThis.Error("value provided for field message.compactedOffset of type uint64 too large");
+      }
+      writer.uint32(192).uint64(message.compactedOffset);
+    }
+    if (message.purgedOffset !== undefined) {
+      if (BigInt.asUintN(64, message.purgedOffset) !== message.purgedOffset) {
+        throw new globalThis.Error("value provided for field message.purgedOffset of type uint64 too large");
+      }
+      writer.uint32(200).uint64(message.purgedOffset);
+    }
+    if (message.purgeCount !== undefined) {
+      if (BigInt.asUintN(64, message.purgeCount) !== message.purgeCount) {
+        throw new globalThis.Error("value provided for field message.purgeCount of type uint64 too large");
+      }
+      writer.uint32(208).uint64(message.purgeCount);
+    }
+    if (message.erasing !== undefined) {
+      writer.uint32(216).uint32(message.erasing);
     }
     return writer;
   },
@@ -2448,6 +2599,62 @@ export const LogDescription: MessageFns<LogDescription> = {
             }
 
             message.partitions = reader.uint32();
+            continue;
+          }
+          case 21: {
+            if (tag !== 168) {
+              break;
+            }
+
+            message.compact = reader.bool();
+            continue;
+          }
+          case 22: {
+            if (tag !== 176) {
+              break;
+            }
+
+            message.compactAfterMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 23: {
+            if (tag !== 184) {
+              break;
+            }
+
+            message.tombstoneMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 24: {
+            if (tag !== 192) {
+              break;
+            }
+
+            message.compactedOffset = reader.uint64() as bigint;
+            continue;
+          }
+          case 25: {
+            if (tag !== 200) {
+              break;
+            }
+
+            message.purgedOffset = reader.uint64() as bigint;
+            continue;
+          }
+          case 26: {
+            if (tag !== 208) {
+              break;
+            }
+
+            message.purgeCount = reader.uint64() as bigint;
+            continue;
+          }
+          case 27: {
+            if (tag !== 216) {
+              break;
+            }
+
+            message.erasing = reader.uint32();
             continue;
           }
         }
@@ -2562,6 +2769,9 @@ function createBasePutLogRequest(): PutLogRequest {
     retentionMs: undefined,
     keys: undefined,
     ifNew: undefined,
+    compact: undefined,
+    compactAfterMs: undefined,
+    tombstoneMs: undefined,
     ticket: undefined,
   };
 }
@@ -2588,6 +2798,21 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
     }
     if (message.ifNew !== undefined) {
       writer.uint32(40).bool(message.ifNew);
+    }
+    if (message.compact !== undefined) {
+      writer.uint32(48).bool(message.compact);
+    }
+    if (message.compactAfterMs !== undefined) {
+      if (BigInt.asUintN(64, message.compactAfterMs) !== message.compactAfterMs) {
+        throw new globalThis.Error("value provided for field message.compactAfterMs of type uint64 too large");
+      }
+      writer.uint32(56).uint64(message.compactAfterMs);
+    }
+    if (message.tombstoneMs !== undefined) {
+      if (BigInt.asUintN(64, message.tombstoneMs) !== message.tombstoneMs) {
+        throw new globalThis.Error("value provided for field message.tombstoneMs of type uint64 too large");
+      }
+      writer.uint32(64).uint64(message.tombstoneMs);
     }
     if (message.ticket !== undefined) {
       writer.uint32(122).string(message.ticket);
@@ -2646,6 +2871,30 @@ export const PutLogRequest: MessageFns<PutLogRequest> = {
             }
 
             message.ifNew = reader.bool();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.compact = reader.bool();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.compactAfterMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.tombstoneMs = reader.uint64() as bigint;
             continue;
           }
           case 15: {
@@ -4878,6 +5127,7 @@ function createBaseConsumeBatchesRequest(): ConsumeBatchesRequest {
     format: undefined,
     gaps: undefined,
     contains: undefined,
+    purgeCount: undefined,
   };
 }
 
@@ -4918,6 +5168,12 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
     }
     if (message.contains !== undefined) {
       writer.uint32(202).string(message.contains);
+    }
+    if (message.purgeCount !== undefined) {
+      if (BigInt.asUintN(64, message.purgeCount) !== message.purgeCount) {
+        throw new globalThis.Error("value provided for field message.purgeCount of type uint64 too large");
+      }
+      writer.uint32(208).uint64(message.purgeCount);
     }
     return writer;
   },
@@ -5021,6 +5277,14 @@ export const ConsumeBatchesRequest: MessageFns<ConsumeBatchesRequest> = {
             }
 
             message.contains = reader.string();
+            continue;
+          }
+          case 26: {
+            if (tag !== 208) {
+              break;
+            }
+
+            message.purgeCount = reader.uint64() as bigint;
             continue;
           }
         }
@@ -8324,6 +8588,544 @@ export const DeleteScheduleResponse: MessageFns<DeleteScheduleResponse> = {
   },
 };
 
+function createBaseCompactLogRequest(): CompactLogRequest {
+  return { log: "", logId: undefined, offset: undefined, waitMs: undefined };
+}
+
+export const CompactLogRequest: MessageFns<CompactLogRequest> = {
+  encode(message: CompactLogRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.offset !== undefined) {
+      if (BigInt.asUintN(64, message.offset) !== message.offset) {
+        throw new globalThis.Error("value provided for field message.offset of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.offset);
+    }
+    if (message.waitMs !== undefined) {
+      writer.uint32(32).uint32(message.waitMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompactLogRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompactLogRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.offset = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.waitMs = reader.uint32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCompactLogResponse(): CompactLogResponse {
+  return { offset: 0, isDone: false, progress: 0, bytes: 0 };
+}
+
+export const CompactLogResponse: MessageFns<CompactLogResponse> = {
+  encode(message: CompactLogResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.offset)) !== BigInt(message.offset)) {
+        throw new globalThis.Error("value provided for field BigInt(message.offset) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.offset));
+    }
+    if (message.isDone !== false) {
+      writer.uint32(16).bool(message.isDone);
+    }
+    if (message.progress !== 0) {
+      writer.uint32(25).double(message.progress);
+    }
+    if (message.bytes !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.bytes)) !== BigInt(message.bytes)) {
+        throw new globalThis.Error("value provided for field BigInt(message.bytes) of type uint64 too large");
+      }
+      writer.uint32(32).uint64(BigInt(message.bytes));
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompactLogResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompactLogResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.isDone = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 25) {
+              break;
+            }
+
+            message.progress = reader.double();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.bytes = longToNumber(reader.uint64());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseErasure(): Erasure {
+  return { offset: 0, state: "", startedAt: "", waitsFor: [] };
+}
+
+export const Erasure: MessageFns<Erasure> = {
+  encode(message: Erasure, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.offset !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.offset)) !== BigInt(message.offset)) {
+        throw new globalThis.Error("value provided for field BigInt(message.offset) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.offset));
+    }
+    if (message.state !== "") {
+      writer.uint32(18).string(message.state);
+    }
+    if (message.startedAt !== "") {
+      writer.uint32(26).string(message.startedAt);
+    }
+    for (const v of message.waitsFor) {
+      writer.uint32(34).string(v!);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Erasure {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseErasure();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.offset = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.state = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.startedAt = reader.string();
+            continue;
+          }
+          case 4: {
+            if (tag !== 34) {
+              break;
+            }
+
+            message.waitsFor.push(reader.string());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseEraseRequest(): EraseRequest {
+  return { log: "", logId: undefined, key: Buffer.alloc(0), ticket: undefined };
+}
+
+export const EraseRequest: MessageFns<EraseRequest> = {
+  encode(message: EraseRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.key.length !== 0) {
+      writer.uint32(26).bytes(message.key);
+    }
+    if (message.ticket !== undefined) {
+      writer.uint32(122).string(message.ticket);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): EraseRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseEraseRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 26) {
+              break;
+            }
+
+            message.key = Buffer.from(reader.bytes());
+            continue;
+          }
+          case 15: {
+            if (tag !== 122) {
+              break;
+            }
+
+            message.ticket = reader.string();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseEraseResponse(): EraseResponse {
+  return { erasure: undefined };
+}
+
+export const EraseResponse: MessageFns<EraseResponse> = {
+  encode(message: EraseResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.erasure !== undefined) {
+      Erasure.encode(message.erasure, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): EraseResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseEraseResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.erasure = Erasure.decode(reader, reader.uint32());
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListErasuresRequest(): ListErasuresRequest {
+  return { log: "", logId: undefined, from: undefined, limit: undefined, waitMs: undefined, isPassive: undefined };
+}
+
+export const ListErasuresRequest: MessageFns<ListErasuresRequest> = {
+  encode(message: ListErasuresRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.log !== "") {
+      writer.uint32(10).string(message.log);
+    }
+    if (message.logId !== undefined) {
+      writer.uint32(16).uint32(message.logId);
+    }
+    if (message.from !== undefined) {
+      if (BigInt.asUintN(64, message.from) !== message.from) {
+        throw new globalThis.Error("value provided for field message.from of type uint64 too large");
+      }
+      writer.uint32(24).uint64(message.from);
+    }
+    if (message.limit !== undefined) {
+      writer.uint32(32).uint32(message.limit);
+    }
+    if (message.waitMs !== undefined) {
+      writer.uint32(40).uint32(message.waitMs);
+    }
+    if (message.isPassive !== undefined) {
+      writer.uint32(48).bool(message.isPassive);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListErasuresRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListErasuresRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.log = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.logId = reader.uint32();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.from = reader.uint64() as bigint;
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.limit = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.waitMs = reader.uint32();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isPassive = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseListErasuresResponse(): ListErasuresResponse {
+  return { erasures: [], next: undefined };
+}
+
+export const ListErasuresResponse: MessageFns<ListErasuresResponse> = {
+  encode(message: ListErasuresResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    for (const v of message.erasures) {
+      Erasure.encode(v!, writer.uint32(10).fork()).join();
+    }
+    if (message.next !== undefined) {
+      if (BigInt.asUintN(64, message.next) !== message.next) {
+        throw new globalThis.Error("value provided for field message.next of type uint64 too large");
+      }
+      writer.uint32(16).uint64(message.next);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListErasuresResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseListErasuresResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.erasures.push(Erasure.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.next = reader.uint64() as bigint;
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
 function createBaseTopic(): Topic {
   return {
     name: "",
@@ -10260,6 +11062,40 @@ export const LogService = {
     responseSerialize: (value: ResetGroupResponse): Buffer => Buffer.from(ResetGroupResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): ResetGroupResponse => ResetGroupResponse.decode(value),
   },
+  /**
+   * Starts a pass of compaction, and says how far it has come. This and the methods for erasures
+   * are new in release 0.4.0.
+   */
+  compactLog: {
+    path: "/log.v1.Log/CompactLog" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: CompactLogRequest): Buffer => Buffer.from(CompactLogRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): CompactLogRequest => CompactLogRequest.decode(value),
+    responseSerialize: (value: CompactLogResponse): Buffer => Buffer.from(CompactLogResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): CompactLogResponse => CompactLogResponse.decode(value),
+  },
+  /** Starts to remove all records that a key has so far, from every member. */
+  erase: {
+    path: "/log.v1.Log/Erase" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: EraseRequest): Buffer => Buffer.from(EraseRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): EraseRequest => EraseRequest.decode(value),
+    responseSerialize: (value: EraseResponse): Buffer => Buffer.from(EraseResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): EraseResponse => EraseResponse.decode(value),
+  },
+  /** Lists the erasures of a log, a page at a time. */
+  listErasures: {
+    path: "/log.v1.Log/ListErasures" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: ListErasuresRequest): Buffer => Buffer.from(ListErasuresRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): ListErasuresRequest => ListErasuresRequest.decode(value),
+    responseSerialize: (value: ListErasuresResponse): Buffer =>
+      Buffer.from(ListErasuresResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): ListErasuresResponse => ListErasuresResponse.decode(value),
+  },
 } as const;
 
 export interface LogServer extends UntypedServiceImplementation {
@@ -10343,6 +11179,15 @@ export interface LogServer extends UntypedServiceImplementation {
   getGroup: handleUnaryCall<GetGroupRequest, GetGroupResponse>;
   /** Sets a group's offsets in all partitions of a topic. Refused while the group has members. */
   resetGroup: handleUnaryCall<ResetGroupRequest, ResetGroupResponse>;
+  /**
+   * Starts a pass of compaction, and says how far it has come. This and the methods for erasures
+   * are new in release 0.4.0.
+   */
+  compactLog: handleUnaryCall<CompactLogRequest, CompactLogResponse>;
+  /** Starts to remove all records that a key has so far, from every member. */
+  erase: handleUnaryCall<EraseRequest, EraseResponse>;
+  /** Lists the erasures of a log, a page at a time. */
+  listErasures: handleUnaryCall<ListErasuresRequest, ListErasuresResponse>;
 }
 
 export interface LogClient extends Client {
@@ -10868,6 +11713,57 @@ export interface LogClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: ResetGroupResponse) => void,
+  ): ClientUnaryCall;
+  /**
+   * Starts a pass of compaction, and says how far it has come. This and the methods for erasures
+   * are new in release 0.4.0.
+   */
+  compactLog(
+    request: CompactLogRequest,
+    callback: (error: ServiceError | null, response: CompactLogResponse) => void,
+  ): ClientUnaryCall;
+  compactLog(
+    request: CompactLogRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: CompactLogResponse) => void,
+  ): ClientUnaryCall;
+  compactLog(
+    request: CompactLogRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: CompactLogResponse) => void,
+  ): ClientUnaryCall;
+  /** Starts to remove all records that a key has so far, from every member. */
+  erase(
+    request: EraseRequest,
+    callback: (error: ServiceError | null, response: EraseResponse) => void,
+  ): ClientUnaryCall;
+  erase(
+    request: EraseRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: EraseResponse) => void,
+  ): ClientUnaryCall;
+  erase(
+    request: EraseRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: EraseResponse) => void,
+  ): ClientUnaryCall;
+  /** Lists the erasures of a log, a page at a time. */
+  listErasures(
+    request: ListErasuresRequest,
+    callback: (error: ServiceError | null, response: ListErasuresResponse) => void,
+  ): ClientUnaryCall;
+  listErasures(
+    request: ListErasuresRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: ListErasuresResponse) => void,
+  ): ClientUnaryCall;
+  listErasures(
+    request: ListErasuresRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: ListErasuresResponse) => void,
   ): ClientUnaryCall;
 }
 

@@ -131,6 +131,8 @@ export interface SegmentRef {
   checksum: number;
   /** The number of its log. 0 is the default log. */
   log: number;
+  /** The index of the entry that has rewritten the segment. Missing if none has. */
+  generation?: bigint | undefined;
 }
 
 export interface FetchSnapshotRequest {
@@ -158,6 +160,8 @@ export interface SegmentChunk {
   checksum: number;
   /** The number of the segment's log. 0 is the default log. */
   log: number;
+  /** As in SegmentRef. */
+  generation?: bigint | undefined;
 }
 
 export interface ReadSegmentRequest {
@@ -171,6 +175,8 @@ export interface ReadSegmentRequest {
   isActive: boolean;
   /** The number of the segment's log. 0 is the default log. */
   log: number;
+  /** As in SegmentRef. */
+  generation?: bigint | undefined;
 }
 
 export interface ReadSegmentResponse {
@@ -1066,7 +1072,7 @@ export const TimeoutNow: MessageFns<TimeoutNow> = {
 };
 
 function createBaseSegmentRef(): SegmentRef {
-  return { baseOffset: 0n, bytes: 0n, checksum: 0, log: 0 };
+  return { baseOffset: 0n, bytes: 0n, checksum: 0, log: 0, generation: undefined };
 }
 
 export const SegmentRef: MessageFns<SegmentRef> = {
@@ -1088,6 +1094,12 @@ export const SegmentRef: MessageFns<SegmentRef> = {
     }
     if (message.log !== 0) {
       writer.uint32(32).uint32(message.log);
+    }
+    if (message.generation !== undefined) {
+      if (BigInt.asUintN(64, message.generation) !== message.generation) {
+        throw new globalThis.Error("value provided for field message.generation of type uint64 too large");
+      }
+      writer.uint32(40).uint64(message.generation);
     }
     return writer;
   },
@@ -1135,6 +1147,14 @@ export const SegmentRef: MessageFns<SegmentRef> = {
             }
 
             message.log = reader.uint32();
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.generation = reader.uint64() as bigint;
             continue;
           }
         }
@@ -1281,7 +1301,7 @@ export const FetchSnapshotResponse: MessageFns<FetchSnapshotResponse> = {
 };
 
 function createBaseSegmentChunk(): SegmentChunk {
-  return { baseOffset: 0n, position: 0n, data: Buffer.alloc(0), checksum: 0, log: 0 };
+  return { baseOffset: 0n, position: 0n, data: Buffer.alloc(0), checksum: 0, log: 0, generation: undefined };
 }
 
 export const SegmentChunk: MessageFns<SegmentChunk> = {
@@ -1306,6 +1326,12 @@ export const SegmentChunk: MessageFns<SegmentChunk> = {
     }
     if (message.log !== 0) {
       writer.uint32(40).uint32(message.log);
+    }
+    if (message.generation !== undefined) {
+      if (BigInt.asUintN(64, message.generation) !== message.generation) {
+        throw new globalThis.Error("value provided for field message.generation of type uint64 too large");
+      }
+      writer.uint32(48).uint64(message.generation);
     }
     return writer;
   },
@@ -1363,6 +1389,14 @@ export const SegmentChunk: MessageFns<SegmentChunk> = {
             message.log = reader.uint32();
             continue;
           }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.generation = reader.uint64() as bigint;
+            continue;
+          }
         }
         if ((tag & 7) === 4 || tag === 0) {
           break;
@@ -1377,7 +1411,7 @@ export const SegmentChunk: MessageFns<SegmentChunk> = {
 };
 
 function createBaseReadSegmentRequest(): ReadSegmentRequest {
-  return { group: 0, baseOffset: 0n, position: 0n, bytes: 0, isActive: false, log: 0 };
+  return { group: 0, baseOffset: 0n, position: 0n, bytes: 0, isActive: false, log: 0, generation: undefined };
 }
 
 export const ReadSegmentRequest: MessageFns<ReadSegmentRequest> = {
@@ -1405,6 +1439,12 @@ export const ReadSegmentRequest: MessageFns<ReadSegmentRequest> = {
     }
     if (message.log !== 0) {
       writer.uint32(48).uint32(message.log);
+    }
+    if (message.generation !== undefined) {
+      if (BigInt.asUintN(64, message.generation) !== message.generation) {
+        throw new globalThis.Error("value provided for field message.generation of type uint64 too large");
+      }
+      writer.uint32(56).uint64(message.generation);
     }
     return writer;
   },
@@ -1468,6 +1508,14 @@ export const ReadSegmentRequest: MessageFns<ReadSegmentRequest> = {
             }
 
             message.log = reader.uint32();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.generation = reader.uint64() as bigint;
             continue;
           }
         }

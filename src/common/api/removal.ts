@@ -1,0 +1,110 @@
+/**
+ * What programs and nodes tell each other about records that are removed from inside a log: by
+ * compaction, or by the erasure of a key. Browsers load this file.
+ */
+
+/** Marks a stub, which stands for a removed record. Stubs are made for readers, and never stored. */
+export const removedHeader = "proglog-removed";
+/** Marks the tombstone of an erasure. */
+export const erasedHeader = "proglog-erased";
+
+/** The first disk format in which records can be removed. */
+export const formatWithHoles = 4;
+
+/** The values of settings that a log hasn't been given. */
+export const removalDefaults = { compactAfterMs: 0, tombstoneMs: 24 * 60 * 60 * 1000 } as const;
+
+/** How long a node may hold a call that waits for a compaction or an erasure. */
+export const removalWaitMsMax = 30_000;
+
+interface Marked {
+  readonly value: { readonly length: number };
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The headers count only on a record without a value, so that copied headers hide nothing. */
+function isMarked({ value, headers }: Marked, name: string): boolean {
+  return value.length === 0 && headers?.[name] !== undefined;
+}
+
+/** True if the record only stands for one that was removed. */
+export function isStub(record: Marked): boolean {
+  return isMarked(record, removedHeader);
+}
+
+/** True if the record says that its key was erased. */
+export function isErasure(record: Marked): boolean {
+  return isMarked(record, erasedHeader);
+}
+
+/** With `logId`, the call fails with `unknown-log` if another log has the name now. */
+interface InLog {
+  readonly log: string;
+  readonly logId?: number | undefined;
+}
+
+/** Asks for a pass of compaction. The caller repeats the call until the answer has `isDone`. */
+export interface CompactRequest extends InLog {
+  /** The `offset` of the first answer. */
+  readonly offset?: number | undefined;
+  readonly waitMs?: number | undefined;
+}
+
+/** How far a compaction has come. */
+export interface Compaction {
+  /** It covers the records below this offset. */
+  readonly offset: number;
+  readonly isDone: boolean;
+  /** From 0 to 1. It can fall after an election. */
+  readonly progress: number;
+  /** The log's size now. */
+  readonly bytes: number;
+}
+
+export interface EraseRequest extends InLog {
+  /** Bytes are for a key that isn't text, which only Kafka's producers write. */
+  readonly key: string | Uint8Array;
+}
+
+/**
+ * - `pending`: the key's records can still be read, or some member still has a copy.
+ * - `values-removed`: no member has the records any more. The tombstone still has the key.
+ * - `done`: no member has the key either.
+ */
+export const erasureStates = ["pending", "values-removed", "done"] as const;
+
+/** The erasure of a key. It never tells the key. */
+export interface Erasure {
+  /** The offset of its tombstone, which names the erasure. */
+  readonly offset: number;
+  readonly state: (typeof erasureStates)[number];
+  /** When it was asked for (RFC 3339). */
+  readonly startedAt: string;
+  /** What has to happen before its next state, in words. Empty once it is done. */
+  readonly waitsFor: readonly string[];
+}
+
+export interface ErasuresRequest extends InLog {
+  /** The lowest offset to list. */
+  readonly from?: number | undefined;
+  readonly limit?: number | undefined;
+  /** How long to wait for a change of the first erasure's state. */
+  readonly waitMs?: number | undefined;
+  /** True if nobody waits for the erasures, so the leader needn't hurry. */
+  readonly isPassive?: boolean | undefined;
+}
+
+/** Erasures by offset. `next` is `from` for the next page, or null on the last one. */
+export interface ErasuresPage {
+  readonly erasures: readonly Erasure[];
+  readonly next: number | null;
+}
+
+/** How far a member has cleared its disk of removed records (replica/cleaning/wiping.ts). */
+export interface WipeState {
+  readonly id: string;
+  /** Its disk has nothing that was removed before the entry with this index. */
+  readonly index: number;
+  /** What keeps a later wipe from ending. With `damaged`, even this one doesn't count. */
+  readonly obstacle?: string | undefined;
+}
