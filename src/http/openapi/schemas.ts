@@ -10,6 +10,7 @@ import { membershipEventTable } from "../../service/api.js";
 import { findingTable } from "../../service/explain/types.js";
 import { producerNameBytesMax } from "../../service/records/producer.js";
 import { cursorId, epochRange, integer, objectOf, schema, text, timestamp } from "./description.js";
+import { removalFields, removalSchemas } from "./removal-schemas.js";
 import { topicSchemas } from "./topic-schemas.js";
 
 /** The limit counts bytes, so fewer characters fit if some of them aren't ASCII. */
@@ -204,6 +205,7 @@ export const schemas = {
           },
         },
       },
+      isRemoved: { const: true, description: "It only stands for a record that was removed" },
       isNull: { const: true, description: "From Kafka: the value is null" },
       producedAtMs: { type: "integer", description: "From Kafka: the producer's time" },
     },
@@ -313,8 +315,10 @@ export const schemas = {
       keys: { const: true, description: "Its records can be read by key" },
       indexedOffset: { ...integer, description: "While the index is being built: how far it is" },
       partitions: { ...integer, description: "If it's one of a topic's several logs: how many" },
+      ...removalFields,
     },
   },
+  ...removalSchemas,
   ...topicSchemas,
   Cursor: {
     type: "object",
@@ -336,7 +340,10 @@ export const schemas = {
     {
       ...{ log: text, name: text, id: integer, ...queueSettings },
       ...{ waiting: integer, active: integer, delayed: integer, dead: integer, done: integer },
-      skipped: { ...integer, description: "Jobs that retention deleted before they were done" },
+      skipped: {
+        ...integer,
+        description: "Jobs that were deleted or erased before they were done",
+      },
       oldestMs: { ...integer, description: "The time since the oldest waiting job became due" },
       workers: { type: "array", items: objectOf({ name: text, active: integer }) },
     },

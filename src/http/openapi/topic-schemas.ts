@@ -4,6 +4,7 @@
  */
 import { groupStates } from "../../common/api/topics.js";
 import { integer, objectOf, schema, text } from "./description.js";
+import { removalFields } from "./removal-schemas.js";
 
 const integerOrNull = { ...integer, type: ["integer", "null"] } as const;
 const textOrNull = { type: ["string", "null"] } as const;
@@ -30,7 +31,7 @@ export const topicSchemas = {
         }),
       ),
     },
-    { keys: { const: true, description: "Its records can be read by key" } },
+    { keys: { const: true, description: "Its records can be read by key" }, ...removalFields },
   ),
   GroupSummary: objectOf(
     {

@@ -14,6 +14,7 @@ import { logRoutes } from "./log-routes.js";
 import { outcomeRoutes } from "./outcome-routes.js";
 import { queueRoutes } from "./queue-routes.js";
 import { readRoutes } from "./read-routes.js";
+import { removalRoutes } from "./removal-routes.js";
 import type { Route } from "./route-table.js";
 import { scheduleRoutes } from "./schedule-routes.js";
 import { ticketRoute } from "./ticket-routes.js";
@@ -37,6 +38,7 @@ export const routes: readonly Route[] = [
   ...appendRoutes,
   ...outcomeRoutes,
   ...logRoutes,
+  ...removalRoutes,
   ...cursorRoutes,
   ...queueRoutes,
   ...scheduleRoutes,

@@ -1,0 +1,38 @@
+/**
+ * The schemas of compaction and erasure, which are part of those in schemas.ts.
+ * They describe the types in common/api/removal.ts.
+ */
+import { erasureStates } from "../../common/api/removal.js";
+import { integer, objectOf, text, timestamp } from "./description.js";
+
+/** The settings of a log, as a request gives them. */
+export const removalSettingSchemas = {
+  compact: { type: "boolean", description: "Keep only the newest record of each key" },
+  compactAfterMs: { ...integer, description: "Compaction leaves newer records alone" },
+  tombstoneMs: { ...integer, description: "How long a tombstone outlives its key's records" },
+} as const;
+
+/** The optional fields in the description of a log or a topic. */
+export const removalFields = {
+  ...removalSettingSchemas,
+  compact: { const: true, description: removalSettingSchemas.compact.description },
+  compactedOffset: { ...integer, description: "Compaction has looked at the records below this" },
+  purgedOffset: { ...integer, description: "The offset after the last removed tombstone" },
+  purgeCount: { ...integer, description: "Rises whenever tombstones are removed" },
+  erasing: { ...integer, description: "Number of erasures that aren't done, if any" },
+} as const;
+
+export const removalSchemas = {
+  Compaction: objectOf({
+    offset: { ...integer, description: "The pass covers the records below this offset" },
+    isDone: { type: "boolean" },
+    progress: { type: "number", minimum: 0, maximum: 1 },
+    bytes: { ...integer, description: "The log's size now" },
+  }),
+  Erasure: objectOf({
+    offset: { ...integer, description: "The offset of its tombstone, which names the erasure" },
+    state: { enum: erasureStates },
+    startedAt: timestamp,
+    waitsFor: { type: "array", items: text, description: "What its next state waits for" },
+  }),
+} as const;
