@@ -36,6 +36,8 @@ export type { RunningNode } from "./agent/running-node.js";
 export { Client };
 export type { ClientStatus } from "./client/client.js";
 export type { SetCursorOptions } from "./client/core/log-base.js";
+export type { Compaction, Erasure } from "./common/api/removal.js";
+export type { CompactOptions } from "./client/core/keys/removal.js";
 export type { Table, TableOptions } from "./client/core/keys/table.js";
 export type { TypedInput, WithData } from "./client/core/typed/typed-log.js";
 export type { JobStateName, JobStatus, QueueSettings, QueueStatus } from "./common/api/queues.js";

@@ -74,6 +74,8 @@ export type {
   KeyUpdateOptions,
   LastOffset,
 } from "./core/keys/key-stream.js";
+export type { Compaction, Erasure } from "../common/api/removal.js";
+export type { CompactOptions } from "./core/keys/removal.js";
 export type { Table, TableOptions } from "./core/keys/table.js";
 export type { RecordInput } from "./core/options/record-input.js";
 export type { TypedInput, WithData } from "./core/typed/typed-log.js";

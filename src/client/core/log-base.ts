@@ -8,6 +8,7 @@
 import type { RecordMatch } from "../../common/api/keys.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
+import type { Compaction, Erasure } from "../../common/api/removal.js";
 import type { Schedule, ScheduleRule } from "../../common/api/schedules.js";
 import { present } from "../../common/assert.js";
 import { Bookmark } from "./loops/bookmark.js";
@@ -19,6 +20,8 @@ import { beforeChange, invalid } from "./errors.js";
 import { KeyLock } from "./keys/key-lock.js";
 import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
+import { compactLog, eraseKey, listErasures } from "./keys/removal.js";
+import type { CompactOptions } from "./keys/removal.js";
 import { Table } from "./keys/table.js";
 import type { Keyed, TableOptions } from "./keys/table.js";
 import type { LogLookup } from "./log-lookup.js";
@@ -57,6 +60,11 @@ export interface Range extends Deadline {
   readonly limit: WaitLimit;
   /** That of an earlier reader, if this one continues its work. */
   readonly bookmark?: Bookmark | undefined;
+  /**
+   * For a reader that must see every tombstone: the log's `purgeCount` before its first read. It
+   * fails with `tombstones-purged` if tombstones that it hasn't passed were removed since.
+   */
+  readonly purgeCount?: number | undefined;
 }
 
 /** Gets the records of one log, which has been looked up. */
@@ -321,6 +329,34 @@ export class LogBase<
       },
       options,
     );
+  }
+
+  /**
+   * Compacts the log now, and resolves when a pass over all earlier records has ended. On the first
+   * partition of a topic, it covers all partitions.
+   *
+   * @throws ProglogError `unsafe-change` without the setting `compact`, or while a server runs an
+   *   older release; `unavailable` after `timeoutMs`; the errors of `cursors()`.
+   */
+  async compact(options: CompactOptions = {}): Promise<Compaction> {
+    return compactLog(this.#log, options);
+  }
+
+  /**
+   * Starts to remove all records that a key has so far, from every member. Resolves when the
+   * erasure's tombstone is appended. `erasures()` tells when the last copy is gone.
+   *
+   * @param key Bytes are for a key that isn't text, which only Kafka's producers write.
+   * @throws ProglogError `keys-not-kept`; `unsafe-change` while a server runs an older release; the
+   *   errors of `cursors()`.
+   */
+  async erase(key: string | Uint8Array, options: CallOptions = {}): Promise<Erasure> {
+    return eraseKey(this.#log, key, options);
+  }
+
+  /** Lists the erasures of the log, oldest first. @throws the errors of `erase`. */
+  async erasures(options: CallOptions = {}): Promise<Erasure[]> {
+    return listErasures(this.#log, options);
   }
 
   /**

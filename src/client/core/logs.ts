@@ -55,7 +55,9 @@ export interface ListLogsOptions extends CallOptions {
   readonly prefix?: string | undefined;
 }
 
-const retentionNames = ["retentionBytes", "retentionMs"] as const;
+const numberNames = ["retentionBytes", "retentionMs", "compactAfterMs", "tombstoneMs"] as const;
+const switchNames = ["keys", "compact"] as const;
+const settingNames = [...numberNames, ...switchNames];
 
 export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   readonly #calls: Calls;
@@ -129,11 +131,9 @@ export class Logs<K extends Kinds, Log extends PlainLog<K>> {
   }
 
   async create(name: string, options: CreateLogOptions): Promise<LogDescription> {
-    return this.#calls.change(options, [...retentionNames, "keys"], async (limits) => {
-      const { retentionBytes, retentionMs, keys } = options;
-      const settings = { retentionBytes, retentionMs, keys };
+    return this.#calls.change(options, settingNames, async (limits) => {
       checkName(name);
-      checkSettings(settings);
+      const settings = settingsOf(options);
       const { log } = await this.#calls.ask("putLog", { log: name, settings }, limits);
       const known = this.#open.get(name)?.lookup;
       if (known?.isOther(log.id) === true) known.miss();
@@ -158,21 +158,25 @@ function checkName(name: unknown): void {
   if (typeof name !== "string") throw invalid("The name of a log must be a string.");
 }
 
-/** @throws ProglogError `invalid-request` */
-function checkSettings(settings: LogSettings): void {
-  const { keys = false } = settings as { readonly keys?: unknown };
-  if (typeof keys !== "boolean") throw invalid("Option keys must be true or false.");
-  for (const name of retentionNames) {
+/** Copies the settings that are given. @throws ProglogError `invalid-request` */
+function settingsOf(settings: LogSettings): LogSettings {
+  for (const name of switchNames) {
+    const value: unknown = settings[name];
+    if (value === undefined || typeof value === "boolean") continue;
+    throw invalid(`Option ${name} must be true or false.`);
+  }
+  for (const name of numberNames) {
     const value: unknown = settings[name];
     if (value === undefined || (Number.isSafeInteger(value) && Number(value) >= 0)) continue;
     throw invalid(`Option ${name} must be an integer from 0 up.`);
   }
+  const given = settingNames.filter((name) => settings[name] !== undefined);
+  return Object.fromEntries(given.map((name) => [name, settings[name]]));
 }
 
 /** What the option `create` asks for; undefined if the log must exist. @throws ProglogError */
 function newSettingsOf(create: LogOptions["create"] | null): LogSettings | undefined {
   if (typeof create !== "object" || create === null) return create === true ? {} : undefined;
-  refuseUnknownOptions(create, [...retentionNames, "keys"]);
-  checkSettings(create);
-  return Object.fromEntries(Object.entries(create).filter(([, value]) => value !== undefined));
+  refuseUnknownOptions(create, settingNames);
+  return settingsOf(create);
 }

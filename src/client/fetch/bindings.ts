@@ -2,6 +2,7 @@
  * How each operation (common/api/operations.ts) travels over HTTP: its method, its path, its fields
  * and its answer. docs/reference/http.md describes the routes.
  */
+import { removalSettings } from "../../common/api/log-description.js";
 import type { LogDescription } from "../../common/api/log-description.js";
 import type { In, Out } from "../../common/api/operations.js";
 import type { InQueue, QueueStatus } from "../../common/api/queues.js";
@@ -40,7 +41,7 @@ export function newerNamesOf([, path]: Sent): readonly string[] {
 export function isOlderRefusal(error: unknown): boolean {
   if (!hasCode(error, "invalid-request")) return hasCode(error, "not-found");
   const { field } = error.fields;
-  return typeof field === "string" && Object.hasOwn(newerQueueDefaults, field);
+  return [...Object.keys(newerQueueDefaults), ...removalSettings].some((name) => name === field);
 }
 
 const cursorRoutes = {
@@ -57,6 +58,9 @@ const cursorPath = (log: string, name: string): string =>
 
 const schedulePath = (log: string, name: string): string =>
   `${logPath(log)}/schedules/${segment(name)}`;
+
+const base64Of = (bytes: Uint8Array): string =>
+  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 
 /** A call whose other fields are sent as they are. */
 function toQueue(method: string, suffix: string, { log, name, ...fields }: InQueue): Sent {
@@ -159,7 +163,7 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
   putSchedule: {
     send: ({ log, name, value, json, ...fields }) => {
       // The JSON text of the message must reach the log as it is, so it isn't parsed.
-      const message = btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(""));
+      const message = base64Of(value);
       return ["PUT", schedulePath(log, name), { ...fields, message, encoding: "base64", json }];
     },
     take: (json, { status }) => {
@@ -179,7 +183,12 @@ export const bindings: { readonly [N in ClientName]: Binding<N> } = {
       { ...fields, waitMs },
     ],
   },
-  erase: { send: ({ log, ...fields }) => ["POST", `${logPath(log)}/erasures`, fields] },
+  erase: {
+    send: ({ log, key, logId }) => {
+      const named = typeof key === "string" ? { key } : { key: base64Of(key), encoding: "base64" };
+      return ["POST", `${logPath(log)}/erasures`, { ...named, logId }];
+    },
+  },
   listErasures: { send: ({ log, ...page }) => ["GET", `${logPath(log)}/erasures`, page] },
   explain: { send: () => ["GET", "/cluster/explain"] },
   addMember: { send: (member) => ["POST", "/cluster/members", member] },

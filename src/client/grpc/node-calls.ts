@@ -68,12 +68,14 @@ export interface BatchesRequest extends WhichLog {
    * its offset.
    */
   readonly match?: RecordMatch | undefined;
+  /** For a table: the log's `purgeCount` before its first read. See `tombstones-purged`. */
+  readonly purgeCount?: number | undefined;
   /** The trace that the stream belongs to, if it isn't that of the calling code. */
   readonly traceparent?: string | undefined;
 }
 
 /** Which record to read from a node. */
-export type ReadRequest = Omit<BatchesRequest, "follow" | "match" | "traceparent">;
+export type ReadRequest = Omit<BatchesRequest, "follow" | "match" | "purgeCount" | "traceparent">;
 
 /** The calls to one node that append and read records. */
 export interface RecordCalls {
