@@ -1,13 +1,17 @@
 /**
- * Converts records for readers that don't know disk format 3, and would refuse its attributes.
+ * Converts batches for readers that don't know the newest disk format, and would refuse them.
  *
- * Such a reader gets no key instead of a binary one, the last text of each header, an empty value
- * instead of null, and no producer's time. Every other record keeps its bytes.
+ * Below format 4, a reader gets a stub for each offset of a hole. Below format 3, it gets no key
+ * instead of a binary one, the last text of each header, an empty value instead of null, and no
+ * producer's time. Every other record keeps its bytes.
  */
+import { formatWithHoles } from "./api/removal.js";
+import { stubAt, withStubs } from "./holes.js";
 import {
   decodeRecord,
   detailAttributes,
   encodeRecords,
+  isHole,
   nextRecordPosition,
   slicesOf,
 } from "./record.js";
@@ -17,6 +21,20 @@ import type { RecordBatch } from "./record.js";
 export const formatWithDetails = 3;
 
 const sliceCount = 1024;
+
+/** Yields a well-formed batch as a reader that knows this format takes it, a part at a time. */
+export function* batchesFor(format: number, stored: RecordBatch): Generator<RecordBatch, void> {
+  if (format < formatWithHoles && isRemoved(stored)) {
+    // The value is empty, not null. A typed loop of release 0.3.0 would hand a null to its program.
+    for (const stubs of withStubs(stored)) yield* olderBatches(stubs);
+  } else if (format < formatWithDetails) yield* olderBatches(stored);
+  else yield stored;
+}
+
+/** True if a batch of a stream is a hole, or the stub that any reader gets at the log's end. */
+export function isRemoved(batch: RecordBatch): boolean {
+  return isHole(batch) || batch.records.equals(stubAt(batch.offset, batch).records);
+}
 
 /**
  * Yields a well-formed batch in the old encoding: the batch itself if it has no details, and

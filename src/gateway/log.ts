@@ -331,6 +331,7 @@ export class GatewayLog implements LogService {
     from,
     follow,
     match,
+    purgeCount,
     consistency = "linearizable",
     signal,
     span,
@@ -340,7 +341,7 @@ export class GatewayLog implements LogService {
     const signals = signal === undefined ? [limit.signal] : [signal, limit.signal];
     const terms = { follow, match, consistency, limit, ...this.#limits(AbortSignal.any(signals)) };
     const [traceparent] = span?.traceparents ?? [];
-    return new RangeReader(this.#reads, { from: startOf(from), ...terms, traceparent });
+    return new RangeReader(this.#reads, { from: startOf(from), ...terms, purgeCount, traceparent });
   }
 
   bounds(): { readonly startOffset: number; readonly endOffset: number } {

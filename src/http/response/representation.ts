@@ -8,6 +8,7 @@
 import { isUtf8 } from "node:buffer";
 
 import type { RecordHeader } from "../../common/api/record-details.js";
+import { isStub } from "../../common/api/removal.js";
 import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";
 import { listedWork, recordWork } from "../../common/record.js";
@@ -129,6 +130,7 @@ function otherFields(record: LogRecord, headers: string, listed: string[] | unde
   if (record.keyBytes !== undefined) text += `,"keyBytes":"${base64Of(record.keyBytes)}"`;
   if (record.producedAtMs !== undefined) text += `,"producedAtMs":${String(record.producedAtMs)}`;
   if (record.isNull === true) text += ',"isNull":true';
+  if (isStub(record)) text += ',"isRemoved":true';
   if (listed !== undefined) text += `,"headerList":[${listed.join(",")}]`;
   // Empty headers are left out, so that nodes and gateways give the same answer. A gateway reads
   // over gRPC, which can't tell empty headers from missing ones.
@@ -164,6 +166,7 @@ export function recordHeaders(record: LogRecord): Record<string, string> {
     headers = pairs.map((pair) => pair.join("=")).join("&");
   }
   if (record.isNull === true) shown["X-Proglog-Null"] = "true";
+  if (isStub(record)) shown["X-Proglog-Removed"] = "true";
   if (record.producedAtMs !== undefined)
     shown["X-Proglog-Produced-At-Ms"] = String(record.producedAtMs);
   const long = Object.entries({

@@ -28,7 +28,7 @@ import type { StreamType } from "./stream-writer.js";
 
 const streamNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "follow", "consistency"],
-  ...["to", "contains", "scan"],
+  ...["to", "contains", "scan", "purgeCount"],
 ]);
 /**
  * How long a stream that follows the log waits for its first batch before it sends its headers. If
@@ -147,6 +147,7 @@ function planOf(exchange: Exchange, type: StreamType): StreamPlan {
       isResumed,
       follow,
       match: isResumed ? resumedMatch(given.match()) : given.match(),
+      purgeCount: given.integer("purgeCount", integer),
       consistency: given.consistency(),
       span: exchange.span,
     },

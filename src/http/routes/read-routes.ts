@@ -2,10 +2,11 @@
  * GET /Data: one record, a page or a stream.
  *
  * Caches may store records, but not the answer that there is no record. A cache must revalidate a
- * record with the node before each use. The record itself never changes, but retention may delete
- * it, and a new cluster may get the same address.
+ * record with the node before each use. Nothing replaces a record, but retention, compaction or an
+ * erasure may remove it, and a new cluster may get the same address.
  */
 import { containsBytesMax, lastMax } from "../../common/api/keys.js";
+import { isStub } from "../../common/api/removal.js";
 import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";
 import { recordWork } from "../../common/record.js";
@@ -33,7 +34,7 @@ import type { Route } from "./route-table.js";
 const singleNames: ReadonlySet<string> = new Set(["offset", "wait", "consistency"]);
 const pageNames: ReadonlySet<string> = new Set([
   ...["from", "cursor", "key", "keyPrefix", "last", "limit", "consistency"],
-  ...["to", "contains", "scan"],
+  ...["to", "contains", "scan", "purgeCount"],
 ]);
 const pageLimit = { minimum: 1, maximum: 10_000 } as const;
 const pageLimitDefault = 1000;
@@ -74,6 +75,7 @@ const read: Route = {
       type: "integer",
       minimum: 1,
     }),
+    query("purgeCount", "The log's purgeCount at first; fails if a deletion was missed", integer),
     query("follow", "In a stream: keep sending new records (default for text/event-stream)", {
       type: "boolean",
     }),
@@ -113,6 +115,7 @@ const read: Route = {
           schema: text,
         },
         "X-Proglog-Null": { description: "Bare bytes: true if the value is null", schema: text },
+        "X-Proglog-Removed": { description: "Bare bytes: true for a stub", schema: text },
         "X-Proglog-Produced-At-Ms": { description: "Bare bytes: producedAtMs", schema: text },
         "X-Proglog-Headers-Omitted": {
           description: "Bare bytes: true if key and headers are too long for HTTP headers",
@@ -132,6 +135,7 @@ const read: Route = {
     "not-leader",
     "offset-out-of-range",
     "offset-trimmed",
+    "tombstones-purged",
     "unknown-cursor",
     "keys-not-kept",
     "data-damaged",
@@ -218,6 +222,7 @@ async function servePage(exchange: Exchange): Promise<void> {
   const request: ListRequest = {
     from: await rangeStart(exchange, given),
     match: given.match(),
+    purgeCount: given.integer("purgeCount", integer),
     limit: given.integer("limit", pageLimit) ?? pageLimitDefault,
     bytesMax: pageBytesMax,
     consistency: given.consistency(),
@@ -238,7 +243,8 @@ async function servePage(exchange: Exchange): Promise<void> {
 /**
  * A record can be sent as JSON or as its bare value. These have different bytes, so each has its
  * own strong tag. The tag includes the record's time, because a new cluster at this address would
- * have a different record at the same offset.
+ * have a different record at the same offset. A stub has a tag of its own, so that a cache drops
+ * the removed record.
  */
 function* answerRecord(exchange: Exchange, record: LogRecord): Steps<void> {
   yield recordWork(record);
@@ -247,7 +253,7 @@ function* answerRecord(exchange: Exchange, record: LogRecord): Steps<void> {
     "application/octet-stream",
   ]);
   const isRaw = type === "application/octet-stream";
-  const name = `${String(record.offset)}-${String(record.timestampMs)}`;
+  const name = `${record.offset}-${record.timestampMs}${isStub(record) ? ".removed" : ""}`;
   const tag = isRaw ? `"${name}.raw"` : `"${name}"`;
   const headers = { ETag: tag, "Cache-Control": "no-cache", Vary: "Accept" };
   if (exchange.isHeld(tag)) {

@@ -5,6 +5,9 @@
  * and reading the log pauses until the connection has taken these bytes. If the reader disconnects,
  * the stream ends at once, even while it waits for a record. All streams of a node share a limited
  * part of the event loop's time, so that many streams don't delay other work.
+ *
+ * A reader that doesn't know holes gets a stub for each of their offsets. Stubs are made only as
+ * the reader takes them, because a hole can span billions of offsets.
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 
@@ -13,9 +16,10 @@ import type { KeyMatch, RecordMatch } from "../../common/api/keys.js";
 import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { formatWithDetails, olderBatches } from "../../common/older-records.js";
+import { withStubs } from "../../common/holes.js";
+import { batchesFor, formatWithDetails, olderBatches } from "../../common/older-records.js";
 import type { Steps, Lane } from "../../common/work-budget.js";
-import { batchWork, decodeBatch, recordWork, slicesOf } from "../../common/record.js";
+import { batchWork, decodeBatch, isHole, recordWork, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type {
   ConsumeBatchesRequest,
@@ -34,6 +38,7 @@ import { consistencyFrom, offsetFrom, recordToWire } from "../../wire/records.js
 import { requireDecoded } from "../server/call-gate.js";
 import type { CallContext, Decoded } from "../server/call-gate.js";
 import { allowFramed, Framed } from "../server/grpc-internals.js";
+import { optionalFrom } from "./log-messages.js";
 
 /** How long one read waits for a record that doesn't exist yet. Then the read is repeated. */
 const waitMs = 60_000;
@@ -45,6 +50,8 @@ const messageWork = 5;
 const bytesPerWork = 8 * 1024;
 /** The most messages that ConsumeStream writes at once. */
 const sliceCount = 64;
+/** How many bytes of small batches ConsumeBatches gathers for one write. */
+const gatherBytes = 32 * 1024;
 
 export interface ConsumeParts {
   /** The records of a log, by its number, if the caller may use it. */
@@ -68,10 +75,17 @@ function frame(messages: readonly Buffer[]): Buffer {
   return whole;
 }
 
+/** Cuts batches into the parts that ConsumeStream writes at once. */
+function* recordSlices(batches: readonly RecordBatch[]): Generator<RecordBatch, void> {
+  for (const stored of batches) {
+    for (const batch of withStubs(stored, sliceCount)) yield* slicesOf(batch, sliceCount);
+  }
+}
+
 /** Encodes a round for ConsumeStream. */
 function* asRecords(batches: readonly RecordBatch[]): Steps<Buffer> {
   const messages: Buffer[] = [];
-  for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
+  for (const slice of recordSlices(batches)) {
     yield batchWork(slice);
     for (const record of decodeBatch(slice)) {
       if (record.headers !== undefined) yield recordWork(record);
@@ -99,6 +113,10 @@ function* asOlderBatches(batches: readonly RecordBatch[]): Steps<Buffer> {
   return yield* asBatches(older);
 }
 
+function recordCountOf(batch: RecordBatch): number {
+  return isHole(batch) ? 0 : batch.count;
+}
+
 /** Writes to one reader, no faster than its connection takes the data. */
 class Reader<Response> {
   readonly #call: ServerWritableStream<unknown, Response | Framed>;
@@ -107,6 +125,7 @@ class Reader<Response> {
   readonly #lane: Lane;
   readonly #takesFramed: boolean;
   #bytes = 0;
+  #gathered = { messages: [] as Buffer[], bytes: 0 };
   /** The number of records so far. */
   count = 0;
 
@@ -125,12 +144,32 @@ class Reader<Response> {
   /** Writes a round at once, as all its readers do. @returns The batches that are left to write. */
   async writeShared(delivery: Delivery, encode: Encoder): Promise<readonly RecordBatch[]> {
     if (!(delivery instanceof Round && this.#takesFramed)) return batchesOf(delivery);
+    if (this.#gathered.bytes > 0) await this.flush();
     const bytes = await delivery.encoded(encode, this.#lane);
     const turn = this.#lane.take(messageWork + bytes.length / bytesPerWork);
     if (turn !== undefined) await turn;
     this.#signal.throwIfAborted();
     await this.write(new Framed(bytes), bytes.length, delivery.count);
     return [];
+  }
+
+  /** Keeps a small batch for the next `flush`. @returns False if it must be written by itself. */
+  gather(batch: RecordBatch): boolean {
+    const gathered = this.#gathered;
+    if (!this.#takesFramed || gathered.bytes + batch.records.length >= gatherBytes) return false;
+    const message = encodeConsumedBatch(batch);
+    gathered.messages.push(message);
+    gathered.bytes += message.length;
+    this.count += recordCountOf(batch);
+    return true;
+  }
+
+  /** Writes the gathered batches. @returns The same as `write`. */
+  flush(): Promise<void> | undefined {
+    const { messages, bytes } = this.#gathered;
+    if (bytes === 0) return undefined;
+    this.#gathered = { messages: [], bytes: 0 };
+    return this.write(new Framed(frame(messages)), bytes, 0);
   }
 
   /** @returns A promise to await before the next write, or undefined if no wait is needed. */
@@ -195,6 +234,7 @@ interface FromOffset {
   readonly offset: number;
   readonly consistency: NonNullable<StreamRequest["consistency"]>;
   readonly match?: RecordMatch | undefined;
+  readonly purgeCount?: number | undefined;
   readonly signal: AbortSignal;
   readonly span: Span | undefined;
 }
@@ -205,12 +245,12 @@ async function* batchesFrom(
   request: FromOffset,
   follow: boolean,
 ): AsyncGenerator<Delivery, void, undefined> {
-  const { which, log, offset, consistency, match, signal, span } = request;
+  const { which, log, offset, ...terms } = request;
   const turn = parts.lane.take(openWork);
   if (turn !== undefined) await turn;
   if (follow && offset > log.bounds().endOffset) await waitForRecord(parts, request);
   const from = { kind: "offset", offset } as const;
-  yield* parts.tails.stream(which, log, { from, follow, consistency, match, signal, span });
+  yield* parts.tails.stream(which, log, { from, follow, ...terms });
 }
 
 /**
@@ -231,7 +271,7 @@ export function consumeStream(parts: ConsumeParts) {
     try {
       for await (const delivery of batchesFrom(parts, from, true)) {
         const batches = await reader.writeShared(delivery, asRecords);
-        for (const slice of batches.flatMap((batch) => [...slicesOf(batch, sliceCount)])) {
+        for (const slice of recordSlices(batches)) {
           const turn = parts.lane.take(messageWork * slice.count + batchWork(slice));
           if (turn !== undefined) await turn;
           signal.throwIfAborted();
@@ -283,28 +323,48 @@ export function consumeBatches(parts: ConsumeParts) {
     const reader = new Reader<RecordBatch>(call, signal, parts);
     const log = parts.recordsIn(request, scope);
     const match = matchFrom(request);
-    const from = { which: request, log, offset, consistency, match, signal, span };
-    const isOlder = (request.format ?? 0) < formatWithDetails;
+    const purgeCount = optionalFrom(request.purgeCount, "purge_count");
+    const from = { which: request, log, offset, consistency, match, purgeCount, signal, span };
     try {
-      for await (const delivery of batchesFrom(parts, from, request.follow)) {
-        for (const stored of await reader.writeShared(
-          delivery,
-          isOlder ? asOlderBatches : asBatches,
-        )) {
-          for (const batch of isOlder ? olderBatches(stored) : [stored]) {
-            const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
-            const turn = parts.lane.take(messageWork + work);
-            if (turn !== undefined) await turn;
-            signal.throwIfAborted();
-            const taken = reader.write(batch, batch.records.length, batch.count);
-            if (taken !== undefined) await taken;
-            signal.throwIfAborted();
-          }
-        }
-      }
-      signal.throwIfAborted();
+      await sendBatches(parts, reader, from, request);
     } finally {
       span?.set({ "messaging.batch.message_count": reader.count });
     }
   };
+}
+
+async function sendBatches(
+  parts: ConsumeParts,
+  reader: Reader<RecordBatch>,
+  from: FromOffset,
+  { follow, format = 0 }: ConsumeBatchesRequest,
+): Promise<void> {
+  const { log, signal } = from;
+  const encode = format < formatWithDetails ? asOlderBatches : asBatches;
+  // Holes cut a log into tiny batches, and a write for each would cost more than its records.
+  let hasHoles = false;
+  try {
+    for await (const delivery of batchesFrom(parts, from, follow)) {
+      for (const stored of await reader.writeShared(delivery, encode)) {
+        hasHoles ||= isHole(stored);
+        for (const batch of batchesFor(format, stored)) {
+          const isMoreDue = hasHoles && batch.offset + batch.count < log.bounds().endOffset;
+          const isGathered = isMoreDue && reader.gather(batch);
+          const work = batch === stored ? batch.records.length / bytesPerWork : batchWork(batch);
+          const turn = parts.lane.take((isGathered ? 1 : messageWork) + work);
+          if (turn !== undefined) await turn;
+          signal.throwIfAborted();
+          if (isGathered) continue;
+          if (hasHoles) await reader.flush();
+          const taken = reader.write(batch, batch.records.length, recordCountOf(batch));
+          if (taken !== undefined) await taken;
+          signal.throwIfAborted();
+        }
+      }
+    }
+  } finally {
+    // The reader gets all batches before an error, too.
+    if (!signal.aborted) await reader.flush();
+  }
+  signal.throwIfAborted();
 }

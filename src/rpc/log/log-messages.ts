@@ -161,7 +161,8 @@ export function copyFields(writeConcern: WriteConcern | undefined): CopyFields {
   return typeof writeConcern === "number" ? { copies: writeConcern } : {};
 }
 
-function optionalFrom(value: bigint | undefined, name: string): number | undefined {
+/** Like `offsetFrom`, for a field that may be missing. */
+export function optionalFrom(value: bigint | undefined, name: string): number | undefined {
   return value === undefined ? undefined : offsetFrom(value, name);
 }
 

@@ -14,6 +14,7 @@
  */
 import { ProglogError } from "../../common/errors.js";
 import type { Lane } from "../../common/work-budget.js";
+import { isRemoved } from "../../common/older-records.js";
 import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { distance, sequenceAfter } from "../../machine/kafka-sequences.js";
@@ -186,13 +187,14 @@ export class GaplessAppends {
     return this.#lane.run(digestOf([{ records, count, offset: 0, timestampMs: 0 }]));
   }
 
-  /** @returns Undefined if the records are trimmed. */
+  /** @returns Undefined if any of the records is trimmed or removed. */
   async #digestAt(log: number, { offset, count }: Appended): Promise<number | undefined> {
     const from = { kind: "offset", offset } as const;
     const found: RecordBatch[] = [];
     const stream = this.#logs.records(log).stream({ from, follow: false, consistency: "local" });
     try {
       for await (const batch of stream) {
+        if (isRemoved(batch)) return undefined;
         found.push(cutOut(batch, batch.offset, offset + count) ?? batch);
         if (batch.offset + batch.count >= offset + count) break;
       }

@@ -13,7 +13,7 @@ import type { RecordMatch } from "../../common/api/keys.js";
 import { spansIn } from "../../common/api/record-match.js";
 import type { Span } from "../../common/api/record-match.js";
 import type { Lane } from "../../common/work-budget.js";
-import { slicesOf } from "../../common/record.js";
+import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { KeyIndex, KeyMatches } from "../../storage/keys/key-index.js";
 
@@ -67,8 +67,10 @@ export class MatchReader {
     if (candidates === undefined) return undefined;
     const { batches, to } = candidates;
     let [taken, count] = [0, 0];
-    for (; taken < batches.length && count < scanCount; taken += 1) {
-      count += batches[taken]?.count ?? 0;
+    for (const batch of batches) {
+      if (count >= scanCount) break;
+      count += isHole(batch) ? 1 : batch.count;
+      taken += 1;
     }
     await this.#parts.lane.take(1 + count * recordWork);
     const rest = batches.slice(taken);

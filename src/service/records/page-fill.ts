@@ -1,9 +1,15 @@
 /**
  * Fills a page with records until a limit is reached. The first record is always added, whatever
- * its size.
+ * its size. Holes are left out.
  */
 import type { Steps } from "../../common/work-budget.js";
-import { batchWork, decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
+import {
+  batchWork,
+  decodeFrom,
+  isHole,
+  nextRecordPosition,
+  slicesOf,
+} from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { ListRequest } from "../api.js";
 
@@ -11,7 +17,7 @@ const sliceCount = 1024;
 
 export class PageFill {
   readonly records: LogRecord[] = [];
-  /** The offset after the last record that was added, or that of a later batch without records. */
+  /** The offset after the last record or hole that was added, or that of a later empty batch. */
   next: number | undefined;
   readonly #limits: Pick<ListRequest, "limit" | "bytesMax">;
   #bytesLeft: number;
@@ -35,7 +41,8 @@ export class PageFill {
       for (const slice of slicesOf(batch, sliceCount)) {
         if (this.isFull) return;
         yield batchWork(slice) / 4;
-        this.#add(slice);
+        if (isHole(slice)) this.next = slice.offset + slice.count;
+        else this.#add(slice);
       }
     }
   }

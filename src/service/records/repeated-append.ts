@@ -4,11 +4,11 @@
  * A repeated append gets the offset of the first one. To detect a different append with the same
  * key or sequence, the new records are compared with those of the first append, which are still in
  * the log. Only the answer depends on this comparison. Whether the records are equal or not, the
- * state machine adds nothing. If the records of the first append were trimmed, or can't be read on
- * this node, they count as equal to the new records.
+ * state machine adds nothing. If the records of the first append were trimmed or removed, or can't
+ * be read on this node, they count as equal to the new records.
  */
 import { ProglogError } from "../../common/errors.js";
-import { recordPosition } from "../../common/record.js";
+import { isHole, recordPosition } from "../../common/record.js";
 import type { Append } from "../../machine/command.js";
 import { isGapless, keyPrefix } from "../../machine/producers.js";
 import type { Appended } from "../../replica/proposals.js";
@@ -34,16 +34,17 @@ export async function checkRepeated(
   throw new ProglogError("sequence-reused", `${detail} ${remedy}`, { fields: { offset } });
 }
 
-/** The encoded records from an offset on. */
+/** The encoded records from an offset on; undefined if any of them was removed. */
 async function recordsAt(
   commitLog: Pick<CommitLog, "read">,
   offset: number,
   count: number,
-): Promise<Buffer> {
+): Promise<Buffer | undefined> {
   const found: Buffer[] = [];
   for (let left = count; left > 0;) {
     const [batch] = await commitLog.read(offset + count - left, 1);
     if (batch === undefined) throw new Error("an applied record is in the log");
+    if (isHole(batch)) return undefined;
     const taken = Math.min(left, batch.count);
     const isWhole = taken === batch.count;
     found.push(

@@ -8,10 +8,13 @@
  * arrive meanwhile share the next round.
  *
  * Invariants: a reader gets every record once and in order. The tail never waits for a reader: one
- * that falls behind goes back to a stream of its own. A tail without readers is closed.
+ * that falls behind goes back to a stream of its own. A tail without readers is closed. So is one
+ * that meets removed records, because only a reader's own stream checks its `purgeCount`. So a
+ * round never has a hole.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import type { Steps, Lane } from "../../common/work-budget.js";
+import { isRemoved } from "../../common/older-records.js";
 import { cutOut } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogService, StreamRequest } from "../api.js";
@@ -169,7 +172,7 @@ class Tail {
     let how = {};
     try {
       for await (const batch of log.stream({ from, follow: true, consistency: "local", signal })) {
-        if (signal.aborted) break;
+        if (signal.aborted || isRemoved(batch)) break;
         this.#add(batch);
       }
     } catch (error) {

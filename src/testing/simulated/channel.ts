@@ -58,7 +58,7 @@ function valueOf<T>(answer: Answer<T>): T {
 async function* batchesFrom(
   core: NodeCore,
   clock: Clock,
-  { offset, follow, consistency, match, log: number = 0, logName }: BatchesRequest,
+  { offset, follow, consistency, match, purgeCount, log: number = 0, logName }: BatchesRequest,
   signal: AbortSignal,
 ): AsyncGenerator<RecordBatch, void, undefined> {
   const log = core.logs.records(number, logName);
@@ -72,7 +72,8 @@ async function* batchesFrom(
       });
     }
   }
-  yield* log.stream({ from: { kind: "offset", offset }, follow, consistency, match, signal });
+  const from = { kind: "offset", offset } as const;
+  yield* log.stream({ from, follow, consistency, match, purgeCount, signal });
 }
 
 /** The connection to one node. */

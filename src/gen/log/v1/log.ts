@@ -702,7 +702,7 @@ export interface ConsumeBatchesRequest {
     | undefined;
   /**
    * The newest disk format whose records the caller can decode. Below 3, records are converted to
-   * the encoding of formats 1 and 2.
+   * the encoding of formats 1 and 2. Below 4, each removed record comes as a stub.
    */
   format?:
     | number
@@ -732,6 +732,7 @@ export interface ConsumeBatchesRequest {
 export interface ConsumeBatchesResponse {
   /** Offset of the first record in `records`. */
   offset: bigint;
+  /** With a count but no `records`, the message is a hole: that many records were removed. */
   count: number;
   timestampMs: bigint;
   /** Encoded records, one after the other. docs/reference/formats.md describes the encoding ("Record"). */

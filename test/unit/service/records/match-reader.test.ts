@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import type { KeyMatch } from "../../../../src/common/api/keys.js";
 import { matcherOf } from "../../../../src/common/api/record-match.js";
+import { holeOf } from "../../../../src/common/holes.js";
 import { cutOut, decodeBatch, encodeRecords, rawKeyOf } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { MatchReader } from "../../../../src/service/records/match-reader.js";
@@ -137,4 +138,19 @@ test("keys and prefixes are compared as text, whatever the script", () => {
     const found = texts.map((key) => [isKey(rawKeyOf(key)), hasPrefix(rawKeyOf(key))]);
     expect(found, wanted).toEqual(texts.map((key) => [key === wanted, key.startsWith(wanted)]));
   }
+});
+
+test("a scan crosses a hole without work for its offsets", async () => {
+  const far = 4_000_000_000;
+  const records = encodeRecords([{ key: "wanted", value: Buffer.alloc(1) }]);
+  const found = { offset: far, count: 1, timestampMs: 1, records };
+  let work = 0;
+  const reader = new MatchReader({
+    match: { key: "wanted" },
+    index: async () => undefined,
+    read: async () => [holeOf(0, far, 1), found],
+    lane: { take: (units) => void (work += units) },
+  });
+  expect(await reader.next(0, 1000)).toMatchObject([found, { offset: far + 1, count: 0 }]);
+  expect(work).toBeLessThan(10);
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 
 import { finish } from "../../../../src/common/work-budget.js";
+import { holeOf } from "../../../../src/common/holes.js";
 import { encodeRecords, recordHeaderBytes } from "../../../../src/common/record.js";
 import type { RecordBatch } from "../../../../src/common/record.js";
 import { PageFill } from "../../../../src/service/records/page-fill.js";
@@ -23,4 +24,14 @@ test.each([
   expect(page.next).toBe(count);
   expect(page.records.map(({ offset }) => offset)).toEqual([...Array(count).keys()]);
   expect(page.isFull).toBe(count < sizes.length);
+});
+
+test("a page leaves holes out, and moves past them until it is full", () => {
+  const far = 4_000_000_000;
+  const page = new PageFill({ limit: 2, bytesMax: 100 });
+  finish(page.add([holeOf(0, far, 0), batchOf(10, far), holeOf(far + 1, 5, 0)]));
+  expect(page.next).toBe(far + 6);
+  finish(page.add([batchOf(10, far + 6), holeOf(far + 7, 5, 0)]));
+  expect(page.records.map(({ offset }) => offset)).toEqual([far, far + 6]);
+  expect(page.next).toBe(far + 7);
 });

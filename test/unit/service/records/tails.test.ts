@@ -7,6 +7,7 @@ import type { StreamRequest } from "../../../../src/service/api.js";
 import { batchesOf, Round, Tails } from "../../../../src/service/records/tails.js";
 import type { Delivery } from "../../../../src/service/records/tails.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import { HolesInLog } from "../../../support/holes-in-log.js";
 import { MemoryLog } from "../../../support/memory-log.js";
 import { HandClock, turns } from "../../client/hand-clock.js";
 
@@ -184,3 +185,32 @@ test.each([1, 2, 3])(
     }
   },
 );
+
+test.each([
+  ["a hole", [3, "b"]],
+  ["the stub at the log's end", [1]],
+])("readers leave a tail that meets %s, and check their own purgeCount", async (_, parts) => {
+  const [log, tails] = [new MemoryLog(), new Tails(new HandClock())];
+  const holes = new HolesInLog(log).add("a");
+  const readers = [0, undefined, undefined].map((purgeCount) => {
+    const reader = new Reader();
+    const { signal } = reader.gone;
+    const request = { from: { kind: "earliest" }, follow: true, purgeCount, signal } as const;
+    void reader.read(tails.stream({}, log, request));
+    onTestFinished(() => reader.gone.abort());
+    return reader;
+  });
+  for (const _round of [1, 2]) {
+    await turns();
+    holes.add("a");
+  }
+  await turns();
+  expect(readers.map(({ got }) => got.at(-1) instanceof Round)).toEqual([true, true, true]);
+  holes.purgeCount = 1;
+  holes.add(...parts);
+  await turns();
+  expect(readers.map(({ offsets }) => offsets)).toEqual(
+    [3, log.endOffset, log.endOffset].map(upTo),
+  );
+  expect(readers[0]?.end).toMatchObject({ code: "tombstones-purged" });
+});
