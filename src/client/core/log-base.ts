@@ -22,6 +22,7 @@ import { KeyStream } from "./keys/key-stream.js";
 import type { KeyAppends, KeyTerms } from "./keys/key-stream.js";
 import { compactLog, eraseKey, listErasures } from "./keys/removal.js";
 import type { CompactOptions } from "./keys/removal.js";
+import type { Markable } from "./keys/markers.js";
 import { Table } from "./keys/table.js";
 import type { Keyed, TableOptions } from "./keys/table.js";
 import type { LogLookup } from "./log-lookup.js";
@@ -75,7 +76,7 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   offsetOf(from: From, consistency: Consistency, limits: Deadline): Promise<number>;
   /**
    * Yields the records in groups, each of which ends early if the signal aborts. A number says that
-   * no further record before this offset matches.
+   * the loop has no further record before this offset. Stubs are left out.
    *
    * @param loop The loop that the records belong to, if it has a cursor.
    */
@@ -83,7 +84,7 @@ export interface RecordTransport<Item, Value, Terms extends KeyTerms>
   /** Returns what a table keeps of an untyped record, or undefined if it removes its key. */
   rowOf(record: Item): (() => Item) | undefined;
   /** Only for a typed view: the transport of the log itself. */
-  readonly untyped?: RecordTransport<Keyed, never, Terms>;
+  readonly untyped?: RecordTransport<Keyed & Markable, never, Terms>;
   readonly attendLoop?: AttendLoop | undefined;
 }
 
@@ -115,7 +116,7 @@ interface Delivery<Item> extends OwnTerms {
 }
 
 /** The options of a loop that programs can't give. */
-interface OwnTerms extends Pick<Range, "bookmark"> {
+interface OwnTerms extends Pick<Range, "bookmark" | "purgeCount"> {
   /** Only with `key`: as in `KeyMatch`. */
   readonly last?: number | undefined;
   /** Hears that no further record before this offset matches. */
@@ -127,7 +128,7 @@ interface OwnTerms extends Pick<Range, "bookmark"> {
  * value of a schedule.
  */
 export class LogBase<
-  Item extends Keyed,
+  Item extends Keyed & Markable,
   CursorItem extends Item,
   Value,
   Terms extends KeyTerms,
@@ -151,7 +152,7 @@ export class LogBase<
   }
 
   /**
-   * Reads the record at an offset, from any node.
+   * Reads the record at an offset, from any node. For a removed one, it has `isRemoved`.
    *
    * @throws ProglogError `offset-out-of-range` if there is no such record yet (the field
    *   `endOffset` says where the log ends); `offset-trimmed` if it was deleted (`startOffset` says
@@ -189,7 +190,7 @@ export class LogBase<
    *
    * If a node fails, hangs or falls behind, the loop continues at another node. The loop yields
    * each record once. A slow loop doesn't delay other calls. Without `follow`, the loop ends after
-   * the last record.
+   * the last record. It leaves out records that compaction or an erasure has removed.
    *
    * With `cursor`, the loop starts where the cursor stands. When you are done with a record, call
    * its `commit()`, or append with the option `after`.
@@ -252,7 +253,7 @@ export class LogBase<
 
   async *#records(
     options: ConsumeOptions,
-    { left, ready, loop, last, bookmark, onProgress }: Delivery<Item>,
+    { left, ready, loop, last, onProgress, ...own }: Delivery<Item>,
   ): Loop<Item> {
     checkConsume(options);
     const { follow = false, consistency = "linearizable" } = options;
@@ -263,7 +264,7 @@ export class LogBase<
     const open = this.#calls.begin(options.signal, limit.signal, left, loop?.lost);
     const { signal } = open;
     const deadlineMs = clock.now() + (timeoutMs ?? Infinity);
-    const range = { from, follow, match, consistency, signal, deadlineMs, limit, bookmark };
+    const range = { from, follow, match, consistency, signal, deadlineMs, limit, ...own };
     try {
       await this.#log.find(range, consistency, "loop");
       const end = options.to === undefined ? undefined : new RangeEnd(options.to);
@@ -297,12 +298,18 @@ export class LogBase<
    * @throws ProglogError `invalid-request`
    */
   stream(key: string): KeyStream<Item, Value, Terms> {
+    const untyped = this.#untyped();
     return new KeyStream(key, {
       calls: this.#calls,
       keyLock: this.#keyLock,
       transport: this.#transport,
-      consume: (options, last) => this.#loop(options, { last }),
+      // The stream adds what a typed record has besides.
+      consume: (options, last) => untyped.#loop(options, { last }) as Loop<Item>,
     });
+  }
+
+  #untyped(): LogBase<Keyed & Markable, never, never, Terms> {
+    return new LogBase(this.#log, this.#transport.untyped ?? this.#transport, this.#keyLock);
   }
 
   /**
@@ -314,7 +321,7 @@ export class LogBase<
    */
   async table(options: TableOptions = {}): Promise<Table<Item>> {
     const transport = this.#transport;
-    const untyped = new LogBase(this.#log, transport.untyped ?? transport);
+    const untyped = this.#untyped();
     const end = async (...terms: [Consistency, Deadline]): Promise<number> =>
       transport.offsetOf("latest", ...terms);
     // The loop that follows must be reading the same log as the first one.
@@ -322,9 +329,11 @@ export class LogBase<
     return Table.open<Item>(
       {
         endOffset: async (limits) => this.#ask(limits, end, "loop"),
-        consume: (range, onProgress) => untyped.#loop(range, { bookmark, onProgress }),
+        describe: async (limits) => this.#ask(limits, async (_, one) => this.#log.removals(one)),
+        consume: (range, own) => untyped.#loop(range, { ...own, bookmark }),
         run: async (limits, steps) => this.#calls.run(limits, [], steps),
         clock: this.#calls.parts.clock,
+        random: this.#calls.parts.random,
         rowOf: (record) => transport.rowOf(record),
       },
       options,

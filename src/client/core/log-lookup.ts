@@ -6,7 +6,7 @@
  * name too, because a new cluster at the same addresses may give the id to another log.
  */
 import { topicOf } from "../../common/api/log-description.js";
-import type { LogSettings } from "../../common/api/log-description.js";
+import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
 import { present } from "../../common/assert.js";
 import { callSafely, printError, printWarning } from "../../common/callbacks.js";
 import { ProglogError } from "../../common/errors.js";
@@ -17,6 +17,9 @@ import type { Deadline } from "./retries.js";
 
 /** The name of the log that every cluster has. */
 export const defaultLogName = "default";
+
+/** What a table must know about its log. */
+export type Removals = Pick<LogDescription, "compact" | "purgeCount">;
 
 export class LogLookup {
   readonly name: string;
@@ -167,6 +170,18 @@ export class LogLookup {
     // A lower id only means that the node is behind.
     if (id > this.id) throw this.#replaced();
     return startOffset;
+  }
+
+  /** Asks what the log removes. A node that is behind says too low a count, which is safe. */
+  async removals(limits: Deadline): Promise<Removals> {
+    try {
+      const log = await this.calls.ask("findLog", { log: this.name }, limits);
+      return log.id === this.id ? log : {};
+    } catch (error) {
+      // Release 0.1.0 doesn't have this call.
+      if (hasCode(error, "not-found")) return {};
+      throw error;
+    }
   }
 
   #replaced(): ProglogError {

@@ -12,14 +12,17 @@
  * A stream by key also has lines without a record. Such a line gives the offset at which to
  * continue: no further record before that offset has the key.
  *
- * Invariants: yields each record once, in order and without a gap, whichever server it comes from.
+ * A server leaves out removed records without a word. At the first gap, the reader asks for the
+ * missing record. If that is removed, the log has holes, and the reader accepts gaps from then on.
+ *
+ * Invariants: yields each record once and in order, whichever server it comes from.
  * Nothing from a new stream is yielded before the reader has checked that the log is still the same
  * (bookmark.ts).
  */
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { backoffMs } from "../../common/random.js";
-import { Bookmark, isReplaced, replacedError } from "../core/loops/bookmark.js";
+import { Bookmark, isReplaced, unseenError } from "../core/loops/bookmark.js";
 import type { ReadMark } from "../core/loops/bookmark.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { trimmedTo } from "../core/errors.js";
@@ -32,7 +35,7 @@ import type { Consistency, From } from "../core/options/read-options.js";
 import type { Deadline } from "../core/retries.js";
 import { dataPath } from "./bindings.js";
 import { asError, silent } from "./errors.js";
-import { linesFrom, markOf } from "./lines.js";
+import { linesFrom, markOf, runsOf } from "./lines.js";
 import type { Lines } from "./lines.js";
 import { HttpCursorRecord, pageStartOf } from "./record.js";
 import type { HttpConsumedRecord } from "./record.js";
@@ -104,6 +107,9 @@ export class HttpConsumer {
   #gaps = 0;
   /** How many silent streams the reader has abandoned since the last record. */
   #left = 0;
+  #hasHoles = false;
+  /** True if the next stream goes to a server of an older release, which refuses `purgeCount`. */
+  #isOlder = false;
 
   constructor(parts: HttpConsumerParts, range: Range) {
     this.#parts = parts;
@@ -123,6 +129,19 @@ export class HttpConsumer {
       yield* this.#fromNext(loop);
     } finally {
       this.#range.limit.stop();
+    }
+  }
+
+  /** A loop must hear of a hole before the next record, because the loop may end in the hole. */
+  *#runs(
+    records: readonly HttpConsumedRecord[],
+    loop: CursorLoop | undefined,
+  ): Generator<Generator<HttpConsumedRecord, void> | number, void> {
+    const isWhole = !this.#hasHoles || this.#range.match !== undefined;
+    for (const run of isWhole ? [records] : runsOf(records)) {
+      const first = run[0]?.offset ?? 0;
+      if (!isWhole && first > this.#next) yield (this.#next = first);
+      yield this.#each(run, loop);
     }
   }
 
@@ -148,6 +167,7 @@ export class HttpConsumer {
       const consistency = isConfirmed ? this.#range.consistency : "local";
       const stream = this.#open(better ?? servers.untried(failed), consistency);
       better = undefined;
+      this.#isOlder = false;
       try {
         better = yield* this.#from(stream, loop);
         if (better === undefined && !this.#range.follow) {
@@ -160,6 +180,10 @@ export class HttpConsumer {
       } catch (error) {
         signal.throwIfAborted();
         if (this.#startsLater(trimmedTo(error))) continue;
+        if (stream.refuses("purgeCount", error)) {
+          [this.#isOlder, better] = [true, stream.server];
+          continue;
+        }
         if (!(error instanceof ProglogError) || !error.retryable) throw error;
         limit.failed(error);
       } finally {
@@ -187,7 +211,7 @@ export class HttpConsumer {
       const { records, next, mark, passed, gapEnd } = taken.lines;
       // The first search found no match there.
       const unseen = passed.find((offset) => offset >= this.#again.from && offset < this.#again.to);
-      if (unseen !== undefined) throw replacedError(unseen);
+      if (unseen !== undefined) throw await unseenError(unseen, this.#markReader(server, signal));
       const isNews = next > this.#next;
       if (isNews && this.#isInDoubt) await this.#check(server, signal);
       if (isNews || gapEnd === undefined) {
@@ -195,7 +219,7 @@ export class HttpConsumer {
         limit.stop();
       }
       if (mark !== undefined) this.#bookmark.note(mark);
-      yield this.#each(records, loop);
+      yield* this.#runs(records, loop);
       if (next > this.#next) yield (this.#next = next);
       if (gapEnd !== undefined) throw this.#gapError(gapEnd);
       if (follow && isNews && this.#bookmark.isFarFrom(next)) {
@@ -248,7 +272,7 @@ export class HttpConsumer {
 
   #open(server: string, consistency: Consistency): HttpStream {
     const { servers, log, clock } = this.#parts;
-    const { signal, follow, match } = this.#range;
+    const { signal, follow, match, purgeCount } = this.#range;
     const bookmark = this.#bookmark;
     const from = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
     this.#again = { from, to: this.#next };
@@ -256,7 +280,8 @@ export class HttpConsumer {
     // A reader may wait long for its first record.
     if (follow && !bookmark.hasMark) bookmark.fetch(this.#next, this.#markReader(server, signal));
     const terms = `follow=${String(follow)}&consistency=${consistency}`;
-    const path = dataPath(log, `from=${from}&${terms}${this.#keyQuery}`);
+    const guard = purgeCount === undefined || this.#isOlder ? "" : `&purgeCount=${purgeCount}`;
+    const path = dataPath(log, `from=${from}&${terms}${guard}${this.#keyQuery}`);
     return new HttpStream({ server, servers, clock, path, openMs: this.#openMs, signal });
   }
 
@@ -281,12 +306,24 @@ export class HttpConsumer {
     try {
       const lines = stream.take();
       if (lines === undefined) return { kind: "end" };
-      return {
-        kind: "records",
-        lines: linesFrom(lines, this.#next, this.#range.match !== undefined),
-      };
+      const isByKey = this.#range.match !== undefined;
+      const sort = (): Lines => linesFrom(lines, this.#next, { isByKey, hasHoles: this.#hasHoles });
+      const sorted = sort();
+      if (sorted.gapEnd === undefined) return { kind: "records", lines: sorted };
+      this.#hasHoles = await this.#isRemoved(stream.server, sorted.next);
+      return { kind: "records", lines: sort() };
     } catch (thrown) {
       throw asError(thrown, null);
+    }
+  }
+
+  /** @throws ProglogError if the server can't tell. */
+  async #isRemoved(server: string, offset: number): Promise<boolean> {
+    try {
+      return (await this.#markReader(server, this.#range.signal)(offset)).isRemoved === true;
+    } catch (error) {
+      if (isThereAfter(error) === undefined) throw error;
+      return false;
     }
   }
 

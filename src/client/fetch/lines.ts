@@ -2,7 +2,8 @@
  * Sorts the lines of a stream over HTTP by what they mean for a reader: new records, records that
  * it has passed, and progress without a record.
  *
- * Invariant: the new records are in order. Unless the stream is by key, they have no gap.
+ * Invariant: the new records are in order. They have no gap, unless the stream is by key or the log
+ * has holes.
  */
 import type { Mark } from "../core/loops/bookmark.js";
 import { progressOf, recordOf } from "./record.js";
@@ -10,11 +11,11 @@ import type { HttpConsumedRecord } from "./record.js";
 
 /** The contents of some lines of a stream. */
 export interface Lines {
-  /** The records that come next. */
+  /** The records that come next, without stubs. */
   readonly records: readonly HttpConsumedRecord[];
   /** Where the reader stands after them. */
   readonly next: number;
-  /** The mark of the last of them. */
+  /** The mark of the last record, which may be a stub. */
   readonly mark: Mark | undefined;
   /** The offsets of records that the reader had passed already. */
   readonly passed: readonly number[];
@@ -22,11 +23,19 @@ export interface Lines {
   readonly gapEnd: number | undefined;
 }
 
+/** Why offsets may be missing from a stream. */
+interface Jumps {
+  readonly isByKey: boolean;
+  readonly hasHoles: boolean;
+}
+
 /** Reads the lines for a reader that stands at `from`. @throws SyntaxError, ProglogError */
-export function linesFrom(lines: readonly string[], from: number, isByKey: boolean): Lines {
+export function linesFrom(lines: readonly string[], from: number, jumps: Jumps): Lines {
+  const { isByKey, hasHoles } = jumps;
   const records: HttpConsumedRecord[] = [];
   const passed: number[] = [];
   let next = from;
+  let last: HttpConsumedRecord | undefined;
   let lastLine = "";
   let gapEnd: number | undefined;
   for (const line of lines) {
@@ -37,7 +46,7 @@ export function linesFrom(lines: readonly string[], from: number, isByKey: boole
       continue;
     }
     const record = recordOf(shown);
-    if (record.offset > next && !isByKey) {
+    if (record.offset > next && !isByKey && !hasHoles) {
       gapEnd = record.offset;
       break;
     }
@@ -45,11 +54,11 @@ export function linesFrom(lines: readonly string[], from: number, isByKey: boole
       passed.push(record.offset);
       continue;
     }
-    records.push(record);
+    if (record.isRemoved !== true) records.push(record);
     next = record.offset + 1;
+    last = record;
     lastLine = line;
   }
-  const last = records.at(-1);
   return { records, next, mark: last && markOf(lastLine, last), passed, gapEnd };
 }
 
@@ -59,7 +68,16 @@ export function linesFrom(lines: readonly string[], from: number, isByKey: boole
  *
  * @throws SyntaxError, ProglogError
  */
-export function markOf(text: string, { offset, timestampMs } = recordOf(JSON.parse(text))): Mark {
+export function markOf(text: string, record = recordOf(JSON.parse(text))): Mark {
+  const { offset, timestampMs, isRemoved } = record;
   const digest = (): string => JSON.stringify((JSON.parse(text) as { message: unknown }).message);
-  return { offset, timestampMs, digest };
+  return { offset, timestampMs, digest, isRemoved };
+}
+
+/** Splits records at the holes between them. */
+export function runsOf(records: readonly HttpConsumedRecord[]): HttpConsumedRecord[][] {
+  const starts = records.flatMap(({ offset }, at) =>
+    records[at - 1]?.offset === offset - 1 ? [] : [at],
+  );
+  return starts.map((start, nth) => records.slice(start, starts[nth + 1]));
 }

@@ -7,6 +7,7 @@ import { withDetails } from "../../common/api/record-details.js";
 import type { RecordDetails, RecordHeader } from "../../common/api/record-details.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
 import { invalid } from "../core/errors.js";
+import { standsForRemoved } from "../core/keys/markers.js";
 import type { AfterLoop } from "../core/options/append-options.js";
 import { heldOf } from "../core/queues/job.js";
 import { noteRead } from "../core/queues/delay.js";
@@ -27,6 +28,8 @@ export interface HttpRecord extends RecordDetails {
   readonly key: string | undefined;
   /** Its headers, or an empty object. */
   readonly headers: Readonly<Record<string, string>>;
+  /** Only from `read`: true if compaction or an erasure has removed the record. It is then empty. */
+  readonly isRemoved?: true;
 }
 
 /**
@@ -120,7 +123,9 @@ export function recordOf(shown: unknown): HttpConsumedRecord {
   const isJson = marks.json === true || (typeof value !== "string" && decode !== bytesOf);
   noteRead(headers);
   const record = { offset, timestampMs: Date.parse(timestamp), message: value, key, headers };
-  return withMethods(withDetails(record, detailsOf(marks)), isJson);
+  const whole = withMethods(withDetails(record, detailsOf(marks)), isJson);
+  // An older gateway passes a stub on without its field `isRemoved`.
+  return standsForRemoved(whole) ? Object.assign(whole, { isRemoved: true as const }) : whole;
 }
 
 /** A record's details in its JSON. */

@@ -10,6 +10,7 @@
  */
 import type { Clock } from "../../common/clock.js";
 import { traceHeaders } from "../../common/traceparent.js";
+import { hasCode } from "../core/errors.js";
 import { linkedAbort } from "../core/linked-abort.js";
 import type { LinkedAbort } from "../core/linked-abort.js";
 import { notOfNode, problemFrom, silent } from "./errors.js";
@@ -31,6 +32,7 @@ function isBlank(text: string): boolean {
 
 export class HttpStream {
   readonly server: string;
+  readonly #path: string;
   readonly #call: LinkedAbort;
   readonly #decoder = new TextDecoder();
   #reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
@@ -43,6 +45,7 @@ export class HttpStream {
 
   constructor(parts: HttpStreamParts) {
     this.server = parts.server;
+    this.#path = parts.path;
     this.#call = linkedAbort(parts.signal);
     const { signal } = this.#call;
     const abort = (): void => this.#finish({ error: signal.reason });
@@ -139,6 +142,12 @@ export class HttpStream {
     if (lines.length > 0) return lines;
     if (this.#end !== undefined && "error" in this.#end) throw this.#end.error;
     return undefined;
+  }
+
+  /** True if the error says that the server doesn't know a parameter of this request. */
+  refuses(parameter: string, error: unknown): boolean {
+    const isNamed = hasCode(error, "invalid-request") && error.fields["field"] === parameter;
+    return isNamed && this.#path.includes(`&${parameter}=`);
   }
 
   /** Aborts the request and releases its body. */

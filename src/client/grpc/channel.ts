@@ -4,8 +4,8 @@
  * There is one channel for each address. A channel connects on its first call.
  */
 import type { Call } from "../../common/api/operations.js";
+import { formatWithHoles } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
-import { formatWithDetails } from "../../common/older-records.js";
 import type { LogRecord } from "../../common/record.js";
 import { LogService as logMethods } from "../../gen/log/v1/log.js";
 import { decodeConsumedBatch, produceBatchMethod } from "../../wire/log-codec.js";
@@ -64,7 +64,7 @@ class NodeChannel implements NodeCalls {
   }
 
   consumeBatches(asked: BatchesRequest): ConsumeBatchesCall {
-    const { offset, consistency, follow, match, log, logName } = asked;
+    const { offset, consistency, follow, match, purgeCount, log, logName } = asked;
     const traceparent = asked.traceparent ?? this.#traceparent?.();
     const { path, requestSerialize } = logMethods.consumeBatches;
     const request = {
@@ -73,7 +73,8 @@ class NodeChannel implements NodeCalls {
       follow,
       log,
       logName,
-      format: formatWithDetails,
+      format: formatWithHoles,
+      purgeCount: purgeCount === undefined ? undefined : BigInt(purgeCount),
       ...match,
     };
     const call = this.#readers.start((client, metadata) => {

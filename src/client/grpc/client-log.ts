@@ -5,8 +5,9 @@
  * and closes these shared parts. Each log has its own producers, so a slow append to one log
  * doesn't delay the others.
  */
+import { endOffsetOf } from "../../common/api/gapped-batch.js";
 import { needsIndex } from "../../common/api/keys.js";
-import { logRecordOf } from "../../common/record.js";
+import { isHole, logRecordOf } from "../../common/record.js";
 import type { LogRecord } from "../../common/record.js";
 import type { SharedBuffer } from "../core/buffer/shared-buffer.js";
 import type { CursorLoop } from "../core/cursors/cursor-loop.js";
@@ -269,8 +270,13 @@ export class ClientLog extends LogBase<ConsumedRecord, CursorRecord, StreamValue
       loop === undefined ? new ConsumedRecord(record) : new CursorRecord(record, loop);
     if (needsIndex(range.match)) await this.#parts.keys?.pass(range);
     const match = range.match && ({ ...range.match, gaps: true } as const);
+    let stubCount = 0;
+    const onStub = (): void => void (stubCount += 1);
     for await (const batch of new RangeReader(this.#reads, { ...range, match }).batches()) {
-      yield batch.count === 0 ? batch.offset : ownRecords(batch, make, range.signal);
+      const hasRecords = batch.count > 0 && !isHole(batch);
+      const countBefore = stubCount;
+      if (hasRecords) yield ownRecords(batch, make, range.signal, onStub);
+      if (!hasRecords || stubCount > countBefore) yield endOffsetOf(batch);
     }
   }
 

@@ -7,6 +7,7 @@
  */
 import { withDetails } from "../../common/api/record-details.js";
 import type { RecordHeader } from "../../common/api/record-details.js";
+import { isStub } from "../../common/api/removal.js";
 import type { LogRecord, NewContent } from "../../common/record.js";
 import { checkRecord, JsonValue } from "../core/options/record-input.js";
 import type { RecordInput, RecordValue } from "../core/options/record-input.js";
@@ -79,6 +80,8 @@ export class ConsumedRecord {
   readonly value: Buffer;
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
+  /** Only from `read`: true if compaction or an erasure has removed the record. It is then empty. */
+  declare readonly isRemoved?: true;
   /** From a Kafka producer: its key, if that isn't UTF-8. */
   declare readonly keyBytes?: Uint8Array;
   /** From a Kafka producer: all its headers in order, if a name repeats or a value isn't text. */
@@ -96,6 +99,7 @@ export class ConsumedRecord {
     if (record.headers !== undefined) noteRead(record.headers);
     this.value = record.value;
     this.isJson = record.json === true;
+    if (isStub(record)) this.isRemoved = true;
     withDetails(this, record);
   }
 

@@ -3,7 +3,7 @@
  * them, decides, and appends only if nobody else has appended in the meantime.
  *
  * Invariant: when `update` appends something, `decide` has seen exactly the earlier records of the
- * key.
+ * key. An erasure's tombstone, and the records before it, count as never written.
  */
 import { sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
@@ -19,7 +19,10 @@ import type { IfUnchanged, KeyOptions } from "../options/key-options.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { checkTimeout } from "../options/read-options.js";
 import type { RecordInput } from "../options/record-input.js";
+import type { JobRecords } from "../queues/worker.js";
 import type { KeyLock } from "./key-lock.js";
+import { erasesKey } from "./markers.js";
+import type { Markable } from "./markers.js";
 
 /** The records of a key, and the offset of the newest one. */
 export interface KeyState<Item> {
@@ -84,9 +87,13 @@ export interface KeyAppends<Value, Terms extends KeyTerms> {
 
 /** The parts of the log that a key's stream uses. */
 export interface KeyStreamParts<Item, Value, Terms extends KeyTerms> {
-  /** @param last If given, the loop may leave out all but this many of the newest records. */
+  /**
+   * Yields untyped records, with the tombstones of erasures.
+   *
+   * @param last If given, the loop may leave out all but this many of the newest records.
+   */
   readonly consume: (options: KeyOptions & KeyReadOptions, last?: number) => AsyncIterable<Item>;
-  readonly transport: KeyAppends<Value, Terms>;
+  readonly transport: KeyAppends<Value, Terms> & Pick<JobRecords, "addData">;
   /** Shared by all streams of the log. */
   readonly keyLock: KeyLock;
   readonly calls: Calls;
@@ -120,7 +127,7 @@ export interface KeyTerms {
 }
 
 /** The fields of a record that a key's stream needs. */
-interface Placed {
+interface Placed extends Markable {
   readonly offset: number;
   readonly timestampMs?: number;
 }
@@ -169,8 +176,11 @@ export class KeyStream<Item extends Placed, Value, Terms extends KeyTerms> {
       const records: Item[] = [];
       try {
         for await (const record of this.#parts.consume({ ...options, key: this.key }, last)) {
-          records.push(record);
+          if (erasesKey(record)) records.length = 0;
+          else records.push(record);
         }
+        // An invalid value doesn't matter if it is erased.
+        for (const record of records) this.#parts.transport.addData?.(record as never);
         return records;
       } catch (error) {
         // Retention has overtaken the read. Deleted records count as never written, so start again.

@@ -1,14 +1,21 @@
 /**
  * The newest record of each key of a log, in memory, kept current by a loop that follows the log.
  *
- * Invariant: a table never serves old records without a word. Once its loop has failed, reading the
- * table throws the loop's error.
+ * A table that lags can miss a tombstone, because tombstones are removed after some time. The nodes
+ * then end its loop with `tombstones-purged`, and the table loads the log again.
+ *
+ * Invariants: a table never serves old records without a word. Once its loop has failed, reading
+ * the table throws the loop's error. It never serves a state that is only partly loaded.
  */
-import { callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
+import { Breaks, callSafely, Listeners, nextTurn, printError } from "../../../common/callbacks.js";
+import { sleep } from "../../../common/clock.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
+import { backoffMs } from "../../../common/random.js";
+import type { Random } from "../../../common/random.js";
 import type { CallOptions } from "../calls.js";
-import { invalid, isClosing } from "../errors.js";
+import { hasCode, invalid, isClosing, trimmedTo } from "../errors.js";
+import type { Removals } from "../log-lookup.js";
 import { refuseUnknownOptions } from "../options/known-options.js";
 import { onAbort } from "../on-abort.js";
 import { checkOffset } from "../options/read-options.js";
@@ -36,10 +43,11 @@ export interface Keyed {
 export interface TableParts<Row> {
   /** Creates the log if that is allowed, and says where it ends. */
   readonly endOffset: (options: CallOptions) => Promise<number>;
-  /** @param onProgress Hears that no further record before an offset has the table's prefix. */
+  readonly describe: (options: CallOptions) => Promise<Removals>;
+  /** `onProgress` hears that the loop has no further record before an offset. */
   readonly consume: (
     options: ConsumeOptions,
-    onProgress?: (offset: number) => void,
+    own: { readonly purgeCount: number; readonly onProgress?: (offset: number) => void },
   ) => AsyncGenerator<Keyed, void, undefined>;
   /** Runs a call that the program awaits. */
   readonly run: (options: CallOptions, steps: (limits: Deadline) => Promise<void>) => Promise<void>;
@@ -49,7 +57,24 @@ export interface TableParts<Row> {
    */
   readonly rowOf: (record: never) => (() => Row) | undefined;
   readonly clock: Clock;
+  readonly random: Random;
 }
+
+/** The result of reading the whole log. */
+interface Loaded<Row> {
+  readonly rows: Map<string, () => Row>;
+  /** The keys whose records the table hasn't applied yet. Empty for the first load. */
+  readonly changed: Set<string>;
+  /** The offset at which to follow the log. */
+  readonly next: number;
+  readonly purgeCount: number;
+}
+
+/** A table gives up if tombstones are removed in front of it during so many loads in a row. */
+const loadsMax = 20;
+/** How often a load of a compacted log goes on to the new end. Each round is shorter. */
+const roundsMax = 4;
+const backoff = { baseMs: 50, maxMs: 2000 };
 
 /**
  * How long listeners may run before timers and I/O get a turn. Waits for records don't count, so
@@ -60,7 +85,8 @@ const busyMsMax = 20;
 /** The newest record of each key, kept current. `await log.table()` returns one. */
 export class Table<Row> {
   readonly #parts: TableParts<Row>;
-  readonly #rows = new Map<string, () => Row>();
+  readonly #keyPrefix: string | undefined;
+  #rows = new Map<string, () => Row>();
   readonly #listeners = new Listeners<[key: string, record: Row | undefined]>((error) => {
     if (this.#onError === undefined) printError("a table's listener", error);
     else this.#report(error);
@@ -70,13 +96,17 @@ export class Table<Row> {
   #following: Promise<void> | undefined;
   /** The table has applied every record below this offset. */
   #next = 0;
+  #isCompacted = false;
+  /** Covers the records that compaction may have replaced with ones that are still to come. */
+  #skipped: { readonly from: number; readonly to: number } | undefined;
   #hasEnded = false;
   /** The calls of `waitFor`. Each is called when the table gets further, or ends. */
   readonly #waiting = new Set<() => void>();
   #failure: { readonly error: unknown } | undefined;
 
-  private constructor(parts: TableParts<Row>) {
+  private constructor(parts: TableParts<Row>, keyPrefix: string | undefined) {
     this.#parts = parts;
+    this.#keyPrefix = keyPrefix;
   }
 
   /** Resolves when the table has every record that was acknowledged before the call. */
@@ -84,16 +114,57 @@ export class Table<Row> {
     refuseUnknownOptions(options, ["keyPrefix", "onError", "signal", "timeoutMs"]);
     const { keyPrefix, onError, ...limits } = options;
     if (onError !== undefined) checkFunction(onError, "Option onError");
-    const table = new Table(parts);
-    let from = await parts.endOffset(limits);
-    for await (const record of parts.consume({ keyPrefix, ...limits })) {
-      table.#take(record);
-      from = Math.max(from, record.offset + 1);
-    }
-    table.#next = from;
+    const table = new Table(parts, keyPrefix);
+    const { rows, next, purgeCount } = await table.#load(limits, Infinity);
+    table.#rows = rows;
+    table.#next = next;
     table.#onError = onError;
-    table.#following = table.#follow({ keyPrefix, from, follow: true });
+    table.#following = table.#follow(purgeCount);
     return table;
+  }
+
+  /** @param newsFrom Records from this offset on count as changes. */
+  async #load(limits: CallOptions, newsFrom: number): Promise<Loaded<Row>> {
+    const { clock, random, run } = this.#parts;
+    for (let tries = 1; ; tries += 1) {
+      try {
+        return await this.#loadOnce(limits, newsFrom);
+      } catch (error) {
+        if (!hasCode(error, "tombstones-purged") || tries === loadsMax) throw error;
+      }
+      await run(limits, async ({ signal }) =>
+        sleep(clock, backoffMs(random, tries, backoff), signal),
+      );
+    }
+  }
+
+  async #loadOnce(limits: CallOptions, newsFrom: number): Promise<Loaded<Row>> {
+    const parts = this.#parts;
+    const [rows, changed] = [new Map<string, () => Row>(), new Set<string>()];
+    let next = await parts.endOffset(limits);
+    const { compact = false, purgeCount = 0 } = await parts.describe(limits);
+    this.#isCompacted = compact;
+    const read = async (from?: number): Promise<number> => {
+      const range = { keyPrefix: this.#keyPrefix, from, ...limits };
+      let count = 0;
+      for await (const record of parts.consume(range, { purgeCount })) {
+        const { key, offset } = record;
+        count += 1;
+        next = Math.max(next, offset + 1);
+        if (key === undefined) continue;
+        this.#put(rows, key, record);
+        if (offset >= newsFrom) changed.add(key);
+      }
+      return count;
+    };
+    await read();
+    // During the read, compaction may have removed a record in favour of one beyond the read's end.
+    for (let round = 0; compact && round < roundsMax; round += 1) {
+      const from = next;
+      next = Math.max(next, await parts.endOffset(limits));
+      if (next === from || (await read(from)) === next - from) break;
+    }
+    return { rows, changed, next, purgeCount };
   }
 
   /** Number of keys. @throws the error that has stopped the table. */
@@ -135,30 +206,53 @@ export class Table<Row> {
    */
   async waitFor(offset: number, options: CallOptions = {}): Promise<void> {
     checkOffset(offset);
-    const { clock, run } = this.#parts;
-    await run(options, async ({ signal, deadlineMs }) => {
-      await new Promise<void>((resolve) => {
-        const end = (): void => {
-          this.#waiting.delete(look);
-          timer.cancel();
-          forget();
-          resolve();
-        };
-        const look = (): void => {
-          if (offset < this.#next || this.#hasEnded) end();
-        };
-        const timer = clock.setTimer(deadlineMs - clock.now(), end);
-        const forget = onAbort(signal, end);
-        this.#waiting.add(look);
-        look();
-      });
-      signal.throwIfAborted();
+    const { clock, run, endOffset } = this.#parts;
+    let last = offset;
+    await run(options, async (limits) => {
+      await this.#until(offset, limits);
+      const skipped = this.#skipped;
+      if (skipped === undefined || offset < skipped.from || offset >= skipped.to) return;
+      if (this.#hasEnded) return;
+      // If compaction has removed the record, the table needs the one that has replaced it.
+      const timeoutMs = Math.max(1, limits.deadlineMs - clock.now());
+      last = Math.max(offset, (await endOffset({ signal: limits.signal, timeoutMs })) - 1);
+      await this.#until(last, limits);
+      if (this.#skipped === skipped && last < this.#next) this.#skipped = undefined;
     });
     if (this.#failure !== undefined) throw this.#failure.error;
-    if (offset < this.#next) return;
+    if (last < this.#next) return;
     const why = this.#hasEnded ? "The table is closed" : "The time is over";
-    const detail = `${why}, and the table hasn't reached offset ${offset}.`;
+    const detail = `${why}, and the table hasn't reached offset ${last}.`;
     throw new ProglogError("unavailable", detail, { outcome: null });
+  }
+
+  /** Waits until the table has passed an offset or has ended, or the time is over. */
+  async #until(offset: number, { signal, deadlineMs }: Deadline): Promise<void> {
+    const { clock } = this.#parts;
+    await new Promise<void>((resolve) => {
+      const end = (): void => {
+        this.#waiting.delete(look);
+        timer.cancel();
+        forget();
+        resolve();
+      };
+      const look = (): void => {
+        if (offset < this.#next || this.#hasEnded) end();
+      };
+      const timer = clock.setTimer(Math.max(0, deadlineMs - clock.now()), end);
+      const forget = onAbort(signal, end);
+      this.#waiting.add(look);
+      look();
+    });
+    signal.throwIfAborted();
+  }
+
+  /** Passes offsets without their records. */
+  #skipTo(to: number): void {
+    if (this.#isCompacted && to > this.#next) {
+      this.#skipped = { from: this.#skipped?.from ?? this.#next, to };
+    }
+    this.#reach(to);
   }
 
   #reach(next: number): void {
@@ -177,24 +271,16 @@ export class Table<Row> {
     return this.#rows;
   }
 
-  async #follow(range: ConsumeOptions): Promise<void> {
-    const { signal } = this.#closing;
-    const { clock } = this.#parts;
-    let busyMs = 0;
+  async #follow(firstCount: number): Promise<void> {
     try {
-      for await (const record of this.#parts.consume({ ...range, signal }, (next) =>
-        this.#reach(next),
-      )) {
-        const startMs = clock.now();
-        this.#take(record);
-        this.#reach(record.offset + 1);
-        busyMs += clock.now() - startMs;
-        if (busyMs < busyMsMax) continue;
-        busyMs = 0;
-        await nextTurn(clock);
+      let purgeCount = firstCount;
+      while (await this.#followUntilPurged(purgeCount)) {
+        const loaded = await this.#loadAgain();
+        await this.#replace(loaded);
+        ({ purgeCount } = loaded);
       }
     } catch (error) {
-      if (signal.aborted || isClosing(error)) return;
+      if (this.#closing.signal.aborted || isClosing(error)) return;
       this.#failure = { error };
       this.#report(error);
     } finally {
@@ -203,17 +289,73 @@ export class Table<Row> {
     }
   }
 
-  #take(record: Keyed): void {
-    const { key } = record;
-    if (key === undefined) return;
+  /** @returns True if the table may have missed a tombstone. */
+  async #followUntilPurged(purgeCount: number): Promise<boolean> {
+    const { signal } = this.#closing;
+    const { clock, consume } = this.#parts;
+    const range = { keyPrefix: this.#keyPrefix, from: this.#next, follow: true, signal };
+    const onProgress = (next: number): void => this.#skipTo(next);
+    let busyMs = 0;
+    try {
+      for await (const record of consume(range, { purgeCount, onProgress })) {
+        const startMs = clock.now();
+        const { key } = record;
+        if (key !== undefined && this.#put(this.#rows, key, record)) this.#tell(key);
+        this.#reach(record.offset + 1);
+        busyMs += clock.now() - startMs;
+        if (busyMs < busyMsMax) continue;
+        busyMs = 0;
+        await nextTurn(clock);
+      }
+      return false;
+    } catch (error) {
+      if (hasCode(error, "tombstones-purged")) return true;
+      throw error;
+    }
+  }
+
+  /** Waits out an outage, as the loop that follows does. */
+  async #loadAgain(): Promise<Loaded<Row>> {
+    const { signal } = this.#closing;
+    const { clock, random } = this.#parts;
+    for (let tries = 1; ; tries += 1) {
+      try {
+        return await this.#load({ signal }, this.#next);
+      } catch (error) {
+        const isPassing = error instanceof ProglogError && error.retryable;
+        if (!isPassing && trimmedTo(error) === 0) throw error;
+      }
+      await sleep(clock, backoffMs(random, tries, backoff), signal);
+    }
+  }
+
+  /** Takes all new rows at once, and then tells the listeners the differences. */
+  async #replace({ rows, changed, next }: Loaded<Row>): Promise<void> {
+    const old = this.#rows;
+    const breaks = new Breaks(this.#parts.clock);
+    this.#rows = rows;
+    const removed = [...old.keys()].filter((key) => !rows.has(key));
+    for (const key of [...removed, ...[...changed].filter((one) => rows.has(one))]) {
+      this.#closing.signal.throwIfAborted();
+      this.#tell(key);
+      const pause = breaks.take();
+      if (pause !== undefined) await pause;
+    }
+    this.#reach(next);
+  }
+
+  /** Applies a record. @returns False if it removes a key that isn't there. */
+  #put(rows: Map<string, () => Row>, key: string, record: Keyed): boolean {
     // The records and `rowOf` come from one transport, and only it knows their type.
     const row = this.#parts.rowOf(record as never);
-    if (row !== undefined) this.#rows.set(key, row);
-    else if (!this.#rows.delete(key)) return;
-    // An invalid value doesn't matter if a later record replaces it before the table is open.
-    if (this.#following === undefined) return;
+    if (row === undefined) return rows.delete(key);
+    rows.set(key, row);
+    return true;
+  }
+
+  #tell(key: string): void {
     try {
-      this.#listeners.tell(key, row?.());
+      this.#listeners.tell(key, this.#rows.get(key)?.());
     } catch (error) {
       this.#report(error);
     }

@@ -7,6 +7,8 @@
  *
  * A reader by key passes offsets without getting their records. So it continues right after its
  * mark, not where it stands. A match among the offsets that it has passed shows the change.
+ *
+ * Compaction or an erasure can remove a mark. Its stub only shows that the log reaches that far.
  */
 import { ProglogError } from "../../../common/errors.js";
 import { hasCode } from "../errors.js";
@@ -17,6 +19,7 @@ export interface Mark {
   readonly timestampMs: number;
   /** Stands for the value. Timestamps aren't enough: they stand still after a clock was ahead. */
   readonly digest?: () => string | number;
+  readonly isRemoved?: true | undefined;
 }
 
 /** Reads a record. If the server doesn't have it, the leader must confirm that. */
@@ -32,6 +35,8 @@ const passedMax = 10_000;
 
 export class Bookmark {
   #mark: Mark | undefined;
+  /** A stub after the mark. It proves less, so it doesn't replace the mark. */
+  #stub: Mark | undefined;
   /** The offset after the mark, or where the reader began. */
   #resumeAt: number | undefined;
   /** The log has no records before this offset. */
@@ -39,7 +44,7 @@ export class Bookmark {
   #isFetching = false;
 
   get hasMark(): boolean {
-    return this.#mark !== undefined;
+    return (this.#stub ?? this.#mark) !== undefined;
   }
 
   /** Notes where a reader begins, unless an earlier reader has used this bookmark. */
@@ -49,8 +54,9 @@ export class Bookmark {
 
   /** Notes a record of the log that the reader has reached. */
   note(mark: Mark): void {
-    if (mark.offset < (this.#mark?.offset ?? 0)) return;
-    this.#mark = mark;
+    if (mark.offset < ((this.#stub ?? this.#mark)?.offset ?? 0)) return;
+    if (mark.isRemoved === true) this.#stub = mark;
+    else [this.#mark, this.#stub] = [mark, undefined];
     this.#resumeAt = Math.max(this.#resumeAt ?? 0, mark.offset + 1);
   }
 
@@ -82,12 +88,14 @@ export class Bookmark {
 
   /** Checks that the log still has the mark. @throws the errors of `checkMark`. */
   async check(read: ReadMark): Promise<void> {
-    if (this.#mark !== undefined) await checkMark(this.#mark, read);
+    for (const mark of [this.#mark, this.#stub])
+      if (mark !== undefined) await checkMark(mark, read);
   }
 }
 
 /**
- * Checks that the log still has a record. A trimmed or damaged one proves nothing, and passes.
+ * Checks that the log still has a record. A trimmed, removed or damaged one proves nothing, and
+ * passes.
  *
  * @throws ProglogError for which `isReplaced` is true, if the log doesn't have it; what `read`
  *   throws, if that is unknown.
@@ -100,8 +108,25 @@ export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
     if (hasCode(error, "offset-trimmed") || hasCode(error, "data-damaged")) return;
     throw hasCode(error, "offset-out-of-range") ? replacedError(mark.offset, error) : error;
   }
+  if (found.isRemoved === true || mark.isRemoved === true) return;
   const isSame = found.timestampMs === mark.timestampMs && found.digest?.() === mark.digest?.();
   if (!isSame) throw replacedError(mark.offset);
+}
+
+/**
+ * The error for a match at an offset that a reader by key has passed without one. Either the log
+ * was replaced, or this server is behind and still had a record that is removed.
+ *
+ * @throws what `read` throws.
+ */
+export async function unseenError(offset: number, read: ReadMark): Promise<ProglogError> {
+  // The leader must confirm that this record is missing, so the server catches up.
+  await read(Number.MAX_SAFE_INTEGER).catch((error: unknown) => {
+    if (!hasCode(error, "offset-out-of-range")) throw error;
+  });
+  if ((await read(offset)).isRemoved !== true) return replacedError(offset);
+  const detail = `The server sent the record ${offset}, which is removed.`;
+  return new ProglogError("unavailable", detail, { outcome: null });
 }
 
 /**
@@ -109,7 +134,7 @@ export async function checkMark(mark: Mark, read: ReadMark): Promise<void> {
  *
  * @param miss The answer that there is no record at this offset.
  */
-export function replacedError(replacedOffset: number, miss?: ProglogError): ProglogError {
+function replacedError(replacedOffset: number, miss?: ProglogError): ProglogError {
   const what = miss === undefined ? "has a different record there now" : "ends before it now";
   const detail =
     `This reader has passed offset ${replacedOffset}, but the log ${what}: it is another log, ` +

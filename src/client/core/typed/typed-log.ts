@@ -2,11 +2,15 @@
  * A view of a log whose values have a type. Appends take values and store JSON, and records have
  * `data`. Everything else is the log's own: its producers, its order of appends, and its cursors.
  *
- * Invariant: a loop never passes a record whose value is invalid. It ends there with an error.
+ * Invariant: a loop never passes a record whose value is invalid. It ends there with an error. The
+ * tombstone of an erasure has no value, so a loop passes over it.
  */
+import { ProglogError } from "../../../common/errors.js";
 import { invalid } from "../errors.js";
 import { failAppend } from "../keys/key-stream.js";
 import type { KeyTerms } from "../keys/key-stream.js";
+import { erasesKey, standsForRemoved } from "../keys/markers.js";
+import type { Markable } from "../keys/markers.js";
 import type { Keyed } from "../keys/table.js";
 import { LogBase, partsOf } from "../log-base.js";
 import type { RecordTransport } from "../log-base.js";
@@ -27,7 +31,7 @@ export interface TypedInput<Data> extends Omit<RecordInput, "value"> {
 
 /** The types that differ between the two clients. */
 export interface Kinds {
-  readonly item: Keyed & { json(): unknown };
+  readonly item: Keyed & Markable & { json(): unknown };
   readonly cursorItem: Keyed & { json(): unknown };
   readonly streamTerms: KeyTerms;
   readonly produceOptions: KeyTerms;
@@ -114,7 +118,9 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
   values: Values<Input, Output>,
 ): RecordTransport<WithData<Item, Output>, Input, Terms> {
   const withData = (record: Item): WithData<Item, Output> =>
-    Object.assign(record, { data: values.decode(record) });
+    standsForRemoved(record) || erasesKey(record)
+      ? withoutData(record)
+      : Object.assign(record, { data: values.decode(record) });
   return {
     ...plain,
     untyped: plain.untyped ?? plain,
@@ -122,18 +128,9 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
     inputOf: (data) => ({ value: values.encode(data) }),
     read: async (...asked) => withData(await plain.read(...asked)),
     async *records(...asked) {
-      let failure: { readonly error: unknown } | undefined;
-      // A group must never throw, so it ends early, and the loop throws.
-      const each = function* (items: Iterable<Item>): Generator<WithData<Item, Output>, void> {
-        try {
-          for (const item of items) yield withData(item);
-        } catch (error) {
-          failure = { error };
-        }
-      };
       for await (const items of plain.records(...asked)) {
-        yield typeof items === "number" ? items : each(items);
-        if (failure !== undefined) throw failure.error;
+        if (typeof items === "number") yield items;
+        else yield* typedGroups(items, withData);
       }
     },
     rowOf: (record) => {
@@ -142,4 +139,43 @@ function typed<Item extends Kinds["item"], Input, Output, Terms extends KeyTerms
       return row && (() => (made ??= withData(row())));
     },
   };
+}
+
+/** Yields a group with data, and splits it at the tombstones of erasures, which become progress. */
+function* typedGroups<Item extends Kinds["item"], Typed>(
+  items: Iterator<Item, void>,
+  withData: (record: Item) => Typed,
+): Generator<Generator<Typed, void> | number, void> {
+  const stops: ({ readonly next: number } | { readonly error: unknown })[] = [];
+  // A group must never throw, so it ends early, and the loop throws.
+  const each = function* (): Generator<Typed, void> {
+    try {
+      for (let item = items.next(); item.done !== true; item = items.next()) {
+        if (erasesKey(item.value)) return void stops.push({ next: item.value.offset + 1 });
+        yield withData(item.value);
+      }
+    } catch (error) {
+      stops.push({ error });
+    }
+  };
+  for (;;) {
+    yield each();
+    const stop = stops.pop();
+    if (stop === undefined) return;
+    if ("error" in stop) throw stop.error;
+    yield stop.next;
+  }
+}
+
+/** A single read returns such a record. No schema fits it, so only the use of `data` fails. */
+function withoutData<Item extends Keyed>(record: Item): WithData<Item, never> {
+  const { offset } = record;
+  const get = (): never => {
+    const detail = `Offset ${offset} has no value: it is removed, or the tombstone of an erasure.`;
+    throw new ProglogError("invalid-value", detail, { outcome: null, fields: { offset } });
+  };
+  return Object.defineProperty(record, "data", { get, configurable: true }) as WithData<
+    Item,
+    never
+  >;
 }

@@ -9,7 +9,7 @@ import type { RecordMatch } from "../../../common/api/keys.js";
 import { olderServerError } from "../../../common/api/older-servers.js";
 import { hasOnlyMatches } from "../../../common/api/record-match.js";
 import { ProglogError } from "../../../common/errors.js";
-import { countStoredRecords } from "../../../common/record.js";
+import { countStoredRecords, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
 import { fromServiceError } from "../../../wire/call-errors.js";
 import type { BatchesRequest, ConsumeBatchesCall, RecordCalls } from "../node-calls.js";
@@ -87,6 +87,7 @@ export class BatchReader {
 }
 
 function faultOf(batch: RecordBatch, match: RecordMatch | undefined): ProglogError | undefined {
+  if (isHole(batch) && match === undefined && hasSoundDeltas(batch)) return undefined;
   if (!isSound(batch, match === undefined ? 1 : 0)) {
     return new ProglogError("internal", "The node sent a malformed batch.");
   }

@@ -10,6 +10,7 @@
 import { markAsUntransferable } from "node:worker_threads";
 
 import { deltaOf } from "../../../common/api/gapped-batch.js";
+import { isStub } from "../../../common/api/removal.js";
 import { decodeFrom, nextRecordPosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 
@@ -18,14 +19,16 @@ const ownBytesMin = Buffer.poolSize >>> 1;
 
 /**
  * Decodes the records of a batch one by one, so that a program can't empty one value by
- * transferring another. Ends early if the signal aborts.
+ * transferring another. Leaves out stubs. Ends early if the signal aborts.
  *
  * @param make Turns a record into what the program gets.
+ * @param onStub Called for each stub.
  */
 export function* ownRecords<T>(
   batch: RecordBatch,
   make: (record: LogRecord) => T,
   signal: AbortSignal,
+  onStub: () => void,
 ): Generator<T, void, undefined> {
   const isShared = batch.count > 1;
   if (isShared) markAsUntransferable(batch.records.buffer);
@@ -33,7 +36,8 @@ export function* ownRecords<T>(
   for (let ordinal = 0; ordinal < batch.count && !signal.aborted; ordinal += 1) {
     const record = decodeFrom(batch, deltaOf(batch, ordinal), at);
     const isOwn = isShared && record.value.length >= ownBytesMin;
-    yield make(isOwn ? { ...record, value: Buffer.from(record.value) } : record);
+    if (isStub(record)) onStub();
+    else yield make(isOwn ? { ...record, value: Buffer.from(record.value) } : record);
     at = nextRecordPosition(batch.records, at);
   }
 }

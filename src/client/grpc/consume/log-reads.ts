@@ -61,7 +61,7 @@ const askMs = 1000;
 /** Errors that a retry can't fix, whether at another node or later. */
 const finalCodes: ReadonlySet<string> = new Set([
   ...["invalid-request", "offset-trimmed", "offset-out-of-range", "unknown-log", "keys-not-kept"],
-  ...["unauthenticated", "permission-denied"],
+  ...["unauthenticated", "permission-denied", "tombstones-purged"],
 ]);
 const offsetMax = Number.MAX_SAFE_INTEGER;
 
@@ -141,7 +141,7 @@ export class LogReads {
 
   /**
    * Finds the first record with this timestamp or a later one. Timestamps never decrease, so a
-   * binary search finds it.
+   * binary search finds it. The result may be a removed record in front of it.
    *
    * @param end The end of the log, which is the result if no record is that new.
    */

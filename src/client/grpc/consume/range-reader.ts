@@ -6,6 +6,8 @@
  * gateway, it gives up after some time (`patienceMs`). Without `follow`, it has a time limit, and
  * stops at `to`, or when a node has confirmed that the log has no more records.
  *
+ * Removed records come as holes (common/holes.ts), or as stubs.
+ *
  * With `match`, the nodes send only the records that match. A batch without records then only says
  * that there are no matches before its offset.
  *
@@ -19,9 +21,9 @@ import { setRoutineTimer, sleep } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { ErrorCode } from "../../../common/errors.js";
 import { backoffMs } from "../../../common/random.js";
-import { cutOut } from "../../../common/record.js";
+import { cutOut, isHole } from "../../../common/record.js";
 import type { RecordBatch } from "../../../common/record.js";
-import { Bookmark, isReplaced, replacedError } from "../../core/loops/bookmark.js";
+import { Bookmark, isReplaced, unseenError } from "../../core/loops/bookmark.js";
 import type { ReadMark } from "../../core/loops/bookmark.js";
 import { trimmedTo } from "../../core/errors.js";
 import { RecordFinder } from "../../core/find-record.js";
@@ -118,6 +120,9 @@ export class RangeReader {
           if (batch === undefined) break;
           if (this.#isInDoubt && endOffsetOf(batch) > this.#next)
             await this.#check(address, signal);
+          const unseen = this.#unseenIn(batch);
+          if (unseen !== undefined)
+            throw await unseenError(unseen, this.#markReader(address, signal));
           this.#checkPlace(batch, address);
           const part = this.#partOf(batch);
           if (part === undefined) continue;
@@ -142,7 +147,7 @@ export class RangeReader {
   }
 
   #open(address: string): BatchReader {
-    const { signal, follow, consistency, traceparent } = this.#request;
+    const { signal, follow, consistency, purgeCount, traceparent } = this.#request;
     const { channels, gateway } = this.#reads.parts;
     const bookmark = this.#bookmark;
     const match = this.#isUntouched ? this.#request.match : resumed(this.#request.match);
@@ -153,13 +158,14 @@ export class RangeReader {
     if (follow && !bookmark.hasMark && gateway === undefined) {
       bookmark.fetch(this.#next, this.#markReader(address, signal));
     }
-    const request = { offset, follow, match, consistency, traceparent };
+    const request = { offset, follow, match, consistency, purgeCount, traceparent };
     return new BatchReader(channels.to(address), request);
   }
 
   /** Call this before the program gets the batch, because it may change the bytes. */
   #remember(batch: RecordBatch, address: string): void {
     const { follow, signal } = this.#request;
+    if (isHole(batch)) return;
     if (batch.count > 0) this.#bookmark.note(lastMarkOf(batch));
     else if (follow && this.#bookmark.isFarFrom(this.#next)) {
       this.#bookmark.fetch(this.#next, this.#markReader(address, signal));
@@ -309,10 +315,13 @@ export class RangeReader {
     });
   }
 
-  #checkPlace(batch: GappedBatch, address: string): void {
+  /** Returns the offset of a match that the first search didn't find. */
+  #unseenIn(batch: GappedBatch): number | undefined {
     const first = Math.max(batch.offset, this.#again.from);
-    // The first search found no match there.
-    if (first < Math.min(this.#again.to, endOffsetOf(batch))) throw replacedError(first);
+    return first < Math.min(this.#again.to, endOffsetOf(batch)) ? first : undefined;
+  }
+
+  #checkPlace(batch: GappedBatch, address: string): void {
     if (batch.offsetDeltas !== undefined && batch.offset < this.#next) {
       const detail = `The node at ${address} sent records before ${String(this.#next)} again.`;
       throw new ProglogError("internal", detail, { outcome: null });

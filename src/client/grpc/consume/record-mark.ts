@@ -6,18 +6,22 @@
 import { crc32 } from "node:zlib";
 
 import { deltaOf } from "../../../common/api/gapped-batch.js";
-import { nextRecordPosition, valuePosition } from "../../../common/record.js";
+import { isStub } from "../../../common/api/removal.js";
+import { decodeFrom, nextRecordPosition, valuePosition } from "../../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../../common/record.js";
 import type { Mark } from "../../core/loops/bookmark.js";
 
 /** The mark of a record. */
-export function markOf(record: Pick<LogRecord, "offset" | "timestampMs" | "value">): Mark {
+export function markOf(
+  record: Pick<LogRecord, "offset" | "timestampMs" | "value" | "headers">,
+): Mark {
   const { offset, timestampMs, value } = record;
+  if (isStub(record)) return { offset, timestampMs, isRemoved: true };
   const digest = crc32(value);
   return { offset, timestampMs, digest: () => digest };
 }
 
-/** The mark of the last record of a batch that isn't empty. Its headers aren't decoded. */
+/** The mark of a batch's last record. Its headers are decoded only if it may be a stub. */
 export function lastMarkOf(batch: RecordBatch): Mark {
   const { records, timestampMs } = batch;
   const last = batch.count - 1;
@@ -25,5 +29,6 @@ export function lastMarkOf(batch: RecordBatch): Mark {
   for (let ordinal = 0; ordinal < last; ordinal += 1) at = nextRecordPosition(records, at);
   const end = nextRecordPosition(records, at);
   const value = records.subarray(valuePosition(records, at, end), end);
+  if (value.length === 0) return markOf(decodeFrom(batch, deltaOf(batch, last), at));
   return markOf({ offset: batch.offset + deltaOf(batch, last), timestampMs, value });
 }

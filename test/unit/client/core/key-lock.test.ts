@@ -71,8 +71,9 @@ test("an update waits for at most a second for one that hangs, and not past its 
 
 test("updates of a key follow each other without a pause, even after one that failed", async () => {
   const { clock, keyTurns } = start();
-  const records: { readonly offset: number }[] = [];
-  const stream = new KeyStream<{ readonly offset: number }, number, object>("a", {
+  const recordAt = (offset: number) => ({ offset, headers: {}, text: () => "" });
+  const records: ReturnType<typeof recordAt>[] = [];
+  const stream = new KeyStream<(typeof records)[number], number, object>("a", {
     keyLock: keyTurns,
     calls: callsOf(clock, {}),
     async *consume() {
@@ -84,7 +85,7 @@ test("updates of a key follow each other without a pause, even after one that fa
       loopOf: () => expect.unreachable("no call has the option after"),
       append: async (values) => {
         const offset = records.length;
-        records.push(...values.map((_, at) => ({ offset: offset + at })));
+        records.push(...values.map((_, at) => recordAt(offset + at)));
         return Promise.resolve({ offset, timestampMs: 0 });
       },
     },

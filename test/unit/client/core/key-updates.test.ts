@@ -29,12 +29,13 @@ function start(...errors: Error[]) {
   const clock = new HandClock();
   const reads: KeyUpdateOptions[] = [];
   const appends: (Terms & { readonly values: readonly unknown[] })[] = [];
-  const stream = new KeyStream<{ readonly offset: number }, unknown, Terms>("a", {
+  const record = { offset: 0, headers: {}, text: () => "" };
+  const stream = new KeyStream<typeof record, unknown, Terms>("a", {
     keyLock: new KeyLock(clock),
     calls: callsOf(clock, {}, { random: { ...randomFrom(1), next: () => 1 } }),
     async *consume(options) {
       reads.push(options);
-      yield await Promise.resolve({ offset: 0 });
+      yield await Promise.resolve(record);
     },
     transport: {
       inputOf: (value) => ({ value: value as string }),

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 
 import { Table } from "../../../../src/client/core/keys/table.js";
 import type { Keyed } from "../../../../src/client/core/keys/table.js";
+import { systemRandom } from "../../../../src/common/system.js";
 import { TestCluster } from "../../../../src/testing/index.js";
 import { HandClock, turns } from "../hand-clock.js";
 
@@ -72,7 +73,9 @@ test("listeners that block for each of many records let the event loop turn", as
   }
   const endOffset = async (): Promise<number> => Promise.resolve(0);
   const run = async (): Promise<void> => Promise.resolve();
-  const table = await Table.open({ clock, consume, endOffset, run, rowOf: () => () => "row" }, {});
+  const describe = async (): Promise<object> => Promise.resolve({});
+  const parts = { clock, random: systemRandom, consume, endOffset, describe, run };
+  const table = await Table.open({ ...parts, rowOf: () => () => "row" }, {});
   table.onChange(() => (nowMs += 5));
   start();
   await new Promise((resolve) => setImmediate(resolve));

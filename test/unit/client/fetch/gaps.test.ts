@@ -1,12 +1,13 @@
-/** A loop over HTTP never passes a record that a server has left out. */
+/** A loop over HTTP never passes a record that a server has left out, unless it is removed. */
 import { expect, test } from "vitest";
 
-import { linesOf, openDesk, shown, watchLoop } from "./http-desk.js";
+import { linesOf, openDesk, shown, timestamp, watch, watchLoop } from "./http-desk.js";
 
 test.each([true, false])("a loop asks another server for a gap (follow: %s)", async (follow) => {
   const { client, next } = openDesk();
   const loop = watchLoop(client.consume({ from: 0, follow }));
   await (await (await next()).stream()).write(linesOf(0, 2, 3));
+  await (await next()).answer(shown(1));
   expect(loop.offsets).toEqual([0]);
   const again = await next(100);
   expect(again).toMatchObject({ line: "b GET /Data", query: { from: "1" } });
@@ -18,9 +19,64 @@ test.each([true, false])("a loop asks another server for a gap (follow: %s)", as
 test("a loop throws if every server has the gap", async () => {
   const { client, next } = openDesk();
   const loop = watchLoop(client.consume({ from: 0, follow: true }));
-  for (let nth = 0; nth < 10; nth += 1) await (await (await next(1000)).stream()).write(linesOf(2));
+  for (let nth = 0; nth < 10; nth += 1) {
+    await (await (await next(1000)).stream()).write(linesOf(2));
+    await (await next()).answer(shown(0));
+  }
   expect(loop).toMatchObject({
     offsets: [],
     error: { code: "internal", message: "The server left out the records from 0 to 1." },
   });
+});
+
+const billion = 1_000_000_000;
+const stubAt = (offset: number): object => {
+  return { offset, timestamp, message: "", isNull: true, headers: { "proglog-removed": "true" } };
+};
+
+test("one question is enough for all holes, even for a billion offsets", async () => {
+  const { client, next, requests } = openDesk();
+  const passed: number[] = [];
+  const loop = watchLoop(client.consume({ from: 0, onProgress: (to) => void passed.push(to) }));
+  const stream = await (await next()).stream();
+  await stream.write(linesOf(0, billion, billion + 2));
+  const question = await next();
+  expect(question.query).toMatchObject({ offset: "1" });
+  await question.answer(stubAt(1));
+  await stream.write(`${linesOf(2 * billion)}${JSON.stringify(stubAt(3 * billion))}\n`);
+  await stream.end();
+  expect(loop).toEqual({ isDone: true, offsets: [0, billion, billion + 2, 2 * billion] });
+  expect(passed).toEqual([billion, billion + 2, 2 * billion, 3 * billion + 1]);
+  expect(requests).toHaveLength(2);
+});
+
+test("a match that a reader has passed shows no restore if it is removed", async () => {
+  const { client, next } = openDesk();
+  const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
+  const first = await (await next()).stream();
+  await first.write('{"next":5}\n');
+  await first.breakOff();
+  // The reader asks for a mark with each stream, as long as it has none.
+  await (await next(1000)).breakOff();
+  // This server hasn't heard of the removal until it catches up.
+  await (await (await next()).stream()).write(linesOf(3));
+  await (await next()).refuse("offset-out-of-range", { endOffset: 8 });
+  await (await next()).answer(stubAt(3));
+  await (await next(1000)).breakOff();
+  await (await (await next()).stream()).write(linesOf(7));
+  expect(loop).toEqual({ isDone: false, offsets: [7] });
+});
+
+test("a table reads without purgeCount at a server that refuses it", async () => {
+  const { client, next } = openDesk();
+  const table = watch(client.table());
+  const page = { messages: [], next: 0, endOffset: 0 };
+  for (const answer of [page, { id: 0 }, page]) await (await next()).answer(answer);
+  const refused = await next();
+  expect(refused.query).toMatchObject({ purgeCount: "0" });
+  await refused.refuse("invalid-request", { field: "purgeCount" });
+  const again = await next();
+  expect([again.line, again.query["purgeCount"]]).toEqual([refused.line, undefined]);
+  await (await again.stream()).end();
+  expect(table.value?.size).toBe(0);
 });

@@ -1,0 +1,22 @@
+/** Knows stubs and the tombstones of erasures among the records of both clients. */
+import { erasedHeader, removedHeader } from "../../../common/api/removal.js";
+
+/** The parts of a record that show whether it is one of them. */
+export interface Markable {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly isNull?: true;
+  text(): string;
+}
+
+/** The header counts only on a record without a value, so that copied headers hide nothing. */
+function isMarked(record: Markable, header: string): boolean {
+  return record.headers[header] !== undefined && (record.isNull === true || record.text() === "");
+}
+
+export function standsForRemoved(record: Markable): boolean {
+  return isMarked(record, removedHeader);
+}
+
+export function erasesKey(record: Markable): boolean {
+  return isMarked(record, erasedHeader);
+}
