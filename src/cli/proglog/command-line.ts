@@ -87,10 +87,10 @@ async function decide(
         .split("\0")
     : given;
   refuseStrayToken(args);
-  // Like a path, the name of a topic or a group can be `help`.
+  // Like a path, a key or the name of a topic or a group can be `help`.
   const named = args.includes("topics") || args.includes("groups") ? ["show", "reset"] : [];
   const parser = addConnectionFlags(
-    yargs(withPathsMarked(withPemJoined(args), ["backup", "restore", ...named])),
+    yargs(withPathsMarked(withPemJoined(args), ["backup", "restore", "erase", ...named])),
   );
   for (const command of proglogCommands) {
     addCommand(parser, isCompleting ? withActions(command) : command, (split) => {

@@ -13,6 +13,7 @@ import { transferLeaderCommand } from "./members/transfer-leader.js";
 import { queuesCommand } from "./queues.js";
 import { benchCommand } from "./records/bench.js";
 import { consumeCommand } from "./records/consume.js";
+import { eraseCommand, erasuresCommand } from "./records/erase.js";
 import { produceCommand } from "./records/produce.js";
 import { schedulesCommand } from "./schedules.js";
 import { statusCommand } from "./status.js";
@@ -27,6 +28,8 @@ export const proglogCommands: readonly ProglogCommand[] = [
   schedulesCommand,
   topicsCommand,
   groupsCommand,
+  eraseCommand,
+  erasuresCommand,
   statusCommand,
   membersCommand,
   transferLeaderCommand,

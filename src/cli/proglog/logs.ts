@@ -1,30 +1,41 @@
 /**
- * `proglog logs`: lists, creates, changes and deletes logs.
+ * `proglog logs`: lists, shows, creates, changes, compacts and deletes logs.
  *
  * The leader decides whether a change is possible. `set` and `delete` fail if the log doesn't
  * exist. Otherwise, a typo in `set` would create a log.
  */
 import type { Argv } from "yargs";
 
-import { formatDuration } from "../../agent/options/duration.js";
-import { formatBytes, readValue } from "../../agent/options/option-kinds.js";
+import { readValue } from "../../agent/options/option-kinds.js";
 import { optionTable } from "../../agent/options/option-table.js";
 import { UsageError } from "../../agent/options/usage-error.js";
 import type { Client } from "../../client/client.js";
 import type { CallOptions as AdminOptions } from "../../client/core/calls.js";
-import { partitionOf, topicOf } from "../../common/api/log-description.js";
+import { topicOf } from "../../common/api/log-description.js";
 import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
-import { present } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { SplitArguments } from "../proglog-node/node-flags.js";
-import type { ProglogCommand, RunCommand } from "./command.js";
+import type { ProglogCommand, RunCommand, Session } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
 import { isOn, textFlag, textOf } from "./flags.js";
+import { isPartition, logLines, oneLogLines, removalRows, retentionText } from "./log-lines.js";
+import { Progress } from "./progress.js";
 import { partitionCounts } from "./topics/partition-notes.js";
-import { tableLines } from "./table.js";
+
+const actions = ["list", "show", "create", "set", "compact", "delete"] as const;
+const actionWords = "list, show, create, set, compact or delete";
+const removalTime = {
+  ...optionTable.retentionMs,
+  range: [1, optionTable.retentionMs.range[1]],
+} as const;
 
 type Action =
   | { readonly type: "list"; readonly prefix: string | undefined }
+  | { readonly type: "show"; readonly name: string }
+  | { readonly type: "compact"; readonly name: string }
+  | Change;
+
+type Change =
   | { readonly type: "create" | "set"; readonly name: string; readonly settings: LogSettings }
   | { readonly type: "delete"; readonly name: string };
 
@@ -36,12 +47,14 @@ export const logsCommand: ProglogCommand = {
     ["proglog logs create orders", "create a log"],
     ["proglog logs set orders --retention-bytes 1GiB", "change what it keeps"],
     ["proglog logs set orders --keys", "find its records by key"],
+    ["proglog logs set prices --compact", "keep each key's newest record"],
+    ["proglog logs compact prices", "compact it now"],
     ["proglog logs delete orders", "delete it with all its records"],
   ],
-  actions: ["list", "create", "set", "delete"],
+  actions,
   addFlags: (yargs: Argv) =>
     yargs
-      .positional("action", { type: "string", describe: "list, create, set or delete" })
+      .positional("action", { type: "string", describe: actionWords })
       .positional("name", { type: "string", describe: "Name of the log" })
       .option("prefix", { ...textFlag, describe: "List only logs whose names start with this" })
       .option("retention-bytes", {
@@ -56,7 +69,19 @@ export const logsCommand: ProglogCommand = {
         boolean: true,
         describe: "Keep an index by key; --no-keys drops it",
       })
-      .option("json", { boolean: true, describe: "Print the logs, or the changed one, as JSON" }),
+      .option("compact", {
+        boolean: true,
+        describe: "Keep only the newest record of each key; --no-compact stops that",
+      })
+      .option("compact-after-ms", {
+        ...textFlag,
+        describe: "Age before which compaction leaves records alone, such as 1h",
+      })
+      .option("tombstone-ms", {
+        ...textFlag,
+        describe: "How long a tombstone outlives its key's records; at first 1d",
+      })
+      .option("json", { boolean: true, describe: "Print JSON" }),
   plan: (split) => {
     const action = actionOf(split);
     return talkOf(action, isOn(split, "json"));
@@ -65,12 +90,12 @@ export const logsCommand: ProglogCommand = {
 
 /** @throws UsageError */
 function actionOf(split: SplitArguments): Action {
-  const { action: type = "list", name } = split;
+  const { action = "list", name } = split;
   const settings = settingsOf(split);
   const prefix = textOf(split, "prefix");
-  if (type !== "list" && type !== "create" && type !== "set" && type !== "delete") {
-    const range = "list, create, set or delete";
-    throw new UsageError(`Unknown action ${JSON.stringify(type)} for logs; use ${range}.`);
+  const type = actions.find((known) => known === action);
+  if (type === undefined) {
+    throw new UsageError(`Unknown action ${JSON.stringify(action)} for logs; use ${actionWords}.`);
   }
   const hasSettings = Object.values(settings).some((value) => value !== undefined);
   if (hasSettings && type !== "create" && type !== "set") {
@@ -83,28 +108,36 @@ function actionOf(split: SplitArguments): Action {
     throw new UsageError("logs list takes --prefix, not a name.");
   }
   if (typeof name !== "string") throw new UsageError(`logs ${type} needs the name of a log.`);
-  if (type === "delete") return { type, name };
+  if (type !== "create" && type !== "set") return { type, name };
   if (type === "set" && !hasSettings) {
-    throw new UsageError("logs set needs --retention-bytes, --retention-ms or --keys.");
+    throw new UsageError("logs set needs a setting, such as --retention-ms, --keys or --compact.");
   }
   return { type, name, settings };
 }
 
+type NumberRow = (typeof optionTable)["retentionBytes" | "retentionMs"] | typeof removalTime;
+
 /** Reads the settings. The retention flags take the same values as on a node. @throws UsageError */
 function settingsOf(split: SplitArguments): LogSettings {
-  const valueOf = (key: "retentionBytes" | "retentionMs", flag: string): number | undefined => {
+  const valueOf = (row: NumberRow, flag: string): number | undefined => {
     const given = textOf(split, flag);
-    return given === undefined ? undefined : readValue(optionTable[key], given, `--${flag}`);
+    return given === undefined ? undefined : readValue(row, given, `--${flag}`);
   };
+  const switchOf = (flag: string): boolean | undefined =>
+    split[flag] === undefined ? undefined : isOn(split, flag);
   return {
-    retentionBytes: valueOf("retentionBytes", "retention-bytes"),
-    retentionMs: valueOf("retentionMs", "retention-ms"),
-    keys: split["keys"] === undefined ? undefined : isOn(split, "keys"),
+    retentionBytes: valueOf(optionTable.retentionBytes, "retention-bytes"),
+    retentionMs: valueOf(optionTable.retentionMs, "retention-ms"),
+    keys: switchOf("keys"),
+    compact: switchOf("compact"),
+    compactAfterMs: valueOf(removalTime, "compact-after-ms"),
+    tombstoneMs: valueOf(removalTime, "tombstone-ms"),
   };
 }
 
 function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
-  return async ({ client, timeoutMs, stopping: signal, output, surroundings }) => {
+  return async (session) => {
+    const { client, timeoutMs, stopping: signal, output, surroundings } = session;
     const limits = { timeoutMs, signal };
     if (action.type === "list") {
       const logs = await client.logs({ ...limits, prefix: action.prefix });
@@ -113,6 +146,12 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
       if (!isJsonPrinted && logs.some(isPartition)) {
         surroundings.complain("Some logs are partitions. For whole topics, run proglog topics.");
       }
+    } else if (action.type === "show") {
+      const log = named(await client.logs({ ...limits, prefix: action.name }), action.name);
+      const lines = isJsonPrinted ? [JSON.stringify(log)] : oneLogLines(log);
+      for (const line of lines) await output.line(line);
+    } else if (action.type === "compact") {
+      await compact(action.name, isJsonPrinted, session);
     } else {
       const { log, what, partitions = 1 } = await change(action, client, limits);
       await output.line(isJsonPrinted ? JSON.stringify(log) : `${what} ${log.name} (${log.id})`);
@@ -128,9 +167,42 @@ function talkOf(action: Action, isJsonPrinted: boolean): RunCommand {
   };
 }
 
+/** @throws ProglogError `unknown-log` */
+function named(logs: readonly LogDescription[], name: string): LogDescription {
+  const log = logs.find((one) => one.name === name);
+  if (log !== undefined) return log;
+  throw new ProglogError("unknown-log", `There is no log ${JSON.stringify(name)}.`);
+}
+
+/** A pass may take hours. So `--timeout` limits each answer of the cluster, not the whole wait. */
+async function compact(name: string, isJsonPrinted: boolean, session: Session): Promise<void> {
+  const { client, timeoutMs, stopping: signal, output, surroundings } = session;
+  const logs = await client.logs({ timeoutMs, signal, prefix: name });
+  const log = named(logs, name);
+  const covered = isPartition(log) ? [log] : logs.filter((one) => topicOf(one.name) === name);
+  let share: number | undefined;
+  const progress = new Progress(
+    surroundings,
+    () => `${Math.floor((share ?? 0) * 100)} % compacted`,
+  );
+  progress.start();
+  const pass = await client
+    .log(name)
+    .compact({ signal, onProgress: (told) => (share = told.progress) })
+    .finally(() => {
+      progress.stop();
+      if (signal.aborted && share !== undefined) surroundings.complain("The compaction goes on.");
+    });
+  const before = covered.reduce((sum, { bytes }) => sum + bytes, 0);
+  const line = `compacted ${name} (${log.id}) from ${before} to ${pass.bytes} bytes`;
+  await output.line(isJsonPrinted ? JSON.stringify(pass) : line);
+  if (covered.length === 1) return;
+  surroundings.complain(`This covers all ${covered.length} partitions of the topic ${name}.`);
+}
+
 /** @returns The log, what was done with it, and the number of partitions of its topic. */
 async function change(
-  action: Exclude<Action, { readonly type: "list" }>,
+  action: Change,
   client: Client,
   limits: AdminOptions,
 ): Promise<{
@@ -140,51 +212,19 @@ async function change(
 }> {
   const { type, name } = action;
   const logs = await client.logs({ ...limits, prefix: name });
-  const known = logs.find((log) => log.name === name);
-  if (known === undefined && type !== "create") {
-    throw new ProglogError("unknown-log", `There is no log ${JSON.stringify(name)}.`);
-  }
+  const known = type === "create" ? logs.find((log) => log.name === name) : named(logs, name);
   const partitions = partitionCounts(logs).get(name);
   if (type === "delete") {
     await client.deleteLog(name, limits);
-    return { log: present(known, "the log was listed"), what: "deleted", partitions };
+    return { log: named(logs, name), what: "deleted", partitions };
   }
   const log = await client.createLog(name, { ...action.settings, ...limits });
   if (known === undefined) return { log, what: "created" };
-  const isSame = retentionText(log) === retentionText(known) && hasKeys(log) === hasKeys(known);
+  const isSame = settingsText(log) === settingsText(known);
   return { log, what: isSame ? "kept" : "changed", partitions };
 }
 
-function hasKeys({ keys }: LogSettings): boolean {
-  return keys === true;
-}
-
-function isPartition({ name }: LogDescription): boolean {
-  return topicOf(name) !== name;
-}
-
-function logLines(logs: readonly LogDescription[]): string[] {
-  const topics = new Set(logs.filter(isPartition).map(({ name }) => topicOf(name)));
-  const ifTopics = (cell: string): string[] => (topics.size > 0 ? [cell] : []);
-  const rows = logs.map(({ name, id, startOffset, endOffset, bytes, ...kept }) => [
-    ...[name, id, startOffset, endOffset, bytes].map(String),
-    retentionText(kept),
-    kept.indexedOffset === undefined
-      ? hasKeys(kept)
-        ? "yes"
-        : "-"
-      : `up to ${kept.indexedOffset}`,
-    ...ifTopics(topics.has(topicOf(name)) ? `${partitionOf(name)} of ${topicOf(name)}` : "-"),
-  ]);
-  const titles = ["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"];
-  return tableLines([[...titles, ...ifTopics("PARTITION")], ...rows]);
-}
-
-/** What a log or a topic keeps, for a table. */
-export function retentionText({ retentionBytes = 0, retentionMs = 0 }: LogSettings): string {
-  const parts = [
-    ...(retentionBytes === 0 ? [] : [formatBytes(retentionBytes)]),
-    ...(retentionMs === 0 ? [] : [formatDuration(retentionMs)]),
-  ];
-  return parts.length === 0 ? "-" : parts.join(", ");
+/** All settings, with their defaults, in a form that can be compared. */
+function settingsText(log: LogDescription): string {
+  return JSON.stringify([retentionText(log), log.keys === true, removalRows(log)]);
 }

@@ -7,6 +7,7 @@ import type { Argv } from "yargs";
 
 import type { ClusterStatus, Explanation } from "../../client/grpc/cluster-admin.js";
 import type { LogDescription } from "../../common/api/log-description.js";
+import { atMost } from "../../common/api/record-count.js";
 import { counted, countedEntries } from "../../service/explain/types.js";
 import type { Session, ProglogCommand } from "./command.js";
 import { exitCodes } from "./exit-codes.js";
@@ -48,25 +49,20 @@ async function showStatus(isJsonPrinted: boolean, session: Session): Promise<num
   const status = await client.cluster.status({ timeoutMs, signal: stopping });
   const lines = isJsonPrinted
     ? [JSON.stringify(status)]
-    : [
-        ...summaryLines(status, await namedLogs(status, session)),
-        "",
-        ...memberLines(status.members),
-      ];
+    : [...summaryLines(status, await allLogs(status, session)), "", ...memberLines(status.members)];
   for (const line of lines) await output.line(line);
   return exitCodes.done;
 }
 
-/** The named logs, or undefined if the cluster can't list them now. */
-async function namedLogs(
+/** All logs, or undefined if the cluster can't list them now. */
+async function allLogs(
   { leader }: ClusterStatus,
   { client, stopping, timeoutMs }: Session,
 ): Promise<LogDescription[] | undefined> {
   if (leader === null) return undefined;
   const limits = { timeoutMs: Math.min(timeoutMs, listMsMax), signal: stopping };
   // The status is needed most when the cluster is in trouble, so it's shown without the list too.
-  const logs = await client.logs(limits).catch(() => undefined);
-  return logs?.filter(({ id }) => id !== 0);
+  return client.logs(limits).catch(() => undefined);
 }
 
 async function showExplanation(isJsonPrinted: boolean, session: Session): Promise<number> {
@@ -96,7 +92,9 @@ export function explanationLines(explanation: Explanation): string[] {
   return lines;
 }
 
-function summaryLines(status: ClusterStatus, named: LogDescription[] | undefined): string[] {
+function summaryLines(status: ClusterStatus, logs: LogDescription[] | undefined): string[] {
+  const named = logs?.filter(({ id }) => id !== 0);
+  const most = atMost(logs?.filter(({ id }) => id === 0) ?? []);
   const { clusterId, term, leader, quorum, readOnly, startOffset, endOffset, source } = status;
   const count = endOffset - startOffset;
   const place = count === 0 ? "" : `, offsets ${String(startOffset)} to ${String(endOffset - 1)}`;
@@ -104,11 +102,12 @@ function summaryLines(status: ClusterStatus, named: LogDescription[] | undefined
     `cluster  ${clusterId ?? "none yet"}`,
     `leader   ${leader?.name ?? "none"}, in term ${String(term)}`,
     `quorum   ${quorum ? "yes" : "no"}${readOnly ? "; writes are refused" : ""}`,
-    `log      ${named?.length === 0 ? "" : "default: "}${counted(count, "record")}${place}`,
+    `log      ${named?.length === 0 ? "" : "default: "}${most}${counted(count, "record")}${place}`,
   ];
   if (named !== undefined && named.length > 0) {
     const sum = named.reduce((all, log) => all + log.endOffset - log.startOffset, 0);
-    lines.push(`         ${counted(named.length, "named log")}: ${counted(sum, "record")}`);
+    const records = `${atMost(named)}${counted(sum, "record")}`;
+    lines.push(`         ${counted(named.length, "named log")}: ${records}`);
   }
   const left = status.commitIndex - status.appliedIndex;
   if (left >= behindCountMin) {

@@ -24,6 +24,7 @@ import type { ConsumedRecord } from "../../../client/grpc/record.js";
 import { containsBytesMax } from "../../../common/api/keys.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import { withDetails } from "../../../common/api/record-details.js";
+import { isStub } from "../../../common/api/removal.js";
 import { present } from "../../../common/assert.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { LogRecord } from "../../../common/record.js";
@@ -34,9 +35,18 @@ import { integerOf, isOn, logFlag, textFlag, textOf } from "../flags.js";
 import { Progress } from "../progress.js";
 import { byArrival, byTime } from "./merge.js";
 import type { Found } from "./merge.js";
-import { fewAtOnce, partitionsOf, tellOfPartitions } from "./partitions.js";
+import { fewAtOnce, logsWithHoles, partitionsOf, tellOfPartitions } from "./partitions.js";
 import { Patience } from "./patience.js";
-import { bounded, checkOrder, countsOf, flagsToContinue, placeForms, placesOf } from "./ranges.js";
+import {
+  bounded,
+  checkOrder,
+  countsOf,
+  flagsToContinue,
+  isCountFromEnd,
+  pastHoles,
+  placeForms,
+  placesOf,
+} from "./ranges.js";
 import type { Places, Range } from "./ranges.js";
 import { lineOf } from "./record-line.js";
 
@@ -227,7 +237,9 @@ class Consumption {
       if (!isToFile) this.#progress.hide();
       tellIfNew();
       const range = present(this.#ranges[at], "each loop has a range");
-      await output.put(bytesOf(record, form, range.partition));
+      const isRecord = !isStub(record);
+      if (isRecord) this.#tellIfOther(record);
+      if (isRecord) await output.put(bytesOf(record, form, range.partition));
       range.next = record.offset + 1;
       if (record instanceof CursorRecord) {
         await output.flush();
@@ -236,11 +248,26 @@ class Consumption {
         // The last commit includes all earlier ones, so only an error of the last commit counts.
         this.#committed.catch(() => undefined);
       }
-      this.#count += 1;
+      if (isRecord) this.#count += 1;
       if (this.#count >= limit) break;
       this.#patience.resume();
     }
     tellIfNew();
+  }
+
+  /** Somebody who asks for one record by its offset mustn't take a later one for it. */
+  #tellIfOther({ offset }: ConsumedRecord): void {
+    const { limit, search, topic, cursor, from: places } = this.#plan;
+    if (limit !== 1 || (search ?? topic ?? cursor) !== undefined) return;
+    const [from] = places?.(1, 0) ?? [];
+    if (typeof from !== "number" || from < 0 || offset <= from) return;
+    const { complain } = this.#session.surroundings;
+    complain(`The record at offset ${from} was removed. This is the next one, at ${offset}.`);
+  }
+
+  /** What the distances between offsets count. */
+  get #unit(): string {
+    return this.#ranges.some(({ hasHoles }) => hasHoles === true) ? "offsets" : "records";
   }
 
   #records(): AsyncGenerator<Found, void> {
@@ -275,7 +302,7 @@ class Consumption {
   #progressText(): string {
     if (this.#plan.search === undefined) return `${this.#count} records written`;
     const { passed, all } = countsOf(this.#ranges);
-    return `${passed} of ${all} records searched, ${this.#count} found`;
+    return `${passed} of ${all} ${this.#unit} searched, ${this.#count} found`;
   }
 
   /** Without a word, a search that finds nothing would look like one that hasn't run. */
@@ -285,7 +312,9 @@ class Consumption {
     const { all } = countsOf(this.#ranges);
     const few = all === 0 ? "There are no records to search." : "The only record doesn't match.";
     const { complain } = this.#session.surroundings;
-    complain(all < 2 ? few : `None of ${all} records matches.`);
+    const many =
+      this.#unit === "records" ? `None of ${all} records` : `No record in ${all} offsets`;
+    complain(all < 2 ? few : `${many} matches.`);
     if (all === 0 || !/\P{ASCII}/u.test(search.contains ?? "")) return;
     // Python's json.dumps and PHP's json_encode write such characters as escapes.
     const escaped = search.contains?.replace(/[^ -~]/g, (unit) => {
@@ -303,8 +332,11 @@ class Consumption {
     const hasWorked = (search ?? topic) !== undefined && passed > 0;
     const flags = flagsToContinue(this.#ranges, to !== undefined);
     if (flags === undefined || !(stopping.aborted || hasWorked)) return;
-    const done = search === undefined ? `${this.#count}` : `searching ${passed} of ${all}`;
-    surroundings.complain(`Stopped after ${done} records. To continue, use ${flags}`);
+    const done =
+      search === undefined
+        ? `${this.#count} records`
+        : `searching ${passed} of ${all} ${this.#unit}`;
+    surroundings.complain(`Stopped after ${done}. To continue, use ${flags}`);
   }
 }
 
@@ -338,17 +370,25 @@ async function rangesOf(
       throw unconfirmed(error, consistency);
     });
   }
+  const waitMs = needsEnd && consistency !== "local" ? timeoutMs : leaderlessMs;
   if (topic === undefined) {
-    const waitMs = needsEnd && consistency !== "local" ? timeoutMs : leaderlessMs;
     const advice = `This reads only partition 0; --topic ${logName} reads all of them.`;
     await tellOfPartitions({ ...session, timeoutMs: waitMs }, advice);
   } else if (names.length > 1) {
     surroundings.complain(`Reading all ${names.length} partitions of the topic ${topic}.`);
   }
   const isCounted = search !== undefined && cursor === undefined && !follow;
-  if (!isCounted && (topic ?? tos) === undefined) return ranges;
+  const isBounded = isCounted || (topic ?? tos) !== undefined;
+  const holed =
+    isCounted || [from, tos?.[0]].some(isCountFromEnd)
+      ? await logsWithHoles(topic ?? logName, { ...session, timeoutMs: waitMs })
+      : undefined;
   const limits = { consistency, timeoutMs, signal };
-  return fewAtOnce(ranges, async (range, at) => bounded(range, tos?.[at] ?? "latest", limits));
+  return fewAtOnce(ranges, async (given, at) => {
+    const known = { ...given, hasHoles: holed?.has(names[at] ?? "") === true };
+    const range = { ...known, from: await pastHoles(known, known.from, limits) };
+    return isBounded ? bounded(range, tos?.[at] ?? "latest", limits) : range;
+  });
 }
 
 /**

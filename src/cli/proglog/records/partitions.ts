@@ -4,6 +4,7 @@
  * Both use the list of logs, which every release with topics has.
  */
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Session } from "../command.js";
 
@@ -36,6 +37,19 @@ export async function partitionsOf(
   const count = logs.filter(({ name }) => topicOf(name) === topic).length;
   if (count > 0) return Array.from({ length: count }, (_, at) => partitionName(topic, at));
   throw new ProglogError("unknown-log", `There is no topic ${JSON.stringify(topic)}.`);
+}
+
+/** The logs of a topic that may have holes, by name. Empty if the cluster can't list them. */
+export async function logsWithHoles(topic: string, session: Session): Promise<Set<string>> {
+  const { client, timeoutMs, stopping: signal } = session;
+  try {
+    const logs = await client.logs({ prefix: topic, timeoutMs, signal });
+    return new Set(logs.filter(mayHaveHoles).map(({ name }) => name));
+  } catch (error) {
+    // The command still works without a leader. It then counts offsets.
+    if (error instanceof ProglogError) return new Set();
+    throw error;
+  }
 }
 
 /**

@@ -7,6 +7,9 @@
 import { UsageError } from "../../../agent/options/usage-error.js";
 import type { From, ReadOptions } from "../../../client/core/options/read-options.js";
 import type { ClientLog } from "../../../client/grpc/client-log.js";
+import { startOfLast } from "../../../common/api/record-count.js";
+import type { Offsets } from "../../../common/api/record-count.js";
+import { isStub } from "../../../common/api/removal.js";
 import type { SplitArguments } from "../../proglog-node/node-flags.js";
 import { textOf } from "../flags.js";
 import { parseTime, timeForms } from "../time-flag.js";
@@ -23,6 +26,8 @@ export interface Range {
   /** Undefined unless a topic is read. */
   readonly partition: number | undefined;
   readonly from: From;
+  /** True if the log is known to have offsets without records. */
+  readonly hasHoles?: boolean;
   /** The offsets at which the range starts and ends; undefined if they weren't looked up. */
   readonly bounds?: { readonly start: number; readonly end: number };
   /** The offset from which to continue, once it's known. */
@@ -65,6 +70,39 @@ function parsePlace(text: string, nowMs: number): From | undefined {
   return timestampMs === undefined ? undefined : new Date(timestampMs);
 }
 
+/** True for `-N`. */
+export function isCountFromEnd(place: From | undefined): place is number {
+  return typeof place === "number" && place < 0;
+}
+
+/** For the client, `-N` counts offsets. In a log with holes, this finds the last N records. */
+export async function pastHoles(range: Range, place: From, limits: ReadOptions): Promise<From> {
+  const { log, hasHoles = false } = range;
+  if (!hasHoles || !isCountFromEnd(place)) return place;
+  const end = await log.endOffset(limits);
+  const start = (await firstOffset(log, "earliest", limits)) ?? end;
+  const countIn = async (stretch: Offsets, max: number): Promise<number | undefined> => {
+    let count = 0;
+    for await (const record of log.consume({ ...limits, from: stretch.start, to: stretch.end })) {
+      if (!isStub(record)) count += 1;
+      if (count > max) return undefined;
+    }
+    return count;
+  };
+  const found = end + place <= start ? start : await startOfLast(-place, { start, end }, countIn);
+  return found === start ? "earliest" : found;
+}
+
+async function firstOffset(
+  log: ClientLog,
+  from: From,
+  limits: ReadOptions,
+): Promise<number | undefined> {
+  const records = log.consume({ ...limits, from });
+  const first = await records.next().finally(async () => records.return());
+  return first.value?.offset;
+}
+
 /** Looks up where a range starts and ends. It ends with the log at the latest. */
 export async function bounded(range: Range, to: From, limits: ReadOptions): Promise<Range> {
   const { log, from } = range;
@@ -73,15 +111,13 @@ export async function bounded(range: Range, to: From, limits: ReadOptions): Prom
     if (place === "latest") return last;
     // Count back from the end of the range. The log's own end may have moved on since.
     if (typeof place === "number") return place >= 0 ? place : Math.max(0, last + place);
-    const records = log.consume({ ...limits, from: place });
-    const first = await records.next().finally(async () => records.return());
-    return first.done === true ? last : first.value.offset;
+    return (await firstOffset(log, place, limits)) ?? last;
   };
   const wanted = await offsetAt(from);
   const isOffset = typeof from === "number" && from >= 0;
   const oldest = isOffset || from === "earliest" ? wanted : await offsetAt("earliest");
   const start = Math.max(wanted, oldest);
-  const end = Math.max(start, Math.min(last, await offsetAt(to)));
+  const end = Math.max(start, Math.min(last, await offsetAt(await pastHoles(range, to, limits))));
   // A range that reaches back to the oldest record may skip those that are trimmed before its turn.
   return {
     ...range,
@@ -91,7 +127,7 @@ export async function bounded(range: Range, to: From, limits: ReadOptions): Prom
   };
 }
 
-/** How many records the ranges have, and how many of them the command has passed. */
+/** How many offsets the ranges have, and how many of them the command has passed. */
 export function countsOf(ranges: readonly Range[]): { passed: number; all: number } {
   let [passed, all] = [0, 0];
   for (const { bounds: { start, end } = { start: 0, end: 0 }, next = start } of ranges) {

@@ -11,6 +11,7 @@ import { isUtf8 } from "node:buffer";
 import { isDeepStrictEqual } from "node:util";
 
 import type { RecordDetails, RecordHeader } from "../../../common/api/record-details.js";
+import { isStub } from "../../../common/api/removal.js";
 import { wholeContentOf } from "../../../common/api/whole-record.js";
 import { ProglogError } from "../../../common/errors.js";
 import { checkEncodable, headerValueOf } from "../../../common/record.js";
@@ -25,7 +26,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** These say where a record was. Its copy gets a place of its own. */
 const placeNames = ["offset", "timestamp", "partition"];
 const knownNames: ReadonlySet<string> = new Set([
-  ...["message", "encoding", "json", "unparsed", "jsonText", "isNull"],
+  ...["message", "encoding", "json", "unparsed", "jsonText", "isNull", "isRemoved"],
   ...["key", "keyBytes", "headers", "headerList", "producedAtMs", ...placeNames],
 ]);
 
@@ -50,7 +51,8 @@ function exactFields(value: Buffer, line: string): string {
 /**
  * Reads a line.
  *
- * @returns Undefined for a line in which a stream of the REST API has reported its progress.
+ * @returns Undefined for a line in which a stream of the REST API has reported its progress, and
+ *   for a stub, which only stands for a removed record.
  * @throws ProglogError `invalid-request`
  */
 export function contentOfLine(line: string): NewContent | undefined {
@@ -62,12 +64,15 @@ export function contentOfLine(line: string): NewContent | undefined {
     const what = `A record has no field ${JSON.stringify(unknown.slice(0, 100))}`;
     throw invalid(`${what}; its value is in "message". To store whole lines, use --value-json.`);
   }
-  const content = wholeContentOf({
+  const given = {
     ...valueIn(fields, line),
     ...keyIn(fields),
     ...headersIn(fields),
     ...timeIn(fields),
-  });
+  };
+  if (isStub(given)) return undefined;
+  if (isSet(fields, "isRemoved")) throw invalid('Only a stub has "isRemoved". Remove the field.');
+  const content = wholeContentOf(given);
   checkEncodable(content);
   return content;
 }

@@ -6,10 +6,11 @@
 import type { Argv } from "yargs";
 
 import { UsageError } from "../../../agent/options/usage-error.js";
+import { atMost } from "../../../common/api/record-count.js";
 import type { TopicDescription } from "../../../common/api/topics.js";
 import type { ProglogCommand } from "../command.js";
 import { isOn, textFlag, textOf } from "../flags.js";
-import { retentionText } from "../logs.js";
+import { removalRows, retentionText } from "../log-lines.js";
 import { tableLines } from "../table.js";
 import { printing } from "./topic-steps.js";
 
@@ -44,25 +45,31 @@ export const topicsCommand: ProglogCommand = {
   },
 };
 
+function recordsText(topic: TopicDescription, count = topic.records): string {
+  return `${atMost([topic])}${count}`;
+}
+
 function listLines(topics: readonly TopicDescription[]): string[] {
   const rows = topics.map((topic) => [
-    ...[topic.name, topic.partitions.length, topic.records, topic.bytes].map(String),
+    ...[topic.name, topic.partitions.length, recordsText(topic), topic.bytes].map(String),
     retentionText(topic),
   ]);
   return tableLines([["NAME", "PARTITIONS", "RECORDS", "BYTES", "RETENTION"], ...rows]);
 }
 
 function topicLines(topic: TopicDescription): string[] {
-  const rows = topic.partitions.map(({ partition, log, startOffset, endOffset, bytes }) =>
-    [partition, log, startOffset, endOffset, endOffset - startOffset, bytes].map(String),
-  );
+  const rows = topic.partitions.map(({ partition, log, startOffset, endOffset, bytes }) => {
+    const records = recordsText(topic, endOffset - startOffset);
+    return [partition, log, startOffset, endOffset, records, bytes].map(String);
+  });
   return [
     ...tableLines([
       ["topic", topic.name],
-      ["records", String(topic.records)],
+      ["records", recordsText(topic)],
       ["bytes", String(topic.bytes)],
       ["retention", retentionText(topic)],
       ["keys", topic.keys === true ? "yes" : "no"],
+      ...((topic.compact ?? topic.tombstoneMs) === undefined ? [] : removalRows(topic)),
       ...Object.entries(topic.config).map(([name, value]) => ["setting", `${name}=${value}`]),
     ]),
     "",

@@ -73,6 +73,12 @@ test.each<[string, Call, string]>([
     ["createLog", "orders", { retentionBytes: 2 ** 30, retentionMs: 0 }],
     "changed orders (9)",
   ],
+  ["logs set orders --compact", ["createLog", "orders", { compact: true }], "changed orders (9)"],
+  [
+    "logs set orders --compact-after-ms 1h --tombstone-ms 0",
+    ["createLog", "orders", { compactAfterMs: 3_600_000, tombstoneMs: 0 }],
+    "changed orders (9)",
+  ],
   ["logs delete orders", ["deleteLog", "orders", {}], "deleted orders (1)"],
   ["logs delete orders-old", ["deleteLog", "orders-old", {}], "deleted orders-old (2)"],
   ["cursors set x 5", ["setCursor", "x", 5, { reset: false }], "x is at offset 5"],
@@ -97,6 +103,8 @@ test.each<[string, Call, string]>([
 
 test.each([
   ["logs set order --retention-ms 0", 'There is no log "order" (unknown-log)'],
+  ["logs show order", 'There is no log "order" (unknown-log)'],
+  ["logs compact order", 'There is no log "order" (unknown-log)'],
   ["logs delete order", 'There is no log "order" (unknown-log)'],
   ["members remove n", 'There is no member "n"; the members are n1, n2, n2, n4'],
   ["members promote n2", 'Several members are called "n2"; use one of the ids b2, c3'],

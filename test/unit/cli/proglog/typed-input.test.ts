@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each([
-  ["logs ", ["list", "create", "set", "delete"]],
+  ["logs ", ["list", "show", "create", "set", "compact", "delete"]],
   ["cursors s", ["set"]],
   ["--server a:1 members de", ["demote"]],
   ["--server a : 1 cursors --log = x d", ["delete"]],

@@ -1,0 +1,76 @@
+/** How `proglog logs` and `proglog topics` show logs and their settings. */
+import { formatDuration } from "../../agent/options/duration.js";
+import { formatBytes } from "../../agent/options/option-kinds.js";
+import { partitionOf, topicOf } from "../../common/api/log-description.js";
+import type { LogDescription, LogSettings } from "../../common/api/log-description.js";
+import { atMost } from "../../common/api/record-count.js";
+import { removalDefaults } from "../../common/api/removal.js";
+import { tableLines } from "./table.js";
+
+export function isPartition({ name }: LogDescription): boolean {
+  return topicOf(name) !== name;
+}
+
+/** The table of logs. The last columns are there only if some log has something to say in them. */
+export function logLines(logs: readonly LogDescription[]): string[] {
+  const topics = new Set(logs.filter(isPartition).map(({ name }) => topicOf(name)));
+  const optional = Object.entries<(log: LogDescription) => string>({
+    COMPACTED: (log) => (log.compact === true ? `up to ${log.compactedOffset ?? 0}` : "-"),
+    ERASING: ({ erasing }) => String(erasing ?? "-"),
+    PARTITION: ({ name }) =>
+      topics.has(topicOf(name)) ? `${partitionOf(name)} of ${topicOf(name)}` : "-",
+  }).filter(([, cellOf]) => logs.some((log) => cellOf(log) !== "-"));
+  const rows = logs.map((log) => [
+    ...[log.name, log.id, log.startOffset, log.endOffset, log.bytes].map(String),
+    retentionText(log),
+    keysText(log) ?? "-",
+    ...optional.map(([, cellOf]) => cellOf(log)),
+  ]);
+  const titles = ["NAME", "ID", "START", "END", "BYTES", "RETENTION", "KEYS"];
+  return tableLines([[...titles, ...optional.map(([title]) => title)], ...rows]);
+}
+
+/** Everything about one log. */
+export function oneLogLines(log: LogDescription): string[] {
+  const { name, id, startOffset, endOffset, bytes, compactedOffset, erasing, partitions } = log;
+  const rowOf = (title: string, value: number | undefined, before = ""): string[][] =>
+    value === undefined ? [] : [[title, `${before}${value}`]];
+  return tableLines([
+    ["log", `${name} (${id})`],
+    ...rowOf("partition", partitions, `${partitionOf(name)} of `),
+    ...rowOf("start", startOffset),
+    ...rowOf("end", endOffset),
+    ...rowOf("records", endOffset - startOffset, atMost([log])),
+    ...rowOf("bytes", bytes),
+    ["retention", retentionText(log)],
+    ["keys", keysText(log) ?? "no"],
+    ...removalRows(log),
+    ...rowOf("compacted", compactedOffset, "up to "),
+    ...rowOf("erasing", erasing),
+  ]);
+}
+
+function keysText({ keys, indexedOffset }: LogDescription): string | undefined {
+  if (indexedOffset !== undefined) return `up to ${indexedOffset}`;
+  return keys === true ? "yes" : undefined;
+}
+
+/** The settings of compaction and erasure, with their defaults, as rows of a table. */
+export function removalRows(settings: LogSettings): string[][] {
+  const { compactAfterMs = removalDefaults.compactAfterMs } = settings;
+  const { tombstoneMs = removalDefaults.tombstoneMs } = settings;
+  return [
+    ["compact", settings.compact === true ? "yes" : "no"],
+    ["compact after", formatDuration(compactAfterMs)],
+    ["tombstones stay", formatDuration(tombstoneMs)],
+  ];
+}
+
+/** What a log or a topic keeps, for a table. */
+export function retentionText({ retentionBytes = 0, retentionMs = 0 }: LogSettings): string {
+  const parts = [
+    ...(retentionBytes === 0 ? [] : [formatBytes(retentionBytes)]),
+    ...(retentionMs === 0 ? [] : [formatDuration(retentionMs)]),
+  ];
+  return parts.length === 0 ? "-" : parts.join(", ");
+}
