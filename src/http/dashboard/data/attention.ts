@@ -6,6 +6,7 @@ import { cursorConcernOf, queuesByConcern } from "../../../common/api/attention.
 import { topicOf } from "../../../common/api/log-description.js";
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { queuesOnFirstPartition } from "../../../common/api/topics.js";
 import type { GroupSummary } from "../../../common/api/topics.js";
 import { counted, duration } from "./format.js";
@@ -26,6 +27,8 @@ export interface RatedLog extends LogDescription {
 /** A row of the overview: a log, or a topic with the sums of its partitions. */
 export interface LogRow extends Pick<RatedLog, "name" | "id" | "bytes" | "rate"> {
   readonly records: number;
+  /** True if `records` is only an upper limit. */
+  readonly hasHoles: boolean;
   readonly partitions: number;
   /** The reader that is furthest behind, with its lag in all partitions together. */
   readonly slowest: CursorDescription | undefined;
@@ -109,6 +112,7 @@ export function logRows(
       return {
         ...{ name, id: first.id, rate, slowest, isChecked, partitions: parts.length },
         records: sumOf(parts, (log) => log.endOffset - log.startOffset),
+        hasHoles: parts.some(mayHaveHoles),
         bytes: sumOf(parts, (log) => log.bytes),
         concerns: [
           ...queueConcerns(...ownQueues),

@@ -15,6 +15,11 @@ export function counted(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
 
+/** A number of records. With holes, only an upper limit is known. */
+export function recordCount(value: number, hasHoles: boolean): string {
+  return `${hasHoles && value > 0 ? "≤\u00a0" : ""}${count(value)}`;
+}
+
 /** A short text for a rate or a label of a scale, such as 12.5k. */
 export function short(value: number): string {
   if (value >= 1e6) return `${trim(value / 1e6)}M`;

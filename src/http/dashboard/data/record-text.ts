@@ -25,6 +25,7 @@ export interface SentRecord {
   readonly encoding?: "base64";
   readonly json?: true;
   readonly isNull?: true;
+  readonly isRemoved?: true;
   readonly producedAtMs?: number;
   readonly attempt?: number;
   readonly error?: string | null;

@@ -7,6 +7,7 @@
  */
 import { partitionOf } from "../../../common/api/log-description.js";
 import type { LogDescription } from "../../../common/api/log-description.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { pageOf, recordTextsIn } from "./record-text.js";
 import type { ShownRecord } from "./record-text.js";
 import { sumOf } from "./samples.js";
@@ -42,6 +43,8 @@ interface Rest {
 /** One search, from its start to its end. */
 export class RecordSearch {
   readonly logCount: number;
+  /** True if `searched` and `total` count offsets, of which some have no record. */
+  readonly hasHoles: boolean;
   /** The number of records that the node has looked at. */
   searched = 0;
   /** The number of matches, with those that were dropped. */
@@ -58,6 +61,7 @@ export class RecordSearch {
     const from = since === "" ? "earliest" : `timestamp:${since}`;
     const to = until === "" ? "" : `timestamp:${until}`;
     this.logCount = logs.length;
+    this.hasHoles = logs.some(mayHaveHoles);
     this.#rests = logs.map((log) => ({ log, from, to }));
     this.#filters = { contains, key, scan: "true" };
     this.#read = read;

@@ -41,6 +41,12 @@ interface ChoiceField extends Named {
 /** A setting in a form. */
 export type Field = NumberField | ChoiceField;
 
+const offOrOn = [
+  [false, "off"],
+  [true, "on"],
+] as const;
+const removalTime = { range: { minimum: 0, maximum: 315_360_000_000 }, units: timeUnits };
+
 /** The ranges are those of `proglog logs set`. */
 export const logFields: readonly Field[] = [
   {
@@ -57,14 +63,10 @@ export const logFields: readonly Field[] = [
     units: sizeUnits,
     hasNoLimit: true,
   },
-  {
-    name: "keys",
-    title: "Index by key",
-    choices: [
-      [false, "off"],
-      [true, "on"],
-    ],
-  },
+  { name: "keys", title: "Index by key", choices: offOrOn },
+  { name: "compact", title: "Compaction", choices: offOrOn },
+  { name: "compactAfterMs", title: "Compact after", ...removalTime },
+  { name: "tombstoneMs", title: "Tombstones stay", ...removalTime },
 ];
 
 function queueNumber(name: keyof typeof queueRanges, title: string): NumberField {

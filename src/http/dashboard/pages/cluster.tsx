@@ -5,11 +5,7 @@
 import type { VNode } from "preact";
 
 import { webClock } from "../../../client/core/web-system.js";
-import type {
-  ClusterStatus,
-  Explanation,
-  MemberStatus,
-} from "../../../common/api/cluster-status.js";
+import type { ClusterStatus, MemberStatus } from "../../../common/api/cluster-status.js";
 import { count, duration } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
@@ -20,6 +16,7 @@ import { latencyOf, percentile, withPoint } from "../data/samples.js";
 import type { Histogram, Point } from "../data/samples.js";
 import { dashboardOf, verdictOf } from "../data/verdict.js";
 import { Card, Chip, Facts, Heading } from "../parts/basics.js";
+import { Findings } from "../parts/findings.js";
 import { Plot } from "../parts/plot.js";
 import { Table } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
@@ -185,27 +182,5 @@ function Latency({ status }: OfCluster): VNode {
         </>
       )}
     </Plot>
-  );
-}
-
-/** What `proglog explain` finds. The node asks every member for this, so it is fetched rarely. */
-function Findings(): VNode | null {
-  const path = "cluster/explain";
-  const { value } = usePoll(path, async (round) => round.json<Explanation>(path), {
-    everyMs: 10_000,
-  });
-  if (!value?.findings.length) return null;
-  const tones = { error: "bad", warning: "warn", info: "plain" } as const;
-  return (
-    <Card title="Findings">
-      <ul class="card-body">
-        {value.findings.map(({ code, severity, detail, action }) => (
-          <li>
-            <Chip tone={tones[severity]}>{code}</Chip> {visible(detail)}
-            <span class="sub">{visible(action)}</span>
-          </li>
-        ))}
-      </ul>
-    </Card>
   );
 }

@@ -5,6 +5,8 @@
 import type { VNode } from "preact";
 
 import type { LogDescription } from "../../../common/api/log-description.js";
+import { atMost } from "../../../common/api/record-count.js";
+import { removalDefaults } from "../../../common/api/removal.js";
 import { go, linkTo, pathOf } from "../data/address.js";
 import { count, counted, size } from "../data/format.js";
 import { visible } from "../data/record-text.js";
@@ -15,10 +17,11 @@ import { useTopic } from "../data/topics.js";
 import { Action, useRefusal } from "../parts/actions.js";
 import { Card, Facts, Trouble } from "../parts/basics.js";
 import { changesIn, NameField, nameIn, SettingFields } from "../parts/setting-fields.js";
+import { removalFacts } from "./compaction.js";
 
 /** The button that creates a log. */
 export function CreateLog(): VNode {
-  const settings = { fields: logFields, values: { keys: false } };
+  const settings = { fields: logFields, values: { keys: false, compact: false } };
   const create = async (form: HTMLFormElement): Promise<string> => {
     const name = nameIn(form, "name");
     await requestCreation(pathOf(["logs", name]), changesIn(form, settings), `The log ${name}`);
@@ -42,7 +45,8 @@ export function CreateLog(): VNode {
   );
 }
 
-interface OfTopic {
+/** A log, or a topic with all its partitions, and why the user may not change it. */
+export interface OfTopic {
   /** The first partition, which stands for the topic. */
   readonly log: LogDescription;
   readonly partitions: readonly LogDescription[];
@@ -73,6 +77,7 @@ export function LogSettings({ topic }: { readonly topic: string }): VNode {
             ["Retention by age", retentionMs === 0 ? "no limit" : exactDuration(retentionMs)],
             ["Retention by size", retentionBytes === 0 ? "no limit" : size(retentionBytes)],
             ["Index by key", keys === true ? indexState(partitions) : "off"],
+            ...removalFacts(log),
             ["Id", id],
           ]}
         />
@@ -97,8 +102,10 @@ function Covers({ log, partitions }: Omit<OfTopic, "refusal">): VNode | null {
 }
 
 function Change({ log, partitions, refusal }: OfTopic): VNode {
-  const { name, id, retentionMs, retentionBytes, keys = false } = log;
-  const settings = { fields: logFields, values: { retentionMs, retentionBytes, keys } };
+  const { name, id, retentionMs, retentionBytes, keys = false, compact = false } = log;
+  const { compactAfterMs, tombstoneMs } = { ...removalDefaults, ...log };
+  const values = { retentionMs, retentionBytes, keys, compact, compactAfterMs, tombstoneMs };
+  const settings = { fields: logFields, values };
   const submit = async (form: HTMLFormElement): Promise<string> => {
     const body = JSON.stringify(changesIn(form, settings));
     if (body === "{}") return "Nothing was changed.";
@@ -112,7 +119,10 @@ function Change({ log, partitions, refusal }: OfTopic): VNode {
     <>
       <Covers log={log} partitions={partitions} />
       <SettingFields {...settings} />
-      <p class="note">A lower retention deletes the older records permanently.</p>
+      <p class="note">
+        A lower retention deletes the older records permanently. So does compaction, with all but
+        the newest record of each key.
+      </p>
     </>
   );
   return (
@@ -138,6 +148,7 @@ function Delete({ log: { name, id }, partitions, refusal }: OfTopic): VNode {
   const body = (
     <p>
       This deletes {all}
+      {atMost(partitions)}
       {counted(records, "record")}, and the {noun}'s cursors, queues and schedules. You can't undo
       it.
     </p>

@@ -1,5 +1,5 @@
 /**
- * The page of one log: its records, a search, its cursors, queues, schedules and settings.
+ * The page of one log: its records, a search, its cursors, queues, schedules, removals and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
@@ -7,9 +7,10 @@ import type { VNode } from "preact";
 
 import { topicOf } from "../../../common/api/log-description.js";
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, known, short, size } from "../data/format.js";
+import { count, known, recordCount, short, size } from "../data/format.js";
 import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
@@ -22,6 +23,7 @@ import { LogSettings } from "./log-settings.js";
 import { CreateQueue } from "./queue-settings.js";
 import { QueueList, useQueues } from "./queues.js";
 import { Records } from "./records.js";
+import { Removal } from "./removal.js";
 import { Schedules } from "./schedules.js";
 import { Search } from "./search.js";
 
@@ -35,10 +37,6 @@ export function LogPage({ name }: { readonly name: string }): VNode {
   const isGone = polled.problem?.code === "unknown-log";
   const lastSeen = polled.value?.logs[0];
   const log = isGone ? undefined : lastSeen;
-  const covers =
-    address.value.query.tab === "settings"
-      ? "The settings belong to the whole topic."
-      : "This page covers only this partition.";
   const isAppending = address.value.query.append !== undefined;
   return (
     <>
@@ -54,13 +52,20 @@ export function LogPage({ name }: { readonly name: string }): VNode {
         )}
       </Heading>
       <Trouble of={isGone ? { problem: polled.problem } : polled} what="this log" />
-      {log && <PartitionNotice log={log}>{covers}</PartitionNotice>}
+      {log && <PartitionNotice log={log}>{coverageOf(name)}</PartitionNotice>}
       {log && <Indexing log={log} />}
       <Refusal reason={refusal} />
       {isAppending && lastSeen && <AppendForm log={lastSeen} refusal={refusal} />}
       {log && <Parts key={log.id} log={log} refusal={refusal} />}
     </>
   );
+}
+
+function coverageOf(name: string): string {
+  const { tab } = address.value.query;
+  if (tab === "settings") return "The settings belong to the whole topic.";
+  if (tab === "removal" && topicOf(name) === name) return "This tab covers the whole topic.";
+  return "This page covers only this partition.";
 }
 
 function Indexing({ log }: { readonly log: LogDescription }): VNode | null {
@@ -83,8 +88,9 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
   const queues = useQueues(name);
   const named = address.value.query.tab;
   const tab =
-    ["search", "cursors", "queues", "schedules", "settings"].find((one) => one === named) ??
-    "records";
+    ["search", "cursors", "queues", "schedules", "removal", "settings"].find(
+      (one) => one === named,
+    ) ?? "records";
   const lag = cursors.value?.length ? Math.max(...cursors.value.map((one) => one.lag)) : undefined;
   return (
     <>
@@ -92,7 +98,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         as="tiles"
         facts={[
           ["Records/s", known(log.rate, short)],
-          ["Records", count(endOffset - startOffset)],
+          ["Records", recordCount(endOffset - startOffset, mayHaveHoles(log))],
           ["Size", size(log.bytes)],
           ["Start offset", count(startOffset)],
           ["End offset", count(endOffset)],
@@ -107,6 +113,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
           ["cursors", "Cursors", known(cursors.value?.length, count)],
           ["queues", "Queues", known(queues.value?.length, count)],
           ["schedules", "Schedules"],
+          ["removal", "Compact and erase"],
           ["settings", "Settings"],
         ]}
       />
@@ -117,6 +124,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         <QueueList queues={queues} tools={<CreateQueue log={log} logs={[]} />} />
       )}
       {tab === "schedules" && <Schedules {...props} />}
+      {tab === "removal" && <Removal name={name} />}
       {tab === "settings" && <LogSettings topic={topicOf(name)} />}
     </>
   );

@@ -9,7 +9,7 @@ import type { CursorDescription } from "../../../common/api/log-description.js";
 import { linkTo } from "../data/address.js";
 import { logRows, severityOf } from "../data/attention.js";
 import type { LogRow } from "../data/attention.js";
-import { count, counted, known, short, size } from "../data/format.js";
+import { count, counted, known, recordCount, short, size } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
@@ -50,7 +50,12 @@ const columns: readonly Column<LogRow>[] = [
     cell: ({ rate }) => known(rate, short),
     rank: ({ rate }) => rate ?? 0,
   },
-  { title: "Records", kind: "number", cell: (row) => count(recordsOf(row)), rank: recordsOf },
+  {
+    title: "Records",
+    kind: "number",
+    cell: (row) => recordCount(row.records, row.hasHoles),
+    rank: recordsOf,
+  },
   { title: "Size", kind: "number", cell: ({ bytes }) => size(bytes), rank: ({ bytes }) => bytes },
   {
     title: "Slowest reader",
@@ -80,6 +85,7 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
   );
   const troubled = cursors.value && rows?.filter(({ concerns }) => concerns.length > 0).length;
   const lag = cursors.value && sumOf(cursors.value, (cursor) => cursor.lag);
+  const hasHoles = rows?.some((row) => row.hasHoles) === true;
   const dead = queues.value && sumOf(queues.value, (queue) => queue.dead);
   return (
     <>
@@ -94,7 +100,7 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
           as="tiles"
           facts={[
             ["Logs", known(rows?.length, count)],
-            ["Records", known(rows && sumOf(rows, recordsOf), count)],
+            ["Records", known(rows && sumOf(rows, recordsOf), (sum) => recordCount(sum, hasHoles))],
             ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
             ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
             ["Total lag", known(lag, count)],

@@ -6,6 +6,7 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { LogDescription } from "../../../common/api/log-description.js";
+import { atMost } from "../../../common/api/record-count.js";
 import { address, go, linkTo, linkWith } from "../data/address.js";
 import { count, counted, offsetOf } from "../data/format.js";
 import { newestRecords, pageFrom } from "../data/logs.js";
@@ -87,9 +88,10 @@ export function Records({ log }: { readonly log: LogDescription }): VNode {
   );
 }
 
-function noRecords({ startOffset, endOffset }: LogDescription, key: string): string {
+function noRecords(log: LogDescription, key: string): string {
+  const { startOffset, endOffset } = log;
   if (key === "" || startOffset === endOffset) return "There are no records yet.";
-  return `None of ${counted(endOffset - startOffset, "record")} has this key.`;
+  return `None of ${atMost([log])}${counted(endOffset - startOffset, "record")} has this key.`;
 }
 
 function Paging(props: {
@@ -101,11 +103,12 @@ function Paging(props: {
   const first = page?.records[0]?.offset ?? Math.min(page?.next ?? 0, log.endOffset);
   const older = `before:${first}`;
   const next = page?.next ?? Infinity;
+  const hasOlder = from !== "earliest" && first > Math.max(log.startOffset, page?.startOffset ?? 0);
   return (
     <nav class="row" aria-label="Pages of records">
       {key !== "" && <Step to={linkWith({ key: "", from: "" })}>Clear key {visible(key, 30)}</Step>}
       <Step to={from !== "earliest" && linkWith({ from: "earliest" })}>Oldest</Step>
-      <Step to={key === "" && first > log.startOffset && linkWith({ from: older })}>Older</Step>
+      <Step to={key === "" && hasOlder && linkWith({ from: older })}>Older</Step>
       <Step to={from !== "" && next < log.endOffset && linkWith({ from: next })}>Newer</Step>
       <Step to={from !== "" && linkWith({ from: "" })}>Follow</Step>
     </nav>

@@ -201,7 +201,7 @@ function sentenceOf(search: RecordSearch, isRunning: boolean, first?: LogDescrip
   const { searched, total, matchCount, matches, logCount } = search;
   const part = first?.partitions === undefined ? "" : ` in partition ${partitionOf(first.name)}`;
   const where = logCount > 1 ? ` in all ${count(logCount)} partitions` : part;
-  const records = `${counted(total, "record")}${where}`;
+  const records = `${counted(total, search.hasHoles ? "offset" : "record")}${where}`;
   const verb = matchCount > 1 ? "match" : "matches";
   const dropped = matchCount - matches.length;
   const shown = dropped > 0 ? ` The page has dropped ${count(dropped)} of the matches.` : "";

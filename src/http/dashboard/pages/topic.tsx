@@ -5,10 +5,11 @@
 import type { VNode } from "preact";
 
 import { partitionOf } from "../../../common/api/log-description.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import type { TopicDescription } from "../../../common/api/topics.js";
 import { address, linkTo, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, counted, known, short, size } from "../data/format.js";
+import { count, counted, known, recordCount, short, size } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
@@ -18,13 +19,16 @@ import { List } from "../parts/table.js";
 import type { Column } from "../parts/table.js";
 import { GroupList, useGroups } from "./groups.js";
 import { LogSettings } from "./log-settings.js";
+import { Removal } from "./removal.js";
 import { Search } from "./search.js";
 
 const recordsOf = ({ startOffset, endOffset }: RatedLog): number => endOffset - startOffset;
 
-const numbers: readonly (readonly [string, (log: RatedLog) => number, typeof count])[] = [
+type Format = (value: number, hasHoles: boolean) => string;
+
+const numbers: readonly (readonly [string, (log: RatedLog) => number, Format])[] = [
   ["Records/s", ({ rate }) => rate ?? 0, short],
-  ["Records", recordsOf, count],
+  ["Records", recordsOf, recordCount],
   ["Size", ({ bytes }) => bytes, size],
   ["Start offset", ({ startOffset }) => startOffset, count],
   ["End offset", ({ endOffset }) => endOffset, count],
@@ -42,7 +46,7 @@ const columns: readonly Column<RatedLog>[] = [
     rank: ({ name }) => name,
   },
   ...numbers.map(([title, rank, format]): Column<RatedLog> => {
-    return { title, kind: "number", cell: (log) => format(rank(log)), rank };
+    return { title, kind: "number", cell: (log) => format(rank(log), mayHaveHoles(log)), rank };
   }),
 ];
 
@@ -73,7 +77,8 @@ function Parts({
 }): VNode {
   const groups = useGroups(name);
   const named = address.value.query.tab;
-  const tab = ["search", "groups", "settings"].find((one) => one === named) ?? "partitions";
+  const tab =
+    ["search", "groups", "removal", "settings"].find((one) => one === named) ?? "partitions";
   const rate = logs[0]?.rate === null ? null : sumOf(logs, (log) => log.rate ?? 0);
   const lags = groups.value?.flatMap(({ topics }) => topics.filter(({ topic }) => topic === name));
   const lag = lags?.length ? Math.max(...lags.map((one) => one.lag)) : undefined;
@@ -83,7 +88,7 @@ function Parts({
         as="tiles"
         facts={[
           ["Records/s", known(rate, short)],
-          ["Records", count(sumOf(logs, recordsOf))],
+          ["Records", recordCount(sumOf(logs, recordsOf), logs.some(mayHaveHoles))],
           ["Size", size(sumOf(logs, ({ bytes }) => bytes))],
           ["Partitions", count(logs.length)],
           ["Groups", known(groups.value?.length, count)],
@@ -96,6 +101,7 @@ function Parts({
           ["partitions", "Partitions", count(logs.length)],
           ["search", "Search"],
           ["groups", "Groups", known(groups.value?.length, count)],
+          ["removal", "Compact and erase"],
           ["settings", "Settings"],
         ]}
       />
@@ -112,6 +118,7 @@ function Parts({
       )}
       {tab === "search" && <Search logs={logs} />}
       {tab === "groups" && <GroupList groups={groups} logs={logs} />}
+      {tab === "removal" && <Removal name={name} />}
       {tab === "settings" && <LogSettings topic={name} />}
       {tab === "settings" && <KafkaSettings name={name} />}
     </>

@@ -6,9 +6,10 @@ import type { VNode } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 
 import type { LogDescription } from "../../../common/api/log-description.js";
+import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { address, linkWith } from "../data/address.js";
 import { count, counted, fullTime, size } from "../data/format.js";
-import { recordsPath } from "../data/logs.js";
+import { isErased, neighboursOf, recordsPath } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import { formatted, hexDump, hexOfBase64, recordOf, visible } from "../data/record-text.js";
 import type { Header, ShownRecord } from "../data/record-text.js";
@@ -47,7 +48,10 @@ function Bytes({ base64, max }: { readonly base64: string; readonly max: number 
 }
 
 /** The start of a record's value. */
-export function Preview({ record: { message, form } }: OfRecord): VNode {
+export function Preview({ record }: OfRecord): VNode {
+  const { message, form } = record;
+  if (record.isRemoved) return <Chip tone="warn">removed</Chip>;
+  if (isErased(record)) return <Chip tone="warn">key erased</Chip>;
   if (form === "null") return <Chip>no value</Chip>;
   if (form === "bytes") return <Bytes base64={message} max={16} />;
   if (message === "") return <span class="note">empty</span>;
@@ -70,6 +74,11 @@ export function RecordCard(props: {
   const read = usePoll(path, async (round) => recordOf(await round.text(path)), {
     everyMs: Infinity,
   });
+  const around = usePoll(path, neighboursOf(log, offset), {
+    everyMs: Infinity,
+    isPaused: !mayHaveHoles(log),
+  });
+  const [previous, next] = around.value ?? [offset - 1, offset + 1];
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // When the card closes, the focus returns to where it came from.
@@ -88,8 +97,8 @@ export function RecordCard(props: {
         <Trouble of={read} what="this record" />
         {read.value && <Whole record={read.value} path={path} />}
         <div class="card-foot">
-          <Step to={offset > log.startOffset && linkWith({ record: offset - 1 })}>Previous</Step>
-          <Step to={offset + 1 < log.endOffset && linkWith({ record: offset + 1 })}>Next</Step>
+          <Step to={previous >= log.startOffset && linkWith({ record: previous })}>Previous</Step>
+          <Step to={next < log.endOffset && linkWith({ record: next })}>Next</Step>
           <Step to={log.endOffset > 0 && linkWith({ record: log.endOffset - 1 })}>Newest</Step>
         </div>
       </Card>
@@ -98,6 +107,16 @@ export function RecordCard(props: {
 }
 
 function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
+  if (record.isRemoved) {
+    return (
+      <div class="card-body">
+        <p>
+          <Preview record={record} /> Compaction or an erasure has removed this record. No other
+          record ever gets its offset.
+        </p>
+      </div>
+    );
+  }
   const { timestamp, producedAtMs, form, message, headers = {} } = record;
   const plain = Object.entries(headers).map(([name, value]) => ({ name, value }));
   const list = record.headerList ?? plain;
@@ -110,6 +129,12 @@ function Whole({ record, path }: OfRecord & { readonly path: string }): VNode {
   return (
     <div class="card-body">
       <Facts as="list" facts={facts} />
+      {isErased(record) && (
+        <p class="note">
+          This is the tombstone of an erasure, which removes the key's earlier records. Later, it is
+          removed too.
+        </p>
+      )}
       {list.length > 0 && <h3>Headers</h3>}
       {list.length > 0 && <Facts as="list" facts={list.slice(0, headersMax).map(headerFact)} />}
       {form !== "null" && <Value record={record} path={path} />}

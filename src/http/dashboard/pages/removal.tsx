@@ -1,0 +1,29 @@
+/**
+ * The tab about removing records from inside a log: compaction, erasures, and what holds them up.
+ * As in every call, a topic's name stands for all its partitions, and a later partition for itself.
+ */
+import type { VNode } from "preact";
+
+import { useTopic } from "../data/topics.js";
+import { useRefusal } from "../parts/actions.js";
+import { Trouble } from "../parts/basics.js";
+import { Findings } from "../parts/findings.js";
+import { CompactionCard } from "./compaction.js";
+import { Erasures } from "./erasures.js";
+
+/** The tab of the log or topic with this name. */
+export function Removal({ name }: { readonly name: string }): VNode {
+  const polled = useTopic(name);
+  const refusal = useRefusal(name, "admin");
+  const partitions = polled.value?.logs ?? [];
+  const [log] = partitions;
+  if (log === undefined) return <Trouble of={polled} what="compaction and erasures" />;
+  const isAtWork = partitions.some(({ compact, erasing }) => (compact ?? erasing) !== undefined);
+  return (
+    <>
+      {isAtWork && <Findings codes={["compaction-behind", "erasure-stuck"]} />}
+      <CompactionCard log={log} partitions={partitions} refusal={refusal} />
+      <Erasures log={log} partitions={partitions} refusal={refusal} />
+    </>
+  );
+}
