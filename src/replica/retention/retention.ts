@@ -1,14 +1,18 @@
 /**
  * Retention: the leader regularly checks which of the oldest records may be deleted (log-trims.ts),
- * and proposes an entry that trims the logs. So every node deletes the same records at the same
+ * and proposes entries that trim the logs. So every node deletes the same records at the same
  * entry (ADR-0017).
  */
 import { setRoutineTimer, sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import type { LogTrim } from "../../machine/log-table.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../replica.js";
 import type { Kept, LogTrims } from "./log-trims.js";
+
+/** An entry is applied in one step, and each trim may have to open its log first. */
+const entryLogsMax = 500;
 
 export interface RetentionParts {
   readonly replica: Pick<Replica, "isLeader" | "isLogTableSettled" | "trim" | "retryRemoval"> & {
@@ -72,15 +76,24 @@ export class Retention {
   }
 
   async #look(): Promise<void> {
-    const { replica, trims, logger } = this.#parts;
+    const { replica, trims } = this.#parts;
     replica.retryRemoval();
     if (!replica.isLeader) return;
     const settings = new Map(
       replica.logTable.all().map((log) => [log, replica.logTable.settingsOf(log)]),
     );
     const wanted = await trims.wanted(Array.from(settings.keys(), (log) => this.#keptBy(log)));
-    // A trim must not follow an entry that tells the cluster to keep the records.
-    const trim = wanted.filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log));
+    for (let at = 0; at < wanted.length; at += entryLogsMax) {
+      // A trim must not follow an entry that tells the cluster to keep the records.
+      const trim = wanted
+        .slice(at, at + entryLogsMax)
+        .filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log));
+      await this.#trim(trim);
+    }
+  }
+
+  async #trim(trim: readonly LogTrim[]): Promise<void> {
+    const { replica, logger } = this.#parts;
     if (trim.length === 0 || !replica.isLeader || !replica.isLogTableSettled) return;
     await replica.trim(trim);
     const [[log, startOffset] = []] = trim;

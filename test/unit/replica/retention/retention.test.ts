@@ -86,8 +86,9 @@ async function bench(
         for (const [number, startOffset] of wanted) {
           if (number === 0) trims.push(startOffset);
           if (number === 0) log.trim(startOffset);
-          else cluster.namedTrims.push([[number, startOffset]]);
         }
+        const ofNamed = wanted.filter(([number]) => number !== 0);
+        if (ofNamed.length > 0) cluster.namedTrims.push(ofNamed);
       },
       retryRemoval: () => {
         cluster.removalCount += 1;
@@ -231,6 +232,16 @@ test("named logs are trimmed by their own settings, even if the default log keep
   await look();
   expect(cluster.namedTrims).toEqual([[[7, 100]]]);
   expect(trims).toEqual([]);
+  stop.abort();
+  await log.close();
+});
+
+test("the trims of many logs are spread over several entries", async () => {
+  const { log, cluster, look, stop } = await bench({});
+  cluster.named = Array.from({ length: 1200 }, (_, at) => [7, at + 1]);
+  await look();
+  expect(cluster.namedTrims.map(({ length }) => length)).toEqual([500, 500, 200]);
+  expect(cluster.namedTrims.flat()).toEqual(cluster.named);
   stop.abort();
   await log.close();
 });
