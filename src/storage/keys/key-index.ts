@@ -11,11 +11,11 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import type { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
-import { rawKeyOf, slicesOf } from "../../common/record.js";
+import { eachKeyPlace, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
-import { indexedKey, keyStartBytes, mergedRows } from "./key-rows.js";
+import { indexedKey, keyStartBytes, mergedRows, wholeKeyBytesMax } from "./key-rows.js";
 import type { KeyRows } from "./key-rows.js";
 import { KeyRun } from "./key-run.js";
 import type { RunFiles } from "./key-run.js";
@@ -66,12 +66,22 @@ const matchesMax = 4096;
 const sliceCount = 4096;
 /** The cost of adding or sorting a row, in the units of `WorkBudget`. */
 const rowWork = 1 / 8;
+/** The cost of hashing a long key. */
+const hashWork = 1 / 2;
 /** The cost of merging and writing a byte of rows. */
 const byteWork = 1 / 1024;
 /** The cost of reading a page of a run. */
 const pageWork = 10;
 /** Reading a record from the log costs about as much as comparing this many keys in memory. */
 const keysPerRecord = 64;
+
+function addWork({ count, records }: RecordBatch): number {
+  let work = count * rowWork;
+  eachKeyPlace(records, (start, end) => {
+    if (end - start > wholeKeyBytesMax) work += hashWork;
+  });
+  return work;
+}
 
 export class KeyIndex {
   readonly #parts: KeyIndexParts;
@@ -139,7 +149,7 @@ export class KeyIndex {
   add(batch: RecordBatch): void {
     const isNext = batch.offset === this.to && batch.count <= sliceCount;
     const lane = this.#parts.budget.lane("key-indexes");
-    if (isNext && lane.takeNow(batch.count * rowWork)) this.#add(batch);
+    if (isNext && lane.takeNow(addWork(batch))) this.#add(batch);
   }
 
   #add(batch: RecordBatch): void {
@@ -197,7 +207,7 @@ export class KeyIndex {
 
   async #addInTurns(batch: RecordBatch): Promise<void> {
     for (const slice of slicesOf(batch, sliceCount)) {
-      const turn = this.#parts.budget.lane("key-indexes").take(slice.count * rowWork);
+      const turn = this.#parts.budget.lane("key-indexes").take(addWork(slice));
       if (turn !== undefined) await turn;
       this.#refuseClosed();
       if (this.#isFull) await this.write();

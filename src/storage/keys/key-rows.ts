@@ -14,7 +14,8 @@ export interface KeyRow {
 export type KeyRows = Iterable<Buffer> | AsyncIterable<Buffer>;
 
 const offsetBytes = 6;
-const wholeKeyBytesMax = 64;
+/** A longer key is hashed. */
+export const wholeKeyBytesMax = 64;
 /** Bytes of a long key that the index keeps. */
 export const keyStartBytes = 49;
 const hashBytes = 16;

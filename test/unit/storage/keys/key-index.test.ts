@@ -291,3 +291,18 @@ test("a new file never takes the name of another, however many there were before
   }));
   expect(nextSequence(runs)).toBe(4_000_000_001);
 });
+
+test("hashing long keys counts as work, so fewer of them are added in one turn", async () => {
+  const addedInOneTurn = async (key: string): Promise<number> => {
+    [disk, log] = [quickDisk(), new Log()];
+    const index = await open(100_000);
+    for (let at = 0; at < 6; at += 1) index.add(log.append(...Array<string>(1000).fill(key)));
+    const { to } = index;
+    await index.follow();
+    expect(index.to).toBe(6000);
+    await index.close();
+    return to;
+  };
+  expect(await addedInOneTurn("k".repeat(64))).toBe(6000);
+  expect(await addedInOneTurn("k".repeat(65))).toBe(2000);
+});
