@@ -189,9 +189,12 @@ export class LevelCheckpointStore implements CheckpointStore {
     };
     for (const [key, value] of valuesOf(checkpoint)) {
       next.set(key, value);
-      const text = isSame(this.#stored.get(key), value) ? "" : encode(value);
+      const stored = this.#stored.get(key);
+      const text = isSame(stored, value) ? "" : encode(value);
       if (text !== "") batch.put(key, text);
-      if (spend(comparisonBytes + text.length)) await this.#otherWork();
+      // The rows of logs and segments are new objects each time, so all their fields are compared.
+      if (spend(comparisonBytes * (stored === value ? 1 : 6) + text.length))
+        await this.#otherWork();
     }
     for (const key of this.#stored.keys()) {
       const isGone = !next.has(key);
