@@ -33,6 +33,7 @@ import { SnapshotSending } from "../replica/snapshot/snapshot-sending.js";
 import type { Introduction, Transport } from "../replica/transport.js";
 import type { ReplicaObserver } from "../replica/watch/observer.js";
 import type { MembershipEventType } from "../service/api.js";
+import { Cleaning } from "../service/cleaning/cleaning.js";
 import { CatchUp } from "../service/cluster/catch-up.js";
 import { Cluster } from "../service/cluster/cluster.js";
 import { MembershipHistory } from "../service/cluster/membership-history.js";
@@ -105,6 +106,8 @@ export interface NodeObserver extends ReplicaObserver {
   appended(seconds: number, outcome: string, count: number): void;
   /** A schedule's record is in the log, this long after its planned time. */
   scheduleRan?(lateMs: number): void;
+  /** Segments were replaced with one that is this much smaller. */
+  segmentsRewritten?(freedBytes: number): void;
 }
 
 export interface NodeCoreParts {
@@ -186,6 +189,7 @@ export class NodeCore {
   readonly groupResets: GroupResets;
   readonly queues: Queues;
   readonly schedules: Schedules;
+  readonly cleaning: Cleaning;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
   readonly cluster: Cluster;
@@ -247,6 +251,7 @@ export class NodeCore {
     const recordBytesMax = parts.options.maxRecordBytes;
     const onRun = (lateMs: number): void => parts.observer.scheduleRan?.(lateMs);
     this.schedules = new Schedules({ ...parts, replica, logs: this.logs, recordBytesMax, onRun });
+    this.cleaning = this.#openCleaning();
     const { claimMs, cursorsMax } = parts.limits ?? {};
     this.cursors = new Cursors({ ...parts, replica, logs: this.logs, claimMs, cursorsMax });
     const ofGroups = {
@@ -362,6 +367,15 @@ export class NodeCore {
         observer.appended(seconds, outcome, count);
       },
     });
+  }
+
+  #openCleaning(): Cleaning {
+    const { replica, logs } = this;
+    const { observer, options } = this.#parts;
+    replica.logs.onRewritten((_, freedBytes) => observer.segmentsRewritten?.(freedBytes));
+    const { compactionBytesPerSecond: bytesPerSecond, compactionMemoryBytes: memoryBytes } =
+      options;
+    return new Cleaning({ ...this.#parts, replica, logs, bytesPerSecond, memoryBytes });
   }
 
   #openCluster(votes: VoteNotes): Cluster {
@@ -546,6 +560,7 @@ export class NodeCore {
     this.cursors.close();
     this.queues.close();
     this.schedules.close();
+    this.cleaning.close();
     this.#watch.stop();
     this.#stopping.abort(new ProglogError("unavailable", "The node is stopping."));
   }

@@ -22,7 +22,7 @@ import { keysDirectory } from "../replica/indexes/key-indexes.js";
 import type { PeerCalls } from "../service/peer-calls.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
 import { namedDirectory } from "../storage/commit-log/segment.js";
-import { DamageError, isRepairable } from "../storage/damage.js";
+import { asideDirectory, DamageError, isRepairable } from "../storage/damage.js";
 import { spaceOf } from "../storage/disk/disk-space.js";
 import type { Disk } from "../storage/disk/disk.js";
 import { noFormation, readIdentity, writeIdentity } from "../storage/identity.js";
@@ -30,8 +30,6 @@ import type { Identity } from "../storage/identity.js";
 import { salvageRaftLog } from "../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
 
-/** Where damaged data is kept. proglog never deletes it. */
-const asideDirectory = "damaged";
 /**
  * Names of a member's files and directories. A volume may also have others, such as `lost+found`.
  */

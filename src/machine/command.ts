@@ -21,7 +21,8 @@
  *     Condition block, big-endian
  *      0  u16  bytes of the block, this field included
  *      2  u16  flags: bit 0 expected offset, 1 producer, 2 cursor, 3 since, 4 job, 5 digest,
- *              6 the producer may skip sequences (format 4), 7 schedule
+ *              6 the producer may skip sequences (format 4), 7 schedule,
+ *              8 the record is the tombstone of an erasure (format 4)
  *      4  u32  ordinal of the append's first record in the entry
  *      8  u32  record count
  *     12  u32  position of its records in the body
@@ -70,6 +71,7 @@ const hasJob = 16;
 const hasDigest = 32;
 const maySkip = 64;
 const hasSchedule = 128;
+const isErasure = 256;
 const knownFlags =
   hasExpectedOffset |
   hasProducer |
@@ -78,7 +80,8 @@ const knownFlags =
   hasJob |
   hasDigest |
   maySkip |
-  hasSchedule;
+  hasSchedule |
+  isErasure;
 const jobBytes = 16;
 const cursorBytes = 24;
 /** Maximum bytes of conditions in one entry. */
@@ -105,6 +108,8 @@ export interface Append {
   readonly job?: JobStep | undefined;
   /** The run of a schedule that this append is. If it has run already, nothing is appended. */
   readonly schedule?: ScheduleStep | undefined;
+  /** True if the only record is a tombstone, with which the erasure of its key starts. */
+  readonly erases?: true | undefined;
 }
 
 /** Size of an append's condition block. 0 without conditions. */
@@ -114,8 +119,9 @@ export function conditionBytesOf({
   cursor,
   job,
   schedule,
+  erases,
 }: Append): number {
-  if ((expectedOffset ?? producer ?? cursor ?? job ?? schedule) === undefined) return 0;
+  if ((expectedOffset ?? producer ?? cursor ?? job ?? schedule ?? erases) === undefined) return 0;
   const producerBytes = producer === undefined ? 0 : numberBytes + Buffer.byteLength(producer.id);
   const offsetBytes = expectedOffset === undefined ? 0 : numberBytes;
   const sinceBytes = producer?.since === undefined ? 0 : numberBytes;
@@ -138,6 +144,7 @@ export interface Condition {
   readonly cursor: CursorStep | undefined;
   readonly job: JobStep | undefined;
   readonly schedule?: ScheduleStep | undefined;
+  readonly erases?: true | undefined;
 }
 
 /**
@@ -302,6 +309,7 @@ function writeCondition(
     (cursor === undefined ? 0 : hasCursor) |
     (job === undefined ? 0 : hasJob) |
     (schedule === undefined ? 0 : hasSchedule) |
+    (append.erases === undefined ? 0 : isErasure) |
     producerFlags(producer);
   target.writeUInt16BE(bytes, at);
   target.writeUInt16BE(flags, at + 2);
@@ -396,6 +404,7 @@ function decodeCondition(block: Buffer): Condition {
     cursor,
     job,
     schedule,
+    erases: (flags & isErasure) === 0 ? undefined : true,
     producer: sequence === undefined ? undefined : { id, sequence, since, ...gapless },
   };
 }

@@ -15,7 +15,7 @@ import type { DefaultRetention, LogRow, NamedLogs } from "../storage/checkpoint/
 /** Name of log 0, which always exists. */
 export const defaultLogName = "default";
 
-export type Retention = Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">;
+export type Retention = Omit<LogRow, "log" | "name" | keyof TopicFields>;
 export type TopicFields = Pick<LogRow, "partitions" | "config">;
 export type NewLog = Omit<LogRow, "log">;
 /** A change of a whole topic, named by its first log. `partitions` can only rise. */
@@ -108,6 +108,11 @@ export class LogTable {
     return Array.from({ length: row.partitions ?? 1 }, (_, partition) =>
       present(this.find(partitionName(row.name, partition)), "a topic has all its partitions"),
     );
+  }
+
+  /** The first log of the topic that a log belongs to. */
+  firstPartitionOf(log: number): number {
+    return this.find(topicOf(this.nameOf(log) ?? "")) ?? log;
   }
 
   /** @returns The numbers of the new logs; none if there already is one with this name. */

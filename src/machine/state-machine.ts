@@ -24,13 +24,15 @@ import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
+import { CleaningTable } from "./cleaning-table.js";
+import type { CleaningChange } from "./cleaning-table.js";
 import { decodeCommand, decodeConditions, decodeParts } from "./command.js";
 import type { Condition, DecodedPart, Settings } from "./command.js";
 import { CursorTable } from "./cursor-table.js";
 import type { CursorAnswer } from "./cursor-table.js";
 import { GroupTable } from "./group-table.js";
 import { LogTable } from "./log-table.js";
-import type { LogChanges } from "./log-table.js";
+import type { LogChange, LogChanges } from "./log-table.js";
 import { Producers, idIn, isGapless } from "./producers.js";
 import type {
   KeyMemory,
@@ -107,7 +109,7 @@ export type Repeat =
 export interface Applied {
   /** For an entry with appends: the result for each of its logs. */
   readonly parts?: readonly AppliedPart[];
-  /** Logs that were trimmed or deleted. */
+  /** Logs that were trimmed, rewritten or deleted. */
   readonly changed?: readonly number[];
   /** For an entry with changes of a table: the answer to each. */
   readonly answers?: readonly unknown[];
@@ -132,6 +134,7 @@ export class StateMachine {
   readonly #queues: QueueTable;
   readonly #groups: GroupTable;
   readonly #schedules: ScheduleTable;
+  readonly #cleaning: CleaningTable;
   readonly #tables: Tables;
   /**
    * Number of records that were added to all logs together. undefined until the first change of
@@ -168,14 +171,20 @@ export class StateMachine {
       nextCursor,
       (log) => boundsOf(log)?.endOffset,
     );
-    this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, boundsOf);
+    this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, (log) =>
+      this.#table.settingsOf(log)?.compact === true ? undefined : boundsOf(log),
+    );
     this.#groups = new GroupTable(checkpoint, checkpoint.floors?.generation ?? 0);
     this.#schedules = new ScheduleTable(
       checkpoint.schedules,
       checkpoint.floors?.schedule ?? 0,
       (log) => logs.has(log),
     );
+    const index = (): number => this.#appliedIndex + 1;
+    const parts = { logs, table: this.#table, queues: this.#queues, index };
+    this.#cleaning = new CleaningTable(checkpoint, parts);
     this.#tables = {
+      cleaning: this.#cleaning,
       cursors: this.#cursors,
       queues: this.#queues,
       groups: this.#groups,
@@ -231,13 +240,30 @@ export class StateMachine {
 
   get queues(): Pick<
     QueueTable,
-    "all" | "get" | "find" | "faultOf" | "firstKept" | "size" | "parkedCount" | "pageCount"
+    | "all"
+    | "get"
+    | "find"
+    | "faultOf"
+    | "firstKept"
+    | "countOf"
+    | "size"
+    | "parkedCount"
+    | "pageCount"
   > {
     return this.#queues;
   }
 
   get schedules(): Omit<ScheduleTable, "apply" | "run" | "dropLog"> {
     return this.#schedules;
+  }
+
+  get cleaning(): Omit<CleaningTable, "apply" | "begin" | "wantWipe" | "dropLog"> {
+    return this.#cleaning;
+  }
+
+  /** The cluster's segment size, or 0 before the settings entry. */
+  get segmentBytes(): number {
+    return this.#segmentBytes;
   }
 
   get groups(): Pick<GroupTable, "all" | "generationFloor"> {
@@ -386,9 +412,14 @@ export class StateMachine {
         assert(this.#segmentBytes > 0, "the settings come before the first record");
         this.#timestampMs = Math.max(this.#timestampMs, header.timestampMs);
         return { parts: decodeParts(frame, header).map((part) => this.#append(part, term)) };
-      case frameKinds.logs:
+      case frameKinds.logs: {
         this.#startNaming();
-        return this.#changeLogs(decodeCommand(frame, header) as LogChanges);
+        const changes = decodeCommand(frame, header) as LogChanges;
+        const isDeletion = changes.delete?.some((log) => this.#logs.has(log)) === true;
+        if (isDeletion && this.#format >= formatWithGroups)
+          this.#cleaning.wantWipe(header.timestampMs);
+        return this.#changeLogs(changes);
+      }
       case frameKinds.trim: {
         const trim = decodeCommand(frame, header) as { startOffset: number; forcedOffset?: number };
         const { startOffset, forcedOffset = startOffset } = trim;
@@ -412,7 +443,11 @@ export class StateMachine {
     this.#startNaming();
     assert(this.format >= tableEntries[name].format, "a table's format is in force");
     const changes = decodeCommand(frame, header) as readonly never[];
-    return { answers: changes.map((change) => table.apply(change, header.timestampMs)) };
+    const answers = changes.map((change) => table.apply(change, header.timestampMs));
+    if (name !== "cleaning") return { answers };
+    const rewritten = (change: CleaningChange, at: number): number[] =>
+      change.type === "rewrite" && answers[at] === true ? [change.log] : [];
+    return { answers, changed: changes.flatMap(rewritten) };
   }
 
   /** Only the founder writes settings, and it does so once. */
@@ -472,9 +507,11 @@ export class StateMachine {
     const changed: number[] = [];
     const created = [
       ...(changes.create ?? []).flatMap((wanted) => this.#table.create(wanted)),
-      ...(changes.change ?? []).flatMap((change) => this.#table.change(change)),
+      ...(changes.change ?? []).flatMap((change) => this.#table.change(this.#allowed(change))),
     ];
     for (const log of created) this.#logs.create(log);
+    const touched = (changes.change ?? []).flatMap(({ log }) => this.#table.partitionsOf(log));
+    for (const log of [...created, ...touched]) this.#cleaning.onChange?.(log);
     for (const log of (changes.delete ?? []).flatMap((first) => this.#table.delete(first))) {
       this.#logs.delete(log);
       for (const table of Object.values(this.#tables)) table.dropLog(log);
@@ -491,6 +528,13 @@ export class StateMachine {
       changed.push(log);
     }
     return { changed };
+  }
+
+  /** Compaction would remove jobs. A queue may have been created since the leader's check. */
+  #allowed(change: LogChange): LogChange {
+    const { compact, ...rest } = change;
+    const hasQueue = (log: number): boolean => this.#queues.countOf(log) > 0;
+    return compact === true && this.#table.partitionsOf(change.log).some(hasQueue) ? rest : change;
   }
 
   /** Returns the appends that add nothing. The others are remembered if they have a producer. */
@@ -547,6 +591,7 @@ export class StateMachine {
     if (schedule !== undefined && !this.#schedules.canRun(schedule)) return { type: "schedule" };
     if (schedule !== undefined) this.#schedules.run(schedule, offset);
     if (job !== undefined) this.#queues.step(job);
+    if (condition.erases === true) this.#cleaning.begin(log, offset, this.#timestampMs);
     if (cursor !== undefined) this.#cursors.step(cursor, this.#timestampMs);
     if (producer !== undefined) {
       const { id, sequence, digest } = producer;

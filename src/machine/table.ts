@@ -13,6 +13,7 @@ import {
 import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
+import type { CleaningChange } from "./cleaning-table.js";
 import type { CursorAnswer, CursorChange } from "./cursor-table.js";
 import type { GroupChange } from "./group-table.js";
 import type { QueueAnswer, QueueChange } from "./queues/queue-table.js";
@@ -24,6 +25,7 @@ interface Shapes {
   readonly queues: [QueueChange, QueueAnswer];
   readonly groups: [GroupChange, GroupRow];
   readonly schedules: [ScheduleChange, ScheduleAnswer];
+  readonly cleaning: [CleaningChange, boolean];
 }
 
 export type TableName = keyof Shapes;
@@ -49,6 +51,7 @@ export const tableEntries: Readonly<
   queues: { kind: frameKinds.queues, format: formatWithQueues },
   groups: { kind: frameKinds.groups, format: formatWithGroups },
   schedules: { kind: frameKinds.schedules, format: formatWithGroups },
+  cleaning: { kind: frameKinds.cleaning, format: formatWithGroups },
 };
 
 /** The table that entries of this kind change. */

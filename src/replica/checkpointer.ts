@@ -157,6 +157,12 @@ export class Checkpointer {
     return this.#saved;
   }
 
+  /** Like `trimmed`, but resolves when the attempt has ended. */
+  async tidy(): Promise<void> {
+    this.trimmed();
+    await this.#idle();
+  }
+
   /** The newest checkpoint that this process has saved. */
   get saved(): Checkpoint | undefined {
     return this.#saved;

@@ -64,6 +64,9 @@ export class Compression {
     this.#parts.logs.onRecords((_log, { records }) => {
       this.#appended.bytes += records.length;
     });
+    this.#parts.logs.onRewritten(({ log, baseOffset }) => {
+      this.#doneBelow.set(log, Math.min(baseOffset, this.#doneBelow.get(log) ?? 0));
+    });
     this.#lookLater();
   }
 
@@ -73,9 +76,9 @@ export class Compression {
     return pending.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
-  #pendingIn(log: number): readonly SegmentRef[] {
+  #pendingIn(log: number, countMax = Infinity): readonly SegmentRef[] {
     const { logs } = this.#parts;
-    return logs.has(log) ? logs.sealedFrom(log, this.#doneBelow.get(log) ?? 0) : [];
+    return logs.has(log) ? logs.sealedFrom(log, this.#doneBelow.get(log) ?? 0, countMax) : [];
   }
 
   #lookLater(): void {
@@ -126,7 +129,7 @@ export class Compression {
       signal.throwIfAborted();
       const segment = segmentName(ref);
       const isGone = (): boolean =>
-        !logs.has(ref.log) || logs.boundsOf(ref.log).startOffset >= ref.endOffset;
+        !logs.holds(ref) || logs.boundsOf(ref.log).startOffset >= ref.endOffset;
       try {
         if (this.#retryAtMs.has(segment)) areAllDone = false;
         else if (!isGone()) await this.#compress(ref);
@@ -136,7 +139,10 @@ export class Compression {
         this.#retryAtMs.set(segment, clock.now() + retryMs);
         return;
       }
-      if (areAllDone) this.#doneBelow.set(ref.log, ref.endOffset);
+      // A rewrite may have put a plain segment before this one, or in its place.
+      const [next] = logs.has(ref.log) ? this.#pendingIn(ref.log, 1) : [];
+      if (areAllDone && next && segmentName(next) === segment)
+        this.#doneBelow.set(ref.log, ref.endOffset);
     }
   }
 

@@ -63,6 +63,7 @@ export function decodeEntry(
     case frameKinds.hardState:
     case frameKinds.truncate:
     case frameKinds.barrier:
+    case frameKinds.survivors:
       return undefined;
     default:
       return { entry: { index, term, kind: "command", data: buffer.subarray(position, end) }, end };

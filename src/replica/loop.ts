@@ -367,7 +367,9 @@ export class ReplicaLoop {
     try {
       entries = await this.#readEntries(from, bytesMax);
     } catch (error) {
-      this.#parts.logger.error({ from, error: (error as Error).message }, "raft-log-damaged");
+      // A wipe may have deleted the file during the read.
+      if (this.#parts.raftLog.places.at(from) !== undefined)
+        this.#parts.logger.error({ from, error: (error as Error).message }, "raft-log-damaged");
       this.dispatch({ type: "loadFailed", peer });
       return;
     }

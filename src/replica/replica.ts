@@ -4,6 +4,7 @@
  * It answers questions from the current state, and hands appends, reads and changes to the loop
  * (loop.ts), which runs the Raft core.
  */
+import type { WipeState } from "../common/api/removal.js";
 import { present } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
 import type { WorkBudget } from "../common/work-budget.js";
@@ -40,6 +41,7 @@ import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
 import type { Introduction } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
+import { Wiping } from "./wiping.js";
 
 /** Who leads, and whether a leader can be elected. This tells `no-leader` from `no-quorum`. */
 export interface Contact {
@@ -76,6 +78,7 @@ export class Replica {
   readonly #parts: ReplicaParts;
   readonly #loop: ReplicaLoop;
   readonly #leading: Leading;
+  readonly #wiping: Wiping;
   /** The number of appends since the last ones were proposed. */
   #gathered = 0;
   /**
@@ -109,6 +112,7 @@ export class Replica {
       keeps: (log) => this.logTable.settingsOf(log)?.keys === true,
     });
     this.times = new SegmentTimes(parts);
+    this.#wiping = new Wiping(parts, this.#loop, this.keys);
     this.#leading = new Leading(() =>
       this.isLeader && this.hasAppliedInTerm ? this.term : undefined,
     );
@@ -121,6 +125,8 @@ export class Replica {
   start(snapshots?: SnapshotPort): void {
     this.keys.start();
     this.#loop.start(snapshots);
+    this.onApplied(() => this.#wiping.follow());
+    this.#wiping.follow();
   }
 
   /** A member reported its address: dial it there from now on. */
@@ -195,6 +201,20 @@ export class Replica {
   /** The schedules of all logs. */
   get schedules(): StateMachine["schedules"] {
     return this.#loop.applier.machine.schedules;
+  }
+
+  /** The compactions and erasures of all logs. */
+  get cleaning(): StateMachine["cleaning"] {
+    return this.#loop.applier.machine.cleaning;
+  }
+
+  /** How far this node has cleared its disk of removed records. @throws DiskError */
+  async wipeState(): Promise<WipeState> {
+    return { id: this.status().id, ...(await this.#wiping.state()) };
+  }
+
+  get segmentBytes(): number {
+    return this.#loop.applier.machine.segmentBytes;
   }
 
   /** The members of Kafka's consumer groups. */
@@ -544,7 +564,11 @@ export class Replica {
 
   /** Stops: takes a last checkpoint and closes both logs. The transport belongs to the caller. */
   async close(): Promise<void> {
-    const indexesClosed = Promise.all([this.keys.close(), this.times.close()]);
+    const indexesClosed = Promise.all([
+      this.#wiping.close(),
+      this.keys.close(),
+      this.times.close(),
+    ]);
     await this.#loop.close();
     await indexesClosed;
   }

@@ -20,6 +20,7 @@ import type {
   LogChanges,
   LogsService,
 } from "./api.js";
+import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
 import type { GroupResets } from "./cursors/group-resets.js";
 import type { Groups, Sight } from "./cursors/groups.js";
@@ -60,6 +61,7 @@ export interface NodeServices extends LogSources {
   readonly cursors: CursorsService;
   readonly queues: Queues;
   readonly schedules: Schedules;
+  readonly cleaning: Cleaning;
   readonly tickets: Tickets;
   readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
@@ -93,9 +95,6 @@ export const sharedHandlers: Handlers<
 
 const nothing = (): undefined => undefined;
 
-const notYet = async (): Promise<never> =>
-  Promise.reject(new ProglogError("not-found", "This node can't remove records."));
-
 const handlers: Handlers<NodeServices> = {
   ...sharedHandlers,
   takeTicket: async ({ tickets }, { log }) => Promise.resolve({ ticket: tickets.take(log) }),
@@ -109,10 +108,10 @@ const handlers: Handlers<NodeServices> = {
   },
   putLog: async ({ logs }, { log, settings, ifNew }) => logs.put(log, settings, ifNew),
   deleteLog: async ({ logs }, { log, logId }) => logs.delete(log, logId).then(nothing),
-  compactLog: notYet,
-  erase: notYet,
-  listErasures: notYet,
-  wipeState: notYet,
+  compactLog: async ({ cleaning }, request, { signal }) => cleaning.compact(request, signal),
+  erase: async ({ cleaning }, request) => cleaning.erase(request),
+  listErasures: async ({ cleaning }, request, { signal }) => cleaning.erasures(request, signal),
+  wipeState: async ({ cleaning }) => cleaning.wipeState(),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;
     const edit = (topic: Topic): TopicSettings =>

@@ -7,6 +7,9 @@
  */
 import { DiskError } from "./disk/disk.js";
 
+/** Where a node keeps the files of a damaged member that it has replaced. It never deletes them. */
+export const asideDirectory = "damaged";
+
 export class DamageError extends Error {
   override readonly name = "DamageError";
   readonly file: string;

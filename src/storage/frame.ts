@@ -74,12 +74,16 @@ export const frameKinds = {
   groups: 11,
   /** Entry: changes schedules. */
   schedules: 12,
+  /** Entry: seals and rewrites segments, and notes how far compactions and erasures have come. */
+  cleaning: 13,
   /** Raft log only: the term and the vote. */
   hardState: 16,
   /** Raft log only: entries from the index in `key` on are void. */
   truncate: 17,
   /** Raft log only: written at a clean stop, for its barrier. */
   barrier: 18,
+  /** Commit log only: the records that remain in a range of offsets (commit-log/survivors.ts). */
+  survivors: 24,
 } as const;
 
 export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds];

@@ -92,14 +92,23 @@ export function queueToWire(queue: api.QueueStatus): gen.Queue {
     settings: { ...queue, deadMs: BigInt(queue.deadMs) },
     oldestMs,
     counting: queue.counting === true,
+    erased: queue.erased ?? 0,
     workers: [...queue.workers],
   };
 }
 
 export function queueFromWire(wire: gen.Queue | undefined): api.QueueStatus {
-  const { log, name, id, settings, counting, ...counts } = present(wire, "queue");
+  const { log, name, id, settings, counting, erased, ...counts } = present(wire, "queue");
   const all = { ...settings, deadMs: Number(settings?.deadMs) } as api.QueueSettings;
-  return { log, name, id, ...all, ...counts, ...(counting && { counting }) };
+  return {
+    log,
+    name,
+    id,
+    ...all,
+    ...counts,
+    ...(counting && { counting }),
+    ...(erased > 0 && { erased }),
+  };
 }
 
 export function settleToWire(request: api.SettleRequest): gen.SettleJobsRequest {

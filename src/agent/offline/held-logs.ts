@@ -4,6 +4,7 @@
  * It applies nothing, so it can't know which appends are repeats or will be refused. It counts them
  * all, and its results are upper limits.
  */
+import type { CleaningChange } from "../../machine/cleaning-table.js";
 import { decodeCommand, decodeParts } from "../../machine/command.js";
 import { LogTable } from "../../machine/log-table.js";
 import type { LogChanges } from "../../machine/log-table.js";
@@ -52,6 +53,10 @@ export class HeldLogs {
     if (header.kind === frameKinds.records || header.kind === frameKinds.logRecords) {
       for (const { log, count, records } of decodeParts(frame, header))
         this.#add(log, count, records);
+    } else if (header.kind === frameKinds.cleaning) {
+      for (const change of decodeCommand(frame, header) as readonly CleaningChange[]) {
+        if (change.type === "rewrite") this.#frameBytes += change.result.bytes + 2 * blockBytes;
+      }
     } else if (header.kind === frameKinds.logs) {
       const changes = decodeCommand(frame, header) as LogChanges;
       for (const wanted of changes.create ?? []) this.#table.create(wanted);

@@ -120,8 +120,10 @@ export interface QueueCounts {
   readonly delayed: number;
   readonly dead: number;
   readonly done: number;
-  /** Deleted by retention before they were done. */
+  /** Deleted by retention or an erasure before they were done. */
   readonly skipped: number;
+  /** How many of the skipped jobs were erased; missing if none were. */
+  readonly erased?: number;
 }
 
 /** Describes a queue, as GET /logs/{log}/queues/{name} does. */

@@ -78,6 +78,7 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   settings: QueueSettings;
   done: number;
   skipped: number;
+  erased?: number | undefined;
   reserved?: number | undefined;
   earlier?: readonly EarlierStarts[] | undefined;
   readonly jobs: JobPages;
@@ -86,7 +87,7 @@ export interface Queue extends Pick<QueueRow, "queue" | "log" | "name"> {
   onChange?: ((offset?: number, isCancelled?: boolean) => void) | undefined;
 }
 
-/** Where a log starts and ends; undefined if there is no such log. */
+/** Where a log starts and ends; undefined if there is no such log, or it can't have queues. */
 type BoundsOf = (
   log: number,
 ) => { readonly startOffset: number; readonly endOffset: number } | undefined;
@@ -143,9 +144,14 @@ export class QueueTable {
     const all = this.all();
     return {
       queues: all.map(
-        ({ queue, log, name, settings, jobs, done, skipped, reserved = 0, earlier }) => {
+        ({ queue, log, name, settings, jobs, done, skipped, erased, reserved = 0, earlier }) => {
           const row = { queue, log, name, settings, floor: jobs.floor, done, skipped };
-          return { ...row, ...(reserved > 0 && { reserved }), ...(earlier && { earlier }) };
+          return {
+            ...row,
+            ...(erased !== undefined && { erased }),
+            ...(reserved > 0 && { reserved }),
+            ...(earlier && { earlier }),
+          };
         },
       ),
       workers: all.flatMap(({ workers }) =>
@@ -273,6 +279,38 @@ export class QueueTable {
   step({ queue: number, offset }: JobStep): void {
     const queue = this.#queues.get(number);
     if (queue !== undefined) this.#done(queue, offset);
+  }
+
+  countOf(log: number): number {
+    return this.#named.get(log)?.size ?? 0;
+  }
+
+  /**
+   * Cancels the jobs whose records a rewrite has removed. They count as skipped.
+   *
+   * @param removal `runs` are those of the rewrite. `areJobs` is false for tombstones.
+   */
+  removed(
+    log: number,
+    removal: { baseOffset: number; runs: readonly number[]; areJobs: boolean },
+  ): void {
+    const { baseOffset, runs, areJobs } = removal;
+    for (const queue of this.#of(log)) {
+      const { jobs, skipped } = queue;
+      const { firstKept } = jobs;
+      for (let at = 0, to = baseOffset; at < runs.length; at += 2) {
+        const from = to + (runs[at] ?? 0);
+        to = from + (runs[at + 1] ?? 0);
+        for (let offset = Math.max(from, firstKept); offset < to; offset += 1) {
+          if (!jobs.isOpen(offset) && jobs.parked(offset) === undefined) continue;
+          this.#set(queue, offset, undefined, true);
+          if (areJobs) queue.skipped += 1;
+        }
+      }
+      if (queue.skipped === skipped) continue;
+      queue.erased = (queue.erased ?? 0) + queue.skipped - skipped;
+      queue.onChange?.();
+    }
   }
 
   /** The first record of a log that a queue still needs. */

@@ -19,7 +19,17 @@ import { OpenRuns } from "../../storage/keys/key-run.js";
 
 export interface KeyIndexesParts {
   readonly disk: Disk;
-  readonly logs: Pick<CommitLogs, "has" | "at" | "boundsOf" | "onRecords">;
+  readonly logs: Pick<
+    CommitLogs,
+    | "has"
+    | "at"
+    | "boundsOf"
+    | "stateOf"
+    | "generationOf"
+    | "onRecords"
+    | "onRewritten"
+    | "replacedCount"
+  >;
   readonly clock: Clock;
   readonly budget: WorkBudget;
   readonly logger: Pick<Logger, "warn">;
@@ -44,6 +54,8 @@ const memoryFactor = 8;
 const openRunsMax = 256;
 /** An index that lacks fewer records catches up in a moment, so it doesn't count as being built. */
 const buildingCountMin = 100_000;
+/** An index drops the rows of removed records once its log's rewrites pause, or after a while. */
+const purgeMs = { pause: 5000, most: 10 * 60_000 };
 
 interface Opened {
   readonly index: KeyIndex;
@@ -68,6 +80,12 @@ export class KeyIndexes {
   #stored: Set<number> | undefined;
   /** When to try again to complete an index, after a fault. */
   readonly #retryMs = new Map<number, number>();
+  /** For each log whose index may have rows of removed records: since when, and when to purge. */
+  readonly #stale = new Map<number, { readonly sinceMs: number; readonly dueMs: number }>();
+  #replacedCount = 0;
+  #purging: Promise<void> | undefined;
+  /** The last call of `#dropUnkept`. */
+  #dropping: Promise<unknown> | undefined;
   #timer: Timer | undefined;
   #looking: Promise<void> | undefined;
   #isClosed = false;
@@ -80,7 +98,81 @@ export class KeyIndexes {
     this.#parts.logs.onRecords((log, batch) => {
       this.#added(log, batch);
     });
+    this.#parts.logs.onRewritten(({ log }) => this.#purgeLater(log));
     this.#lookLater();
+  }
+
+  #purgeLater(log: number): void {
+    if (!this.#parts.keeps(log)) return;
+    const nowMs = this.#parts.clock.now();
+    const { sinceMs = nowMs } = this.#stale.get(log) ?? {};
+    this.#stale.set(log, {
+      sinceMs,
+      dueMs: Math.min(nowMs + purgeMs.pause, sinceMs + purgeMs.most),
+    });
+  }
+
+  /** Never rejects. */
+  async #purgeDue(): Promise<void> {
+    const { logs, clock, keeps } = this.#parts;
+    // A snapshot may have brought rewritten segments.
+    if (this.#replacedCount !== logs.replacedCount) {
+      for (const log of this.#opened.keys()) if (this.#isRewritten(log)) this.#purgeLater(log);
+    }
+    this.#replacedCount = logs.replacedCount;
+    for (const [log, { dueMs }] of [...this.#stale]) {
+      if (dueMs > clock.now()) continue;
+      this.#stale.delete(log);
+      try {
+        if (keeps(log)) await (await this.open(log)).purge();
+      } catch (error) {
+        this.#warn(error);
+        this.#purgeLater(log);
+      }
+    }
+  }
+
+  #isRewritten(log: number): boolean {
+    const { logs } = this.#parts;
+    return logs.has(log) && logs.generationOf(log) > 0;
+  }
+
+  /**
+   * Durably deletes the indexes that no log keeps, and every row of these logs whose record is gone.
+   *
+   * @throws DiskError, DamageError, ProglogError
+   */
+  async wipe(erasedLogs: readonly number[]): Promise<void> {
+    const { disk, keeps } = this.#parts;
+    for (const log of erasedLogs) if (keeps(log)) await (await this.open(log)).purge(true);
+    await this.#dropUnkept();
+    const stored = new Set((await disk.list(keysDirectory)).map(Number));
+    for (const log of erasedLogs) if (stored.has(log)) await disk.syncDirectory(directoryOf(log));
+    if ((await disk.list("")).includes(keysDirectory)) await disk.syncDirectory(keysDirectory);
+  }
+
+  /** Closes and deletes the indexes that their logs no longer keep. @returns The other stored ones. */
+  async #dropUnkept(): Promise<Set<number>> {
+    const { disk, keeps } = this.#parts;
+    const drop = async (): Promise<Set<number>> => {
+      const stored = (this.#stored ??= new Set((await disk.list(keysDirectory)).map(Number)));
+      for (const [log, { index }] of this.#opened) {
+        if (keeps(log)) continue;
+        this.#opened.delete(log);
+        await index.close();
+        stored.add(log);
+      }
+      for (const log of stored) {
+        if (keeps(log) || this.#opened.has(log)) continue;
+        await disk.removeTree(directoryOf(log));
+        stored.delete(log);
+        this.#complete.delete(log);
+      }
+      return stored;
+    };
+    const dropping = Promise.resolve(this.#dropping).then(drop, drop);
+    this.#dropping = dropping;
+    return dropping;
   }
 
   #lookLater(): void {
@@ -106,29 +198,18 @@ export class KeyIndexes {
    * deletes those whose log no longer keeps an index.
    */
   async #look(): Promise<void> {
-    const { disk } = this.#parts;
-    this.#stored ??= new Set((await disk.list(keysDirectory)).map(Number));
-    const stored = this.#stored;
-    const { keeps } = this.#parts;
+    const stored = await this.#dropUnkept();
     const nowMs = this.#parts.clock.now();
-    for (const [log, opened] of this.#opened) {
-      if (!keeps(log)) {
-        this.#opened.delete(log);
-        await opened.index.close();
-        stored.add(log);
-      } else if (nowMs - opened.usedMs >= restMs) {
-        opened.usedMs = nowMs;
-        // A merge that has failed is tried again.
-        opened.index.merge();
-        await opened.index.rest();
-      }
+    for (const opened of this.#opened.values()) {
+      if (nowMs - opened.usedMs < restMs) continue;
+      opened.usedMs = nowMs;
+      // A merge that has failed is tried again.
+      opened.index.merge();
+      await opened.index.rest();
     }
-    for (const log of stored) {
-      if (keeps(log) || this.#opened.has(log)) continue;
-      await disk.removeTree(directoryOf(log));
-      stored.delete(log);
-      this.#complete.delete(log);
-    }
+    this.#purging ??= this.#purgeDue().finally(() => {
+      this.#purging = undefined;
+    });
     // After a start, opening an index shows what it really lacks.
     for (const log of stored) {
       const isDue = !this.#opened.has(log) && nowMs >= (this.#retryMs.get(log) ?? 0);
@@ -261,6 +342,12 @@ export class KeyIndexes {
           get endOffset() {
             return logs.has(log) ? logs.boundsOf(log).endOffset : 0;
           },
+          get generation() {
+            return logs.has(log) ? logs.generationOf(log) : 0;
+          },
+          get segments() {
+            return logs.has(log) ? logs.stateOf(log).segments : [];
+          },
           read: async (offset, bytesMax) => logs.at(log).read(offset, bytesMax),
         },
         recentMax: this.#parts.options.recentKeysMax,
@@ -270,6 +357,7 @@ export class KeyIndexes {
         },
       });
       this.#opened.set(log, { index, usedMs: this.#parts.clock.now() });
+      if (this.#isRewritten(log)) this.#purgeLater(log);
       return index;
     } finally {
       this.#opening.delete(log);
@@ -302,6 +390,7 @@ export class KeyIndexes {
     await Promise.all(Array.from(this.#opened.values(), async ({ index }) => index.close()));
     await this.#looking;
     await this.#shrinking;
+    await this.#purging;
   }
 }
 

@@ -16,6 +16,7 @@ import { crc32 } from "node:zlib";
 import { setRoutineTimer } from "../../common/clock.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { latestTimeOf } from "../../storage/record-time.js";
+import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { WorkBudget } from "../../common/work-budget.js";
 import type { Logger } from "../../observability/logger.js";
@@ -88,6 +89,10 @@ export class SegmentTimes {
   /** Keeps the times current from now on. Without this, they are read when a search needs them. */
   start(): void {
     this.#parts.logs.onRecords((log, batch) => this.#added(log, batch));
+    this.#parts.logs.onRewritten(({ log, baseOffset }) => {
+      const times = this.#timesOf(log);
+      times.knownBelow = Math.min(times.knownBelow, baseOffset);
+    });
     this.#lookLater();
   }
 
@@ -163,7 +168,7 @@ export class SegmentTimes {
       let bytes = 0;
       for (const batch of await logs.at(ref.log).read(offset, readBytes).catch(noneIfTrimmed)) {
         if (batch.offset >= ref.endOffset) break;
-        await budget.lane("background").take(1 + batch.count / 200);
+        await budget.lane("background").take(isHole(batch) ? 0 : 1 + batch.count / 200);
         latestMs = Math.max(latestMs, latestTimeOf(batch));
         offset = batch.offset + batch.count;
         bytes += batch.records.length;
@@ -230,9 +235,9 @@ export class SegmentTimes {
     if (!times.isUnsaved) return;
     await (times.loading ??= this.#load(log, times));
     if (!logs.has(log)) return;
-    const first = logs.sealedFrom(log, 0)[0]?.baseOffset ?? Infinity;
+    const held = new Set(logs.sealedFrom(log, 0).map(({ baseOffset }) => baseOffset));
     for (const baseOffset of times.rows.keys())
-      if (baseOffset < first) times.rows.delete(baseOffset);
+      if (!held.has(baseOffset)) times.rows.delete(baseOffset);
     const file = Buffer.alloc(times.rows.size * rowBytes + 4);
     let at = 0;
     for (const [baseOffset, { checksum, latestMs }] of times.rows) {

@@ -15,7 +15,7 @@ import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
+import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { RateLimit } from "../rate-limit.js";
@@ -94,6 +94,11 @@ export class Scrub {
       // (storage/commit-log/commit-logs.ts).
       const [next] = logs.sealedFrom(log, last + 1, 1);
       const ref = next && logs.at(log).sealedSegment(next.baseOffset);
+      // A rewrite is still writing it.
+      if (ref === undefined && next?.generation !== undefined) {
+        last = next.baseOffset;
+        continue;
+      }
       if (ref === undefined) {
         await this.#readNewest(log);
         return count;
@@ -121,7 +126,7 @@ export class Scrub {
   async #isWhole(ref: SegmentRef): Promise<boolean> {
     const { logs, signal } = this.#parts;
     const { log, baseOffset } = ref;
-    const isGone = (): boolean => !logs.has(log) || logs.at(log).isTrimmed(baseOffset);
+    const isGone = (): boolean => !logs.holds(ref);
     let checksum = 0;
     try {
       for (let position = 0; position < ref.bytes;) {
@@ -148,7 +153,11 @@ export class Scrub {
     for (let step = 0; step < all.length; step += 1) {
       const member = all[(this.#turn + step) % all.length];
       if (member === undefined) return;
-      const request = { log: ref.log, baseOffset: ref.baseOffset, position: 0, bytes: 0 };
+      const request = {
+        ...segmentId(ref.log, ref.baseOffset, ref.generation),
+        position: 0,
+        bytes: 0,
+      };
       const answer = await source(member, request, signal).catch(() => undefined);
       if (answer?.ref === undefined) continue;
       if (!isSameSegment(answer.ref, ref)) await this.#judge(ref, all);
@@ -160,7 +169,7 @@ export class Scrub {
   async #judge(own: SegmentRef, all: readonly Member[]): Promise<void> {
     const { logs, onMismatch, onOutvoted } = this.#parts;
     const votes = await askMembers(this.#parts, all, own);
-    if (!logs.has(own.log)) return;
+    if (!logs.holds(own)) return;
     const now = logs.at(own.log).sealedSegment(own.baseOffset);
     const differs = votes.some(({ ref }) => !isSameSegment(ref, own));
     // The segment may have been repaired in the meantime, on this node or on another one.

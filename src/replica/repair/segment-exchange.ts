@@ -6,6 +6,7 @@
  */
 import type { Member } from "../../raft/index.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import { segmentId } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 
 /** Maximum bytes of one answer, small enough to arrive in time over a slow connection. */
@@ -39,13 +40,15 @@ export type SegmentSource = (
 /** The answer of this node. @throws DamageError, ProglogError */
 export async function answerSegment(
   logs: CommitLogs,
-  { log, baseOffset, position, bytes, isActive = false }: SegmentRequest,
+  request: SegmentRequest,
 ): Promise<SegmentAnswer> {
-  if (!logs.has(log)) return { ref: undefined, data: Buffer.alloc(0) };
+  const { log, baseOffset, position, bytes, isActive = false } = request;
+  // A member that lags or is ahead may have another generation at this offset.
+  if (!logs.holds(request)) return { ref: undefined, data: Buffer.alloc(0) };
   const commitLog = logs.at(log);
   // A named log may keep its newest records in memory for long. Only bytes in files are served.
   if (bytes > 0 && commitLog.sealedSegment(baseOffset) === undefined) await logs.write(log);
-  const ref = commitLog.sealedSegment(baseOffset);
+  const ref = commitLog.holds(request) ? commitLog.sealedSegment(baseOffset) : undefined;
   const active = commitLog.activeSegment();
   if (ref === undefined && isActive && active?.baseOffset === baseOffset) {
     const held = Math.min(bytes, segmentReadBytesMax, active.writtenBytes - position);
@@ -54,7 +57,7 @@ export async function answerSegment(
   }
   const wanted = Math.min(bytes, segmentReadBytesMax, (ref?.bytes ?? 0) - position);
   if (ref === undefined || wanted <= 0) return { ref, data: Buffer.alloc(0) };
-  return { ref, data: await commitLog.readRaw(baseOffset, position, wanted) };
+  return { ref, data: await commitLog.readRaw(baseOffset, position, wanted, ref.generation) };
 }
 
 /** A segment, as one member describes it. */
@@ -70,11 +73,11 @@ export interface SegmentVote {
 export async function askMembers(
   { source, signal }: { readonly source: SegmentSource; readonly signal: AbortSignal },
   members: readonly Member[],
-  { log, baseOffset }: SegmentId,
+  { log, baseOffset, generation }: SegmentId,
 ): Promise<SegmentVote[]> {
   const votes = await Promise.all(
     members.map(async (member) => {
-      const request = { log, baseOffset, position: 0, bytes: 0 };
+      const request = { ...segmentId(log, baseOffset, generation), position: 0, bytes: 0 };
       const answer = await source(member, request, signal).catch(() => undefined);
       return answer?.ref === undefined ? [] : [{ member, ref: answer.ref }];
     }),

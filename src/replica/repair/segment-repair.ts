@@ -20,7 +20,7 @@ import {
   rebuildSegment,
 } from "../../storage/commit-log/segment-rebuild.js";
 import type { Rebuilt, SegmentCopy } from "../../storage/commit-log/segment-rebuild.js";
-import { segmentName, segmentPath } from "../../storage/commit-log/segment.js";
+import { segmentId, segmentName, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentId, SegmentRef } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import { DiskError } from "../../storage/disk/disk.js";
@@ -76,11 +76,9 @@ export class SegmentRepair {
     return [...this.#works.values()].filter(({ id }) => !this.#isGone(id)).length;
   }
 
-  /** True if the segment was trimmed, or its log deleted. */
-  #isGone({ log, baseOffset }: SegmentId): boolean {
-    const { logs } = this.#parts;
-    const isDeleted = !logs.has(log);
-    return isDeleted || logs.at(log).isTrimmed(baseOffset);
+  /** True if the segment was trimmed or rewritten, or its log deleted. */
+  #isGone(id: SegmentId): boolean {
+    return !this.#parts.logs.holds(id);
   }
 
   /**
@@ -157,6 +155,7 @@ export class SegmentRepair {
   async #repair({ id, isOutvoted }: Work): Promise<Readonly<Record<string, number>>> {
     const ref = this.#parts.logs.at(id.log).sealedSegment(id.baseOffset);
     const members = this.#parts.members();
+    if (ref === undefined && id.generation !== undefined) throw new Error("it is being written");
     if (ref === undefined) return this.#rebuildActive(id, members);
     if (isOutvoted) return this.#adopt(ref, members);
     try {
@@ -267,14 +266,15 @@ export class SegmentRepair {
 
   async #readFrom(
     member: Member,
-    { log, baseOffset }: SegmentRef,
+    { log, baseOffset, generation }: SegmentRef,
     range: Omit<SegmentRequest, keyof SegmentId>,
   ): Promise<Buffer> {
     const { source, signal } = this.#parts;
     const parts: Buffer[] = [];
     for (let read = 0; read < range.bytes;) {
       const bytes = Math.min(segmentReadBytesMax, range.bytes - read);
-      const request = { ...range, log, baseOffset, position: range.position + read, bytes };
+      const id = segmentId(log, baseOffset, generation);
+      const request = { ...range, ...id, position: range.position + read, bytes };
       const { ref, data } = await source(member, request, signal);
       // The newest segment has no `ref` yet, and may be shorter on a member that lags.
       if (ref === undefined && range.isActive !== true) {

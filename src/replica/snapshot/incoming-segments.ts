@@ -119,8 +119,7 @@ export class IncomingSegments {
   }
 
   /** @throws Error if the chunk doesn't follow the last one, or completes a damaged segment. */
-  async take({ log, baseOffset, position, data }: SegmentChunk): Promise<void> {
-    const id = { log, baseOffset };
+  async take({ position, data, ...id }: SegmentChunk): Promise<void> {
     const name = incomingName(id);
     const file = await this.#fileOf(name);
     const segment = this.#segments.get(name) ?? emptySegment(id);

@@ -113,8 +113,11 @@ export class SnapshotInstalling {
    * Deletes the files that transfers have left behind, once this node has caught up. A transfer
    * leaves files if it breaks, or if normal replication overtakes it. The files are useless by
    * then, and may be as large as the log.
+   *
+   * @param isNeeded True to try even if an earlier attempt has failed.
    */
-  tidy(): void {
+  tidy(isNeeded = false): void {
+    this.#hasLeftovers ||= isNeeded;
     const isBusy = (this.#fetching ?? this.#installing ?? this.#discarding) !== undefined;
     if (!this.#hasLeftovers || isBusy || this.#snapshots === undefined) return;
     this.#hasLeftovers = false;

@@ -1,7 +1,7 @@
 /**
  * Sends snapshots: this node's newest checkpoint, and the bytes that it names.
  *
- * These bytes can be read while appends go on, until a trim deletes them. Then the transfer ends,
+ * These bytes can be read while appends go on, until a trim or a rewrite deletes them. Then the transfer ends,
  * and the receiver asks for a newer snapshot. The sender holds one chunk in memory for each
  * receiver. All transfers share the node's rate limit, so the sender is protected no matter how
  * many receivers ask (ADR-0018).
@@ -14,7 +14,7 @@ import type { Logger } from "../../observability/logger.js";
 import { allSegments } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
-import { segmentPath } from "../../storage/commit-log/segment.js";
+import { segmentId, segmentPath } from "../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../storage/commit-log/segment.js";
 import { RateLimit } from "../rate-limit.js";
 import type { HeldSegment, SnapshotPart, SnapshotRequest } from "./snapshot-parts.js";
@@ -89,7 +89,8 @@ export async function* sendSnapshot(
   yield { kind: "checkpoint", checkpoint };
   const held = new Map(request.held.map((segment) => [segmentPath(segment), segment]));
   for (const ref of allSegments(checkpoint)) {
-    const { log, baseOffset } = ref;
+    const { log, baseOffset, generation } = ref;
+    const id = segmentId(log, baseOffset, generation);
     let position = resumeAt(ref, held.get(segmentPath(ref)));
     const isSentWhole = position === 0;
     let checksum = 0;
@@ -100,13 +101,13 @@ export async function* sendSnapshot(
       const isEnd = position + data.length === ref.bytes;
       if (isEnd && isSentWhole && checksum !== ref.checksum) {
         // The receiver would notice the damage too, but this call starts the repair on this node.
-        if (logs.has(log)) await logs.at(log).findDamage(baseOffset);
+        if (logs.holds(ref)) await logs.at(log).findDamage(baseOffset);
         throw new ProglogError(
           "data-damaged",
           "A segment is damaged on this node. Ask another node.",
         );
       }
-      yield { kind: "chunk", chunk: { log, baseOffset, position, data } };
+      yield { kind: "chunk", chunk: { ...id, position, data } };
       position += data.length;
     }
   }

@@ -11,7 +11,20 @@ import type {
   SegmentRequest,
   SegmentSource,
 } from "../../replica/repair/segment-exchange.js";
+import { segmentId } from "../../storage/commit-log/segment.js";
+import type { SegmentId } from "../../storage/commit-log/segment.js";
 import type { PeerTransport } from "./peer-transport.js";
+
+type WireId = Pick<ReadSegmentRequest, "log" | "baseOffset" | "generation">;
+
+export function idToWire({ log, baseOffset, generation }: SegmentId): WireId {
+  const id = { log, baseOffset: BigInt(baseOffset) };
+  return generation === undefined ? id : { ...id, generation: BigInt(generation) };
+}
+
+export function idFromWire({ log, baseOffset, generation = 0n }: WireId): SegmentId {
+  return segmentId(log, Number(baseOffset), Number(generation));
+}
 
 /** Answers a peer's request for a piece of a segment. @throws ProglogError */
 export type SegmentHandler = (request: ReadSegmentRequest) => Promise<ReadSegmentResponse>;
@@ -20,38 +33,21 @@ export type SegmentHandler = (request: ReadSegmentRequest) => Promise<ReadSegmen
 export function segmentHandler(
   read: (request: SegmentRequest) => Promise<SegmentAnswer>,
 ): SegmentHandler {
-  return async ({ log, baseOffset, position, bytes, isActive }) => {
-    const request = {
-      log,
-      baseOffset: Number(baseOffset),
-      position: Number(position),
-      bytes,
-      isActive,
-    };
+  return async (asked) => {
+    const { position, bytes, isActive } = asked;
+    const request = { ...idFromWire(asked), position: Number(position), bytes, isActive };
     const { ref, data } = await read(request);
     const checksum = crc32(data);
     if (ref === undefined) return { segment: undefined, endOffset: 0n, data, checksum };
-    const segment = {
-      baseOffset: BigInt(ref.baseOffset),
-      bytes: BigInt(ref.bytes),
-      checksum: ref.checksum,
-      log,
-    };
+    const segment = { ...idToWire(ref), bytes: BigInt(ref.bytes), checksum: ref.checksum };
     return { segment, endOffset: BigInt(ref.endOffset), data, checksum };
   };
 }
 
 /** Returns a source that reads from peers over the transport. */
 export function segmentSource(transport: PeerTransport): SegmentSource {
-  return async (peer, { log, baseOffset, position, bytes, isActive = false }, signal) => {
-    const request = {
-      group: 0,
-      bytes,
-      baseOffset: BigInt(baseOffset),
-      position: BigInt(position),
-      isActive,
-      log,
-    };
+  return async (peer, { position, bytes, isActive = false, ...id }, signal) => {
+    const request = { group: 0, bytes, position: BigInt(position), isActive, ...idToWire(id) };
     const { segment, endOffset, data, checksum } = await transport.readSegment(
       ...([peer, request, signal] as const),
     );
@@ -63,8 +59,7 @@ export function segmentSource(transport: PeerTransport): SegmentSource {
     }
     if (segment === undefined) return { ref: undefined, data };
     const ref = {
-      log: segment.log,
-      baseOffset: Number(segment.baseOffset),
+      ...idFromWire(segment),
       endOffset: Number(endOffset),
       bytes: Number(segment.bytes),
       checksum: segment.checksum,

@@ -23,6 +23,7 @@ import type {
 import { CheckpointReader, checkpointTexts } from "../../storage/checkpoint/checkpoint-text.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { PeerTransport } from "./peer-transport.js";
+import { idFromWire, idToWire } from "./segment-wire.js";
 import type { SnapshotHandler } from "./snapshot-stream.js";
 
 /** The largest piece of a checkpoint in one message. */
@@ -49,11 +50,10 @@ export function snapshotSource(
   clock: Pick<Clock, "defer">,
 ): SnapshotSource {
   return async function* fetch(peer, request, signal) {
-    const held = request.held.map(({ log, baseOffset, bytes, checksum }) => ({
-      baseOffset: BigInt(baseOffset),
+    const held = request.held.map(({ bytes, checksum, ...id }) => ({
+      ...idToWire(id),
       bytes: BigInt(bytes),
       checksum,
-      log,
     }));
     const message = { group: 0, indexMin: BigInt(request.indexMin), held };
     let reader: CheckpointReader | undefined;
@@ -73,9 +73,8 @@ export function snapshotSource(
 }
 
 function requestOf(message: FetchSnapshotRequest): SnapshotRequest {
-  const held = message.held.map(({ log, baseOffset, bytes, checksum }) => ({
-    log,
-    baseOffset: Number(baseOffset),
+  const held = message.held.map(({ bytes, checksum, ...id }) => ({
+    ...idFromWire(id),
     bytes: Number(bytes),
     checksum,
   }));
@@ -118,14 +117,8 @@ async function* partToWire(
     }
     return;
   }
-  const { log, baseOffset, position, data } = part.chunk;
-  const value = {
-    baseOffset: BigInt(baseOffset),
-    position: BigInt(position),
-    data,
-    checksum: crc32(data),
-    log,
-  };
+  const { position, data, ...id } = part.chunk;
+  const value = { ...idToWire(id), position: BigInt(position), data, checksum: crc32(data) };
   yield { part: { $case: "chunk", value } };
 }
 
@@ -140,9 +133,9 @@ async function inTurns<T>(steps: Generator<undefined, T>, clock: Pick<Clock, "de
   }
 }
 
-function chunkOf({ log, baseOffset, position, data, checksum }: SegmentChunk): SnapshotPart {
+function chunkOf({ position, data, checksum, ...id }: SegmentChunk): SnapshotPart {
   if (crc32(data) !== checksum) throw damaged();
-  const chunk = { log, baseOffset: Number(baseOffset), position: Number(position), data };
+  const chunk = { ...idFromWire(id), position: Number(position), data };
   return { kind: "chunk", chunk };
 }
 

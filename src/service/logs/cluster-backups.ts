@@ -15,9 +15,10 @@ import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
-import { formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
+import { allSegments, formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { QueueRow } from "../../storage/checkpoint/rows.js";
+import { generationOf } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 
 /** Maximum number of backups that a node sends at the same time. */
@@ -115,12 +116,25 @@ export class ClusterBackups {
  *
  * @throws ProglogError `unsafe-change` if the cluster has something that 0.3.0 would lose.
  */
-function inFormat3({ format: _, ...state }: Checkpoint): Checkpoint {
+function inFormat3(checkpoint: Checkpoint): Checkpoint {
+  const { format: _, wipes: _wipes, ...state } = checkpoint;
   const isNewer = ({ settings: { activeMax = 0, startsMax = 0, only } }: QueueRow): boolean =>
     activeMax + startsMax > 0 || only === "newest";
   if (state.schedules.length > 0 || state.queues.some(isNewer)) {
     const detail =
       "The cluster has schedules or settings of queues that this command doesn't know.";
+    throw new ProglogError("unsafe-change", `${detail} Upgrade the command.`, { retryable: false });
+  }
+  const settings = [
+    state.named?.defaultRetention,
+    ...(state.named?.logs ?? []).map(({ row }) => row),
+  ];
+  const hasRemovals =
+    state.compactions.length + state.erasures.length > 0 ||
+    settings.some((one) => one?.compact === true) ||
+    generationOf(allSegments(checkpoint)) > 0;
+  if (hasRemovals) {
+    const detail = "The cluster has compaction or erasures, which this command doesn't know.";
     throw new ProglogError("unsafe-change", `${detail} Upgrade the command.`, { retryable: false });
   }
   return { ...state, groups: [], groupMembers: [] };

@@ -5,8 +5,10 @@
  * Only the leader makes changes. It may answer from its own state without an entry, for example if
  * a log already has the wanted settings. Then it first confirms that it still leads.
  */
-import { topicOf } from "../../common/api/log-description.js";
+import { removalSettings, topicOf } from "../../common/api/log-description.js";
+import { formatWithHoles } from "../../common/api/removal.js";
 import { ProglogError } from "../../common/errors.js";
+import type { Outcome } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
 import type { Retention, TopicFields } from "../../machine/log-table.js";
 import { unknownLog } from "../../replica/refusals.js";
@@ -100,7 +102,34 @@ export class ReplicatedLogs implements LogsService, LogChanges {
       keys === true ? { keys, ...(indexedOffset !== undefined && { indexedOffset }) } : {};
     const partitions = this.partitionsOf(name);
     const shared = partitions === undefined ? {} : { partitions };
-    return { name, id, startOffset, endOffset, bytes, ...retained, ...indexed, ...shared };
+    const removal = this.#removalOf(id);
+    return {
+      name,
+      id,
+      startOffset,
+      endOffset,
+      bytes,
+      ...retained,
+      ...indexed,
+      ...shared,
+      ...removal,
+    };
+  }
+
+  /** What a description says about compaction and erasure. */
+  #removalOf(log: number): Partial<LogDescription> {
+    const { cleaning, logTable } = this.#parts.replica;
+    const { compact, compactAfterMs, tombstoneMs } = logTable.settingsOf(log) ?? {};
+    const { offset: compactedOffset, purgedOffset, purgeCount } = cleaning.compactionOf(log);
+    const erasing = cleaning.unfinishedOf(log).length;
+    return {
+      ...(compactAfterMs !== undefined && { compactAfterMs }),
+      ...(tombstoneMs !== undefined && { tombstoneMs }),
+      ...(compactedOffset > 0 && { compactedOffset }),
+      ...(compact === true && { ...cleaning.settingsOf(log), compact, compactedOffset }),
+      ...(purgeCount > 0 && { purgedOffset, purgeCount }),
+      ...(erasing > 0 && { erasing }),
+    };
   }
 
   /** @param id If given, a log with this name and another id counts as unknown. */
@@ -125,6 +154,8 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const isFull = replica.logTable.size >= this.#parts.logsMax;
     if (isFull || ifNew || this.#has(name, settings)) await this.confirmLead();
     if (!this.#has(name, settings)) await replica.formats.raise();
+    const isRemoval = removalSettings.some((setting) => settings[setting] !== undefined);
+    if (isRemoval && !this.#has(name, settings)) replica.formats.require(formatWithHoles);
     const isNew = this.describe(name) === undefined && (await this.create(name, settings));
     const log = this.describe(name);
     if (log === undefined) {
@@ -135,10 +166,24 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     // have created it at the same time.
     if (!ifNew && !this.#has(name, settings)) {
       if (settings.keys === false) this.#checkKeysUnused(log.id);
+      if (settings.compact === true) this.checkCompactable(log.id);
       await replica.changeLogs({ change: [{ log: log.id, ...given(settings) }] });
+      // A queue may have come first. The other settings are in force then.
+      if (settings.compact === true && this.describe(name)?.compact !== true)
+        this.checkCompactable(log.id, "applied");
     }
     const changed = this.describe(name);
     return { log: changed?.id === log.id ? changed : log, isNew };
+  }
+
+  /** @throws ProglogError `unsafe-change` if a partition of the topic has a queue. */
+  checkCompactable(log: number, outcome: Outcome = "not_applied"): void {
+    const { queues, logTable } = this.#parts.replica;
+    const partitions = new Set(logTable.partitionsOf(log));
+    const queue = queues.all().find((one) => partitions.has(one.log));
+    if (queue === undefined) return;
+    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete the queue first.`;
+    throw new ProglogError("unsafe-change", detail, { retryable: false, outcome });
   }
 
   /** @throws ProglogError `unsafe-change` if a queue needs the log's index by key. */
@@ -162,13 +207,13 @@ export class ReplicatedLogs implements LogsService, LogChanges {
    * True if the log exists, and the cluster has stored these settings for it. A value that the
    * default log only gets from this node's options doesn't count, because options can change.
    */
-  #has(name: string, { keys, ...retention }: LogSettings): boolean {
+  #has(name: string, settings: LogSettings): boolean {
     const { logTable } = this.#parts.replica;
     const stored = logTable.settingsOf(logTable.find(name) ?? -1);
-    if (stored === undefined || (keys !== undefined && keys !== (stored.keys ?? false)))
-      return false;
-    const { retentionBytes = stored.retentionBytes, retentionMs = stored.retentionMs } = retention;
-    return retentionBytes === stored.retentionBytes && retentionMs === stored.retentionMs;
+    const known = { keys: false, compact: false, ...stored };
+    const isStored = ([setting, value]: [string, unknown]): boolean =>
+      Reflect.get(known, setting) === value;
+    return stored !== undefined && Object.entries(given(settings)).every(isStored);
   }
 
   /**
@@ -261,12 +306,10 @@ function onlyWithTopic(name: string): ProglogError {
 }
 
 /** The settings that have a value. */
-export function given({ retentionBytes, retentionMs, keys }: LogSettings): Partial<Retention> {
-  return {
-    ...(retentionBytes === undefined ? {} : { retentionBytes }),
-    ...(retentionMs === undefined ? {} : { retentionMs }),
-    ...(keys === undefined ? {} : { keys }),
-  };
+export function given(settings: LogSettings): Partial<Retention> {
+  const names = ["retentionBytes", "retentionMs", "keys", ...removalSettings] as const;
+  const set = names.filter((name) => settings[name] !== undefined);
+  return Object.fromEntries(set.map((name) => [name, settings[name]]));
 }
 
 /**

@@ -91,7 +91,7 @@ export class Dispatcher {
   readonly #unsubscribe: () => void;
   readonly #onClose: () => void;
   /** The queue's settings and its number of skipped jobs, when it last changed. */
-  #seen: Pick<Queue, "settings" | "skipped">;
+  #seen: Pick<Queue, "settings" | "skipped" | "erased">;
   /** Why the dispatcher has closed. */
   #ended: ProglogError | undefined;
   #isPumpDue = false;
@@ -103,7 +103,7 @@ export class Dispatcher {
     this.#onClose = onClose;
     this.parts = parts;
     this.queue = queue;
-    this.#seen = { settings: queue.settings, skipped: queue.skipped };
+    this.#seen = { settings: queue.settings, skipped: queue.skipped, erased: queue.erased };
     const onChange = (): void => this.#pumpSoon();
     const isHeld = (offset: number): boolean => this.holders.leases.has(offset);
     this.#tasks = new Tasks(parts.clock, onChange);
@@ -208,14 +208,14 @@ export class Dispatcher {
 
   #queueChanged(): void {
     const { replica, logger } = this.parts;
-    const { queue, log, name, settings, skipped } = this.queue;
+    const { queue, log, name, settings, skipped, erased } = this.queue;
     if (replica.queues.get(queue) === undefined) {
       this.close(jobError("unknown-queue"));
       return;
     }
     const before = this.#seen;
-    this.#seen = { settings, skipped };
-    if (skipped > before.skipped) {
+    this.#seen = { settings, skipped, erased };
+    if (skipped > before.skipped && erased === before.erased) {
       this.backlog.trimmed(replica.logs.boundsOf(log).startOffset);
       for (const offset of this.#watchers.keys()) this.#tell(offset);
       const count = skipped - before.skipped;

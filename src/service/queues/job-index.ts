@@ -6,14 +6,21 @@
  * event loop, so nobody keeps one.
  */
 import { delayHeaders } from "../../common/api/queues.js";
+import {
+  erasedHeader,
+  formatWithHoles,
+  isErasure,
+  isStub,
+  removedHeader,
+} from "../../common/api/removal.js";
 import type { RecordBatch } from "../../common/record.js";
-import { cutOut, decodeBatch, eachKeyPlace } from "../../common/record.js";
+import { cutOut, decodeBatch, eachKeyPlace, isHole } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { KeyId } from "./job-keys.js";
 import { keyIdAt, noKey } from "./job-keys.js";
 import type { JobReader } from "./job-reader.js";
-import { jobOf } from "./job-records.js";
+import { jobOf, noJobAt } from "./job-records.js";
 
 /** A block ends at the next multiple of this many offsets, at the latest. */
 const blockJobs = 1024;
@@ -23,6 +30,9 @@ const fewKeysMax = 16;
 const sizes = { max: 2_000_000, block: 64, timedJob: 16 };
 /** How far one load reads. Every queue that waits for it wakes up once. */
 const loadBytes = 512 * 1024;
+/** A load ends once it has passed this many removed records. */
+const loadHolesMax = 16 * blockJobs;
+const headerNames = [...Object.values(delayHeaders), erasedHeader, removedHeader];
 
 /** Consecutive records of a log. */
 export interface Block {
@@ -31,11 +41,13 @@ export interface Block {
   readonly keys: readonly KeyId[];
   /** Each different key once; undefined if there are many. */
   readonly fewKeys: readonly KeyId[] | undefined;
-  /** By offset: the jobs that were delayed when they were read, or whose delay is invalid. */
+  /** By offset: the jobs that were delayed when they were read, or are invalid, or no jobs. */
   readonly timed: ReadonlyMap<number, ParkedJob> | undefined;
 }
 
 interface CachedBlock extends Block {
+  /** The log's generation when the block was read. After a rewrite, the block is out of date. */
+  readonly generation: number;
   readonly keys: KeyId[];
   fewKeys: KeyId[] | undefined;
   timed: Map<number, ParkedJob> | undefined;
@@ -69,7 +81,15 @@ export class JobIndex {
   }
 
   #near(log: number, offset: number): CachedBlock | undefined {
-    return this.#logs.get(log)?.get(Math.floor(offset / blockJobs));
+    const block = this.#logs.get(log)?.get(Math.floor(offset / blockJobs));
+    if (block === undefined || block.generation === this.#generationOf(log)) return block;
+    this.#remove(log, block);
+    return undefined;
+  }
+
+  #generationOf(log: number): number {
+    const { logs } = this.#replica;
+    return logs.has(log) ? logs.at(log).generation : 0;
   }
 
   /**
@@ -88,14 +108,18 @@ export class JobIndex {
   async #load(log: number, offset: number): Promise<void> {
     const near = this.#near(log, offset);
     const from = near !== undefined && near.from <= offset ? endOf(near) : offset;
+    const generation = this.#generationOf(log);
+    let holeCount = 0;
     for (const batch of await this.#reader.batches(log, from, loadBytes)) {
       const end = batch.offset + batch.count;
-      for (let next = batch.offset; next < end;) {
+      for (let next = batch.offset; next < end && holeCount < loadHolesMax;) {
         const to = Math.min(end, (Math.floor(next / blockJobs) + 1) * blockJobs);
         const part = cutOut(batch, next, to) ?? batch;
         const work = 1 + part.count / 32 + part.records.length / 4096;
         const turn = this.#replica.budget.lane("queues").take(work);
         if (turn !== undefined) await turn;
+        if (generation !== this.#generationOf(log)) break;
+        if (isHole(part)) holeCount += part.count;
         if (this.#add(log, part)) await this.#replica.budget.lane("queues").take(part.count / 4);
         next = to;
       }
@@ -124,11 +148,18 @@ export class JobIndex {
       if (block.fewKeys.includes(key)) continue;
       if (block.fewKeys.push(key) > fewKeysMax) block.fewKeys = undefined;
     }
-    const mayBeTimed = Object.values(delayHeaders).some((name) => records.includes(name));
+    // The names all start like this, and one search is quicker than four.
+    const mayBeTimed =
+      records.includes("proglog-") && headerNames.some((name) => records.includes(name));
     const nowMs = mayBeTimed ? this.#replica.nowMs() : 0;
+    const knowsRemovals = this.#replica.formats.applied >= formatWithHoles;
     for (const record of mayBeTimed ? decodeBatch(batch) : []) {
-      const job = jobOf(record, nowMs);
+      const isPassed = knowsRemovals && (isErasure(record) || isStub(record));
+      const job = isPassed ? noJobAt(record.offset) : jobOf(record, nowMs);
       if (job.state !== "waiting") (block.timed ??= new Map()).set(job.offset, job);
+    }
+    for (let at = offset; isHole(batch) && at < offset + count; at += 1) {
+      (block.timed ??= new Map()).set(at, noJobAt(at));
     }
     this.#size += sizeOf(block);
     return mayBeTimed;
@@ -138,7 +169,8 @@ export class JobIndex {
   #begin(log: number, from: number): CachedBlock {
     const near = this.#near(log, from);
     if (near !== undefined) this.#remove(log, near);
-    const block = { from, keys: [], fewKeys: [], timed: undefined };
+    const generation = this.#generationOf(log);
+    const block = { from, generation, keys: [], fewKeys: [], timed: undefined };
     const blocks = this.#logs.get(log) ?? new Map<number, CachedBlock>();
     this.#logs.set(log, blocks.set(Math.floor(from / blockJobs), block));
     this.#ages.set(block, log);

@@ -8,7 +8,7 @@
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
-import { cutOut, decodeFrom, nextRecordPosition, slicesOf } from "../../common/record.js";
+import { cutOut, decodeFrom, isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { isTrimmedError } from "../../storage/commit-log/trimmed.js";
@@ -18,12 +18,18 @@ const readBytes = 256 * 1024;
 /** Limits for the batches that are kept. */
 const kept = { countMax: 16, bytesMax: 8 * 1024 * 1024 };
 
+/** A log, and its generation. What was read before a rewrite may have been removed. */
+interface Version {
+  readonly log: number;
+  readonly generation: number;
+}
+
 export class JobReader {
   readonly #replica: Replica;
   /** Each call and each task of a queue waits at most once, and those have their own limits. */
   readonly #limit = new ConcurrencyLimit({ placesMax: 4, waitingMax: Infinity });
   /** Oldest first. */
-  readonly #kept: { readonly log: number; readonly batch: RecordBatch }[] = [];
+  readonly #kept: (Version & { readonly batch: RecordBatch })[] = [];
   #keptBytes = 0;
 
   constructor(replica: Replica) {
@@ -43,7 +49,8 @@ export class JobReader {
       if (!logs.has(log)) throw unknownLog("The log was deleted.");
       const commitLog = logs.at(log);
       const from = Math.max(offset, commitLog.startOffset);
-      const known = bytesMax === 1 ? this.#find(log, from) : undefined;
+      const version = { log, generation: commitLog.generation };
+      const known = bytesMax === 1 ? this.#find(version, from) : undefined;
       batches =
         known ??
         (await commitLog.read(from, bytesMax).catch((cause: unknown) => {
@@ -52,28 +59,30 @@ export class JobReader {
           const detail = "A job's record is damaged on the leader. Retry.";
           throw new ProglogError("data-damaged", detail, { cause });
         }));
-      if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(log, batches[0]);
+      if (known === undefined && bytesMax === 1 && batches[0]) this.#keep(version, batches[0]);
     });
     return batches;
   }
 
-  #find(log: number, offset: number): RecordBatch[] | undefined {
+  #find({ log, generation }: Version, offset: number): RecordBatch[] | undefined {
     for (const one of this.#kept) {
-      const found = one.log === log ? cutOut(one.batch, offset, offset + 1) : undefined;
+      const isSame = one.log === log && one.generation === generation;
+      const found = isSame ? cutOut(one.batch, offset, offset + 1) : undefined;
       if (found !== undefined) return [found];
     }
     return undefined;
   }
 
-  #keep(log: number, batch: RecordBatch): void {
-    this.#kept.push({ log, batch });
+  #keep(version: Version, batch: RecordBatch): void {
+    this.#kept.push({ ...version, batch });
     this.#keptBytes += batch.records.buffer.byteLength;
     while (this.#kept.length > kept.countMax || this.#keptBytes > kept.bytesMax)
       this.#keptBytes -= this.#kept.shift()?.batch.records.buffer.byteLength ?? 0;
   }
 
   /**
-   * Reads the records at these offsets, which rise, a few at a time. Trimmed records are left out.
+   * Reads the records at these offsets, which rise, a few at a time. Trimmed and removed records
+   * are left out.
    *
    * @throws ProglogError `data-damaged`, `unknown-log`
    */
@@ -89,6 +98,10 @@ export class JobReader {
       const isAlone = (offsets[at + 1] ?? Infinity) > next() + 64;
       let records: LogRecord[] = [];
       for (const batch of await this.batches(log, next(), isAlone ? 1 : readBytes)) {
+        if (isHole(batch)) {
+          while (next() < batch.offset + batch.count) at += 1;
+          continue;
+        }
         for (const slice of slicesOf(batch, 1000)) {
           while (next() < slice.offset) at += 1;
           if (next() >= batch.offset + batch.count) break;

@@ -11,6 +11,17 @@ import { hashOf, keyIdOf } from "./job-keys.js";
 /** An answer ends with the record that makes it larger than this. */
 export const answerBytesMax = 1024 * 1024;
 
+const noJobError = "The record is no job.";
+
+/** Stands for an offset that a queue passes over: a hole, a stub, or the tombstone of an erasure. */
+export function noJobAt(offset: number): ParkedJob {
+  return { offset, state: "dead", atMs: 0, attempts: 0, hash: 0, error: noJobError };
+}
+
+export function isNoJob({ error }: ParkedJob): boolean {
+  return error === noJobError;
+}
+
 /** The job of a record that nobody has tried yet. */
 export function jobOf(record: LogRecord, nowMs: number): ParkedJob {
   const { offset, headers } = record;

@@ -10,7 +10,7 @@ import type { ParkedJob } from "../../storage/checkpoint/rows.js";
 import type { Block, JobIndex } from "./job-index.js";
 import { endOf } from "./job-index.js";
 import type { JobReader } from "./job-reader.js";
-import { jobOf } from "./job-records.js";
+import { isNoJob, jobOf } from "./job-records.js";
 
 /** Limits for all queues together. */
 export interface QueueLimits {
@@ -75,12 +75,12 @@ export class Parking {
   }
 
   /**
-   * Parks the open jobs of a block that can't start now.
+   * Parks the open jobs of a block that can't start now, and finishes what is no job.
    *
    * @param countMax How many to park at most. @returns False if some are left.
    */
   async parkTimed({ timed }: Block, countMax = this.room): Promise<boolean> {
-    const { replica, queue } = this.#parts;
+    const { replica, queue, change } = this.#parts;
     const nowMs = replica.nowMs();
     const jobs = [...(timed?.values() ?? [])]
       .filter(
@@ -88,8 +88,12 @@ export class Parking {
           queue.jobs.isOpen(offset) && (state === "dead" || atMs > nowMs),
       )
       .map((job) => (job.state === "dead" ? { ...job, atMs: nowMs } : job));
-    await this.#park(jobs.slice(0, countMax));
-    return jobs.length <= countMax;
+    const offsets = jobs.filter(isNoJob).map(({ offset }) => offset);
+    if (offsets.length > 0)
+      await change({ type: "cancel", queue: queue.queue, offsets }, offsets.length);
+    const parked = jobs.filter((job) => !isNoJob(job));
+    await this.#park(parked.slice(0, countMax));
+    return parked.length <= countMax;
   }
 
   async #park(jobs: readonly ParkedJob[]): Promise<void> {

@@ -150,10 +150,12 @@ export class Queues {
       const first = from === "earliest" ? 0 : from === "latest" ? endOffset : from;
       if (first > endOffset)
         throw new ProglogError("invalid-request", "from is beyond the end of the log.");
+      this.#refuseCompacted(log);
       await replica.formats.raise();
       const settings = { ...queueDefaults, ...(await this.#storable(log, given)) };
       const change = { type: "create", log, name, settings, from: first } as const;
       const made = await replica.change("queues", change);
+      if (made.queue === undefined) this.#refuseCompacted(log);
       if (made.queue === undefined)
         throw replica.logs.has(log) ? tooMany() : unknownLog("The log was deleted.");
       isNew = made.count > 0;
@@ -171,6 +173,12 @@ export class Queues {
     }
     const counting = await this.#scan([dispatcher]);
     return { queue: await this.#status(dispatcher, request.log, counting), isNew };
+  }
+
+  #refuseCompacted(log: number): void {
+    if (this.#parts.replica.logTable.settingsOf(log)?.compact !== true) return;
+    const detail = "The log is compacted, which would remove jobs. Turn its setting compact off.";
+    throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
   async delete(request: api.InQueue): Promise<undefined> {
@@ -222,7 +230,8 @@ export class Queues {
   /** The queues that are stalled or have skipped jobs; none unless this node leads. */
   troubles(): QueueTrouble[] {
     return this.#all().flatMap(({ dispatcher: { queue, backlog }, log }) => {
-      const { name, skipped, jobs } = queue;
+      const { name, erased = 0, jobs } = queue;
+      const skipped = queue.skipped - erased;
       if (skipped === 0 && !backlog.isStalled) return [];
       const { startOffset, endOffset } = this.#parts.replica.logs.boundsOf(queue.log);
       const isAtStart = startOffset < endOffset && jobs.isOpen(startOffset);
@@ -284,6 +293,7 @@ export class Queues {
       ...newerQueueDefaults,
       ...queue.settings,
       ...counts,
+      ...(queue.erased !== undefined && { erased: queue.erased }),
       ...(isCounting && { counting: true }),
       workers,
     };

@@ -10,15 +10,19 @@
  * knows what is under way, every append to a log with an index by key passes through this guard.
  * Appends from before the log had an index, or from an earlier leader, must be applied first.
  *
+ * A key whose newest record is the tombstone of an erasure, or has been removed, counts as one
+ * without records. The index doesn't know that, so the leader reads the record before it refuses.
+ *
  * A refusal has no entry. So before the leader refuses an append, it confirms that it still leads,
  * and checks that the append isn't a repeat whose own first try has changed the key.
  */
 import { keyConditionsMax } from "../../common/api/keys.js";
 import type { KeyCondition } from "../../common/api/keys.js";
+import { isErasure } from "../../common/api/removal.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Lane } from "../../common/work-budget.js";
-import { rawKeyOf } from "../../common/record.js";
+import { decodeRecord, isHole, rawKeyOf } from "../../common/record.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 import { repeatAnswer } from "../../replica/proposals.js";
 import type { AppendDone } from "../../replica/proposals.js";
@@ -94,22 +98,35 @@ export class KeyGuard {
       rawKey: rawKeyOf(key),
     }));
     const confirmation = new Confirmation(this.#replica);
+    /** Offsets that the index has named, but at which there is no record of the key. */
+    const voids = new Set<number>();
     while (conditions.length > 0) {
       const repeat = producer === undefined ? undefined : this.#replica.repeatOf(producer, log);
       if (repeat !== undefined) {
         done(repeatAnswer(repeat));
         return;
       }
-      const verdict = this.#decide(log, conditions);
+      const verdict = this.#decide(log, conditions, voids);
       if (verdict === undefined) break;
       if (!(verdict instanceof ProglogError)) {
         await this.#waitFor(verdict, append);
         continue;
       }
-      if (confirmation.isDone) throw verdict;
-      await this.#waitFor(confirmation.asked(), append);
+      if (!confirmation.isDone) {
+        await this.#waitFor(confirmation.asked(), append);
+        continue;
+      }
+      const last = verdict.fields["lastOffset"];
+      if (typeof last !== "number" || !(await this.#isVoid(log, last))) throw verdict;
+      voids.add(last);
     }
     propose(this.#follow(append, done));
+  }
+
+  async #isVoid(log: number, offset: number): Promise<boolean> {
+    const reading = this.#replica.logs.at(log).read(offset, 1);
+    const [batch] = await reading.catch(() => []);
+    return batch !== undefined && (isHole(batch) || isErasure(decodeRecord(batch.records, 0)));
   }
 
   /**
@@ -119,6 +136,7 @@ export class KeyGuard {
   #decide(
     log: number,
     conditions: readonly (KeyCondition & { readonly rawKey: string })[],
+    voids: ReadonlySet<number>,
   ): Blocker | ProglogError | undefined {
     const replica = this.#replica;
     if (!replica.isLeader) throw refusalError("not-leader");
@@ -139,7 +157,9 @@ export class KeyGuard {
     for (const { rawKey, key, lastOffset } of conditions) {
       const last = index.lastOffset(rawKey);
       if (last === undefined) unknown.push(rawKey);
-      else if (last !== lastOffset) return keyChanged(key, last);
+      if (last === undefined || last === lastOffset) continue;
+      const actual = last !== null && voids.has(last) ? null : last;
+      if (actual !== lastOffset) return keyChanged(key, actual);
     }
     // All at once, because each decision looks at every condition again.
     if (unknown.length > 0) return learnAll(index, unknown);

@@ -77,10 +77,21 @@ export class LogAppends {
     const cursor = move === undefined ? undefined : this.#stepOf(move);
     const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
     if (job instanceof ProglogError) throw job;
+    const erases = request.erases === true || undefined;
     const copies = copiesOf(this.#replica, request, log);
     const read: LogHandle["records"]["read"] = async (...range) => this.#log.records.read(...range);
     return new Promise((resolve, reject) => {
-      const append = { log, records, count, expectedOffset, producer, cursor, job, schedule };
+      const append = {
+        log,
+        records,
+        count,
+        expectedOffset,
+        producer,
+        cursor,
+        job,
+        schedule,
+        erases,
+      };
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
       const free = job && this.#parts.jobs?.().keep(job);
       const done: AppendDone = (result, times) => {

@@ -1,7 +1,7 @@
 /**
  * The reads of a log, on any node.
  *
- * A record that this node has (a hit) is returned at once, because committed records never change.
+ * A record that this node has (a hit) is returned at once, because nothing ever replaces it.
  * If the node doesn't have the record (a miss), or a range reaches the end of the log, the leader
  * must first confirm how far the log is committed (ReadIndex). Only these reads wait.
  */
@@ -10,10 +10,12 @@ import { needsIndex } from "../../common/api/keys.js";
 import type { RecordMatch } from "../../common/api/keys.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { batchWork, decodeRecord, nextRecordPosition } from "../../common/record.js";
+import { holeOf, stubAt } from "../../common/holes.js";
+import { batchWork, decodeRecord, isHole, nextRecordPosition } from "../../common/record.js";
 import type { LogRecord, RecordBatch } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
 import type { Replica } from "../../replica/replica.js";
+import type { CompactionRow } from "../../storage/checkpoint/rows.js";
 import { isTrimmedError, offsetTrimmed } from "../../storage/commit-log/trimmed.js";
 import { DamageError } from "../../storage/damage.js";
 import type { KeyIndex } from "../../storage/keys/key-index.js";
@@ -57,9 +59,10 @@ export class LogReads {
     if (offset >= this.#log.end) throw outOfRange(offset, this.#log.end);
     this.#checkStart(offset);
     const reading = span?.start("read");
-    const [batch] = await this.#readBatches(offset, 1);
+    const [first] = await this.#readBatches(offset, 1);
     reading?.end();
-    if (batch === undefined) throw outOfRange(offset, this.#log.end);
+    if (first === undefined) throw outOfRange(offset, this.#log.end);
+    const batch = isHole(first) ? stubAt(offset, first) : first;
     const records = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
     const work = batchWork({ count: 1, records });
     if (work > quickWorkMax) await this.#replica.budget.lane("reads").take(work);
@@ -129,6 +132,38 @@ export class LogReads {
   }
 
   /**
+   * Like `#readUnlessTrimmed`, but the log's last offset comes as a stub if it was removed. Readers
+   * that only see records would otherwise never get to the end.
+   */
+  async #readAll(offset: number, bytesMax: number): Promise<RecordBatch[] | undefined> {
+    const batches = await this.#readUnlessTrimmed(offset, bytesMax);
+    const last = batches?.at(-1);
+    if (batches === undefined || last === undefined || !isHole(last)) return batches;
+    const { offset: from, count, timestampMs } = last;
+    if (from + count < this.#log.end) return batches;
+    const rest = count > 1 ? [holeOf(from, count - 1, timestampMs)] : [];
+    return [...batches.slice(0, -1), ...rest, stubAt(from + count - 1, last)];
+  }
+
+  /**
+   * Waits until this node has removed the tombstones that the reader knows to be gone.
+   *
+   * @throws ProglogError `tombstones-purged` if it never will, as after a restore.
+   */
+  async #catchUpWith({ purgeCount = 0, signal }: StreamRequest | ListRequest): Promise<void> {
+    const own = (): CompactionRow => this.#replica.cleaning.compactionOf(this.#log.id);
+    if (own().purgeCount < purgeCount) await this.confirm(signal);
+    if (own().purgeCount < purgeCount) throw tombstonesPurged(own());
+  }
+
+  /** Call this after a read from `offset`. @throws ProglogError `tombstones-purged` */
+  #checkPurged({ purgeCount: known }: StreamRequest | ListRequest, offset: number): void {
+    if (known === undefined) return;
+    const row = this.#replica.cleaning.compactionOf(this.#log.id);
+    if (row.purgeCount > known && row.purgedOffset > offset) throw tombstonesPurged(row);
+  }
+
+  /**
    * Where a read starts again if a trim happened before the read returned its first record.
    *
    * @throws ProglogError `offset-trimmed` if the request named an offset that is gone.
@@ -142,6 +177,7 @@ export class LogReads {
     if (request.match !== undefined) return this.#listMatching(request);
     const { signal, span } = request;
     await this.#log.find(request);
+    if (request.purgeCount !== undefined) await this.#catchUpWith(request);
     const isConfirmed = request.consistency !== "local";
     let hasConfirmed = false;
     if (isConfirmed && isFromEnd(request.from)) {
@@ -160,7 +196,8 @@ export class LogReads {
       }
       if (next >= this.#log.end || page.isFull) break;
       const readBytes = Math.min(page.bytesLeft, streamReadBytes);
-      const batches = await this.#readUnlessTrimmed(next, readBytes);
+      const batches = await this.#readAll(next, readBytes);
+      this.#checkPurged(request, next);
       if (batches === undefined) {
         // The request for the next page reports that records were trimmed.
         if (page.records.length > 0) break;
@@ -190,12 +227,10 @@ export class LogReads {
   async *stream(request: StreamRequest): AsyncGenerator<RecordBatch, void, undefined> {
     const { follow, signal, match } = request;
     await this.#log.find(request);
-    if (needsIndex(match) && !keepsKeys(this.#replica, this.#log.id)) {
-      // This node may not have applied the setting yet.
-      if (request.consistency !== "local") await this.confirm(signal);
-      requireKeys(this.#replica, this.#log.id);
-    }
+    if (request.purgeCount !== undefined) await this.#catchUpWith(request);
+    if (needsIndex(match) && !keepsKeys(this.#replica, this.#log.id)) await this.#needKeys(request);
     const read = match === undefined ? undefined : this.#matchReader(match);
+    const endAfterRewrites = this.#watchRewrites();
     const ending = this.#endOf(request);
     let endOffset = Infinity;
     const untilEndKnown = async (): Promise<void> => {
@@ -214,7 +249,8 @@ export class LogReads {
     if (match !== undefined) offset = await this.#skipOlder(match, offset, endOffset, signal);
     let hasBegun = false;
     const progress = new Progress(this.#parts.clock, match);
-    const isOver = (): boolean => offset >= endOffset || signal?.aborted === true;
+    const isOver = (): boolean =>
+      (offset >= endOffset && offset >= endAfterRewrites()) || signal?.aborted === true;
     while (!isOver()) {
       if (offset >= this.#log.end) {
         if (follow) yield* this.#waitAtEnd(offset, progress, signal);
@@ -223,8 +259,9 @@ export class LogReads {
       }
       const batches =
         read === undefined
-          ? await this.#readUnlessTrimmed(offset, streamReadBytes)
+          ? await this.#readAll(offset, streamReadBytes)
           : await read.next(offset, streamReadBytes);
+      this.#checkPurged(request, offset);
       if (batches === undefined) {
         if (hasBegun || request.from.kind === "latest") this.#checkStart(offset);
         offset = this.#startAgain(request.from, offset);
@@ -241,6 +278,27 @@ export class LogReads {
     }
     const isAborted = follow && signal?.aborted === true;
     if (match !== undefined && !progress.isAt(offset) && !isAborted) yield progressTo(offset);
+  }
+
+  /** This node may not have applied the setting yet. @throws ProglogError `keys-not-kept` */
+  async #needKeys({ consistency, signal }: StreamRequest): Promise<void> {
+    if (consistency !== "local") await this.confirm(signal);
+    requireKeys(this.#replica, this.#log.id);
+  }
+
+  /**
+   * A rewrite during a read may remove a record in favour of one beyond the end of the read. The
+   * reader would then miss the key altogether, so it must read on.
+   *
+   * @returns A function that says up to where; 0 if there was no rewrite.
+   */
+  #watchRewrites(): () => number {
+    let [{ generation }, endOffset] = [this.#log.records, 0];
+    return () => {
+      if (this.#log.isGone || generation === this.#log.records.generation) return endOffset;
+      ({ generation, endOffset } = this.#log.records);
+      return endOffset;
+    };
   }
 
   /**
@@ -388,6 +446,11 @@ class Progress {
 /** True if the start depends on where the log ends. */
 function isFromEnd(from: RangeStart): boolean {
   return from.kind === "latest" || from.kind === "before-end" || from.kind === "timestamp";
+}
+
+function tombstonesPurged({ purgedOffset, purgeCount }: CompactionRow): ProglogError {
+  const detail = "The log may no longer have deletions that this reader needs. Read it all again.";
+  return new ProglogError("tombstones-purged", detail, { fields: { purgedOffset, purgeCount } });
 }
 
 function outOfRange(offset: number, endOffset: number): ProglogError {

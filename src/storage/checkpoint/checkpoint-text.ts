@@ -157,7 +157,7 @@ function check(isRight: boolean): asserts isRight {
 }
 
 function isHead(head: Head): boolean {
-  const { floors, named, startOffset = 0, format = formatWithGroups } = head;
+  const { floors, named, wipes, startOffset = 0, format = formatWithGroups } = head;
   const indexes = [head.appliedIndex, head.appliedTerm, head.configurationIndex];
   return (
     [...indexes, startOffset, head.endOffset, head.timestampMs, head.segmentBytes].every(isCount) &&
@@ -165,6 +165,7 @@ function isHead(head: Head): boolean {
     format >= formatWithGroups &&
     format <= formatVersionMax &&
     head.segments.every(isRef) &&
+    (!wipes || [wipes.index, wipes.doneIndex, wipes.wantedMs ?? 0].every(isCount)) &&
     (!head.restored || [head.restored.position, head.restored.leaderEpoch].every(isCount)) &&
     (floors === undefined ? Array.isArray(head.producers) : areFloors(floors)) &&
     (named === undefined || (areNamedLogs(named) && Array.isArray(named.cursors) === !floors))
@@ -185,7 +186,7 @@ function areFloors({
 function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean {
   const isLog = ({ row, state }: NamedLogs["logs"][number]): boolean =>
     [row.name, ...Object.values(row.config ?? {})].every(isText) &&
-    isCount(row.partitions ?? 1) &&
+    [row.partitions ?? 1, row.compactAfterMs ?? 0, row.tombstoneMs ?? 0].every(isCount) &&
     [row.log, row.retentionBytes, row.retentionMs, state.startOffset, state.endOffset].every(
       isCount,
     ) &&
@@ -194,6 +195,6 @@ function areNamedLogs({ defaultRetention, logs, ...counts }: NamedLogs): boolean
   return areCounts && defaultRetention instanceof Object && logs.every(isLog);
 }
 
-function isRef({ baseOffset, endOffset, bytes, checksum }: SegmentRef): boolean {
-  return [baseOffset, endOffset, bytes, checksum].every(isCount);
+function isRef({ baseOffset, endOffset, bytes, checksum, generation = 0 }: SegmentRef): boolean {
+  return [baseOffset, endOffset, bytes, checksum, generation].every(isCount);
 }

@@ -29,6 +29,10 @@ export interface LogRow {
   readonly retentionMs: number;
   /** True if the log keeps an index by key. */
   readonly keys?: boolean;
+  /** Format 4: these three are as in `LogSettings`. */
+  readonly compact?: boolean;
+  readonly compactAfterMs?: number;
+  readonly tombstoneMs?: number;
   /** Format 3, only in the first partition of a topic: the number of partitions. By default, 1. */
   readonly partitions?: number;
   /** Format 3, only in the first partition of a topic: the settings from Kafka's clients. */
@@ -36,7 +40,7 @@ export interface LogRow {
 }
 
 /** Those settings of the default log that an entry has set. */
-export type DefaultRetention = Partial<Pick<LogRow, "retentionBytes" | "retentionMs" | "keys">>;
+export type DefaultRetention = Partial<Omit<LogRow, "log" | "name" | "partitions" | "config">>;
 
 /** A log's segments, and its start and end offsets. Never changed in place. */
 export interface LogState {
@@ -74,6 +78,16 @@ export interface Floors {
   readonly schedule?: number;
   /** Format 4: when a leader last looked for groups' cursors that have expired. */
   readonly lookedMs?: number;
+}
+
+/** How far the members have cleared their disks of removed records (format 4). */
+export interface Wipes {
+  /** The last entry that told every member to wipe its disk, or 0. */
+  readonly index: number;
+  /** Every member has carried out the entry with this index. */
+  readonly doneIndex: number;
+  /** When the first removal since the last wipe happened; missing if none has. */
+  readonly wantedMs?: number;
 }
 
 export interface Checkpoint extends Rows {
@@ -118,6 +132,8 @@ export interface Checkpoint extends Rows {
   readonly named?: NamedLogs | undefined;
   /** Missing until the cluster has format 3. */
   readonly floors?: Floors | undefined;
+  /** Missing until a key is erased or a log is deleted in format 4. */
+  readonly wipes?: Wipes | undefined;
   /** The disk format, from format 4 on. For earlier ones, see `formatOf`. */
   readonly format?: number | undefined;
 }

@@ -79,6 +79,8 @@ export interface QueueRow {
   readonly floor: number;
   readonly done: number;
   readonly skipped: number;
+  /** Format 4, if it isn't 0: how many of the skipped jobs were erased. */
+  readonly erased?: number | undefined;
   /** Format 4, if it isn't 0: the most starts in the last `startsPerMs`, beside `earlier`. */
   readonly reserved?: number | undefined;
   /**
@@ -175,6 +177,33 @@ export interface ScheduleRow {
   readonly last?: { readonly atMs: number; readonly offset: number } | undefined;
 }
 
+/** How far a log is compacted, and which tombstones are gone (machine/cleaning-table.ts). */
+export interface CompactionRow {
+  readonly log: number;
+  /** Below this offset, compaction has left one record of each key. */
+  readonly offset: number;
+  /** No tombstone is below this offset, except those of erasures. */
+  readonly tombstoneOffset: number;
+  /** When passes that left tombstones ended, and their `offset`. Oldest first. */
+  readonly passes: readonly { readonly offset: number; readonly atMs: number }[];
+  /** The offset after the last tombstone that was removed, and how many rewrites removed some. */
+  readonly purgedOffset: number;
+  readonly purgeCount: number;
+}
+
+/** The erasure of a key. Only its tombstone has the key. Each index is that of an entry. */
+export interface ErasureRow {
+  readonly log: number;
+  /** Of its tombstone. */
+  readonly offset: number;
+  readonly index: number;
+  readonly atMs: number;
+  /** Set once the key's earlier records are out of the log. */
+  readonly removed?: { readonly index: number; readonly atMs: number };
+  /** Set once the tombstone is out of the log. */
+  readonly purged?: { readonly index: number; readonly atMs: number };
+}
+
 export interface Rows {
   /** In any order, because the state machine sorts them. */
   readonly producers: readonly ProducerRow[];
@@ -188,6 +217,10 @@ export interface Rows {
   readonly groupMembers: readonly GroupMemberRow[];
   /** By rising number. */
   readonly schedules: readonly ScheduleRow[];
+  /** By rising log. */
+  readonly compactions: readonly CompactionRow[];
+  /** By rising log, then by offset. */
+  readonly erasures: readonly ErasureRow[];
 }
 
 export const noRows: Rows = {
@@ -199,6 +232,8 @@ export const noRows: Rows = {
   groups: [],
   groupMembers: [],
   schedules: [],
+  compactions: [],
+  erasures: [],
 };
 
 export interface RowCodec<Row = object> {
@@ -236,7 +271,7 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
     key: ({ queue }) => digits(queue),
     isRow: (row) =>
       isText(row.name) &&
-      isCount(row.reserved ?? 0) &&
+      [row.reserved ?? 0, row.erased ?? 0].every(isCount) &&
       Array.isArray(row.earlier ?? []) &&
       [row.queue, row.log, row.floor, row.done, row.skipped, row.settings?.leaseMs].every(isCount),
   },
@@ -264,6 +299,22 @@ const codecs: { readonly [Name in keyof Rows]: RowCodec<Rows[Name][number]> } = 
       [row.name, row.record, rule?.cron ?? "", rule?.timeZone ?? ""].every(isText) &&
       [row.schedule, row.log, row.nextMs, last?.atMs ?? 0, last?.offset ?? 0].every(isCount) &&
       (rule?.cron !== undefined || (isCount(rule?.everyMs) && rule.everyMs > 0)),
+  },
+  compactions: {
+    prefix: "compaction/",
+    key: ({ log }) => digits(log),
+    isRow: (row) =>
+      [row.log, row.offset, row.tombstoneOffset, row.purgedOffset, row.purgeCount].every(isCount) &&
+      row.passes?.every(({ offset, atMs }) => isCount(offset) && isCount(atMs)) === true,
+  },
+  erasures: {
+    prefix: "erasure/",
+    key: ({ log, offset }) => `${digits(log)}/${digits(offset, 20)}`,
+    isRow: (row) =>
+      [row.log, row.offset].every(isCount) &&
+      [row, row.removed ?? row, row.purged ?? row].every(
+        ({ index, atMs }) => isCount(index) && isCount(atMs),
+      ),
   },
   groups: {
     prefix: "group/",

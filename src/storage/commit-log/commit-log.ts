@@ -10,6 +10,9 @@
  * A trim raises the start of the log, and readers see the new start at once. On disk, only whole
  * segments are removed, once a durable checkpoint no longer names them (`removeTrimmed`).
  *
+ * A rewrite removes records from sealed segments, and leaves holes. The old segments' files go in
+ * the same way as those of trimmed ones.
+ *
  * Invariants: offsets have no gaps. A frame is never split between segments. Where a segment ends
  * depends only on the frames and the cluster's segment size, so segments are the same on every
  * node.
@@ -22,29 +25,36 @@ import { assert } from "../../common/assert.js";
 import { crc32After } from "../crc32-after.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
+import { isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { LogState } from "../checkpoint/checkpoint.js";
 import { DamageError, isRepairable } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
 import { frameBytes, frameHeaderBytes, frameKinds, sealHeader } from "../frame.js";
+import { isRewrittenIn, segmentWith } from "./obsolete-files.js";
 import { OpenSegments } from "./open-segments.js";
 import { restoreSegments } from "./restore-segments.js";
-import { SegmentReader, trimStart } from "./segment-reader.js";
+import { batchesOfSegment, SegmentReader, trimStart } from "./segment-reader.js";
 import { SegmentReplacer } from "./segment-replacement.js";
 import type { SegmentWriter } from "./segment-replacement.js";
+import { SegmentRewrites } from "./segment-rewrites.js";
+import type { Rewrite } from "./segment-rewrites.js";
 import {
   Segment,
   bytesIn,
   filesOf,
+  generationOf,
   logDirectory,
   namedDirectory,
   ordinalFrom,
   sealedFrom,
+  segmentId,
   storeName,
 } from "./segment.js";
-import type { SegmentRef } from "./segment.js";
+import type { SegmentId, SegmentRef } from "./segment.js";
 import { SparseIndex } from "./sparse-index.js";
+import { noSurvivors, spanMax } from "./survivors.js";
 import { TailCache, TailLimit } from "./tail-cache.js";
 import { isTrimmedError, offsetTrimmed, segmentTrimmed } from "./trimmed.js";
 import { WriteBehind, WriteLoad } from "./write-behind.js";
@@ -79,6 +89,7 @@ export interface CommitLogAppend {
   readonly count: number;
   readonly term: number;
   readonly timestampMs: number;
+  /** Empty for a hole, which only a restore appends. */
   readonly records: Buffer;
   /** CRC-32 of `records`. */
   readonly recordsCrc: number;
@@ -125,6 +136,12 @@ export interface CommitLogParts {
 export type SegmentDamageListener = (baseOffset: number, damage: DamageError) => void;
 
 const padding = Buffer.alloc(8);
+const holeFrame = {
+  kind: frameKinds.survivors,
+  term: 0,
+  records: noSurvivors,
+  recordsCrc: crc32(noSurvivors),
+};
 
 export class CommitLog {
   readonly #disk: Disk;
@@ -136,15 +153,19 @@ export class CommitLog {
   readonly #writes: WriteBehind;
   readonly #reader: SegmentReader;
   readonly #replacer: SegmentReplacer;
+  readonly #rewrites: SegmentRewrites;
   /** The last result of `state`, until something changes. */
   #state: CommitLogState | undefined;
   #segments: Segment[] = [];
-  /** Segments below the start whose files still exist, because a checkpoint may name them. */
+  /** Trimmed or rewritten segments whose files still exist, because a checkpoint may name them. */
   #trimmed: Segment[] = [];
   /** Size of all segments but the active one. Undefined after the list has changed. */
   #sealedBytes: number | undefined;
   #startOffset = 0;
   #endOffset = 0;
+  #generation = 0;
+  /** The cache may have records below this offset that have been removed. */
+  #rewrittenOffset = 0;
   #isClosed = false;
   #closed: Promise<void> | undefined;
   /** True once a named log's directory is known to exist. */
@@ -187,7 +208,7 @@ export class CommitLog {
     log.#segments = segments.map((ref, at) => log.#unread(ref, at === segments.length - 1));
     log.#startOffset = state.startOffset;
     log.#endOffset = state.endOffset;
-    log.#writes.startAt(state.endOffset);
+    log.#generation = generationOf(segments);
     log.#state = state;
     return log;
   }
@@ -209,8 +230,18 @@ export class CommitLog {
       },
       searchBytes: options.writeBytesMax,
     });
-    this.#replacer = new SegmentReplacer(disk, options.directory, (error) => {
-      this.#writes.fail(error);
+    const fail = (error: Error): void => this.#writes.fail(error);
+    this.#replacer = new SegmentReplacer(disk, options.directory, fail);
+    this.#rewrites = new SegmentRewrites({
+      ...{ disk, clock, options, load: this.#load, onFailed: fail },
+      prepare: async () => {
+        await this.#writes.sync();
+        if (options.log !== 0) await this.#restoreDirectory();
+      },
+      onEnd: (segment, damage) => {
+        this.#tail.trim(segment.endOffset);
+        if (damage !== undefined) this.#report(segment, damage);
+      },
     });
   }
 
@@ -235,12 +266,18 @@ export class CommitLog {
     return this.#endOffset;
   }
 
+  /** Rises with each rewrite. It is 0 if no segment has been rewritten. */
+  get generation(): number {
+    return this.#generation;
+  }
+
   /**
    * True if so much is waiting to be written, in all logs together, that no more entries should be
    * applied.
    */
   get isBehind(): boolean {
-    return this.#load.unwrittenBytes > this.#options.unwrittenBytesMax;
+    const { unwrittenBytes, rewriteCount } = this.#load;
+    return unwrittenBytes > this.#options.unwrittenBytesMax || rewriteCount >= 2;
   }
 
   /** Plain size of the segments, including bytes that aren't written yet. */
@@ -306,7 +343,7 @@ export class CommitLog {
     this.#startOffset = state.startOffset;
     this.#endOffset = state.endOffset;
     this.#state = undefined;
-    this.#writes.startAt(state.endOffset);
+    this.#generation = generationOf(state.segments);
   }
 
   /**
@@ -317,17 +354,20 @@ export class CommitLog {
    * @returns Offset of the first record.
    */
   append(append: CommitLogAppend, segmentBytes: number): number {
-    const { count, term, timestampMs, records } = append;
+    const { count, timestampMs } = append;
+    const { kind, term, records, recordsCrc } = isHole(append)
+      ? holeFrame
+      : { kind: frameKinds.records, ...append };
     assert(count > 0, "an append holds records");
     assert(!this.#isClosed, "a closed log takes no appends");
     const offset = this.#endOffset;
     const bytes = frameBytes(0, records.length);
-    const segment = this.#segmentFor(bytes, segmentBytes);
+    const segment = this.#segmentFor({ bytes, count }, segmentBytes);
     const header = Buffer.allocUnsafeSlow(frameHeaderBytes);
     sealHeader(
       header,
       {
-        kind: frameKinds.records,
+        kind,
         preambleBytes: 0,
         bodyBytes: records.length,
         key: offset,
@@ -339,31 +379,36 @@ export class CommitLog {
         count,
         log: this.#options.log,
       },
-      append.recordsCrc,
+      recordsCrc,
     );
     const pad = bytes - frameHeaderBytes - records.length;
     const buffers = pad === 0 ? [header, records] : [header, records, padding.subarray(0, pad)];
     const position = segment.bytes;
-    segment.checksum = crc32After(crc32(header, segment.checksum), records, append.recordsCrc);
+    segment.checksum = crc32After(crc32(header, segment.checksum), records, recordsCrc);
     if (pad > 0) segment.checksum = crc32(padding.subarray(0, pad), segment.checksum);
     segment.noteFrame(offset, position);
     segment.bytes += bytes;
     segment.endOffset = offset + count;
     this.#endOffset = offset + count;
     this.#state = undefined;
-    const cached = this.#tail.add({ offset, count, timestampMs, records });
+    const cached = this.#tail.add({ offset, count, timestampMs, records: append.records });
     const written = (): void => {
       this.#tail.written(cached);
     };
-    this.#writes.add({ segment, buffers, bytes, endOffset: this.#endOffset, written });
+    this.#writes.add({ segment, buffers, bytes, written });
     return offset;
   }
 
-  #segmentFor(bytes: number, segmentBytes: number): Segment {
+  #segmentFor(frame: Record<"bytes" | "count", number>, segmentBytes: number): Segment {
     const active = this.#segments.at(-1);
-    const fits =
-      active !== undefined && (active.bytes === 0 || active.bytes + bytes <= segmentBytes);
-    if (fits) return active;
+    if (active === undefined) return this.#startSegment();
+    const span = active.endOffset + frame.count - active.baseOffset;
+    const fits = active.bytes + frame.bytes <= segmentBytes && span <= spanMax;
+    return fits || active.bytes === 0 ? active : this.#startSegment();
+  }
+
+  #startSegment(): Segment {
+    const active = this.#segments.at(-1);
     if (active !== undefined) active.isSealed = true;
     const segment = new Segment(this.#disk, this.#options, this.#endOffset, new SparseIndex());
     this.#segments.push(segment);
@@ -371,12 +416,55 @@ export class CommitLog {
     return segment;
   }
 
+  /** Seals the active segment, unless it's empty, so that it can be rewritten. */
+  seal(): void {
+    if ((this.#segments.at(-1)?.bytes ?? 0) === 0) return;
+    this.#state = undefined;
+    const segment = this.#startSegment();
+    this.#writes.add({ segment, buffers: [], bytes: 0, written: () => undefined });
+  }
+
+  /**
+   * Replaces sealed segments with one that lacks some records. Readers see that at once, and wait
+   * until the file is written.
+   *
+   * @returns The new segment; undefined if the log doesn't have exactly these segments any more.
+   */
+  rewrite({ inputs: ids, runs, result }: Rewrite): SegmentRef | undefined {
+    const [[baseOffset] = [0]] = ids;
+    const inputs = sealedFrom(this.#segments, baseOffset, ids.length);
+    const isSame = ([base, generation]: (typeof ids)[number], at: number): boolean =>
+      inputs[at]?.baseOffset === base && inputs[at].generation === generation;
+    const endOffset = inputs.at(-1)?.endOffset;
+    if (endOffset === undefined || !ids.every(isSame)) return undefined;
+    // A log that has rested forgets the generations of trimmed segments, so only these may decide.
+    if (result.generation <= generationOf(this.state().segments)) return undefined;
+    const id = segmentId(this.#options.log, baseOffset, result.generation);
+    const ref = { ...id, endOffset, bytes: result.bytes, checksum: result.checksum };
+    const output = new Segment(this.#disk, this.#options, baseOffset).sealAs(ref);
+    const first = ordinalFrom(this.#segments, baseOffset);
+    this.#segments = this.#segments.toSpliced(first, inputs.length, output);
+    this.#generation = result.generation;
+    this.#rewrittenOffset = Math.max(this.#rewrittenOffset, endOffset);
+    this.#leave(inputs);
+    this.#rewrites.add({ inputs, output, runs });
+    return ref;
+  }
+
+  /** Notes that segments have left the log. Their files stay until `removeTrimmed`. */
+  #leave(segments: readonly Segment[]): void {
+    this.#trimmed = [...this.#trimmed, ...segments];
+    this.#state = undefined;
+    this.#sealedBytes = undefined;
+    if (this.#replacesTrimmed) this.#replacer.stop(segmentTrimmed());
+  }
+
   /**
    * Opens or creates the file of the segment that the next write goes to. Creating the file is the
    * last step. So if a full disk interrupts this method, the next call repeats all steps.
    */
   async #openFile(segment: Segment): Promise<void> {
-    if (segment.writtenBytes > 0) {
+    if (segment.writtenBytes > 0 || segment.isUnchecked) {
       await this.#openAgain(segment);
       return;
     }
@@ -401,7 +489,8 @@ export class CommitLog {
       const names = await this.#disk.list(directory);
       const known = new Set([...this.#trimmed, ...this.#segments].flatMap(filesOf));
       for (const name of names) {
-        const isDraft = this.#replacer.segment !== undefined && /\.(?:repair|tmp)$/.test(name);
+        const isBusy = this.#replacer.segment !== undefined || this.#rewrites.isBusy;
+        const isDraft = isBusy && /\.(?:repair|tmp)$/.test(name);
         if (!known.has(name) && !isDraft) await removeIfThere(this.#disk, `${directory}/${name}`);
       }
       if (!names.includes(storeName(segment.baseOffset))) {
@@ -440,8 +529,9 @@ export class CommitLog {
 
   /** When a segment starts, the one before it is complete, so its index can be saved. */
   async #settleBefore(segment: Segment): Promise<void> {
-    const sealed = this.#segments[this.#segments.lastIndexOf(segment) - 1];
-    if (sealed === undefined) return;
+    // By now, either of the two may have been rewritten.
+    const sealed = segmentWith(this.#segments, segment.baseOffset - 1);
+    if (sealed?.generation !== 0) return;
     try {
       await sealed.saveIndex();
     } catch (error) {
@@ -456,7 +546,8 @@ export class CommitLog {
 
   /**
    * Drops all records below an offset. Readers get `offset-trimmed` for them from now on. Segments
-   * that have no records left leave the log, but the default log keeps its active segment.
+   * that have no records left leave the log, but the default log keeps its active segment. So does
+   * any log whose active segment is empty, because the next one would have the same name.
    *
    * @param startOffset An offset below the current start has no effect. An offset beyond the end
    *   counts as the end.
@@ -466,22 +557,22 @@ export class CommitLog {
     this.#startOffset = Math.max(this.#startOffset, Math.min(startOffset, this.#endOffset));
     this.#state = undefined;
     const kept = this.#segments.findIndex((segment) => segment.endOffset > this.#startOffset);
-    const all = this.#segments.length - (this.#options.log === 0 ? 1 : 0);
+    const keepsActive = this.#options.log === 0 || this.#segments.at(-1)?.bytes === 0;
+    const all = this.#segments.length - (keepsActive ? 1 : 0);
     const count = kept >= 0 ? kept : all;
     if (count <= 0) return;
     // The next append starts a new segment.
     if (count === this.#segments.length)
       for (const segment of this.#segments) segment.isSealed = true;
     // `#segments` gets a new array, so that a running loop over the old array can finish.
-    this.#trimmed.push(...this.#segments.slice(0, count));
+    this.#leave(this.#segments.slice(0, count));
     this.#segments = this.#segments.slice(count);
-    this.#sealedBytes = undefined;
     this.#tail.trim(this.#startOffset);
-    if (this.#replacesTrimmed) this.#replacer.stop(segmentTrimmed());
   }
 
   get #replacesTrimmed(): boolean {
-    return (this.#replacer.segment?.endOffset ?? Infinity) <= this.#startOffset;
+    const { segment } = this.#replacer;
+    return segment !== undefined && this.#trimmed.includes(segment);
   }
 
   /** True if files of segments that have left the log still exist. */
@@ -494,17 +585,36 @@ export class CommitLog {
     return baseOffset < this.#startOffset && this.#segmentAt(baseOffset) === undefined;
   }
 
+  /** True if this segment is in the log, and has been neither trimmed nor rewritten. */
+  holds({ baseOffset, generation = 0 }: Omit<SegmentId, "log">): boolean {
+    return this.#segmentAt(baseOffset)?.generation === generation;
+  }
+
+  /** The id of the segment that starts at this offset now. */
+  idAt(baseOffset: number): SegmentId {
+    return segmentId(this.#options.log, baseOffset, this.#segmentAt(baseOffset)?.generation);
+  }
+
   /**
-   * Deletes the files of trimmed segments. If this is interrupted, or a power cut undoes it, the
-   * node deletes the remaining files at the next startup, because no checkpoint names them.
+   * Deletes the files of trimmed and rewritten segments. If this is interrupted, or a power cut
+   * undoes it, the node deletes the rest at the next startup, because no checkpoint names them.
    *
    * @param startOffset The start of the log in a durable checkpoint. After this call, no older
    *   checkpoint can be used.
+   * @param named The segments in that checkpoint.
+   * @param keepsRewritten True to delete only what is below the start.
    * @throws DiskError; the call can be repeated for the remaining files.
    */
-  async removeTrimmed(startOffset: number): Promise<void> {
+  async removeTrimmed(
+    startOffset: number,
+    named: readonly SegmentRef[] = [],
+    keepsRewritten = false,
+  ): Promise<void> {
     const { directory } = this.#options;
-    const leaving = this.#trimmed.filter((segment) => segment.endOffset <= startOffset);
+    const firstOffset = Math.min(startOffset, named[0]?.baseOffset ?? Infinity);
+    const leaving = this.#trimmed.filter(
+      (old) => old.endOffset <= firstOffset || (!keepsRewritten && isRewrittenIn(named, old)),
+    );
     if (leaving.length === 0) return;
     // A running replacement could still rename its draft to a deleted name, so it must end first.
     if (this.#replacesTrimmed) await this.#replacer.ended();
@@ -533,13 +643,15 @@ export class CommitLog {
     if (!this.#writes.isBusy) this.#segments.at(-1)?.pause();
   }
 
-  /** Makes everything that was appended so far durable. */
+  /** Makes everything that was appended or rewritten so far durable. */
   async sync(): Promise<void> {
-    await this.#writes.sync(this.#endOffset);
+    await this.#writes.sync();
+    if (this.#rewrites.isBusy) await this.#rewrites.written();
   }
 
   /**
-   * Reads batches from an offset on. The first batch starts exactly at that offset.
+   * Reads batches from an offset on. The first batch starts exactly at that offset. Removed records
+   * come as holes.
    *
    * @param bytesMax Stops after this many bytes, but returns at least one batch.
    * @returns An empty array if the offset is at or past the end.
@@ -548,11 +660,34 @@ export class CommitLog {
   async read(offset: number, bytesMax: number): Promise<RecordBatch[]> {
     if (offset < this.#startOffset) throw offsetTrimmed(offset, this.#startOffset);
     if (offset >= this.#endOffset) return [];
-    const cached = this.#tail.read(offset, bytesMax);
+    const cached = offset < this.#rewrittenOffset ? undefined : this.#tail.read(offset, bytesMax);
     if (cached !== undefined) return trimStart(cached, offset);
     const segment = this.#reader.segmentOf(offset);
     this.#use(segment);
     return this.#reader.read(segment, offset, bytesMax);
+  }
+
+  /**
+   * Reads a whole sealed segment, even its records below the start of the log. The segment must be
+   * written (`write`).
+   *
+   * @throws DamageError; ProglogError if the segment has left the log; what `visit` throws.
+   */
+  async readSegment(
+    id: SegmentId,
+    visit: (batch: RecordBatch) => Promise<void> | undefined,
+  ): Promise<void> {
+    const segment = this.#segmentAt(id.baseOffset);
+    if (segment === undefined || !this.holds(id)) throw segmentTrimmed();
+    this.#use(segment);
+    await this.#reader.watched(segment, async () => {
+      for await (const batches of batchesOfSegment(segment)) {
+        for (const batch of batches) {
+          const pause = visit(batch);
+          if (pause !== undefined) await pause;
+        }
+      }
+    });
   }
 
   /** Counts a file that a read opens. There may be too many named logs to keep each one's open. */
@@ -592,10 +727,16 @@ export class CommitLog {
   }
 
   /** Reads the plain bytes of a segment from the disk, without checking their frames. */
-  async readRaw(baseOffset: number, position: number, bytes: number): Promise<Buffer> {
-    // A snapshot or a backup may still need a segment that has been trimmed (`CommitLogs.hold`).
-    const segment =
-      this.#segmentAt(baseOffset) ?? this.#trimmed.find((other) => other.baseOffset === baseOffset);
+  async readRaw(
+    baseOffset: number,
+    position: number,
+    bytes: number,
+    generation = 0,
+  ): Promise<Buffer> {
+    // A snapshot or a backup may still need a segment that has left the log (`CommitLogs.hold`).
+    const segment = [this.#segmentAt(baseOffset), ...this.#trimmed].find(
+      (one) => one?.baseOffset === baseOffset && one.generation === generation,
+    );
     if (segment === undefined || position + bytes > segment.writtenBytes) {
       if (this.isTrimmed(baseOffset)) throw segmentTrimmed();
       throw new ProglogError("unavailable", "This node doesn't have that part of the segment.");
@@ -604,7 +745,7 @@ export class CommitLog {
     try {
       return await this.#reader.watched(segment, async () => segment.readRaw(position, bytes));
     } catch (error) {
-      throw isTrimmedError(error) ? segmentTrimmed() : error;
+      throw isTrimmedError(error) || !this.holds(segment) ? segmentTrimmed() : error;
     }
   }
 
@@ -685,7 +826,8 @@ export class CommitLog {
     while (this.#replacer.segment !== undefined) await this.#replacer.ended();
     const segment = this.#segmentAt(ref.baseOffset);
     const canReplace = !this.#isClosed && !this.#writes.hasFailed && !this.#isInstalling;
-    if (this.isTrimmed(ref.baseOffset)) throw segmentTrimmed();
+    const isRewritten = segment !== undefined && !this.holds(ref);
+    if (this.isTrimmed(ref.baseOffset) || isRewritten) throw segmentTrimmed();
     if (segment?.isAtRest !== true || !canReplace) {
       throw new ProglogError("unavailable", "The segment can't be replaced now.");
     }
@@ -715,7 +857,7 @@ export class CommitLog {
    *
    * If this is interrupted, everything that the older checkpoint names is still there. If the
    * snapshot replaces the file of a segment, the new file starts with the bytes of the old one. A
-   * segment below the snapshot's start stays until `removeTrimmed` learns that the snapshot's
+   * segment that the snapshot doesn't name stays until `removeTrimmed` learns that the snapshot's
    * checkpoint is durable.
    */
   async install(
@@ -742,22 +884,25 @@ export class CommitLog {
     // Readers continue in the meantime. The old segments open their files again by name. If a file
     // has been replaced by then, the new file starts with the same bytes.
     const old = this.#segments;
-    const named = new Set(state.segments.map((ref) => ref.baseOffset));
+    const named = new Set(state.segments.flatMap(filesOf));
     const trimmed = [...this.#trimmed, ...old].filter(
-      ({ baseOffset, endOffset }) => endOffset <= state.startOffset && !named.has(baseOffset),
+      (segment) =>
+        !named.has(storeName(segment.baseOffset, segment.generation)) &&
+        (segment.endOffset <= state.startOffset || isRewrittenIn(state.segments, segment)),
     );
     for (const segment of old) await segment.close();
     const { directory } = this.#options;
-    for (const { baseOffset } of state.segments) {
-      const name = storeName(baseOffset);
+    for (const { baseOffset, generation } of state.segments) {
+      const name = storeName(baseOffset, generation);
       if (fetched.has(baseOffset))
         await this.#disk.rename(`${incoming}/${name}`, `${directory}/${name}`);
     }
     await this.#disk.syncDirectory(directory);
+    // The cache may have records that the snapshot lacks.
+    this.#tail.clear();
     await this.#restore(state, trimmed.flatMap(filesOf));
     for (const segment of trimmed) segment.isSealed = true;
     this.#trimmed = trimmed;
-    this.#tail.clear();
     for (const segment of old) {
       this.#open.forget(segment);
       await segment.close();
@@ -770,6 +915,7 @@ export class CommitLog {
     this.#isClosed = true;
     this.#writes.close();
     await this.#stopReplacing();
+    if (this.#rewrites.isBusy) await this.#rewrites.close();
     for (const segment of [...this.#trimmed, ...this.#segments]) {
       this.#open.forget(segment);
       segment.retire();
@@ -791,6 +937,7 @@ export class CommitLog {
     this.#isClosed = true;
     this.#writes.close();
     await this.#stopReplacing();
+    if (this.#rewrites.isBusy) await this.#rewrites.close();
     for (const segment of [...this.#trimmed, ...this.#segments]) {
       this.#open.forget(segment);
       await segment.close();

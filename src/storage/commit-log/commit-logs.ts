@@ -18,13 +18,16 @@ import type { Clock, Timer } from "../../common/clock.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Checkpoint, LogState, NamedLogs } from "../checkpoint/checkpoint.js";
 import { DamageError, isRepairable } from "../damage.js";
-import { DiskError, removeIfThere } from "../disk/disk.js";
+import { DiskError } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import { CommitLog, CommitLogShares, emptyCommitLog } from "./commit-log.js";
 import type { CommitLogOptions } from "./commit-log.js";
+import { removeObsolete } from "./obsolete-files.js";
 import { checkAtStart, checkFrames } from "./segment-check.js";
+import type { Rewrite } from "./segment-rewrites.js";
 import {
   bytesIn,
+  generationOf,
   incomingName,
   logDirectory,
   namedDirectory,
@@ -52,6 +55,9 @@ interface Ports {
 
 export class CommitLogs {
   readonly default: CommitLog;
+  /** No file that the checkpoint with this index has left behind can come back (`sweepSoon`). */
+  sweptIndex = 0;
+  #isSweepDue = false;
   readonly #ports: Ports;
   readonly #shares: CommitLogShares;
   /** The states of the named logs that are resting. */
@@ -79,6 +85,7 @@ export class CommitLogs {
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
   #damaged: [SegmentId, DamageError][] = [];
   readonly #onRecords: ((log: number, batch: RecordBatch) => void)[] = [];
+  readonly #onRewritten: ((ref: SegmentRef, freedBytes: number) => void)[] = [];
   #syncing: Promise<void> | undefined;
   /**
    * True if there may be leftover files that no log needs: after a start, and after a snapshot has
@@ -146,19 +153,48 @@ export class CommitLogs {
   }
 
   /**
-   * Deletes segments that still exist below the start of their log, for example after a crash.
-   * `named` must come from a durable checkpoint.
+   * Deletes files that a crash or a snapshot has left behind. `named` must come from a durable
+   * checkpoint.
    */
   async #removeOlder(named: NamedLogs | undefined): Promise<void> {
-    const { disk } = this.#ports;
+    await this.#removeUnknown();
     for (const { row, state } of named?.logs ?? []) {
-      const directory = logDirectory(row.log);
-      const first = state.segments[0]?.baseOffset ?? state.endOffset;
-      for (const name of await disk.list(directory)) {
-        const isOlder = Number.parseInt(name, 10) < first;
-        if (isOlder && this.has(row.log)) await removeIfThere(disk, `${directory}/${name}`);
-      }
+      if (this.has(row.log)) await removeObsolete(this.#ports.disk, row.log, state);
     }
+  }
+
+  /** Makes the next `removeTrimmed` look at every directory, and make all removals durable. */
+  sweepSoon(): void {
+    this.#isSweepDue = true;
+  }
+
+  /** What keeps files that no log needs any more, if anything does. */
+  get holder(): "backup" | "snapshot" | undefined {
+    if (this.#backupCount > 0) return "backup";
+    const isHeld = this.#holdCount > 0 && this.#ports.clock.now() - this.#heldSinceMs < holdMsMax;
+    return isHeld ? "snapshot" : undefined;
+  }
+
+  async #sweep(checkpoint: Checkpoint): Promise<void> {
+    const { disk, onFailed } = this.#ports;
+    const sync = async (directory: string): Promise<void> =>
+      disk.syncDirectory(directory).catch((error: unknown) => {
+        const fault = error instanceof DiskError ? error.fault : undefined;
+        if (fault === "not-found") return;
+        // After a failed sync, nobody knows what isn't durable (ADR-0004).
+        if (fault !== "full") onFailed(error as Error);
+        throw error;
+      });
+    await this.#removeUnknown();
+    const named = (checkpoint.named?.logs ?? []).map(({ row, state }) => [row.log, state] as const);
+    for (const [log, state] of [[0, checkpoint] as const, ...named]) {
+      if (state.endOffset === 0) continue;
+      await removeObsolete(disk, log, state);
+      await sync(logDirectory(log));
+    }
+    await sync(namedDirectory);
+    this.#isSweepDue = false;
+    this.sweptIndex = checkpoint.appliedIndex;
   }
 
   /** The numbers of all logs, rising. */
@@ -187,6 +223,11 @@ export class CommitLogs {
     const found = this.#ifAwake(log) ?? this.#resting.get(log);
     const { startOffset, endOffset } = present(found, "the log exists");
     return { startOffset, endOffset };
+  }
+
+  /** Rises with each rewrite of a log. Doesn't wake the log. */
+  generationOf(log: number): number {
+    return this.#ifAwake(log)?.generation ?? generationOf(this.stateOf(log).segments);
   }
 
   /** Plain size of a log's segments. It is as quick as `boundsOf`. */
@@ -231,7 +272,7 @@ export class CommitLogs {
     const parts = { disk, clock, options, shares: this.#shares, onFailed };
     const resumed = CommitLog.resume(parts, state);
     resumed.onDamage((baseOffset, damage) => {
-      this.#onDamage({ log, baseOffset }, damage);
+      this.#onDamage(resumed.idAt(baseOffset), damage);
     });
     return resumed;
   }
@@ -378,6 +419,34 @@ export class CommitLogs {
     if (log !== 0 && commitLog.hasTrimmed) this.#trimmed.add(log);
   }
 
+  /** Seals the active segment of a log, unless it's empty. */
+  seal(log: number): void {
+    this.at(log).seal();
+    this.appended(log);
+  }
+
+  /** Removes records from sealed segments. @returns False if the log doesn't have these any more. */
+  rewrite(log: number, rewrite: Rewrite): boolean {
+    const commitLog = this.at(log);
+    const { bytes } = commitLog;
+    const ref = commitLog.rewrite(rewrite);
+    if (ref === undefined) return false;
+    if (log !== 0) this.#trimmed.add(log);
+    this.appended(log);
+    for (const listener of this.#onRewritten) listener(ref, Math.max(0, bytes - commitLog.bytes));
+    return true;
+  }
+
+  /** Adds a function that is called with each segment that a rewrite makes. */
+  onRewritten(listener: (ref: SegmentRef, freedBytes: number) => void): void {
+    this.#onRewritten.push(listener);
+  }
+
+  /** True if the segment is in its log, and has been neither trimmed nor rewritten. */
+  holds(id: SegmentId): boolean {
+    return this.has(id.log) && this.at(id.log).holds(id);
+  }
+
   /** True if so much is waiting to be written that no more entries should be applied. */
   get isBehind(): boolean {
     return this.default.isBehind;
@@ -487,8 +556,9 @@ export class CommitLogs {
   }
 
   /** Reads the plain bytes of a segment, even if its log was deleted just now. */
-  async readRaw({ log, baseOffset }: SegmentId, position: number, bytes: number): Promise<Buffer> {
-    return (this.#deleted.get(log) ?? this.at(log)).readRaw(baseOffset, position, bytes);
+  async readRaw(id: SegmentId, position: number, bytes: number): Promise<Buffer> {
+    const commitLog = this.#deleted.get(id.log) ?? this.at(id.log);
+    return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }
 
   /**
@@ -497,16 +567,19 @@ export class CommitLogs {
    * @param checkpoint A durable checkpoint. After this call, no older one can be used.
    * @throws DiskError; the call can be repeated for the remaining files.
    */
-  async removeTrimmed({ startOffset, named }: Checkpoint): Promise<void> {
+  async removeTrimmed(checkpoint: Checkpoint): Promise<void> {
+    const { startOffset, segments, named } = checkpoint;
     if (this.#backupCount > 0) return;
-    await this.default.removeTrimmed(startOffset);
-    if (this.#hasLeftovers) {
-      await this.#removeUnknown();
-      await this.#removeOlder(named);
-    }
+    const isHeld = this.holder !== undefined;
+    await this.default.removeTrimmed(startOffset, segments, isHeld);
+    if (this.#hasLeftovers) await this.#removeOlder(named);
     this.#hasLeftovers = false;
-    const isHeld = this.#holdCount > 0 && this.#ports.clock.now() - this.#heldSinceMs < holdMsMax;
-    if (isHeld || (this.#trimmed.size === 0 && this.#deleted.size === 0)) return;
+    if (isHeld || this.holder !== undefined) return;
+    if (this.#trimmed.size > 0 || this.#deleted.size > 0) await this.#removeNamed(named);
+    if (this.#isSweepDue) await this.#sweep(checkpoint);
+  }
+
+  async #removeNamed(named: NamedLogs | undefined): Promise<void> {
     const states = new Map(named?.logs.map(({ row, state }) => [row.log, state]));
     for (const [log, deleted] of this.#deleted) {
       if (states.has(log)) continue;
@@ -517,7 +590,8 @@ export class CommitLogs {
     }
     for (const log of this.#trimmed) {
       const awake = this.#awake.get(log);
-      await awake?.removeTrimmed(states.get(log)?.startOffset ?? 0);
+      const { startOffset = 0, segments } = states.get(log) ?? {};
+      await awake?.removeTrimmed(startOffset, segments);
       if (awake?.hasTrimmed !== true) this.#trimmed.delete(log);
     }
   }
@@ -526,7 +600,7 @@ export class CommitLogs {
   onDamage(listener: DamageListener): void {
     this.#onDamage = listener;
     this.default.onDamage((baseOffset, damage) => {
-      listener({ log: 0, baseOffset }, damage);
+      listener(this.default.idAt(baseOffset), damage);
     });
     for (const [segment, damage] of this.#damaged.splice(0)) listener(segment, damage);
   }
@@ -545,10 +619,10 @@ export class CommitLogs {
       await checkFrames(this.#ports.disk, ref, { writtenBytes, pace });
     } catch (error) {
       if (!(error instanceof DamageError)) throw error;
-      // The segment may have been trimmed in the meantime, or its log deleted.
+      // The segment may have been trimmed or rewritten in the meantime, or its log deleted.
       const { baseOffset } = ref;
       const segments = this.has(log) ? this.stateOf(log).segments : [];
-      const isHeld = segments.some((held) => held.baseOffset === baseOffset);
+      const isHeld = segments.some((held) => segmentPath(held) === segmentPath(ref));
       if (isHeld && !this.#isClosed) this.#onDamage({ log, baseOffset }, error);
     }
   }

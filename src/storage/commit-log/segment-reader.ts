@@ -2,23 +2,24 @@
  * Reads records of a commit log from its segments, by offset and by time.
  *
  * The log may be trimmed during a read. The segment's file can then be missing, and the reader gets
- * `offset-trimmed`. Any other fault in a segment is reported as damage.
+ * `offset-trimmed`. After a rewrite, the read starts again. Any other fault in a segment is reported as damage.
  */
 import { crc32 } from "node:zlib";
 
 import { present } from "../../common/assert.js";
-import { recordPosition } from "../../common/record.js";
+import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
-import { frameBody } from "../frame.js";
 import { ordinalFrom } from "./segment.js";
-import type { LocatedFrame, Segment } from "./segment.js";
+import type { Segment } from "./segment.js";
+import { batchesIn } from "./survivors.js";
 import { isTrimmedError, offsetTrimmed } from "./trimmed.js";
 
 export interface ReaderParts {
   readonly log: {
     readonly startOffset: number;
     readonly endOffset: number;
+    readonly generation: number;
     /** Reads from memory if it can. */
     read(offset: number, bytesMax: number): Promise<RecordBatch[]>;
   };
@@ -45,7 +46,14 @@ export class SegmentReader {
 
   /** Reads batches, starting at `offset`. The offset must be in the segment. */
   async read(segment: Segment, offset: number, bytesMax: number): Promise<RecordBatch[]> {
-    return this.watched(segment, async () => readFrom(segment, offset, bytesMax), offset);
+    const { log } = this.#parts;
+    const { generation } = log;
+    try {
+      return await this.watched(segment, async () => readFrom(segment, offset, bytesMax), offset);
+    } catch (error) {
+      if (generation === log.generation) throw error;
+      return await log.read(offset, bytesMax);
+    }
   }
 
   /** Runs a read of a segment, and reports damage that it finds. */
@@ -86,13 +94,14 @@ export class SegmentReader {
   /** The first offset whose record isn't older than `timestampMs`, or the end of the log. */
   async offsetAt(timestampMs: number): Promise<number> {
     const { log } = this.#parts;
-    const { startOffset } = log;
+    const { startOffset, generation } = log;
     this.#searchCount += 1;
     try {
       return Math.max(await this.#offsetAt(timestampMs), log.startOffset);
     } catch (error) {
       // If the segment was trimmed during the search, search again in the rest of the log.
-      if (startOffset === log.startOffset || !isTrimmedError(error)) throw error;
+      const isTrimmed = startOffset !== log.startOffset && isTrimmedError(error);
+      if (!isTrimmed && generation === log.generation) throw error;
       return await this.offsetAt(timestampMs);
     } finally {
       this.#searchCount -= 1;
@@ -124,8 +133,11 @@ export class SegmentReader {
     const { log, searchBytes } = this.#parts;
     let offset = Math.max(segment.baseOffset, log.startOffset);
     if (segment.writtenBytes > 0) {
-      for await (const { header } of segment.frames(await segment.positionBefore(timestampMs))) {
-        if (header.timestampMs >= timestampMs) return header.key;
+      for await (const frame of segment.frames(await segment.positionBefore(timestampMs))) {
+        const { header } = frame;
+        for (const batch of batchesIn(frame)) {
+          if (batch.timestampMs >= timestampMs) return batch.offset;
+        }
         // After a trim, the log may start after this frame. The offset must not fall below that
         // start.
         offset = Math.max(offset, header.key + header.count);
@@ -147,15 +159,20 @@ async function readFrom(
   bytesMax: number,
 ): Promise<RecordBatch[]> {
   const batches: RecordBatch[] = [];
-  let expected = offset;
+  let [expected, bytes] = [offset, 0];
   for await (const frame of segment.framesFrom(offset, bytesMax)) {
-    const batch = batchOf(frame);
+    const { key, count } = frame.header;
     // The first frame may start before the offset. The others follow without gaps or repeats.
-    if (batches.length > 0 ? batch.offset !== expected : batch.offset > expected) {
+    if (batches.length > 0 ? key !== expected : key > expected) {
       throw new DamageError(segment.path, frame.position, `offset ${String(expected)} is missing`);
     }
-    batches.push(batch);
-    expected = batch.offset + batch.count;
+    for (const batch of batchesIn(frame, offset)) {
+      // A hole counts too, or a read of one batch would return many.
+      bytes += isHole(batch) ? 1 : batch.records.length;
+      if (batches.length > 0 && bytes > bytesMax) return trimStart(batches, offset);
+      batches.push(batch);
+    }
+    expected = key + count;
   }
   if (batches.length === 0) {
     throw new DamageError(segment.path, segment.bytes, `offset ${String(offset)} is missing`);
@@ -178,17 +195,24 @@ async function readThrough(segment: Segment): Promise<void> {
   throw new DamageError(segment.path, 0, "the segment's checksum is wrong");
 }
 
-function batchOf({ header, bytes }: LocatedFrame): RecordBatch {
-  const { key: offset, count, timestampMs } = header;
-  return { offset, count, timestampMs, records: frameBody(bytes, 0, header) };
+/** Reads all batches of a sealed segment, a frame at a time. @throws DamageError */
+export async function* batchesOfSegment(
+  segment: Segment,
+): AsyncGenerator<Iterable<RecordBatch>, void, undefined> {
+  let expected = segment.baseOffset;
+  for await (const frame of segment.frames(0)) {
+    if (frame.header.key !== expected) break;
+    expected += frame.header.count;
+    yield batchesIn(frame);
+  }
+  if (expected === segment.endOffset) return;
+  throw new DamageError(segment.path, 0, `offset ${String(expected)} is missing`);
 }
 
 /** Removes the records before the offset from the first batch. */
 export function trimStart(batches: RecordBatch[], offset: number): RecordBatch[] {
   const first = batches[0];
   if (first === undefined || first.offset === offset) return batches;
-  const skip = offset - first.offset;
-  const records = first.records.subarray(recordPosition(first.records, skip));
-  const trimmed = { ...first, offset, count: first.count - skip, records };
+  const trimmed = present(cutOut(first, offset, Infinity), "the first batch has the offset");
   return [trimmed, ...batches.slice(1)];
 }

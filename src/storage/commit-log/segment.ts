@@ -5,6 +5,8 @@
  * Nothing in a frame differs between nodes. So sealed segments are the same bytes on every node,
  * and can be compared by checksum and copied. A node may store them compressed (segment-bytes.ts).
  *
+ * A rewrite replaces sealed segments with one of a higher generation, in a file with another name.
+ *
  * A frame names its log and its segment. So a block that was written to the wrong file isn't
  * served.
  */
@@ -36,6 +38,13 @@ import { SparseIndex } from "./sparse-index.js";
 export interface SegmentId {
   readonly log: number;
   readonly baseOffset: number;
+  /** Rises with each rewrite of the log. Missing, which counts as 0, if none has made the segment. */
+  readonly generation?: number;
+}
+
+/** A segment's id alone. */
+export function segmentId(log: number, baseOffset: number, generation = 0): SegmentId {
+  return generation === 0 ? { log, baseOffset } : { log, baseOffset, generation };
 }
 
 /** Describes a segment in a checkpoint or snapshot. */
@@ -69,18 +78,29 @@ const readBytes = 256 * 1024;
 /** A reader that wants little gets this much at first. The index has a frame every 4 KiB. */
 const smallReadBytes = 8 * 1024;
 
-/** The name is `00000000000000000042.log` for base offset 42. */
-export function storeName(baseOffset: number): string {
-  return `${String(baseOffset).padStart(20, "0")}.log`;
+function stemOf(baseOffset: number, generation: number): string {
+  return String(baseOffset).padStart(20, "0") + (generation === 0 ? "" : `.g${generation}`);
 }
 
-export function indexName(baseOffset: number): string {
-  return `${String(baseOffset).padStart(20, "0")}.index`;
+/** The name is `00000000000000000042.log` for base offset 42, and `…42.g7.log` in generation 7. */
+export function storeName(baseOffset: number, generation = 0): string {
+  return `${stemOf(baseOffset, generation)}.log`;
+}
+
+export function indexName(baseOffset: number, generation = 0): string {
+  return `${stemOf(baseOffset, generation)}.index`;
 }
 
 /** Names of a segment's store and index. */
-export function filesOf({ baseOffset }: Pick<SegmentId, "baseOffset">): string[] {
-  return [storeName(baseOffset), indexName(baseOffset)];
+export function filesOf({ baseOffset, generation }: Omit<SegmentId, "log">): string[] {
+  return [storeName(baseOffset, generation), indexName(baseOffset, generation)];
+}
+
+/** The segment that a store, an index or a draft belongs to; undefined for any other name. */
+export function segmentOfFile(name: string, log = 0): SegmentId | undefined {
+  const [, baseOffset, generation = 0] = /^(\d{20})(?:\.g(\d+))?\./.exec(name) ?? [];
+  if (baseOffset === undefined) return undefined;
+  return segmentId(log, Number(baseOffset), Number(generation));
 }
 
 /** The name under which a segment's new file is written, before it replaces the old one. */
@@ -116,6 +136,11 @@ export function bytesIn(segments: readonly Pick<SegmentRef, "bytes">[]): number 
   return segments.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
+/** The highest generation among segments. */
+export function generationOf(segments: readonly SegmentId[]): number {
+  return segments.reduce((highest, { generation = 0 }) => Math.max(highest, generation), 0);
+}
+
 /** Where a log keeps its segments. */
 export interface SegmentPlace {
   readonly directory: string;
@@ -131,37 +156,38 @@ export function logDirectory(log: number): string {
 }
 
 /** File name of a segment that is being received from another node. */
-export function incomingName({ log, baseOffset }: SegmentId): string {
-  const name = storeName(baseOffset);
+export function incomingName({ log, baseOffset, generation }: SegmentId): string {
+  const name = storeName(baseOffset, generation);
   return log === 0 ? name : `${String(log).padStart(10, "0")}-${name}`;
 }
 
 /** The segment that a name from `incomingName` stands for, or undefined for any other name. */
 export function incomingSegment(name: string): SegmentId | undefined {
-  const match = /^(?:(\d{10})-)?(\d{20})\.log$/.exec(name);
-  if (match === null) return undefined;
-  const [, log = 0, baseOffset] = match;
-  return { log: Number(log), baseOffset: Number(baseOffset) };
+  const [, log = 0, store = ""] = /^(?:(\d{10})-)?(.*)$/.exec(name) ?? [];
+  const id = segmentOfFile(store, Number(log));
+  return id && storeName(id.baseOffset, id.generation) === store ? id : undefined;
 }
 
 /** Path of a segment's store in the data directory. */
-export function segmentPath({ log, baseOffset }: SegmentId): string {
-  return `${logDirectory(log)}/${storeName(baseOffset)}`;
+export function segmentPath({ log, baseOffset, generation }: SegmentId): string {
+  return `${logDirectory(log)}/${storeName(baseOffset, generation)}`;
 }
 
 /** A segment's name in log events. It contains the directory only if the log is a named one. */
 export function segmentName(id: SegmentId): string {
-  return id.log === 0 ? storeName(id.baseOffset) : segmentPath(id);
+  return id.log === 0 ? storeName(id.baseOffset, id.generation) : segmentPath(id);
 }
 
 /** The base offset in a store's name, or undefined for any other name. */
 export function baseOffsetOf(name: string): number | undefined {
-  const match = /^(\d{20})\.log$/.exec(name);
-  return match === null ? undefined : Number(match[1]);
+  return name.endsWith(".log") ? segmentOfFile(name)?.baseOffset : undefined;
 }
 
 export class Segment {
   readonly baseOffset: number;
+  generation = 0;
+  /** Set while the file of a rewritten segment isn't written yet. */
+  whenWritten: (() => Promise<void>) | undefined;
   endOffset: number;
   /** Bytes added to the segment, written or not. */
   bytes = 0;
@@ -197,6 +223,7 @@ export class Segment {
 
   /** Marks the segment as sealed and durable, as `ref` describes it. */
   sealAs(ref: SegmentRef): this {
+    this.generation = ref.generation ?? 0;
     this.endOffset = ref.endOffset;
     this.bytes = ref.bytes;
     this.writtenBytes = ref.bytes;
@@ -208,7 +235,15 @@ export class Segment {
   }
 
   get path(): string {
-    return `${this.#directory}/${storeName(this.baseOffset)}`;
+    return `${this.#directory}/${storeName(this.baseOffset, this.generation)}`;
+  }
+
+  get #indexPath(): string {
+    return `${this.#directory}/${indexName(this.baseOffset, this.generation)}`;
+  }
+
+  get id(): SegmentId {
+    return segmentId(this.#place.log, this.baseOffset, this.generation);
   }
 
   get #directory(): string {
@@ -217,9 +252,9 @@ export class Segment {
 
   /** The same object as last time, unless the segment has grown. */
   get ref(): SegmentRef {
-    const { baseOffset, endOffset, bytes, checksum } = this;
+    const { endOffset, bytes, checksum } = this;
     if (this.#ref?.bytes !== bytes || this.#ref.checksum !== checksum) {
-      this.#ref = { log: this.#place.log, baseOffset, endOffset, bytes, checksum };
+      this.#ref = { ...this.id, endOffset, bytes, checksum };
     }
     return this.#ref;
   }
@@ -259,6 +294,7 @@ export class Segment {
 
   async #open(): Promise<DiskFile> {
     try {
+      if (this.whenWritten !== undefined) await this.whenWritten();
       const file = await this.#disk.open(this.path);
       this.#file = file;
       return file;
@@ -384,8 +420,7 @@ export class Segment {
   }
 
   async saveIndexAs(index: SparseIndex): Promise<void> {
-    const path = `${this.#directory}/${indexName(this.baseOffset)}`;
-    await replaceFile(this.#disk, path, index.encode(this));
+    await replaceFile(this.#disk, this.#indexPath, index.encode(this));
     // The index can be read back from its file.
     this.#index = undefined;
   }
@@ -397,9 +432,8 @@ export class Segment {
   }
 
   async #loadIndex(): Promise<SparseIndex | undefined> {
-    const path = `${this.#directory}/${indexName(this.baseOffset)}`;
     try {
-      return SparseIndex.decode(await readWholeFile(this.#disk, path), this);
+      return SparseIndex.decode(await readWholeFile(this.#disk, this.#indexPath), this);
     } catch (error) {
       if (error instanceof DiskError && error.fault === "not-found") return undefined;
       throw error;
@@ -561,17 +595,19 @@ export class Segment {
 
   #isOurs(header: FrameHeader, chunk: Buffer, at: number): boolean {
     return (
-      header.key >= this.baseOffset &&
-      isFrameOf({ baseOffset: this.baseOffset, log: this.#place.log }, header) &&
-      isBodyValid(chunk, at, header)
+      header.key >= this.baseOffset && isFrameOf(this.id, header) && isBodyValid(chunk, at, header)
     );
   }
 }
 
-/** True if this is the header of a records frame in this segment. */
-export function isFrameOf({ log, baseOffset }: SegmentId, header: FrameHeader): boolean {
-  const isOurs = header.fileId === baseOffset && header.log === log;
-  return isOurs && header.kind === frameKinds.records;
+/** True if this is the header of a frame in this segment. */
+export function isFrameOf(
+  { log, baseOffset, generation = 0 }: SegmentId,
+  header: FrameHeader,
+): boolean {
+  if (header.fileId !== baseOffset || header.log !== log) return false;
+  if (header.kind === frameKinds.survivors) return header.term === generation;
+  return header.kind === frameKinds.records && generation === 0;
 }
 
 /** The frame that starts at `at` in the chunk, if the chunk contains the whole frame. */

@@ -40,15 +40,15 @@ export class WriteLoad {
   unwrittenBytes = 0;
   /** Number of logs that wait for space on a full disk. */
   fullCount = 0;
+  /** Number of rewritten segments whose files aren't written yet. */
+  rewriteCount = 0;
 }
 
-/** A frame to write at the end of its segment. */
+/** A frame to write at the end of its segment. Without bytes, it only creates the file. */
 export interface PendingWrite {
   readonly segment: Segment;
   readonly buffers: readonly Buffer[];
   readonly bytes: number;
-  /** Offset after its last record. */
-  readonly endOffset: number;
   /** Called when the frame has reached the file. */
   readonly written: () => void;
 }
@@ -76,8 +76,8 @@ interface Rewrite {
 }
 
 interface Waiter {
-  /** Everything below this offset must be written or durable. */
-  readonly offset: number;
+  /** This many writes must have reached their files, or be durable. */
+  readonly count: number;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
@@ -86,8 +86,8 @@ export class WriteBehind {
   readonly #parts: WriteBehindParts;
   #queue: PendingWrite[] = [];
   #unwrittenBytes = 0;
-  /** Offset after the last record that has reached its file. */
-  #writtenOffset = 0;
+  /** Number of writes that have reached their files. */
+  #writtenCount = 0;
   /** Segments with written bytes that are not synced. */
   readonly #unsynced = new Set<Segment>();
   #unsyncedBytes = 0;
@@ -129,9 +129,8 @@ export class WriteBehind {
     return this.#hasFailed;
   }
 
-  /** Tells the writer that everything below this offset is already durable. */
-  startAt(offset: number): void {
-    this.#writtenOffset = offset;
+  get #addedCount(): number {
+    return this.#writtenCount + this.#queue.length;
   }
 
   add(write: PendingWrite): void {
@@ -160,14 +159,14 @@ export class WriteBehind {
     this.#pump();
   }
 
-  /** Resolves when all records below the offset are durable. They must already have been added. */
-  async sync(offset: number): Promise<void> {
+  /** Resolves when everything that was added so far is durable. */
+  async sync(): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       if (this.#hasFailed) {
         reject(new Error("the commit log has failed"));
         return;
       }
-      this.#syncWaiters.push({ offset, resolve, reject });
+      this.#syncWaiters.push({ count: this.#addedCount, resolve, reject });
       this.#pump();
     });
   }
@@ -178,11 +177,10 @@ export class WriteBehind {
    * @returns False if there was nothing to write.
    */
   async flush(): Promise<boolean> {
-    const last = this.#queue.at(-1);
-    if (last === undefined) return false;
+    if (this.#queue.length === 0) return false;
     if (this.#hasFailed) throw new Error("the commit log has failed");
     await new Promise<void>((resolve, reject) => {
-      this.#writeWaiters.push({ offset: last.endOffset, resolve, reject });
+      this.#writeWaiters.push({ count: this.#addedCount, resolve, reject });
       this.#pump();
     });
     return true;
@@ -222,7 +220,7 @@ export class WriteBehind {
     }
     // A sync starts as soon as its data is written. Otherwise, a steady stream of appends could
     // delay the sync.
-    const isAskedFor = (this.#syncWaiters[0]?.offset ?? Infinity) <= this.#writtenOffset;
+    const isAskedFor = (this.#syncWaiters[0]?.count ?? Infinity) <= this.#writtenCount;
     if (isAskedFor || this.#unsyncedBytes >= this.#parts.options.syncBytes) {
       this.#syncAll();
       return;
@@ -298,11 +296,9 @@ export class WriteBehind {
       segment.writtenBytes += bytes;
       this.#unsyncedBytes += bytes;
       this.#unsynced.add(segment);
-      for (const { written, endOffset } of group) {
-        written();
-        this.#writtenOffset = endOffset;
-      }
-      while ((this.#writeWaiters[0]?.offset ?? Infinity) <= this.#writtenOffset) {
+      this.#writtenCount += group.length;
+      for (const { written } of group) written();
+      while ((this.#writeWaiters[0]?.count ?? Infinity) <= this.#writtenCount) {
         this.#writeWaiters.shift()?.resolve();
       }
       this.#pump();
@@ -343,7 +339,7 @@ export class WriteBehind {
 
   #syncAll(): void {
     this.#isWriting = true;
-    const isMet = (waiter: Waiter): boolean => waiter.offset <= this.#writtenOffset;
+    const isMet = (waiter: Waiter): boolean => waiter.count <= this.#writtenCount;
     const waiters = this.#syncWaiters.filter(isMet);
     this.#syncWaiters = this.#syncWaiters.filter((waiter) => !isMet(waiter));
     const segments = [...this.#unsynced];

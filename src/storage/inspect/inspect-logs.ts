@@ -6,12 +6,13 @@ import { crc32 } from "node:zlib";
 
 import { emptyCheckpoint } from "../checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../checkpoint/checkpoint.js";
+import { isRewrittenIn } from "../commit-log/obsolete-files.js";
 import {
   Segment,
-  baseOffsetOf,
   indexName,
   logDirectory,
   namedDirectory,
+  segmentOfFile,
   storeName,
 } from "../commit-log/segment.js";
 import type { SegmentPlace, SegmentRef } from "../commit-log/segment.js";
@@ -51,7 +52,7 @@ async function inspectLog(
 ): Promise<void> {
   const directory = logDirectory(log);
   const names = await disk.list(directory);
-  const named = new Set<number>();
+  const named = new Set<string>();
   let expected = segments[0]?.baseOffset ?? startOffset;
   if (expected > startOffset) {
     const path = `${directory}/${storeName(expected)}`;
@@ -62,23 +63,24 @@ async function inspectLog(
     );
   }
   for (const ref of segments) {
-    named.add(ref.baseOffset);
-    const path = `${directory}/${storeName(ref.baseOffset)}`;
+    const name = storeName(ref.baseOffset, ref.generation);
+    named.add(name);
+    const path = `${directory}/${name}`;
     if (ref.baseOffset !== expected) {
       report.fault(path, 0, `its first offset should be ${String(expected)}`);
     }
     expected = ref.endOffset;
-    if (names.includes(storeName(ref.baseOffset)))
-      await inspectSegment(disk, report, { directory, log }, ref);
+    if (names.includes(name)) await inspectSegment(disk, report, { directory, log }, ref);
     else report.fault(path, 0, "the file is missing");
   }
   for (const name of names) {
-    const baseOffset = baseOffsetOf(name);
-    if (baseOffset === undefined || named.has(baseOffset)) continue;
-    const isTrimmed = baseOffset < startOffset;
-    const fate = isTrimmed
-      ? "trimmed, and removed at the next start"
-      : "not in the checkpoint, and written again from the Raft log";
+    const id = segmentOfFile(name);
+    if (id === undefined || !name.endsWith(".log") || named.has(name)) continue;
+    const isRewritten = isRewrittenIn(segments, id);
+    const fate =
+      isRewritten || id.baseOffset < startOffset
+        ? `${isRewritten ? "rewritten" : "trimmed"}, and removed at the next start`
+        : "not in the checkpoint, and written again from the Raft log";
     report.say(`${directory}/${name}: ${fate}`);
   }
 }
@@ -89,9 +91,8 @@ async function inspectSegment(
   place: SegmentPlace,
   ref: SegmentRef,
 ): Promise<void> {
-  const path = `${place.directory}/${storeName(ref.baseOffset)}`;
-  const segment = new Segment(disk, place, ref.baseOffset);
-  segment.writtenBytes = ref.bytes;
+  const segment = new Segment(disk, place, ref.baseOffset).sealAs(ref);
+  const { path } = segment;
   try {
     const size = await report.attempt(() => segment.size());
     if (size === undefined) return;
@@ -126,6 +127,7 @@ async function readThrough(segment: Segment, path: string, ref: SegmentRef): Pro
   if (offset !== ref.endOffset || checksum !== ref.checksum) {
     throw new DamageError(path, 0, "the segment doesn't match its checkpoint");
   }
+  if (frameCount === 0) return "no records";
   return `${String(frameCount)} frames, offsets ${String(ref.baseOffset)} to ${String(offset - 1)}`;
 }
 
@@ -136,7 +138,10 @@ async function indexNote(
   ref: SegmentRef,
 ): Promise<string> {
   try {
-    const bytes = await readWholeFile(disk, `${directory}/${indexName(ref.baseOffset)}`);
+    const bytes = await readWholeFile(
+      disk,
+      `${directory}/${indexName(ref.baseOffset, ref.generation)}`,
+    );
     const isUsable = SparseIndex.decode(bytes, ref) !== undefined;
     return isUsable ? ", index" : ", index unusable (rebuilt when needed)";
   } catch (error) {

@@ -4,6 +4,7 @@
  * The keys of the newest records are in memory. When there are enough keys, they are written to a
  * sorted file, called a run. Runs are merged, so that there are never many runs.
  * The index is derived from the log: whatever is missing or damaged is read from the log again.
+ * Rows of removed records stay until `purge`, so a row only says where to look.
  *
  * Invariant: the runs and the keys in memory cover consecutive offsets, up to `to`.
  */
@@ -11,7 +12,7 @@ import type { KeyMatch } from "../../common/api/keys.js";
 import type { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
 import type { WorkBudget } from "../../common/work-budget.js";
-import { eachKeyPlace, rawKeyOf, slicesOf } from "../../common/record.js";
+import { eachKeyPlace, isHole, rawKeyOf, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere } from "../disk/disk.js";
@@ -21,6 +22,8 @@ import { KeyRun } from "./key-run.js";
 import type { RunFiles } from "./key-run.js";
 import { mergeable, nextSequence, openRuns, runName } from "./key-runs.js";
 import type { IndexedLog } from "./key-runs.js";
+import { holesIn, liveRows, rewrittenSince } from "./live-rows.js";
+import type { Covered } from "./live-rows.js";
 import { RecentKeys } from "./recent-keys.js";
 import type { MarkedRange } from "./run-file.js";
 
@@ -96,6 +99,8 @@ export class KeyIndex {
   #writing: Promise<void> | undefined;
   #merging: Promise<void> | undefined;
   #following: Promise<void> | undefined;
+  /** The last call of `purge`. It never rejects. No merge starts meanwhile. */
+  #purging: Promise<void> | undefined;
   /** Callers of `reach`, with the offsets that they wait for. */
   readonly #reaching = new Map<() => void, number>();
   readonly #closing = new AbortController();
@@ -154,6 +159,7 @@ export class KeyIndex {
 
   #add(batch: RecordBatch): void {
     if (batch.offset !== this.to || this.#isFull) return;
+    if (this.#recent.from === this.to) this.#recent.generation = this.#parts.log.generation;
     this.#recent.add(batch);
     for (const [reached, offset] of this.#reaching) if (offset <= this.to) reached();
     if (this.#isFull) this.write().catch((error: unknown) => this.#report(error));
@@ -201,17 +207,23 @@ export class KeyIndex {
       this.#refuseClosed();
       if (this.to < log.startOffset) await this.#startAgain(log.startOffset);
       else if (this.#isFull) await this.write();
-      else for (const batch of await log.read(this.to, readBytes)) await this.#addInTurns(batch);
+      else await this.#addNext();
     }
   }
 
-  async #addInTurns(batch: RecordBatch): Promise<void> {
-    for (const slice of slicesOf(batch, sliceCount)) {
-      const turn = this.#parts.budget.lane("key-indexes").take(addWork(slice));
-      if (turn !== undefined) await turn;
-      this.#refuseClosed();
-      if (this.#isFull) await this.write();
-      this.#add(slice);
+  async #addNext(): Promise<void> {
+    const { log, budget } = this.#parts;
+    const { generation } = log;
+    for (const batch of await log.read(this.to, readBytes)) {
+      for (const slice of slicesOf(batch, sliceCount)) {
+        const turn = budget.lane("key-indexes").take(isHole(slice) ? rowWork : addWork(slice));
+        if (turn !== undefined) await turn;
+        this.#refuseClosed();
+        if (this.#isFull) await this.write();
+        // Some of these records may have been removed since they were read.
+        if (log.generation !== generation) return;
+        this.#add(slice);
+      }
     }
   }
 
@@ -288,7 +300,8 @@ export class KeyIndex {
 
   /** Merges runs in the background, as long as that is worth it. New runs are written meanwhile. */
   merge(): void {
-    if (this.#merging !== undefined || mergeable(this.#runs).length === 0) return;
+    if ((this.#merging ?? this.#purging) !== undefined || mergeable(this.#runs).length === 0)
+      return;
     const { signal } = this.#closing;
     const mergeSome = async (): Promise<void> => {
       await this.#reading(async (runs) => this.#merge(mergeable(runs)));
@@ -309,10 +322,59 @@ export class KeyIndex {
     if (!this.#closing.signal.aborted) this.#parts.onFault(error as Error);
   }
 
-  async #makeRun(range: MarkedRange, rows: KeyRows): Promise<KeyRun> {
+  /**
+   * Drops the rows of removed records.
+   *
+   * @param isThorough True to drop those of trimmed records too, so that no file has their keys.
+   * @throws DiskError, DamageError, ProglogError
+   */
+  async purge(isThorough = false): Promise<void> {
+    const purging = Promise.resolve(this.#purging).then(async () => this.#purge(isThorough));
+    const ending = purging.catch(() => undefined);
+    this.#purging = ending;
+    await ending;
+    if (this.#purging === ending) this.#purging = undefined;
+    if (!this.#closing.signal.aborted) this.merge();
+    return purging;
+  }
+
+  async #purge(isThorough: boolean): Promise<void> {
+    const { log } = this.#parts;
+    // Later rewrites and trims must not keep this call from ending.
+    const { generation, startOffset } = log;
+    const from = isThorough ? startOffset : 0;
+    const isStale = (part: Covered): boolean =>
+      (part.from < from && part.from < part.to) ||
+      (part.generation < generation && rewrittenSince(log, part).length > 0);
+    while ([this.#leaving, this.#recent].some((keys) => keys && isStale(keys))) await this.write();
+    await this.#merging;
+    await this.#removeTrimmed();
+    this.#learnt.clear();
+    for (let run = this.#runs.find(isStale); run !== undefined; run = this.#runs.find(isStale)) {
+      const stale = run;
+      await this.#reading(async (runs) => runs.includes(stale) && this.#filter(stale, from));
+    }
+  }
+
+  async #filter(run: KeyRun, startOffset: number): Promise<void> {
+    const { log, budget } = this.#parts;
+    const lane = budget.lane("key-merges");
+    const { bounds, generation } = await holesIn(log, run, async (work) => {
+      await lane.take(work);
+      this.#refuseClosed();
+    });
+    const from = Math.max(run.from, startOffset);
+    const rows = this.#inTurns(liveRows(run.allBytes(readBytes), { from, bounds }, lane), 0);
+    await this.#replace(
+      [run],
+      await this.#makeRun({ from, to: run.to, mark: run.mark, generation }, rows),
+    );
+  }
+
+  async #makeRun(range: MarkedRange & Covered, rows: KeyRows): Promise<KeyRun> {
     const { disk, directory } = this.#parts;
     await disk.makeDirectory(directory);
-    const path = `${directory}/${runName(this.#sequence)}`;
+    const path = `${directory}/${runName(this.#sequence, range.generation)}`;
     this.#sequence += 1;
     try {
       return await KeyRun.write(this.#parts, path, range, rows);
@@ -326,10 +388,18 @@ export class KeyIndex {
     const [first] = old;
     const last = old.at(-1);
     if (first === undefined || last === undefined) return;
+    const { log } = this.#parts;
+    const stale = old.filter((run) => rewrittenSince(log, run).length > 0);
+    const generation = Math.min(log.generation, ...stale.map((run) => run.generation));
     const merged = await this.#makeRun(
-      { from: first.from, to: last.to, mark: last.mark },
+      { from: first.from, to: last.to, mark: last.mark, generation },
       this.#inTurns(mergedRows(old.map((run) => run.allBytes(mergeBytes / old.length))), 0),
     );
+    await this.#replace(old, merged);
+  }
+
+  async #replace(old: readonly KeyRun[], merged: KeyRun): Promise<void> {
+    const [first] = old;
     // Some of the old runs may have been dropped meanwhile.
     const isStillUsed = old.every((run) => this.#runs.includes(run));
     if (isStillUsed) {
@@ -356,6 +426,20 @@ export class KeyIndex {
         : this.#withPrefix(rawKeyOf(match.keyPrefix).slice(0, keyStartBytes), from, runs);
     });
     return found ?? { offsets: [], to: from };
+  }
+
+  /**
+   * The first offset of a key from `from` on, or Infinity if the index has none.
+   *
+   * @returns undefined if the index doesn't cover `from`, or was damaged.
+   * @throws DiskError
+   */
+  async firstFrom(rawKey: string, from: number): Promise<number | undefined> {
+    await this.#parts.budget.lane("key-merges").take(1 + this.#runs.length * pageWork);
+    return this.#reading(async (runs) => {
+      if (from < (runs[0] ?? this.#leaving ?? this.#recent).from) return undefined;
+      return (await this.#withKey(indexedKey(rawKey), from, runs)).offsets?.[0] ?? Infinity;
+    });
   }
 
   async #withKey(key: string, from: number, runs: readonly KeyRun[]): Promise<KeyMatches> {
@@ -499,6 +583,7 @@ export class KeyIndex {
     this.#closing.abort(new ProglogError("unavailable", "The index by key is closed."));
     await this.#following?.catch(() => undefined);
     await this.#writing?.catch(() => undefined);
+    await this.#purging;
     while (this.#merging !== undefined) await this.#merging;
     for (const run of this.#runs) await run.close();
   }

@@ -42,6 +42,11 @@ export function rowEnd(bytes: Buffer, at: number): number {
   return at + 1 + (bytes[at] ?? 0) + offsetBytes;
 }
 
+/** The offset in the row that starts at `at`. */
+export function rowOffset(bytes: Buffer, at: number): number {
+  return bytes.readUIntBE(rowEnd(bytes, at) - offsetBytes, offsetBytes);
+}
+
 export function rowAt(bytes: Buffer, at: number): KeyRow {
   const keyEnd = rowEnd(bytes, at) - offsetBytes;
   const key = bytes.toString("latin1", at + 1, keyEnd);

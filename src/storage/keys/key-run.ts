@@ -19,6 +19,7 @@ import type { MarkedRange, Page, RunTop } from "./run-file.js";
  * at the same offset.
  */
 export function markOf({ count, timestampMs, records }: RecordBatch): number {
+  if (records.length === 0) return 0;
   return crc32(records.subarray(recordPosition(records, count - 1)), crc32(String(timestampMs)));
 }
 
@@ -67,6 +68,8 @@ export class KeyRun implements MarkedRange {
   readonly to: number;
   readonly mark: number;
   readonly path: string;
+  /** The run has no rows of records that were removed up to this generation of its log. */
+  readonly generation: number;
   /** Size of the pages. */
   readonly bytes: number;
   readonly #files: RunFiles;
@@ -81,6 +84,7 @@ export class KeyRun implements MarkedRange {
     this.#files = files;
     this.#file = Promise.resolve(file);
     this.path = file.path;
+    this.generation = Number(/\.g(\d+)\.keys$/.exec(file.path)?.[1] ?? 0);
     this.from = top.from;
     this.to = top.to;
     this.mark = top.mark;

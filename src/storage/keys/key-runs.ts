@@ -2,8 +2,9 @@
  * The files of an index by key, which are called runs (key-run.ts). At a start, the runs that cover
  * consecutive offsets are opened. Runs are merged so that each is larger than the next few.
  */
-import { cutOut } from "../../common/record.js";
+import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
+import type { SegmentRef } from "../commit-log/segment.js";
 import { DamageError } from "../damage.js";
 import { removeIfThere } from "../disk/disk.js";
 import { KeyRun, markOf } from "./key-run.js";
@@ -14,6 +15,9 @@ import type { MarkedRange } from "./run-file.js";
 export interface IndexedLog {
   readonly startOffset: number;
   readonly endOffset: number;
+  /** As in `CommitLog`. */
+  readonly generation: number;
+  readonly segments: readonly SegmentRef[];
   read(offset: number, bytesMax: number): Promise<RecordBatch[]>;
 }
 
@@ -51,7 +55,9 @@ export async function openRuns(
     }
   }
   // If a crash interrupted a merge, the merged run sorts before the runs that it replaces.
-  found.sort((one, other) => one.from - other.from || other.to - one.to);
+  found.sort(
+    (one, other) => one.from - other.from || other.to - one.to || other.generation - one.generation,
+  );
   const chain: KeyRun[] = [];
   for (const run of found) {
     const follows = chain.length === 0 || chain.at(-1)?.to === run.from;
@@ -71,18 +77,20 @@ async function isOf(log: IndexedLog, run: MarkedRange | undefined): Promise<bool
   if (run === undefined) return false;
   const [batch] = await log.read(run.to - 1, 1);
   const last = batch === undefined ? undefined : cutOut(batch, run.to - 1, run.to);
-  return last !== undefined && markOf(last) === run.mark;
+  // A removed record was committed, and so were all before it.
+  return last !== undefined && (isHole(last) || markOf(last) === run.mark);
 }
 
 /** One more than the highest number in the runs' names. */
 export function nextSequence(runs: readonly Pick<KeyRun, "path">[]): number {
-  return (
-    1 + Math.max(0, ...runs.map(({ path }) => Number.parseInt(path.slice(-runName(0).length), 10)))
+  const numbers = runs.map(({ path }) =>
+    Number.parseInt(path.slice(path.lastIndexOf("/") + 1), 10),
   );
+  return 1 + Math.max(0, ...numbers);
 }
 
-export function runName(sequence: number): string {
-  return `${String(sequence).padStart(10, "0")}.keys`;
+export function runName(sequence: number, generation = 0): string {
+  return `${String(sequence).padStart(10, "0")}${generation === 0 ? "" : `.g${generation}`}.keys`;
 }
 
 /** The oldest adjacent runs that are worth merging, or none. */

@@ -14,6 +14,8 @@ const partRows = 1024;
 
 export class RecentKeys implements MarkedRange {
   readonly from: number;
+  /** That of the log when the first batch was added. */
+  generation = 0;
   #to: number;
   #rowCount = 0;
   #mark = 0;

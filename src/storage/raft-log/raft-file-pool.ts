@@ -21,6 +21,8 @@ export interface LogFile {
   readonly file: DiskFile;
   readonly bytes: number;
   readonly salt: number;
+  /** True if this process has filled it with zeros, so it has nothing of an earlier use. */
+  readonly isZeroed?: boolean;
   /** Highest index of the file's entries, not counting those that were cut, or 0. */
   lastIndex: number;
 }
@@ -133,7 +135,7 @@ export class RaftFilePool {
     await this.#disk.syncDirectory(directory);
     const opened = await this.#disk.open(path);
     assert((await opened.size()) === bytes, "a prepared file has its size");
-    return { sequence, path, file: opened, bytes, salt, lastIndex: 0 };
+    return { sequence, path, file: opened, bytes, salt, isZeroed: !isReused, lastIndex: 0 };
   }
 
   async #openDraft(): Promise<DiskFile> {

@@ -11,6 +11,8 @@
  * the old entry and all entries after it become void. Once all entries of a file are covered by a
  * checkpoint, the file is recycled. The file's old frames aren't valid after that (raft-file.ts).
  *
+ * A recycled file still has old bytes. So a wipe starts a file of zeros, and deletes all before it.
+ *
  * A failed write or sync is final: `onFailed` is called, and nothing is acknowledged any more
  * (ADR-0004). A full disk only causes a delay: the log needs space only to prepare a new file, and
  * it retries the preparation.
@@ -97,6 +99,8 @@ interface QueuedFrame {
   /** For a cut: the first index that is void. */
   readonly truncateFrom?: number;
   readonly hardState?: StoredHardState;
+  /** True if the log should go on in the next file before it writes this frame. */
+  readonly startsFile?: boolean;
   /** Called when the frame is durable. Set only on the last frame of an append. */
   readonly done: (() => void) | undefined;
 }
@@ -133,6 +137,8 @@ export class RaftLogStore {
   /** Index of the last entry that is durable and hasn't been cut, or 0. */
   #lastDurableIndex: number;
   #whenIdle: (() => void)[] = [];
+  /** Files with a lower sequence may have removed records, so they are never recycled. */
+  #staleBelow = 0;
 
   /**
    * Opens the log, or creates an empty one.
@@ -266,7 +272,9 @@ export class RaftLogStore {
       return;
     }
     const active = this.#files.at(-1);
-    if (active === undefined || this.#position + first.frame.length > active.bytes) {
+    const { frame, startsFile = false } = first;
+    if (active === undefined || startsFile || this.#position + frame.length > active.bytes) {
+      if (startsFile) this.#queue[0] = { ...first, startsFile: false };
       this.#roll(first.frame.length);
       return;
     }
@@ -285,6 +293,7 @@ export class RaftLogStore {
     let bytes = 0;
     for (const queued of this.#queue) {
       const end = start + bytes + queued.frame.length;
+      if (queued.startsFile === true) break;
       if (end > active.bytes || (bytes > 0 && bytes >= this.#options.groupBytesMax)) break;
       stampPlace(queued.frame, active.salt, this.#durablePosition);
       this.#noteWritten(queued, active, start + bytes);
@@ -408,7 +417,9 @@ export class RaftLogStore {
     // Frees one file at a time, oldest first. Two at once could leave a gap after a crash.
     const trimmed = this.#trimming;
     const preparing = trimmed.then(async () =>
-      this.#pool.prepare(sequence, bytesMin, () => this.#takeCovered(bytesMin)),
+      this.#pool.prepare(sequence, bytesMin, () =>
+        this.#staleFiles.length > 0 ? undefined : this.#takeCovered(bytesMin),
+      ),
     );
     this.#trimming = preparing.then(() => undefined);
     this.#trimming.catch(() => undefined);
@@ -457,11 +468,64 @@ export class RaftLogStore {
     for (;;) {
       const oldest = this.#files.slice(0, -1).slice(0, spareCount + 1);
       const coveredCount = oldest.filter((file) => file.lastIndex <= this.#coveredIndex).length;
-      if (coveredCount <= spareCount || this.#isClosing || this.#hasFailed) return;
+      const isSpare = coveredCount <= spareCount && this.#staleFiles.length === 0;
+      if (isSpare || this.#isClosing || this.#hasFailed) return;
       const file = this.#takeCovered(0);
       if (file === undefined) return;
       await this.#pool.remove(file);
     }
+  }
+
+  get #staleFiles(): LogFile[] {
+    return this.#files.filter(({ sequence }) => sequence < this.#staleBelow);
+  }
+
+  /**
+   * Goes on in a file that has never had other bytes. The files before it are stale from then on.
+   * After a failure, this never resolves.
+   */
+  async startAfresh(): Promise<void> {
+    this.#staleBelow = Infinity;
+    const before = this.#files.at(-1);
+    for (let active = before; active === before || active?.isZeroed !== true;) {
+      // Appends would wait too if the next file weren't ready.
+      await this.#preparing;
+      await this.#write(
+        controlFrame(frameKinds.barrier, { key: 0, term: 0 }, Buffer.alloc(0)),
+        true,
+      );
+      active = this.#files.at(-1);
+    }
+    this.#staleBelow = this.#nextSequence() - 1;
+  }
+
+  async #write(frame: Buffer, startsFile: boolean): Promise<void> {
+    if (this.#isClosing || this.#hasFailed) throw new Error("the Raft log is closed");
+    await new Promise<void>((done) => {
+      this.#queue.push({ frame, index: 0, term: 0, startsFile, done });
+      this.#pump();
+    });
+  }
+
+  /** The last entry in the stale files, or 0. */
+  get staleIndex(): number {
+    return Math.max(0, ...this.#staleFiles.map(({ lastIndex }) => lastIndex));
+  }
+
+  /**
+   * Deletes the stale files. After a failure, this may never resolve.
+   *
+   * @param coveredIndex A durable checkpoint covers the entries up to here, at least `staleIndex`.
+   */
+  async dropStale(coveredIndex: number): Promise<void> {
+    assert(coveredIndex >= this.staleIndex, "a checkpoint covers the stale files");
+    // The log may be empty afterwards. This cut of nothing shows if that checkpoint gets lost.
+    const nothing = { key: Number.MAX_SAFE_INTEGER, term: 0 };
+    const body = Buffer.from(JSON.stringify({ coveredIndex }));
+    await this.#write(controlFrame(frameKinds.truncate, nothing, body), false);
+    this.truncatePrefix(coveredIndex);
+    await this.#trimming;
+    if (this.#staleFiles.length > 0) throw new Error("the Raft log is closed");
   }
 
   /** The last index that can be dropped while keeping at least `bytes` of newer files, or 0. */

@@ -52,7 +52,9 @@ export class TrueLog {
   deletedAt = Infinity;
   startOffset = 0;
   /** All settings that it has had, oldest first. */
-  readonly settings: (Required<Retention> & { readonly at: number })[] = [];
+  readonly settings: (Required<Pick<Retention, "retentionBytes" | "retentionMs" | "keys">> & {
+    readonly at: number;
+  })[] = [];
   /** Where it started after each trim, and when that was by a wall clock that is right. */
   readonly trims: { readonly startOffset: number; readonly wallMs: number }[] = [];
   /** By offset. */

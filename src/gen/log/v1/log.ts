@@ -840,6 +840,8 @@ export interface Queue {
   workers: QueueWorker[];
   /** True while the leader is still counting. Until then, some delayed jobs count as waiting. */
   counting: boolean;
+  /** How many of the skipped jobs were erased. */
+  erased: number;
 }
 
 export interface QueueWorker {
@@ -5975,6 +5977,7 @@ function createBaseQueue(): Queue {
     oldestMs: 0,
     workers: [],
     counting: false,
+    erased: 0,
   };
 }
 
@@ -6039,6 +6042,12 @@ export const Queue: MessageFns<Queue> = {
     }
     if (message.counting !== false) {
       writer.uint32(104).bool(message.counting);
+    }
+    if (message.erased !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.erased)) !== BigInt(message.erased)) {
+        throw new globalThis.Error("value provided for field BigInt(message.erased) of type uint64 too large");
+      }
+      writer.uint32(112).uint64(BigInt(message.erased));
     }
     return writer;
   },
@@ -6158,6 +6167,14 @@ export const Queue: MessageFns<Queue> = {
             }
 
             message.counting = reader.bool();
+            continue;
+          }
+          case 14: {
+            if (tag !== 112) {
+              break;
+            }
+
+            message.erased = longToNumber(reader.uint64());
             continue;
           }
         }

@@ -576,6 +576,8 @@ describe("the order of repairs", () => {
     const { repair, sealed } = await waitingRepair();
     const { logs, log } = at(0);
     logs.create(1);
+    const records = Buffer.from([0, 0, 0, 1, 0]);
+    logs.at(1).append({ count: 1, term: 1, timestampMs: 1, records, recordsCrc: 0 }, 4096);
     for (const number of [0, 1, 1]) repair.request({ log: number, baseOffset: 0 }, damage);
     expect(repair.damagedCount).toBe(2);
     logs.delete(1);

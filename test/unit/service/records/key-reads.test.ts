@@ -14,6 +14,8 @@ import { quickDisk } from "../../storage/simulated.js";
 const value = Buffer.alloc(0);
 
 class Log {
+  readonly generation = 0;
+  readonly segments = [];
   startOffset = 0;
   endOffset = 0;
   readCount = 0;

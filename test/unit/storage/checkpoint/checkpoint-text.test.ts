@@ -20,6 +20,8 @@ const checkpoint: Checkpoint = {
   producers: [{ id: "p/a", appends: [{ sequence: 1, offset: 2, count: 1, timestampMs: 3 }] }],
   ...{ cursors: [], queues: [], workers: [], jobPages: [], groups: [], groupMembers: [] },
   schedules: [],
+  compactions: [],
+  erasures: [],
   clusterId: "c1",
   segments: [{ log: 0, baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],
 };
@@ -125,7 +127,8 @@ test("format 3 has its rows in short lines, which may arrive cut anywhere", () =
 test("older formats are one text, in the form that their releases read", () => {
   const text = encodeCheckpoint({ ...checkpoint, named, cursors: [cursor] }).toString();
   const { cursors: _, queues: _1, workers: _2, jobPages: _3, ...newer } = checkpoint;
-  const { groups: _4, groupMembers: _5, schedules: _6, ...rest } = newer;
+  const { groups: _4, groupMembers: _5, schedules: _6, ...older } = newer;
+  const { compactions: _7, erasures: _8, ...rest } = older;
   expect(JSON.parse(text)).toEqual({
     ...rest,
     segments: [{ baseOffset: 0, endOffset: 7, bytes: 640, checksum: 5 }],

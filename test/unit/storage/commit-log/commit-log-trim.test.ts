@@ -58,11 +58,11 @@ describe("a trimmed part of the log", () => {
     expect(log.hasTrimmed && log.isTrimmed(0) && log.isTrimmed(second)).toBe(true);
     expect(await storesOf(disk)).toHaveLength(5);
     await log.removeTrimmed(third - 1);
-    expect(await storesOf(disk)).toEqual(bases.slice(1).map(storeName));
+    expect(await storesOf(disk)).toEqual(bases.slice(1).map((base) => storeName(base)));
     // Otherwise, nobody would delete the files.
     expect(log.rest()).toBeUndefined();
     await log.removeTrimmed(third);
-    expect(await storesOf(disk)).toEqual(bases.slice(2).map(storeName));
+    expect(await storesOf(disk)).toEqual(bases.slice(2).map((base) => storeName(base)));
     expect(await disk.list("log")).not.toContain(indexName(0));
     expect(log.hasTrimmed).toBe(false);
     await log.close();

@@ -134,12 +134,12 @@ test("a log that is closed on a full disk no longer counts as full or behind, an
   disk.onCall = ({ operation }) => (operation === "write" ? "full" : "ok");
   add(log, 1);
   await settled();
-  expect(shares.load).toEqual({ unwrittenBytes: 256, fullCount: 1 });
+  expect(shares.load).toEqual({ unwrittenBytes: 256, fullCount: 1, rewriteCount: 0 });
   await log.close();
   const calls = callsOf(disk);
   clock.advance(smallLog.fullRetryMs);
   await settled();
-  expect(shares.load).toEqual({ unwrittenBytes: 0, fullCount: 0 });
+  expect(shares.load).toEqual({ unwrittenBytes: 0, fullCount: 0, rewriteCount: 0 });
   expect(calls).toEqual([]);
 });
 

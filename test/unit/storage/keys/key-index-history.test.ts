@@ -19,6 +19,8 @@ const directory = "keys";
 
 /** A log in memory with one record in each batch, and the faults that its index has reported. */
 class Log {
+  readonly generation = 0;
+  readonly segments = [];
   readonly startOffset = 0;
   readonly batches: RecordBatch[] = [];
   readonly faults: Error[] = [];

@@ -28,6 +28,8 @@ function batchOf(offset: number, keys: readonly (string | undefined)[]): RecordB
 
 /** A log in memory, and the faults that its index has reported. */
 class Log {
+  readonly generation = 0;
+  readonly segments = [];
   startOffset = 0;
   endOffset = 0;
   readonly batches: RecordBatch[] = [];

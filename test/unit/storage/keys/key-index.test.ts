@@ -17,6 +17,8 @@ const directory = "keys/0";
 
 /** A log in memory. */
 class Log {
+  readonly generation = 0;
+  readonly segments = [];
   startOffset = 0;
   nowMs = 0;
   readonly batches: RecordBatch[] = [];

@@ -1,0 +1,223 @@
+/**
+ * The removal of records from inside logs: rewrites of segments, and how far compactions, erasures
+ * and wipes have come (ADR-0051). The leader decides everything (service/cleaning). This table
+ * carries it out, and keeps it for the next leader.
+ *
+ * Invariants: a rewrite has no effect unless its log has exactly the segments and the settings that
+ * it was planned for. No row has a key. A job whose record is removed is finished.
+ */
+import { removalDefaults } from "../common/api/removal.js";
+import type { Erasure } from "../common/api/removal.js";
+import type { Checkpoint, Wipes } from "../storage/checkpoint/checkpoint.js";
+import type { CompactionRow, ErasureRow, Rows } from "../storage/checkpoint/rows.js";
+import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import type { Rewrite } from "../storage/commit-log/segment-rewrites.js";
+import type { LogTable } from "./log-table.js";
+import type { QueueTable } from "./queues/queue-table.js";
+
+/** A wipe makes the table forget older erasures. Changing this requires a new disk format. */
+const doneCountMax = 10_000;
+
+/** The settings of a log that decide which records may be removed. */
+export interface RemovalSettings {
+  readonly compact: boolean;
+  readonly compactAfterMs: number;
+  readonly tombstoneMs: number;
+}
+
+export interface RewriteChange extends Rewrite {
+  readonly type: "rewrite";
+  readonly log: number;
+  /** The settings that the choice of records depends on. */
+  readonly settings: Partial<RemovalSettings>;
+  /** Only if it removes a tombstone that is the newest record of its key: the offset after it. */
+  readonly purgedOffset?: number | undefined;
+}
+
+export type CleaningChange =
+  | { readonly type: "seal"; readonly log: number }
+  | RewriteChange
+  /** A pass of compaction has ended. */
+  | ({ readonly type: "passed" } & Omit<CompactionRow, "purgedOffset" | "purgeCount">)
+  /** Moves the erasures with these tombstones on. */
+  | {
+      readonly type: "removed" | "purged";
+      readonly log: number;
+      readonly offsets: readonly number[];
+    }
+  /** Tells every member to clear its disk of what has been removed (replica/wiping.ts). */
+  | { readonly type: "wipe" }
+  | { readonly type: "wiped"; readonly index: number };
+
+export interface CleaningTableParts {
+  readonly logs: Pick<CommitLogs, "has" | "seal" | "rewrite">;
+  readonly table: Pick<LogTable, "settingsOf">;
+  readonly queues: Pick<QueueTable, "removed">;
+  /** The index of the entry that is being applied. */
+  readonly index: () => number;
+}
+
+const untouched = { offset: 0, tombstoneOffset: 0, passes: [], purgedOffset: 0, purgeCount: 0 };
+const noErasures: ReadonlyMap<number, ErasureRow> = new Map();
+
+export class CleaningTable {
+  /** Called after an erasure has begun or a log has changed, and without a log after a wipe has. */
+  onChange: ((log?: number) => void) | undefined;
+  /** The number of erasures that aren't done, in all logs. */
+  unfinishedCount = 0;
+  readonly #parts: CleaningTableParts;
+  readonly #compactions = new Map<number, CompactionRow>();
+  /** By log, then by rising offset. */
+  readonly #erasures = new Map<number, Map<number, ErasureRow>>();
+  #wipes: Wipes | undefined;
+
+  constructor({ compactions, erasures, wipes }: Checkpoint, parts: CleaningTableParts) {
+    this.#parts = parts;
+    this.#wipes = wipes;
+    for (const row of compactions) this.#compactions.set(row.log, row);
+    for (const row of erasures) this.#put(row);
+    this.#count();
+  }
+
+  #count(): void {
+    const counts = this.erasedLogs().map((log) => this.unfinishedOf(log).length);
+    this.unfinishedCount = counts.reduce((sum, count) => sum + count, 0);
+  }
+
+  get wipes(): Wipes {
+    return this.#wipes ?? { index: 0, doneIndex: 0 };
+  }
+
+  settingsOf(log: number): RemovalSettings {
+    const {
+      compact = false,
+      compactAfterMs = removalDefaults.compactAfterMs,
+      tombstoneMs = removalDefaults.tombstoneMs,
+    } = this.#parts.table.settingsOf(log) ?? {};
+    return { compact, compactAfterMs, tombstoneMs };
+  }
+
+  /** True if a log has these settings. */
+  hasSettings(log: number, settings: Partial<RemovalSettings>): boolean {
+    const own = this.settingsOf(log);
+    return Object.entries(settings).every(([name, value]) => Reflect.get(own, name) === value);
+  }
+
+  compactionOf(log: number): CompactionRow {
+    return this.#compactions.get(log) ?? { log, ...untouched };
+  }
+
+  /** By the offsets of their tombstones, rising. */
+  erasuresOf(log: number): ReadonlyMap<number, ErasureRow> {
+    return this.#erasures.get(log) ?? noErasures;
+  }
+
+  /** The erasures of a log that aren't done. */
+  unfinishedOf(log: number): ErasureRow[] {
+    return [...this.erasuresOf(log).values()].filter((row) => this.stateOf(row) !== "done");
+  }
+
+  /** The logs that have erasures, even if all of them are done. */
+  erasedLogs(): number[] {
+    return [...this.#erasures.keys()];
+  }
+
+  stateOf({ removed, purged }: ErasureRow): Erasure["state"] {
+    const { doneIndex } = this.wipes;
+    if (purged !== undefined && purged.index < doneIndex) return "done";
+    return removed !== undefined && removed.index < doneIndex ? "values-removed" : "pending";
+  }
+
+  /** Starts an erasure, whose tombstone gets this offset. */
+  begin(log: number, offset: number, atMs: number): void {
+    this.#put({ log, offset, index: this.#parts.index(), atMs });
+    this.unfinishedCount += 1;
+    this.onChange?.(log);
+  }
+
+  #put(row: ErasureRow): void {
+    const rows = this.#erasures.get(row.log) ?? new Map<number, ErasureRow>();
+    this.#erasures.set(row.log, rows.set(row.offset, row));
+  }
+
+  /** Notes that something is out of the logs, but may still be in other files. */
+  wantWipe(atMs: number): void {
+    this.#wipes = { wantedMs: atMs, ...this.wipes };
+    this.onChange?.();
+  }
+
+  /** @returns False if the change has no effect. */
+  apply(change: CleaningChange, atMs: number): boolean {
+    const { logs } = this.#parts;
+    if ("log" in change && !logs.has(change.log)) return false;
+    switch (change.type) {
+      case "seal":
+        logs.seal(change.log);
+        return true;
+      case "rewrite":
+        return this.#rewrite(change);
+      case "passed": {
+        const { type: _, ...passed } = change;
+        this.#compactions.set(change.log, { ...this.compactionOf(change.log), ...passed });
+        return true;
+      }
+      case "removed":
+      case "purged":
+        for (const offset of change.offsets) {
+          const row = this.erasuresOf(change.log).get(offset);
+          if (row) this.#put({ [change.type]: { index: this.#parts.index(), atMs }, ...row });
+        }
+        this.wantWipe(atMs);
+        return true;
+      case "wipe":
+        this.#wipes = { index: this.#parts.index(), doneIndex: this.wipes.doneIndex };
+        return true;
+      case "wiped":
+        this.#forgetOldest();
+        this.#wipes = { ...this.wipes, doneIndex: Math.max(this.wipes.doneIndex, change.index) };
+        this.#count();
+        return true;
+    }
+  }
+
+  #rewrite(change: RewriteChange): boolean {
+    const { logs, queues } = this.#parts;
+    const { log, inputs, runs, settings, purgedOffset } = change;
+    if (!this.hasSettings(log, settings) || !logs.rewrite(log, change)) return false;
+    const baseOffset = inputs[0]?.[0] ?? 0;
+    queues.removed(log, { baseOffset, runs, areJobs: purgedOffset === undefined });
+    if (purgedOffset === undefined) return true;
+    const row = this.compactionOf(log);
+    this.#compactions.set(log, {
+      ...row,
+      purgedOffset: Math.max(row.purgedOffset, purgedOffset),
+      purgeCount: row.purgeCount + 1,
+    });
+    return true;
+  }
+
+  #forgetOldest(): void {
+    const done = this.capture().erasures.filter((row) => this.stateOf(row) === "done");
+    done.sort((one, other) => one.index - other.index);
+    for (const { log, offset } of done.slice(0, -doneCountMax)) {
+      this.#erasures.get(log)?.delete(offset);
+      if (this.erasuresOf(log).size === 0) this.#erasures.delete(log);
+    }
+  }
+
+  capture(): Pick<Rows, "compactions" | "erasures"> & Pick<Checkpoint, "wipes"> {
+    const logs = this.erasedLogs().sort((one, other) => one - other);
+    return {
+      compactions: [...this.#compactions.values()].sort((one, other) => one.log - other.log),
+      erasures: logs.flatMap((log) => [...this.erasuresOf(log).values()]),
+      ...(this.#wipes && { wipes: this.#wipes }),
+    };
+  }
+
+  dropLog(log: number): void {
+    this.#compactions.delete(log);
+    this.unfinishedCount -= this.unfinishedOf(log).length;
+    this.#erasures.delete(log);
+    this.onChange?.(log);
+  }
+}

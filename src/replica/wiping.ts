@@ -1,0 +1,160 @@
+/**
+ * Clears this node's disk of everything that was removed from the logs before a `wipe` entry
+ * (ADR-0052). Such records can still be in the Raft log, in the files of old segments, in indexes by
+ * key, and in a snapshot that was never installed.
+ *
+ * The state has the index of the last `wipe` entry, so a snapshot can't skip it. The file `wiped`
+ * has the index of the last wipe that this node has finished.
+ *
+ * Invariant: that file is written only after all removals are durable. Every step can be repeated.
+ */
+import { unlessAborted } from "../common/abort.js";
+import { sleep } from "../common/clock.js";
+import { DiskError, readWholeFile, replaceFile } from "../storage/disk/disk.js";
+import { asideDirectory } from "../storage/damage.js";
+import type { KeyIndexes } from "./indexes/key-indexes.js";
+import type { ReplicaLoop, ReplicaParts } from "./loop.js";
+import { incomingDirectory } from "./snapshot/incoming-segments.js";
+
+/** What keeps a node from finishing a wipe. */
+export type WipeObstacle = "damaged" | "backup" | "snapshot" | "fault";
+
+const fileName = "wiped";
+const lookMs = 100;
+/** How often to look while a backup or a snapshot is under way, and after a fault. */
+const retryMs = 1000;
+/** How long a leader keeps old entries for followers that would otherwise need a snapshot. */
+const graceMs = 5000;
+
+export class Wiping {
+  readonly #parts: ReplicaParts;
+  readonly #loop: ReplicaLoop;
+  readonly #keys: KeyIndexes;
+  readonly #closing = new AbortController();
+  /** The last wipe that is finished. It is 0 until the file has been read. */
+  #index = 0;
+  #obstacle: WipeObstacle | undefined;
+  #running: Promise<void> | undefined;
+
+  constructor(parts: ReplicaParts, loop: ReplicaLoop, keys: KeyIndexes) {
+    this.#parts = parts;
+    this.#loop = loop;
+    this.#keys = keys;
+  }
+
+  get #wantedIndex(): number {
+    return this.#loop.applier.machine.cleaning.wipes.index;
+  }
+
+  /** Call this at the start, and when entries were applied. */
+  follow(): void {
+    if (this.#wantedIndex <= this.#index || this.#closing.signal.aborted) return;
+    this.#running ??= this.#run().finally(() => {
+      this.#running = undefined;
+      this.follow();
+    });
+  }
+
+  /** The last wipe that is finished. It doesn't count while old data is set aside. */
+  async state(): Promise<{ readonly index: number; readonly obstacle: WipeObstacle | undefined }> {
+    const isAside = (await this.#parts.disk.list(asideDirectory)).length > 0;
+    return { index: this.#index, obstacle: isAside ? "damaged" : this.#obstacle };
+  }
+
+  /** Never rejects. */
+  async #run(): Promise<void> {
+    const { disk, clock, logger } = this.#parts;
+    const { signal } = this.#closing;
+    const index = this.#wantedIndex;
+    try {
+      if (this.#index === 0) this.#index = await this.#readIndex();
+      if (this.#index >= index) return;
+      await this.#clearRaftLog(index);
+      await this.#clearSegments(index);
+      await this.#keys.wipe(this.#loop.applier.machine.cleaning.erasedLogs());
+      await this.#clearIncoming();
+      await replaceFile(disk, fileName, Buffer.from(`${index}\n`));
+      [this.#index, this.#obstacle] = [index, undefined];
+      logger.info({ index }, "disk-wiped");
+    } catch (error) {
+      if (signal.aborted) return;
+      if (this.#obstacle !== "fault") logger.warn({ error: String(error) }, "wipe-failed");
+      this.#obstacle = "fault";
+      await sleep(clock, retryMs, signal).catch(() => undefined);
+    }
+  }
+
+  /** A file that is lost or damaged only causes another wipe. */
+  async #readIndex(): Promise<number> {
+    try {
+      const text = (await readWholeFile(this.#parts.disk, fileName)).toString();
+      const index = /^\d+\n$/.test(text) ? Number(text) : 0;
+      return index === this.#wantedIndex ? index : 0;
+    } catch (error) {
+      if (error instanceof DiskError) return 0;
+      throw error;
+    }
+  }
+
+  async #clearRaftLog(index: number): Promise<void> {
+    const { raftLog, clock } = this.#parts;
+    const { signal } = this.#closing;
+    // Afterwards, no entry before the wipe is still on its way to a file.
+    await this.#checkpoint(index);
+    await unlessAborted(raftLog.startAfresh(), signal);
+    await this.#until(() => this.#loop.applier.machine.appliedIndex >= raftLog.staleIndex);
+    const { staleIndex } = raftLog;
+    const coveredIndex = await this.#checkpoint(staleIndex);
+    const untilMs = clock.now() + graceMs;
+    await this.#until(() => clock.now() >= untilMs || !this.#isAnybodyBelow(staleIndex));
+    this.#loop.dispatch({ type: "compact", index: staleIndex });
+    await unlessAborted(raftLog.dropStale(coveredIndex), signal);
+  }
+
+  #isAnybodyBelow(index: number): boolean {
+    const { followers } = this.#loop.raft.status();
+    return followers.some(({ id, matchIndex }) => matchIndex < index && this.#loop.isHeard(id));
+  }
+
+  /** @returns The index of a durable checkpoint that covers an entry, which must be applied. */
+  async #checkpoint(index: number): Promise<number> {
+    const { signal } = this.#closing;
+    signal.throwIfAborted();
+    const saved = await unlessAborted(this.#loop.checkpointer.atLeast(index), signal);
+    if (saved !== undefined && saved.appliedIndex >= index) return saved.appliedIndex;
+    throw new Error("no checkpoint can be saved now");
+  }
+
+  async #clearSegments(index: number): Promise<void> {
+    const { logs } = this.#parts;
+    while (logs.sweptIndex < index) {
+      await this.#until(() => (this.#obstacle = logs.holder) === undefined, retryMs);
+      logs.sweepSoon();
+      await unlessAborted(this.#loop.checkpointer.tidy(), this.#closing.signal);
+      if (logs.sweptIndex < index && logs.holder === undefined) await this.#pause(retryMs);
+    }
+  }
+
+  async #clearIncoming(): Promise<void> {
+    const { disk } = this.#parts;
+    while ((await disk.list(incomingDirectory)).length > 0) {
+      this.#obstacle = "snapshot";
+      this.#loop.installing.tidy(true);
+      await this.#pause(retryMs);
+    }
+  }
+
+  async #until(holds: () => boolean, everyMs = lookMs): Promise<void> {
+    while (!holds()) await this.#pause(everyMs);
+    this.#closing.signal.throwIfAborted();
+  }
+
+  async #pause(ms: number): Promise<void> {
+    await sleep(this.#parts.clock, ms, this.#closing.signal);
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort(new Error("the node is stopping"));
+    await this.#running;
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * Runs a leader's background work for each log when it is due, for only a few logs at once. Without
+ * work, there is no timer.
+ *
+ * Invariant: a log's chore never runs twice at once. If it's asked for while it runs, it runs again.
+ */
+import type { Clock, Timer } from "../../common/clock.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+
+export interface ChoresParts {
+  readonly clock: Clock;
+  /** Aborts when the term ends. */
+  readonly signal: AbortSignal;
+  readonly placesMax: number;
+  /** @returns The time until the chore should run again; Infinity if there is nothing to wait for. */
+  readonly run: (log: number) => Promise<number>;
+  /** Called for the first error after a success. The chore is tried again. */
+  readonly onError: (log: number, error: string) => void;
+}
+
+interface Chore {
+  /** By the monotonic clock. */
+  dueMs: number;
+  timer: Timer | undefined;
+  /** Set from when it's due until it has ended. */
+  isActive: boolean;
+  /** Since when it waits for a place. */
+  waitsSinceMs: number | undefined;
+  error: string | undefined;
+  failedCount: number;
+}
+
+/** The cluster's time may be corrected, so no wait for a date is longer than this. */
+const waitMsMax = 5 * 60_000;
+const retry = { firstMs: 500, maxMs: 30_000 };
+
+export class Chores {
+  readonly #parts: ChoresParts;
+  readonly #chores = new Map<number, Chore>();
+  readonly #places: ConcurrencyLimit;
+
+  constructor(parts: ChoresParts) {
+    this.#parts = parts;
+    this.#places = new ConcurrencyLimit({ placesMax: parts.placesMax, waitingMax: Infinity });
+    parts.signal.addEventListener("abort", () => {
+      for (const { timer } of this.#chores.values()) timer?.cancel();
+    });
+  }
+
+  /** Why a log's chore has failed, if its last run has. */
+  errorOf(log: number): string | undefined {
+    return this.#chores.get(log)?.error;
+  }
+
+  /** How long a log's chore has been waiting for those of other logs. */
+  waitingMs(log: number): number {
+    const nowMs = this.#parts.clock.now();
+    return nowMs - (this.#chores.get(log)?.waitsSinceMs ?? nowMs);
+  }
+
+  /** Runs a log's chore after this time at the latest, unless it has to pause after an error. */
+  plan(log: number, afterMs: number): void {
+    const chore = this.#chores.get(log) ?? {
+      dueMs: Infinity,
+      timer: undefined,
+      isActive: false,
+      waitsSinceMs: undefined,
+      error: undefined,
+      failedCount: 0,
+    };
+    this.#chores.set(log, chore);
+    const dueMs = this.#parts.clock.now() + Math.min(afterMs, waitMsMax);
+    if (dueMs >= chore.dueMs || chore.failedCount > 0) return;
+    chore.dueMs = dueMs;
+    if (!chore.isActive) this.#wait(log, chore);
+  }
+
+  #wait(log: number, chore: Chore): void {
+    const { clock, signal } = this.#parts;
+    chore.timer?.cancel();
+    if (signal.aborted) return;
+    chore.timer = clock.setTimer(Math.max(0, Math.ceil(chore.dueMs - clock.now())), () => {
+      [chore.isActive, chore.waitsSinceMs] = [true, clock.now()];
+      void this.#places.run(undefined, async () => this.#run(log, chore));
+    });
+  }
+
+  /** Never rejects. */
+  async #run(log: number, chore: Chore): Promise<void> {
+    const { clock, signal, run, onError } = this.#parts;
+    const { failedCount } = chore;
+    [chore.dueMs, chore.waitsSinceMs, chore.failedCount] = [Infinity, undefined, 0];
+    try {
+      signal.throwIfAborted();
+      const afterMs = await run(log);
+      chore.error = undefined;
+      if (afterMs < Infinity) this.plan(log, afterMs);
+    } catch (error) {
+      if (signal.aborted) return;
+      const { message } = error as Error;
+      if (chore.error === undefined) onError(log, message);
+      [chore.error, chore.failedCount] = [message, failedCount + 1];
+      chore.dueMs = clock.now() + Math.min(retry.maxMs, retry.firstMs * 2 ** failedCount);
+    }
+    chore.isActive = false;
+    if (chore.dueMs < Infinity) this.#wait(log, chore);
+    else this.#chores.delete(log);
+  }
+}

@@ -1,0 +1,256 @@
+/**
+ * The service for compaction and erasure, on top of this node's replica (ADR-0051, ADR-0052). The
+ * leader answers the calls and does the work.
+ */
+import { checkRange } from "../../common/api/queues.js";
+import type * as api from "../../common/api/removal.js";
+import { formatWithHoles, removalWaitMsMax } from "../../common/api/removal.js";
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { erasureTombstone } from "../../common/holes.js";
+import type { Logger } from "../../observability/logger.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ErasureRow } from "../../storage/checkpoint/rows.js";
+import { noLeaderError, notApplied } from "../leader.js";
+import type { ReplicatedLogs } from "../logs/replicated-logs.js";
+import type { PeerCalls } from "../peer-calls.js";
+import { requireKeys } from "../records/key-guard.js";
+import { invalid, isOffset } from "../records/log-handle.js";
+import { waitForCall } from "../waiting.js";
+import { bytesBetween, Compactor } from "./compactor.js";
+import { Dates } from "./dates.js";
+import { Eraser } from "./eraser.js";
+import { describeErasures, erasingFacts } from "./erasure-states.js";
+import type { ErasingFacts, LeaderView } from "./erasure-states.js";
+import { Rewriter } from "./rewriter.js";
+import { Wipes } from "./wipes.js";
+
+export interface CleaningParts {
+  readonly replica: Replica;
+  readonly logs: ReplicatedLogs;
+  readonly peers: Pick<PeerCalls, "call">;
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "info" | "warn">;
+  readonly bytesPerSecond: number;
+  readonly memoryBytes: number;
+}
+
+/** What metrics and findings say about compaction and erasure. */
+export interface CleaningFacts {
+  /** Each compacted log. `dueMs` is how long a pass has been due; 0 unless this node leads. */
+  readonly compacted: readonly {
+    readonly log: string;
+    readonly bytes: number;
+    readonly newBytes: number;
+    readonly dueMs: number;
+    readonly error: string | undefined;
+  }[];
+  /** Each log with erasures that aren't done. */
+  readonly erasing: readonly ErasingFacts[];
+}
+
+/** The work of one term. */
+interface Work extends LeaderView {
+  readonly compactor: Compactor;
+  readonly signal: AbortSignal;
+}
+
+/** Maximum number of erasures that aren't done, in all logs. */
+const unfinishedMax = 100_000;
+const keyBytesMax = 0xffff;
+
+export class Cleaning {
+  readonly #parts: CleaningParts;
+  readonly #unsubscribe: () => void;
+  #work: Work | undefined;
+
+  constructor(parts: CleaningParts) {
+    this.#parts = parts;
+    this.#unsubscribe = parts.replica.whileLeading((_, signal) => this.#start(signal));
+  }
+
+  close(): void {
+    this.#unsubscribe();
+  }
+
+  #start(signal: AbortSignal): void {
+    const { replica, logger } = this.#parts;
+    const { cleaning, logTable } = replica;
+    const dates = new Dates(() => replica.nowMs());
+    const rewriter = new Rewriter({ ...this.#parts, signal });
+    const onError = (log: number | undefined, error: string): void => {
+      logger.warn({ log: logTable.nameOf(log ?? -1), error }, "cleaning-failed");
+    };
+    const parts = { ...this.#parts, signal, dates, rewriter, onError };
+    const [compactor, eraser, wipes] = [new Compactor(parts), new Eraser(parts), new Wipes(parts)];
+    const follow = (log?: number): void => {
+      if (log === undefined) wipes.follow();
+      else for (const part of [compactor, eraser]) part.follow(log);
+    };
+    for (const log of [...logTable.all(), undefined]) follow(log);
+    cleaning.onChange = follow;
+    this.#work = { compactor, eraser, wipes, dates, signal };
+    signal.addEventListener("abort", () => {
+      cleaning.onChange = undefined;
+      this.#work = undefined;
+    });
+  }
+
+  /** Confirms that this node leads, and finds the log. @throws ProglogError */
+  async #lead(request: api.CompactRequest): Promise<{ log: number; work: Work }> {
+    const { replica, logs } = this.#parts;
+    if (!replica.isLeader) throw noLeaderError(replica);
+    await logs.catchUp();
+    await logs.confirmLead();
+    const { id } = await logs.find(request.log, request.logId).catch(notApplied);
+    if (this.#work === undefined) throw noLeaderError(replica);
+    return { log: id, work: this.#work };
+  }
+
+  /** Waits until a condition holds. @throws ProglogError if the term ends or the log is deleted. */
+  async #until(
+    { log, work }: { readonly log: number; readonly work: Work },
+    holds: () => boolean,
+    { waitMs = 0, signal }: { waitMs?: number | undefined; signal: AbortSignal | undefined },
+  ): Promise<void> {
+    const { replica, clock } = this.#parts;
+    const isOver = (): boolean => work.signal.aborted || !replica.logs.has(log) || holds();
+    const subscribe = (end: () => void): (() => void) => {
+      const look = (): void => {
+        if (isOver()) end();
+      };
+      const stops = [replica.onApplied(look), replica.onChange(look)];
+      return () => stops.forEach((stop) => stop());
+    };
+    if (waitMs > 0 && !isOver()) await waitForCall(clock, subscribe, { timeoutMs: waitMs, signal });
+    if (work.signal.aborted) throw noLeaderError(replica);
+    if (!replica.logs.has(log)) throw unknownLog("The log was deleted.");
+  }
+
+  /** @throws ProglogError `unsafe-change` if the log isn't compacted, among others. */
+  async compact(request: api.CompactRequest, signal?: AbortSignal): Promise<api.Compaction> {
+    const { replica } = this.#parts;
+    checkNumbers({ offset: request.offset }, request.waitMs);
+    const led = await this.#lead(request);
+    const {
+      log,
+      work: { compactor },
+    } = led;
+    const isOff = (): boolean => !replica.cleaning.settingsOf(log).compact;
+    if (isOff()) throw notCompacted();
+    const end = await compactor.endOf(log).catch((cause: unknown) => {
+      throw new ProglogError("unavailable", "The leader can't read the log now.", { cause });
+    });
+    const offset = Math.min(request.offset ?? end, end);
+    const isDone = (): boolean => compactor.isDone(log, offset);
+    if (!isOff() && !isDone()) compactor.ask(log, offset);
+    await this.#until(led, () => isOff() || isDone(), { waitMs: request.waitMs, signal });
+    if (isOff()) throw notCompacted();
+    const progress = compactor.progressOf(log, offset);
+    return { offset, isDone: isDone(), progress, bytes: replica.logs.bytesOf(log) };
+  }
+
+  /** @throws ProglogError `keys-not-kept`; `unsafe-change` while a member runs an older release. */
+  async erase(request: api.EraseRequest): Promise<api.Erasure> {
+    const { replica, logs } = this.#parts;
+    const { cleaning, logTable } = replica;
+    const key = Buffer.from(request.key);
+    if (key.length > keyBytesMax) throw invalid(`A key has at most ${keyBytesMax} bytes.`);
+    const { log, work } = await this.#lead(request);
+    requireKeys(replica, log);
+    await replica.formats.raise();
+    replica.formats.require(formatWithHoles);
+    // Nobody knows in which partition producers have put the key.
+    const others = logTable.partitionsOf(log).slice(1);
+    if (cleaning.unfinishedCount + others.length >= unfinishedMax) {
+      const detail = `The cluster has ${unfinishedMax} erasures that aren't done. Retry later.`;
+      throw new ProglogError("overloaded", detail);
+    }
+    if (work.signal.aborted) throw noLeaderError(replica);
+    const append = {
+      records: erasureTombstone(key),
+      hasDetails: true,
+      erases: true,
+      forwarded: true,
+    };
+    // The first partition comes last, so that its erasure can stand for all of them.
+    await Promise.all(others.map(async (other) => logs.records(other).produce(append))).catch(
+      inPart,
+    );
+    const appending = logs.records(log).produce(append);
+    const { offset, timestampMs: atMs } = await (others.length > 0
+      ? appending.catch(inPart)
+      : appending);
+    const row = cleaning.erasuresOf(log).get(offset) ?? { log, offset, index: 0, atMs };
+    return describeErasures(replica, work, log)(row);
+  }
+
+  /** @throws ProglogError */
+  async erasures(request: api.ErasuresRequest, signal?: AbortSignal): Promise<api.ErasuresPage> {
+    const { replica } = this.#parts;
+    const { from = 0, limit = 1000, waitMs, isPassive = false } = request;
+    checkRange("limit", limit);
+    checkNumbers({ from }, waitMs);
+    const led = await this.#lead(request);
+    const { log, work } = led;
+    const rowsFrom = (): ErasureRow[] =>
+      [...replica.cleaning.erasuresOf(log).values()].filter(({ offset }) => offset >= from);
+    const [first] = rowsFrom();
+    if (!isPassive && replica.cleaning.unfinishedCount > 0) work.wipes.hurry();
+    // States change only with the end of a wipe.
+    const { doneIndex } = replica.cleaning.wipes;
+    const isOpen =
+      first !== undefined && describeErasures(replica, work, log)(first).state !== "done";
+    const hasChanged = (): boolean => !isOpen || replica.cleaning.wipes.doneIndex !== doneIndex;
+    await this.#until(led, hasChanged, { waitMs, signal });
+    const rows = rowsFrom();
+    const erasures = rows.slice(0, limit).map(describeErasures(replica, work, log));
+    return { erasures, next: rows[limit]?.offset ?? null };
+  }
+
+  async wipeState(): Promise<api.WipeState> {
+    return this.#parts.replica.wipeState();
+  }
+
+  facts(): CleaningFacts {
+    const { replica } = this.#parts;
+    const { cleaning, logTable, logs } = replica;
+    const isCompacted = (log: number): boolean =>
+      logTable.settingsOf(log)?.compact === true && logs.has(log);
+    const compacted = logTable
+      .all()
+      .filter(isCompacted)
+      .map((log) => ({
+        log: logTable.nameOf(log) ?? "",
+        bytes: logs.bytesOf(log),
+        newBytes: bytesBetween(replica, log, cleaning.compactionOf(log).offset, Infinity),
+        ...(this.#work?.compactor.troubleOf(log) ?? { dueMs: 0, error: undefined }),
+      }));
+    const erasing = cleaning
+      .erasedLogs()
+      .flatMap((log) => erasingFacts(replica, this.#work, log) ?? []);
+    return { compacted, erasing };
+  }
+}
+
+/** @throws ProglogError `invalid-request` */
+function checkNumbers(offsets: Readonly<Record<string, number | undefined>>, waitMs = 0): void {
+  for (const [name, offset = 0] of Object.entries(offsets)) {
+    if (!isOffset(offset)) throw invalid(`${name} must be an integer from 0 to 2^53-1.`);
+  }
+  if (isOffset(waitMs) && waitMs <= removalWaitMsMax) return;
+  throw invalid(`waitMs must be an integer from 0 to ${removalWaitMsMax}.`);
+}
+
+function notCompacted(): ProglogError {
+  const detail = "The log isn't compacted. Its setting `compact` turns that on.";
+  return new ProglogError("unsafe-change", detail, { retryable: false });
+}
+
+function inPart(cause: unknown): never {
+  const detail = "The erasure may have begun in only some partitions. Repeat the call.";
+  throw new ProglogError("outcome-unknown", `${ProglogError.from(cause).message} ${detail}`, {
+    cause,
+  });
+}

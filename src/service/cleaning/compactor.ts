@@ -1,0 +1,198 @@
+/**
+ * Decides when each compacted log gets a pass, for one term of a leader.
+ *
+ * A pass reads the whole log. So it starts only when half of the log is new, when a new record is a
+ * day old, when tombstones have expired, or when somebody asks for it.
+ */
+import type { Clock } from "../../common/clock.js";
+import type { Logger } from "../../observability/logger.js";
+import type { Replica } from "../../replica/replica.js";
+import { Chores } from "./chores.js";
+import { CompactionPass, configOf, expiredPasses } from "./compaction-pass.js";
+import type { PassParts } from "./compaction-pass.js";
+import { SettingsChanged } from "./rewriter.js";
+
+export interface CompactorParts extends PassParts {
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "info">;
+  readonly signal: AbortSignal;
+  readonly onError: (log: number, error: string) => void;
+}
+
+/** An offset up to which a log is being compacted, perhaps in several passes. */
+interface Goal {
+  readonly from: number;
+  readonly to: number;
+  /** By the monotonic clock. */
+  readonly sinceMs: number;
+}
+
+/** With two, the long pass of a large log doesn't hold up all others. They share the memory. */
+const passesMax = 2;
+/** A log is looked at this long after an append, and after a pass. */
+const lookMs = 1000;
+const dayMs = 24 * 60 * 60 * 1000;
+/** Fewer new bytes aren't worth a rewrite and a checkpoint, unless segments are smaller. */
+const newBytesMin = 1024 * 1024;
+
+/** About how many bytes a log has in a range of offsets. */
+export function bytesBetween({ logs }: Replica, log: number, from: number, to: number): number {
+  let sum = 0;
+  for (const { baseOffset, endOffset, bytes } of logs.stateOf(log).segments) {
+    const count = Math.min(endOffset, to) - Math.max(baseOffset, from);
+    if (count > 0) sum += (bytes * count) / (endOffset - baseOffset);
+  }
+  return Math.round(sum);
+}
+
+export class Compactor {
+  readonly #parts: CompactorParts;
+  readonly #chores: Chores;
+  /** Ends the watching of each compacted log. */
+  readonly #watched = new Map<number, () => void>();
+  readonly #goals = new Map<number, Goal>();
+  readonly #passes = new Map<number, CompactionPass>();
+  /** The timestamp of each log's first new record. */
+  readonly #oldest = new Map<number, { readonly offset: number; readonly atMs: number }>();
+
+  constructor(parts: CompactorParts) {
+    this.#parts = { ...parts, memoryBytes: parts.memoryBytes / passesMax };
+    this.#chores = new Chores({
+      ...parts,
+      placesMax: passesMax,
+      run: async (log) => this.#look(log),
+    });
+    parts.signal.addEventListener("abort", () => {
+      for (const stop of this.#watched.values()) stop();
+    });
+  }
+
+  /** Call this for each log at the start, and when its settings have changed or it is deleted. */
+  follow(log: number): void {
+    const { replica } = this.#parts;
+    if (replica.cleaning.settingsOf(log).compact) {
+      const appended = (): void => this.#chores.plan(log, lookMs);
+      if (!this.#watched.has(log)) this.#watched.set(log, replica.onApplied(appended, log));
+      this.#chores.plan(log, 0);
+      return;
+    }
+    this.#watched.get(log)?.();
+    for (const byLog of [this.#watched, this.#goals, this.#oldest]) byLog.delete(log);
+  }
+
+  /** The offset below which a log's records are old enough to be compacted. */
+  async endOf(log: number): Promise<number> {
+    const { replica, dates } = this.#parts;
+    const { compactAfterMs } = replica.cleaning.settingsOf(log);
+    if (compactAfterMs === 0) return replica.logs.boundsOf(log).endOffset;
+    return replica.logs.at(log).offsetAt(dates.nowMs() - compactAfterMs + 1);
+  }
+
+  /** Compacts a log up to an offset, which must not be beyond `endOf`. */
+  ask(log: number, to: number): void {
+    const goal = this.#goals.get(log);
+    const from = this.#newFrom(log);
+    if (to > Math.max(from, goal?.to ?? 0)) {
+      this.#goals.set(log, { from, sinceMs: this.#parts.clock.now(), ...goal, to });
+    }
+    this.#chores.plan(log, 0);
+  }
+
+  /** True if nothing below an offset waits for a pass. */
+  isDone(log: number, offset: number): boolean {
+    const { tombstoneOffset } = this.#parts.replica.cleaning.compactionOf(log);
+    const hasExpired = tombstoneOffset < offset && expiredPasses(this.#parts, log).length > 0;
+    return this.#newFrom(log) >= offset && !hasExpired;
+  }
+
+  /** How far the passes up to an offset have come, from 0 to 1. */
+  progressOf(log: number, offset: number): number {
+    const { from = offset } = this.#goals.get(log) ?? {};
+    const reached = Math.max(this.#passes.get(log)?.reached ?? 0, this.#newFrom(log));
+    return reached >= offset ? 1 : Math.max(0, (reached - from) / (offset - from));
+  }
+
+  /** How long a pass has been due, and why it has failed, if it has. */
+  troubleOf(log: number): { readonly dueMs: number; readonly error: string | undefined } {
+    const nowMs = this.#parts.clock.now();
+    const goalMs = nowMs - (this.#goals.get(log)?.sinceMs ?? nowMs);
+    const dueMs = Math.round(Math.max(goalMs, this.#chores.waitingMs(log)));
+    return { dueMs, error: this.#chores.errorOf(log) };
+  }
+
+  #newFrom(log: number): number {
+    const { cleaning, logs } = this.#parts.replica;
+    return Math.max(cleaning.compactionOf(log).offset, logs.boundsOf(log).startOffset);
+  }
+
+  /** @returns The time until the next look. */
+  async #look(log: number): Promise<number> {
+    try {
+      return this.#watched.has(log) ? await this.#compactIfDue(log) : Infinity;
+    } catch (error) {
+      // Both have led to a call of `follow`.
+      if (error instanceof SettingsChanged || !this.#watched.has(log)) return Infinity;
+      throw error;
+    }
+  }
+
+  async #compactIfDue(log: number): Promise<number> {
+    const { replica, dates } = this.#parts;
+    const settings = replica.cleaning.settingsOf(log);
+    const end = await this.endOf(log);
+    const newMs = await this.#untilNewAreDue(log, end);
+    if (!replica.cleaning.hasSettings(log, settings)) throw new SettingsChanged();
+    if (newMs <= 0 && !this.#goals.has(log)) this.ask(log, end);
+    // The log's `compactAfterMs` may have been raised since the goal was set.
+    const to = Math.min(this.#goals.get(log)?.to ?? 0, end);
+    if (to > this.#newFrom(log) || expiredPasses(this.#parts, log).length > 0) {
+      await this.#pass(log, to > this.#newFrom(log) ? to : 0);
+      if (this.#newFrom(log) < (this.#goals.get(log)?.to ?? 0)) return 0;
+      this.#goals.delete(log);
+      return expiredPasses(this.#parts, log).length > 0 ? 0 : lookMs;
+    }
+    if (
+      (this.#goals.get(log)?.to ?? 0) <= this.#newFrom(log) ||
+      end < replica.logs.boundsOf(log).endOffset
+    )
+      this.#goals.delete(log);
+    const [first] = replica.cleaning.compactionOf(log).passes;
+    const expiryMs =
+      first === undefined ? Infinity : dates.expiryOf(first.atMs, settings.tombstoneMs);
+    return Math.max(lookMs / 10, Math.min(newMs, expiryMs - dates.nowMs()));
+  }
+
+  /** The time until the new records below `end` start a pass, unless more are appended. */
+  async #untilNewAreDue(log: number, end: number): Promise<number> {
+    const { replica, dates } = this.#parts;
+    const from = this.#newFrom(log);
+    const { endOffset } = replica.logs.boundsOf(log);
+    const { compactAfterMs } = replica.cleaning.settingsOf(log);
+    const agingMs = end < endOffset ? Math.max(lookMs, compactAfterMs / 16) : Infinity;
+    if (from >= end) return agingMs;
+    const bytes = bytesBetween(replica, log, from, end);
+    const isHalf = bytes >= bytesBetween(replica, log, 0, from);
+    if (isHalf && bytes >= Math.min(newBytesMin, replica.segmentBytes)) return 0;
+    if (this.#oldest.get(log)?.offset !== from) {
+      const [first] = await replica.logs.at(log).read(from, 1);
+      this.#oldest.set(log, { offset: from, atMs: first?.timestampMs ?? dates.nowMs() });
+    }
+    const lagMs = Number(configOf(replica, log)["max.compaction.lag.ms"]);
+    const withinMs = lagMs > 0 ? Math.min(lagMs, dayMs) : dayMs;
+    const oldestMs = dates.believed(this.#oldest.get(log)?.atMs ?? 0);
+    // Counted from when the record became old enough. Otherwise, a pass would always be due.
+    const dueMs = oldestMs + (withinMs > compactAfterMs ? withinMs : compactAfterMs + withinMs);
+    return Math.min(agingMs, dueMs - dates.nowMs());
+  }
+
+  async #pass(log: number, to: number): Promise<void> {
+    const { replica, clock, logger } = this.#parts;
+    const [startMs, before] = [clock.now(), replica.logs.bytesOf(log)];
+    const pass = new CompactionPass(this.#parts, log);
+    this.#passes.set(log, pass);
+    await pass.run(to).finally(() => this.#passes.delete(log));
+    const { offset } = replica.cleaning.compactionOf(log);
+    const [bytes, ms] = [replica.logs.bytesOf(log), Math.round(clock.now() - startMs)];
+    logger.info({ log: replica.logTable.nameOf(log), offset, before, bytes, ms }, "log-compacted");
+  }
+}

@@ -1,0 +1,32 @@
+/** Works out when tombstones expire and wipes are due, by the cluster's time. */
+
+/** Tombstones expire in at most this many waves during `tombstoneMs`. */
+const waveCount = 24;
+const futureCountMax = 100_000;
+
+export class Dates {
+  readonly nowMs: () => number;
+  /** When this leader first saw each stored time that was still to come. */
+  readonly #future = new Map<number, number>();
+
+  constructor(nowMs: () => number) {
+    this.nowMs = nowMs;
+  }
+
+  /** When something happened. A clock that was ahead must not put work off until its date. */
+  believed(atMs: number): number {
+    const nowMs = this.nowMs();
+    const seenMs = Math.min(this.#future.get(atMs) ?? atMs, nowMs);
+    if (seenMs < atMs && this.#future.size < futureCountMax) this.#future.set(atMs, seenMs);
+    return seenMs;
+  }
+
+  /**
+   * When a tombstone expires, if its key's records were removed at this time. The result is rounded
+   * up, because each wave rewrites segments, and makes the tables that are being loaded start again.
+   */
+  expiryOf(atMs: number, tombstoneMs: number): number {
+    const stepMs = Math.max(1, Math.floor(tombstoneMs / waveCount));
+    return Math.ceil((this.believed(atMs) + tombstoneMs) / stepMs) * stepMs;
+  }
+}

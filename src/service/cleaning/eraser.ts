@@ -1,0 +1,174 @@
+/**
+ * Takes the records of erased keys out of their logs, and later the tombstones, for one term of a
+ * leader. One pass serves all erasures of a log that wait.
+ *
+ * Invariant: only its own erasure removes a tombstone, because nothing else has the key.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ProglogError } from "../../common/errors.js";
+import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
+import type { Logger } from "../../observability/logger.js";
+import type { ErasureRow } from "../../storage/checkpoint/rows.js";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
+import { keepsKeys } from "../records/key-guard.js";
+import { Chores } from "./chores.js";
+import type { PassParts } from "./compaction-pass.js";
+import { hasKeyAt, KeyOffsets } from "./key-offsets.js";
+import { SettingsChanged } from "./rewriter.js";
+import type { Choice, Verdict } from "./rewriter.js";
+
+export interface EraserParts extends Omit<PassParts, "memoryBytes"> {
+  readonly clock: Clock;
+  readonly logger: Pick<Logger, "info">;
+  readonly signal: AbortSignal;
+  readonly onError: (log: number, error: string) => void;
+}
+
+/** The limits of one pass. */
+const erasuresMax = 10_000;
+const keysBytesMax = 4 * 1024 * 1024;
+
+/** The erasures that a pass serves. */
+interface Wanted {
+  /** Of their tombstones, rising. */
+  readonly offsets: number[];
+  /** The newest tombstone of each key. The map has the keys as `eachKey` gives them. */
+  readonly keys: KeyOffsets;
+  readonly rawKeys: Map<string, number>;
+  /** The newest tombstone that has been trimmed, or 0. Its key is unknown. */
+  trimmedOffset: number;
+}
+
+export class Eraser {
+  readonly #parts: EraserParts;
+  readonly #chores: Chores;
+
+  constructor(parts: EraserParts) {
+    this.#parts = parts;
+    this.#chores = new Chores({ ...parts, placesMax: 2, run: async (log) => this.#look(log) });
+  }
+
+  /** Call this for each log at the start, and when it has a new erasure or other settings. */
+  follow(log: number): void {
+    if (this.#parts.replica.cleaning.erasuresOf(log).size > 0) this.#chores.plan(log, 0);
+  }
+
+  /** Why the last pass over a log has failed, if it has. */
+  errorOf(log: number): string | undefined {
+    return this.#chores.errorOf(log);
+  }
+
+  /** When the tombstone of an erasure may go; Infinity while its records are still there. */
+  expiryOf({ log, removed }: ErasureRow): number {
+    const { replica, dates } = this.#parts;
+    const { tombstoneMs } = replica.cleaning.settingsOf(log);
+    return removed === undefined ? Infinity : dates.expiryOf(removed.atMs, tombstoneMs);
+  }
+
+  /** @returns The time until the next look. */
+  async #look(log: number): Promise<number> {
+    const { replica, dates } = this.#parts;
+    const open = (): ErasureRow[] =>
+      [...replica.cleaning.erasuresOf(log).values()].filter(({ purged }) => purged === undefined);
+    try {
+      const fresh = open().filter(({ removed }) => removed === undefined);
+      if (fresh.length > 0) await this.#removeRecords(log, fresh.slice(0, erasuresMax));
+      const expired = open().filter((row) => this.expiryOf(row) <= dates.nowMs());
+      if (expired.length > 0) await this.#removeTombstones(log, expired.slice(0, erasuresMax));
+    } catch (error) {
+      if (!(error instanceof SettingsChanged) && replica.logs.has(log)) throw error;
+    }
+    const dueMsOf = (row: ErasureRow): number => (row.removed ? this.expiryOf(row) : 0);
+    const nextMs = open().reduce((first, row) => Math.min(first, dueMsOf(row)), Infinity);
+    return Math.max(0, nextMs - dates.nowMs());
+  }
+
+  async #removeRecords(log: number, rows: readonly ErasureRow[]): Promise<void> {
+    const { replica, rewriter, logger } = this.#parts;
+    const wanted = await this.#readTombstones(log, rows);
+    const { offsets, keys, trimmedOffset } = wanted;
+    const tombstones = new Set(replica.cleaning.erasuresOf(log).keys());
+    const judge = (offset: number, records: Buffer, position: number): Verdict => {
+      const isOfKey = hasKeyAt(records, position) && keys.get(records, position) > offset;
+      return (isOfKey || offset < trimmedOffset) && !tombstones.has(offset) ? "remove" : "keep";
+    };
+    await this.#rewrite(log, await this.#placesOf(log, wanted), { settings: {}, judge });
+    await rewriter.change({ type: "removed", log, offsets });
+    logger.info({ log: replica.logTable.nameOf(log), count: offsets.length }, "keys-erased");
+  }
+
+  async #readTombstones(log: number, rows: readonly ErasureRow[]): Promise<Wanted> {
+    const { logs, appliedIndex, budget } = this.#parts.replica;
+    const limits = { bytesMax: keysBytesMax, count: rows.length, keyBytes: rows.length * 0x10001 };
+    const keys = new KeyOffsets(limits, appliedIndex);
+    const wanted: Wanted = { offsets: [], keys, rawKeys: new Map(), trimmedOffset: 0 };
+    for (const { offset } of rows) {
+      await budget.lane("background").take(5);
+      const isTrimmed = offset < logs.boundsOf(log).startOffset;
+      const [batch] = isTrimmed ? [] : await logs.at(log).read(offset, 1);
+      if (batch === undefined) wanted.trimmedOffset = offset;
+      else if (!isHole(batch)) {
+        if (!keys.set(batch.records, 0, offset)) break;
+        const tombstone = batch.records.subarray(0, nextRecordPosition(batch.records, 0));
+        eachKey(tombstone, (rawKey) => wanted.rawKeys.set(rawKey, offset));
+      }
+      wanted.offsets.push(offset);
+    }
+    return wanted;
+  }
+
+  /** The ranges of offsets that may have records of the keys, by their start. */
+  async #placesOf(log: number, { offsets, rawKeys }: Wanted): Promise<Place[]> {
+    const { replica } = this.#parts;
+    const { logs } = replica;
+    const end = offsets.at(-1) ?? 0;
+    if (!keepsKeys(replica, log)) return [{ from: 0, to: end }];
+    const index = await replica.keys.open(log);
+    await index.reach(end);
+    /** One record in each segment, by where the segment ends. */
+    const found = new Map<number, Place>();
+    for (const [rawKey, to] of rawKeys) {
+      for (let from = logs.boundsOf(log).startOffset; from < to;) {
+        const offset = await index.firstFrom(rawKey, from);
+        if (index.to < end || offset === undefined) {
+          throw new ProglogError("unavailable", "The log's index by key is being built.");
+        }
+        if (offset >= to) break;
+        const { endOffset = 0 } = segmentWith(logs.stateOf(log).segments, offset) ?? {};
+        from = Math.max(offset + 1, endOffset);
+        found.set(from, { from: offset, to: offset + 1 });
+      }
+    }
+    // The index doesn't cover trimmed records, but the first segment may still have some.
+    const trimmed = { from: 0, to: logs.boundsOf(log).startOffset };
+    return [trimmed, ...found.values()].sort((one, other) => one.from - other.from);
+  }
+
+  async #removeTombstones(log: number, rows: readonly ErasureRow[]): Promise<void> {
+    const { replica, rewriter } = this.#parts;
+    const offsets = rows.map(({ offset }) => offset);
+    const expired = new Set(offsets);
+    const { tombstoneMs } = replica.cleaning.settingsOf(log);
+    await this.#rewrite(
+      log,
+      offsets.map((offset) => ({ from: offset, to: offset + 1 })),
+      { settings: { tombstoneMs }, judge: (offset) => (expired.has(offset) ? "purge" : "keep") },
+    );
+    await rewriter.change({ type: "purged", log, offsets });
+  }
+
+  /** Rewrites each segment that has a part of these ranges. */
+  async #rewrite(log: number, places: readonly Place[], choice: Choice): Promise<void> {
+    let next = 0;
+    for (const { from, to } of places) {
+      while (Math.max(next, from) < to) {
+        next = await this.#parts.rewriter.rewriteAt(log, Math.max(next, from), choice);
+      }
+    }
+  }
+}
+
+interface Place {
+  readonly from: number;
+  readonly to: number;
+}

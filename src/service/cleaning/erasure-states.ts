@@ -1,0 +1,113 @@
+/** Says how far erasures have come, and what each one waits for. */
+import { erasureStates } from "../../common/api/removal.js";
+import type { Erasure } from "../../common/api/removal.js";
+import type { Replica } from "../../replica/replica.js";
+import type { ErasureRow } from "../../storage/checkpoint/rows.js";
+import type { Dates } from "./dates.js";
+import type { Eraser } from "./eraser.js";
+import type { Wipes } from "./wipes.js";
+
+/** What only a leader knows. */
+export interface LeaderView {
+  readonly eraser: Eraser;
+  readonly wipes: Wipes;
+  readonly dates: Dates;
+}
+
+/** The erasures of a log that aren't done. */
+export interface ErasingFacts {
+  readonly log: string;
+  readonly pending: number;
+  readonly valuesRemoved: number;
+  /** How long the oldest step is overdue, and what it waits for. Only the leader knows. */
+  readonly stuckMs: number;
+  readonly waitsFor: readonly string[];
+}
+
+/** The step that an erasure needs for its next state, and since when that is due. */
+function nextStep(
+  { cleaning }: Replica,
+  { eraser, wipes, dates }: LeaderView,
+  row: ErasureRow,
+): { readonly waitsFor: readonly string[]; readonly sinceMs: number } {
+  const state = cleaning.stateOf(row);
+  const step = state === "pending" ? row.removed : row.purged;
+  if (state === "done") return { waitsFor: [], sinceMs: Infinity };
+  if (step !== undefined) {
+    const isOrdered = cleaning.wipes.index > step.index;
+    const wipe = isOrdered
+      ? "the wipe of the members' disks"
+      : "the next wipe of the members' disks";
+    const waitsFor =
+      isOrdered && wipes.laggards.length > 0 ? wipes.laggards : [wipe, ...wipes.laggards];
+    return { waitsFor, sinceMs: dates.believed(step.atMs) };
+  }
+  const sinceMs = state === "pending" ? dates.believed(row.atMs) : eraser.expiryOf(row);
+  if (sinceMs > dates.nowMs()) {
+    return { waitsFor: [`the tombstone's expiry at ${timeText(sinceMs)}`], sinceMs };
+  }
+  const what = `the removal of ${state === "pending" ? "the key's records" : "the tombstone"}`;
+  const error = eraser.errorOf(row.log);
+  return { waitsFor: [error === undefined ? what : `${what}, which fails: ${error}`], sinceMs };
+}
+
+/**
+ * Returns a function that describes the erasures of a log. In the first partition of a topic, an
+ * erasure has got only as far as the earlier ones in the other partitions.
+ */
+export function describeErasures(
+  replica: Replica,
+  view: LeaderView,
+  log: number,
+): (row: ErasureRow) => Erasure {
+  const { cleaning, logTable } = replica;
+  const others = logTable
+    .partitionsOf(log)
+    .slice(1)
+    .flatMap((other) => cleaning.unfinishedOf(other));
+  others.sort((one, other) => one.index - other.index);
+  const oldest = erasureStates.flatMap(
+    (state) => others.find((row) => cleaning.stateOf(row) === state) ?? [],
+  );
+  const rankOf = (row: ErasureRow): number => erasureStates.indexOf(cleaning.stateOf(row));
+  return (row) => {
+    const slowest =
+      oldest.find((other) => other.index <= row.index && rankOf(other) < rankOf(row)) ?? row;
+    const { waitsFor } = nextStep(replica, view, slowest);
+    return {
+      offset: row.offset,
+      state: cleaning.stateOf(slowest),
+      startedAt: timeText(row.atMs),
+      waitsFor,
+    };
+  };
+}
+
+/** undefined if all erasures of the log are done. */
+export function erasingFacts(
+  replica: Replica,
+  view: LeaderView | undefined,
+  log: number,
+): ErasingFacts | undefined {
+  const { cleaning, logTable } = replica;
+  const rows = cleaning.unfinishedOf(log);
+  if (rows.length === 0) return undefined;
+  // Erasures take each step in their order, so the first one in each state has waited longest.
+  const pending = rows.filter((row) => cleaning.stateOf(row) === "pending");
+  const firsts = [rows[0], pending[0]].flatMap((row) =>
+    row && view ? [nextStep(replica, view, row)] : [],
+  );
+  const [worst] = firsts.sort((one, other) => one.sinceMs - other.sinceMs);
+  return {
+    log: logTable.nameOf(log) ?? "",
+    pending: pending.length,
+    valuesRemoved: rows.length - pending.length,
+    stuckMs: Math.max(0, replica.nowMs() - (worst?.sinceMs ?? Infinity)),
+    waitsFor: worst?.waitsFor ?? [],
+  };
+}
+
+/** A setting can put a time beyond what a `Date` holds. */
+function timeText(ms: number): string {
+  return new Date(Math.min(ms, Date.UTC(9999, 11, 31))).toISOString();
+}

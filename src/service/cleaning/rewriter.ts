@@ -1,0 +1,230 @@
+/**
+ * Plans and proposes the rewrites of segments, for one term of a leader. Compaction and erasure only
+ * say which records should go.
+ *
+ * Invariants: a log has one plan under way at a time, so its generations rise. Records are removed
+ * in the order of their offsets, so a pass that is cut short leaves no older record of a key without
+ * the newer ones.
+ */
+import type { Clock } from "../../common/clock.js";
+import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
+import { ProglogError } from "../../common/errors.js";
+import { isHole, slicesOf } from "../../common/record.js";
+import type { RecordBatch } from "../../common/record.js";
+import type { CleaningChange, RemovalSettings } from "../../machine/cleaning-table.js";
+import type { RewriteChange } from "../../machine/cleaning-table.js";
+import { RateLimit } from "../../replica/rate-limit.js";
+import { unknownLog } from "../../replica/refusals.js";
+import type { Replica } from "../../replica/replica.js";
+import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
+import { segmentId } from "../../storage/commit-log/segment.js";
+import type { SegmentRef } from "../../storage/commit-log/segment.js";
+import { spanMax, SurvivorFrames } from "../../storage/commit-log/survivors.js";
+
+/** With `purge`, the record is a tombstone that no newer record of its key stands in for. */
+export type Verdict = "keep" | "remove" | "purge";
+
+/** Which records to remove. */
+export interface Choice {
+  /** The settings that the choice depends on. */
+  readonly settings: Partial<RemovalSettings>;
+  /** It may be called for a record several times, and for records below the start of the log. */
+  readonly judge: (offset: number, records: Buffer, position: number) => Verdict;
+  /** True to merge small segments even if nothing is removed from them. */
+  readonly merges?: boolean;
+}
+
+export interface RewriterParts {
+  readonly replica: Replica;
+  readonly clock: Clock;
+  readonly bytesPerSecond: number;
+  /** Aborts when the term ends. */
+  readonly signal: AbortSignal;
+}
+
+/** These keep an entry quick to send and to apply. What is left takes another rewrite. */
+const runsMax = 400_000;
+const jobChangesMax = 100_000;
+const inputsMax = 64;
+/** Records are read this many at a time, and each costs this much in the units of `WorkBudget`. */
+const [sliceCount, recordWork] = [4096, 1 / 32];
+/** The rate and the budget are asked after this many bytes, or this much work. */
+const [paceBytes, paceWork] = [256 * 1024, 100];
+
+export class Rewriter {
+  readonly #parts: RewriterParts;
+  readonly #rateLimit: RateLimit;
+  /** The plans that are under way, by log. They never reject. */
+  readonly #planning = new Map<number, Promise<unknown>>();
+  /** A node stops applying entries while it has two rewrites to write. */
+  readonly #writing = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
+  #owed = { bytes: 0, work: 0 };
+
+  constructor(parts: RewriterParts) {
+    this.#parts = parts;
+    this.#rateLimit = new RateLimit({ ...parts, creditMsMax: 50 });
+  }
+
+  /** Proposes a change in this term. @returns False if it has no effect. @throws ProglogError */
+  async change(change: CleaningChange): Promise<boolean> {
+    const { replica, signal } = this.#parts;
+    signal.throwIfAborted();
+    return replica.change("cleaning", change, Infinity);
+  }
+
+  /** Passes a batch on in parts, at the node's rate. @returns A promise if the caller must wait. */
+  paced(batch: RecordBatch, use: (part: RecordBatch) => void): Promise<void> | undefined {
+    if (batch.count > sliceCount && !isHole(batch)) return this.#inSlices(batch, use);
+    use(batch);
+    const owed = this.#owed;
+    owed.bytes += batch.records.length;
+    owed.work += (isHole(batch) ? 1 : 4 + batch.count) * recordWork + batch.records.length / 8192;
+    return owed.bytes < paceBytes && owed.work < paceWork ? undefined : this.#pause();
+  }
+
+  async #inSlices(batch: RecordBatch, use: (part: RecordBatch) => void): Promise<void> {
+    for (const slice of slicesOf(batch, sliceCount)) await this.paced(slice, use);
+  }
+
+  async #pause(): Promise<void> {
+    const { replica, signal } = this.#parts;
+    const { bytes, work } = this.#owed;
+    this.#owed = { bytes: 0, work: 0 };
+    await this.#rateLimit.spend(bytes, signal);
+    await replica.budget.lane("background").take(work);
+    signal.throwIfAborted();
+  }
+
+  /**
+   * Removes the chosen records from the segment that has an offset. Small segments before it may be
+   * merged with it.
+   *
+   * @returns The offset at which to go on. It is the same one if the segment needs another call.
+   * @throws ProglogError, DamageError, DiskError
+   */
+  async rewriteAt(log: number, offset: number, choice: Choice): Promise<number> {
+    const rewriting = Promise.resolve(this.#planning.get(log)).then(async () =>
+      this.#rewriteAt(log, offset, choice),
+    );
+    const ending = rewriting.catch(() => undefined);
+    this.#planning.set(log, ending);
+    await ending;
+    if (this.#planning.get(log) === ending) this.#planning.delete(log);
+    return rewriting;
+  }
+
+  async #rewriteAt(log: number, offset: number, choice: Choice): Promise<number> {
+    const { replica } = this.#parts;
+    const { logs, cleaning } = replica;
+    if (!logs.has(log)) throw unknownLog("The log was deleted.");
+    if (!cleaning.hasSettings(log, choice.settings)) throw new SettingsChanged();
+    const { segments, endOffset } = logs.stateOf(log);
+    const last = segmentWith(segments, offset);
+    if (last === undefined) return segments[0]?.baseOffset ?? endOffset;
+    if (last === segments.at(-1)) {
+      await this.change({ type: "seal", log });
+      return offset;
+    }
+    const inputs = withSmallBefore(segments, last, replica.segmentBytes);
+    const planned = await this.#plan(inputs, choice).catch((error: unknown) => {
+      if (inputs.every((ref) => logs.holds(ref))) throw error;
+      return undefined;
+    });
+    if (planned === undefined) return offset;
+    const { change, isWhole } = planned;
+    const isWorthIt = change.runs.length > 0 || (choice.merges === true && inputs.length > 1);
+    const isDone = !isWorthIt || ((await this.#propose(change)) && isWhole);
+    return isDone ? last.endOffset : offset;
+  }
+
+  /** Reads the segments, and works out the new one without writing it. */
+  async #plan(
+    inputs: readonly SegmentRef[],
+    { settings, judge }: Choice,
+  ): Promise<{ readonly change: RewriteChange; readonly isWhole: boolean }> {
+    const { replica } = this.#parts;
+    const { log = 0, baseOffset = 0 } = inputs[0] ?? {};
+    // Above every generation that was proposed before, even if its entry isn't applied yet.
+    const generation = replica.status().lastIndex + 1;
+    const firstJob = replica.queues.firstKept(log);
+    const queueCount = replica.queues.countOf(log);
+    const runs: number[] = [];
+    let [runEnd, jobChanges, isWhole] = [baseOffset, 0, true];
+    let purgedOffset: number | undefined;
+    const frames = new SurvivorFrames(
+      segmentId(log, baseOffset, generation),
+      (offset, records, at) => {
+        const verdict = judge(offset, records, at);
+        if (verdict === "keep") return false;
+        isWhole &&= runs.length < runsMax && jobChanges < jobChangesMax;
+        if (!isWhole) return false;
+        if (offset === runEnd && runs.length > 0) runs.push((runs.pop() ?? 0) + 1);
+        else runs.push(offset - runEnd, 1);
+        runEnd = offset + 1;
+        if (offset >= firstJob) jobChanges += queueCount;
+        if (verdict === "purge") purgedOffset = runEnd;
+        return true;
+      },
+    );
+    await replica.logs.write(log);
+    for (const input of inputs) {
+      await replica.logs.at(log).readSegment(input, (batch) => this.#measure(frames, batch));
+    }
+    frames.finish();
+    const result = { generation, bytes: frames.bytes, checksum: frames.checksum };
+    const ids = inputs.map((ref) => [ref.baseOffset, ref.generation ?? 0] as const);
+    const change = {
+      type: "rewrite",
+      log,
+      settings,
+      inputs: ids,
+      runs,
+      result,
+      purgedOffset,
+    } as const;
+    return { change, isWhole };
+  }
+
+  #measure(frames: SurvivorFrames, batch: RecordBatch): Promise<void> | undefined {
+    return this.paced(batch, (part) => {
+      frames.add(part);
+      frames.take();
+    });
+  }
+
+  async #propose(change: RewriteChange): Promise<boolean> {
+    const { replica, signal } = this.#parts;
+    let isApplied = false;
+    await this.#writing.run(signal, async () => {
+      if ((replica.diskFreeBytes ?? Infinity) < 2 * change.result.bytes) {
+        throw new ProglogError("disk-full", "The leader's disk has no room for a new segment.");
+      }
+      isApplied = await this.change(change);
+      if (replica.logs.has(change.log)) await replica.logs.at(change.log).sync();
+    });
+    return isApplied;
+  }
+}
+
+/** The settings that a pass has started with are no longer the log's. */
+export class SettingsChanged extends Error {}
+
+/**
+ * A segment, and those before it that should be merged with it. A segment joins only if it isn't
+ * much larger than the rest, so that a few new records don't cause many old ones to be copied.
+ */
+function withSmallBefore(
+  segments: readonly SegmentRef[],
+  last: SegmentRef,
+  segmentBytes: number,
+): SegmentRef[] {
+  const inputs = [last];
+  for (let { bytes, baseOffset } = last; inputs.length < inputsMax;) {
+    const before = segmentWith(segments, baseOffset - 1);
+    if (before === undefined || last.endOffset - before.baseOffset > spanMax) break;
+    if (bytes + before.bytes > segmentBytes || before.bytes > 2 * bytes + segmentBytes / 64) break;
+    inputs.unshift(before);
+    [bytes, baseOffset] = [bytes + before.bytes, before.baseOffset];
+  }
+  return inputs;
+}

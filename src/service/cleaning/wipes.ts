@@ -1,0 +1,137 @@
+/**
+ * Tells the members when to clear their disks of removed records, and finds out when all of them
+ * have, for one term of a leader (ADR-0052).
+ *
+ * After a wipe, a member that lags needs a snapshot. So removals wait for most of an hour, and then
+ * share a wipe, unless somebody waits for them.
+ */
+import type { WipeState } from "../../common/api/removal.js";
+import type { Clock } from "../../common/clock.js";
+import type { Member } from "../../raft/index.js";
+import type { PeerCalls } from "../peer-calls.js";
+import { Chores } from "./chores.js";
+import type { PassParts } from "./compaction-pass.js";
+
+export interface WipesParts extends Omit<PassParts, "memoryBytes"> {
+  readonly peers: Pick<PeerCalls, "call">;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  readonly onError: (log: undefined, error: string) => void;
+}
+
+const delayMs = 50 * 60_000;
+/** How long after a call somebody still counts as waiting. */
+const hurryMs = 60_000;
+/** While some member hasn't finished a wipe, the next one waits at least this long. */
+const spacingMs = 10_000;
+/** The members are asked again after a share of the time so far, within these limits. */
+const askMs = { least: 100, share: 1 / 8, most: 10_000 };
+
+const obstacleTexts: Readonly<Record<string, string>> = {
+  damaged: "its directory damaged/ has to be deleted",
+  backup: "it is sending a backup",
+  snapshot: "it is transferring a snapshot",
+  fault: "its wipe fails",
+};
+
+export class Wipes {
+  /** The members that haven't finished the last wipe, each with the reason. */
+  laggards: readonly string[] = [];
+  readonly #parts: WipesParts;
+  readonly #chores: Chores;
+  #hurriedUntilMs = -Infinity;
+  /** When the last wipe began, or else the term. */
+  #wipedMs: number;
+
+  constructor(parts: WipesParts) {
+    this.#parts = parts;
+    this.#wipedMs = parts.clock.now();
+    const onError = (_: number, error: string): void => parts.onError(undefined, error);
+    this.#chores = new Chores({ ...parts, onError, placesMax: 1, run: async () => this.#look() });
+  }
+
+  /** Call this at the start, and when something was removed. */
+  follow(): void {
+    if (this.#parts.replica.cleaning.wipes.wantedMs !== undefined || this.#isAwaited) {
+      this.#chores.plan(0, 0);
+    }
+  }
+
+  /** Notes that somebody waits for an erasure. */
+  hurry(): void {
+    const nowMs = this.#parts.clock.now();
+    const isNews = nowMs > this.#hurriedUntilMs;
+    this.#hurriedUntilMs = nowMs + hurryMs;
+    if (isNews) this.follow();
+  }
+
+  /** When the next wipe is due if nobody waits, by the cluster's time. */
+  get dueMs(): number {
+    const { replica, dates } = this.#parts;
+    const { wantedMs } = replica.cleaning.wipes;
+    return wantedMs === undefined ? Infinity : dates.believed(wantedMs) + delayMs;
+  }
+
+  /** True if an erasure needs to know when the last wipe has ended. */
+  get #isAwaited(): boolean {
+    const { cleaning } = this.#parts.replica;
+    const { index, doneIndex } = cleaning.wipes;
+    return index > doneIndex && cleaning.unfinishedCount > 0;
+  }
+
+  /** @returns The time until the next look. */
+  async #look(): Promise<number> {
+    const { rewriter, clock } = this.#parts;
+    if (this.#isAwaited) await this.#askMembers();
+    if (this.#untilWipeMs() <= 0) {
+      await rewriter.change({ type: "wipe" });
+      this.#wipedMs = clock.now();
+    }
+    const sinceMs = clock.now() - this.#wipedMs;
+    const againMs = Math.min(askMs.most, Math.max(askMs.least, sinceMs * askMs.share));
+    return Math.max(0, Math.min(this.#untilWipeMs(), this.#isAwaited ? againMs : Infinity));
+  }
+
+  #untilWipeMs(): number {
+    const { clock, dates } = this.#parts;
+    const leftMs = this.dueMs - dates.nowMs();
+    if (leftMs === Infinity || clock.now() > this.#hurriedUntilMs) return leftMs;
+    return this.#isAwaited ? Math.min(leftMs, this.#wipedMs + spacingMs - clock.now()) : 0;
+  }
+
+  async #askMembers(): Promise<void> {
+    const { replica, rewriter } = this.#parts;
+    const { configuration, configurationIndex } = replica.status();
+    const members = [...configuration.voters, ...configuration.learners];
+    const answers = await Promise.all(
+      members.map(async (member) => ({ member, state: await this.#ask(member) })),
+    );
+    const indexOf = (state: WipeState | undefined): number =>
+      state === undefined || state.obstacle === "damaged" ? 0 : state.index;
+    const { index: wanted, doneIndex } = replica.cleaning.wipes;
+    this.laggards = answers
+      .filter(({ state }) => indexOf(state) < wanted)
+      .map(({ member, state }) => `member ${member.name}: ${reasonOf(state)}`);
+    const index = Math.min(...answers.map(({ state }) => indexOf(state)));
+    // A member that has joined meanwhile may have got old entries.
+    const isComplete = replica.status().configurationIndex === configurationIndex;
+    if (isComplete && index > doneIndex) await rewriter.change({ type: "wiped", index });
+  }
+
+  /** @returns undefined if the member doesn't answer. */
+  async #ask(member: Member): Promise<WipeState | undefined> {
+    const { replica, peers, signal } = this.#parts;
+    const { rpcAddr } = replica.addresses.current(member);
+    const asking =
+      member.id === replica.status().id
+        ? replica.wipeState()
+        : peers.call(rpcAddr, "wipeState", {}, { signal });
+    const state = await asking.catch(() => undefined);
+    return state?.id === member.id ? state : undefined;
+  }
+}
+
+function reasonOf(state: WipeState | undefined): string {
+  if (state === undefined) return "it is down, or can't be reached";
+  return obstacleTexts[state.obstacle ?? ""] ?? "it is wiping its disk";
+}
