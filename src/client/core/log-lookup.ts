@@ -18,7 +18,7 @@ import type { Deadline } from "./retries.js";
 /** The name of the log that every cluster has. */
 export const defaultLogName = "default";
 
-/** What a table must know about its log. */
+/** The part of a description that a table needs. */
 export type Removals = Pick<LogDescription, "compact" | "purgeCount">;
 
 export class LogLookup {

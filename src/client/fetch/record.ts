@@ -28,7 +28,7 @@ export interface HttpRecord extends RecordDetails {
   readonly key: string | undefined;
   /** Its headers, or an empty object. */
   readonly headers: Readonly<Record<string, string>>;
-  /** Only from `read`: true if compaction or an erasure has removed the record. It is then empty. */
+  /** Only from `read`: true if compaction or an erasure has removed the record. */
   readonly isRemoved?: true;
 }
 

@@ -80,7 +80,7 @@ export class ConsumedRecord {
   readonly value: Buffer;
   /** True if it was appended as JSON. */
   readonly isJson: boolean;
-  /** Only from `read`: true if compaction or an erasure has removed the record. It is then empty. */
+  /** Only from `read`: true if compaction or an erasure has removed the record. */
   declare readonly isRemoved?: true;
   /** From a Kafka producer: its key, if that isn't UTF-8. */
   declare readonly keyBytes?: Uint8Array;
