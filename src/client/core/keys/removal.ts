@@ -4,11 +4,16 @@
  * Invariant: an erasure names exactly the key that the program gave. Nothing is turned into text.
  */
 import { partitionName, topicOf } from "../../../common/api/log-description.js";
-import type { Compaction, Erasure, ErasuresPage } from "../../../common/api/removal.js";
+import type {
+  Compaction,
+  CompactRequest,
+  Erasure,
+  ErasuresPage,
+} from "../../../common/api/removal.js";
 import { callSafely, printFirstError } from "../../../common/callbacks.js";
 import { ProglogError } from "../../../common/errors.js";
-import type { CallOptions } from "../calls.js";
-import { beforeChange, invalid } from "../errors.js";
+import type { CallOptions, Calls } from "../calls.js";
+import { beforeChange, hasCode, invalid } from "../errors.js";
 import { LogLookup } from "../log-lookup.js";
 import { checkKey } from "../options/key-options.js";
 import type { Deadline } from "../retries.js";
@@ -58,7 +63,7 @@ export async function compactLog(log: LogLookup, options: CompactOptions): Promi
       const waitMs = Math.min(pollMs, Math.ceil(untilMs - clock.now()));
       if (waitMs <= 0) throw lateError(whole);
       const request = { ...pass.place, offset: pass.state.offset, waitMs };
-      pass.state = await calls.ask("compactLog", request, limits());
+      pass.state = await poll(calls, request, limits());
     }
   };
   return log.watch(calls.change(options, ["onProgress"], compact));
@@ -69,7 +74,7 @@ async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pas
   const { calls, name } = log;
   const start = async (partition: LogLookup): Promise<Pass> => {
     const place = await beforeChange(partition.place(limits()));
-    return { place, state: await calls.ask("compactLog", { ...place, waitMs: 0 }, limits()) };
+    return { place, state: await poll(calls, { ...place, waitMs: 0 }, limits()) };
   };
   const passes: [Pass, ...Pass[]] = [await start(log)];
   if (topicOf(name) !== name) return passes;
@@ -78,6 +83,15 @@ async function startPasses(log: LogLookup, limits: () => Deadline): Promise<[Pas
     passes.push(await start(new LogLookup(partitionName(name, partition), calls)));
   }
   return passes;
+}
+
+/** A repeat does no harm, so a missing answer only means that the cluster is unavailable. */
+async function poll(calls: Calls, request: CompactRequest, limits: Deadline): Promise<Compaction> {
+  return calls.ask("compactLog", request, limits).catch((cause: unknown) => {
+    if (!hasCode(cause, "outcome-unknown")) throw cause;
+    const detail = `If the compaction has begun, it goes on. ${cause.message}`;
+    throw new ProglogError("unavailable", detail, { outcome: null, cause });
+  });
 }
 
 function sumOf(passes: readonly [Pass, ...Pass[]]): Compaction {

@@ -72,8 +72,6 @@ interface Loaded<Row> {
 
 /** A table gives up if tombstones are removed in front of it during so many loads in a row. */
 const loadsMax = 20;
-/** How often a load of a compacted log goes on to the new end. Each round is shorter. */
-const roundsMax = 4;
 const backoff = { baseMs: 50, maxMs: 2000 };
 
 /**
@@ -144,25 +142,13 @@ export class Table<Row> {
     let next = await parts.endOffset(limits);
     const { compact = false, purgeCount = 0 } = await parts.describe(limits);
     this.#isCompacted = compact;
-    const read = async (from?: number): Promise<number> => {
-      const range = { keyPrefix: this.#keyPrefix, from, ...limits };
-      let count = 0;
-      for await (const record of parts.consume(range, { purgeCount })) {
-        const { key, offset } = record;
-        count += 1;
-        next = Math.max(next, offset + 1);
-        if (key === undefined) continue;
-        this.#put(rows, key, record);
-        if (offset >= newsFrom) changed.add(key);
-      }
-      return count;
-    };
-    await read();
-    // During the read, compaction may have removed a record in favour of one beyond the read's end.
-    for (let round = 0; compact && round < roundsMax; round += 1) {
-      const from = next;
-      next = Math.max(next, await parts.endOffset(limits));
-      if (next === from || (await read(from)) === next - from) break;
+    const range = { keyPrefix: this.#keyPrefix, ...limits };
+    for await (const record of parts.consume(range, { purgeCount })) {
+      const { key, offset } = record;
+      next = Math.max(next, offset + 1);
+      if (key === undefined) continue;
+      this.#put(rows, key, record);
+      if (offset >= newsFrom) changed.add(key);
     }
     return { rows, changed, next, purgeCount };
   }

@@ -75,17 +75,6 @@ test("a loop that has passed only a stub notices that the log is shorter now", a
   expect(loop.error).toMatchObject({ fields: { replacedOffset: 4 } });
 });
 
-test("a table has a key whose record was replaced while the table loaded", async () => {
-  const { log, client, send, finish } = start(2);
-  const table = watch(client.table());
-  await send();
-  log.endOffset = 3;
-  await finish(hole(0, 1), row(1, "b"));
-  expect(table.isDone).toBe(false);
-  await finish(row(2, "a"));
-  expect(table.value?.get("a")?.offset).toBe(2);
-});
-
 test("waitFor of a replaced record ends when the table has the newer one", async () => {
   const { log, client, send, finish } = start(1);
   const opening = watch(client.table());

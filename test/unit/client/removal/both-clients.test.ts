@@ -1,0 +1,163 @@
+/** Compaction and erasure with both clients, at a real node. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { z } from "zod";
+
+import { HttpClient } from "../../../../src/client/http.js";
+import { json, startNode } from "../../../../src/index.js";
+import type { Client, EmbeddedNode, LogSettings } from "../../../../src/index.js";
+import { all } from "../queues/cluster.js";
+
+const numbers = z.number();
+const patience = { timeout: 50_000 };
+let directory: string;
+let node: EmbeddedNode;
+let http: HttpClient;
+let logCount = 0;
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), "proglog-removal-"));
+  node = await startNode({ dataDir: directory, httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0" });
+  http = new HttpClient({ servers: [`http://${node.httpAddr}`] });
+});
+
+afterAll(async () => {
+  http.close();
+  await node.close();
+  await rm(directory, { recursive: true, force: true });
+});
+
+async function offsets(loop: AsyncIterable<{ readonly offset: number }>): Promise<number[]> {
+  return (await all(loop)).map(({ offset }) => offset);
+}
+
+describe.each(["Client", "HttpClient"])("%s", (kind) => {
+  const client = (): Client => (kind === "Client" ? node.client : (http as unknown as Client));
+  /** A new log with a record for each letter. Each value is the record's offset. */
+  async function logWith(keys: string, settings: LogSettings) {
+    const name = `log-${(logCount += 1)}`;
+    const log = client().log(name, { create: { keys: true, ...settings } });
+    await log.produceBatch(keys.split("").map((key, at) => ({ key, value: json(at) })));
+    return { name, log, typed: client().log(name, { schema: numbers }) };
+  }
+
+  test("reads a compacted log in every way", async () => {
+    const { log, typed } = await logWith("aaabccdd", { compact: true });
+    const rows = async (): Promise<unknown> => {
+      const table = await typed.table();
+      await table.waitFor(0);
+      await table.close();
+      return Object.fromEntries([...table.entries()].map(([key, { data }]) => [key, data]));
+    };
+    const before = await rows();
+    expect(await log.compact()).toMatchObject({ offset: 8, isDone: true, progress: 1 });
+    expect([before, await rows()]).toEqual([{ a: 2, b: 3, c: 5, d: 7 }, before]);
+    for (const from of ["earliest", 0, 1, -8, new Date(0)] as const) {
+      expect(await offsets(log.consume({ from }))).toEqual([2, 3, 5, 7]);
+    }
+    expect(await offsets(typed.consume({ from: -4 }))).toEqual([5, 7]);
+    expect(await offsets(log.consume({ key: "c" }))).toEqual([5]);
+    expect(await offsets(log.consume({ from: 0, to: 1, follow: true }))).toEqual([]);
+    expect(await offsets(log.consume({ to: 7, follow: true }))).toEqual([2, 3, 5]);
+    expect(await log.read(4)).toMatchObject({ offset: 4, isRemoved: true, key: undefined });
+    expect(await log.read(5)).not.toHaveProperty("isRemoved");
+    const stub = await typed.read(4);
+    expect(() => stub.data).toThrow("removed");
+  });
+
+  test.each([false, true])("moves a cursor over holes (exclusive: %s)", async (exclusive) => {
+    const { log } = await logWith("abbbcc", { compact: true });
+    await log.compact();
+    for await (const record of log.consume({ cursor: "c", exclusive, to: 2 })) {
+      await record.commit();
+    }
+    expect(await log.cursor("c")).toMatchObject({ offset: 2 });
+    for await (const record of log.consume({ cursor: "c", exclusive })) await record.commit();
+    expect(await log.cursor("c")).toMatchObject({ offset: 6, lag: 0 });
+  });
+
+  test("treats an erased key as one without records", async () => {
+    const { log, typed } = await logWith("aba", {});
+    const tables = [await log.table(), await typed.table(), await typed.table({ keyPrefix: "a" })];
+    const erasure = await log.erase("a");
+    expect(erasure).toMatchObject({ offset: 3, state: "pending" });
+    for (const table of tables) {
+      await table.waitFor(erasure.offset);
+      expect(table.get("a")).toBeUndefined();
+      await table.close();
+    }
+    expect(await offsets(log.consume({ from: 3 }))).toEqual([3]);
+    for await (const record of typed.consume({ cursor: "c" })) await record.commit();
+    expect(await log.cursor("c")).toMatchObject({ offset: 4, lag: 0 });
+    const stream = typed.stream("a");
+    expect(await stream.read()).toEqual({ records: [], lastOffset: null });
+    expect(await stream.last()).toBeUndefined();
+    expect(await stream.update(({ records }) => records.length)).toMatchObject({ offset: 4 });
+    expect((await stream.read()).records).toMatchObject([{ offset: 4, data: 0 }]);
+    expect(await log.erasures()).toMatchObject([{ offset: 3 }]);
+  });
+
+  test("reaches the end of a log whose last record is removed", async () => {
+    const { log, typed } = await logWith("ab", { tombstoneMs: 0 });
+    await log.erase(new TextEncoder().encode("b"));
+    await expect.poll(async () => log.erasures(), patience).toMatchObject([{ state: "done" }]);
+    expect(await offsets(log.consume({ to: 3, follow: true }))).toEqual([0]);
+    for await (const record of log.consume({ cursor: "c" })) await record.commit();
+    expect(await log.cursor("c")).toMatchObject({ offset: 3, lag: 0 });
+    const table = await typed.table();
+    await table.close();
+    expect(table.size).toBe(1);
+    expect(await typed.stream("b").update(() => 1)).toMatchObject({ offset: 3 });
+  });
+
+  test("doesn't take a record with a value for a tombstone or a stub", async () => {
+    const { log, typed } = await logWith("a", {});
+    const headers = { "proglog-erased": "true", "proglog-removed": "true" };
+    await log.produce(json(1), { key: "a", headers });
+    expect(await offsets(typed.consume())).toEqual([0, 1]);
+    expect((await typed.stream("a").read()).records).toHaveLength(2);
+  });
+
+  test("refuses bad arguments, and erases nothing", async () => {
+    const { name, log } = await logWith("a", {});
+    const calls: (() => Promise<unknown>)[] = [
+      ...[undefined, null, 7, "\ud800", ["a"]].map((key) => async () => log.erase(key as never)),
+      async () => log.erase("a", { wait: true } as never),
+      async () => log.compact({ onProgress: 1 as never }),
+      async () => log.compact({ timeoutMs: 0 }),
+      async () => client().createLog(name, { compact: "false" as never }),
+      async () => client().createLog(name, { tombstoneMs: -1 }),
+      async () => client().createLog(name, { compactAfterMs: 0.5 }),
+    ];
+    for (const call of calls)
+      await expect(call()).rejects.toHaveProperty("code", "invalid-request");
+    await expect(log.compact()).rejects.toHaveProperty("code", "unsafe-change");
+    expect([await log.endOffset(), await log.erasures()]).toEqual([1, []]);
+  });
+});
+
+test("a table over HTTP that has missed a tombstone drops its key", async () => {
+  const log = node.client.log("lagging", { create: { keys: true, tombstoneMs: 0 } });
+  await log.produceBatch(["a", "b"].map((key) => ({ key, value: "x" })));
+  let isCut = true;
+  const client = new HttpClient({
+    servers: [`http://${node.httpAddr}`],
+    fetch: async (url, init) => {
+      const isFollowing = typeof url === "string" && url.includes("follow=true");
+      return isCut && isFollowing ? Promise.reject(new TypeError("cut")) : fetch(url, init);
+    },
+  });
+  onTestFinished(() => client.close());
+  const table = await client.log("lagging").table();
+  const heard: unknown[] = [];
+  table.onChange((...change) => heard.push(change));
+  const { offset } = await log.erase("a");
+  await expect.poll(async () => log.erasures(), patience).toMatchObject([{ state: "done" }]);
+  expect(table.size).toBe(2);
+  isCut = false;
+  await table.waitFor(offset, { timeoutMs: patience.timeout });
+  expect([table.size, heard]).toEqual([1, [["a", undefined]]]);
+});
