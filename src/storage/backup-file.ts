@@ -19,14 +19,15 @@
  *     12  u32      CRC-32 of bytes 0..12
  *     16  JSON text: the log's name and settings, or the cluster's checkpoint
  *
- *     One log: frames of kind records (frame.ts); the key is the first offset, term and barrier 0
+ *     One log: frames of kind records (frame.ts); the key is the first offset, term and barrier 0.
+ *              A hole is a frame of kind survivors without a body, which older releases refuse
  *     A cluster: the bytes of each segment that the checkpoint names. Offsets and count are 0
  *
  *     Trailer, 48 bytes, at the very end
  *      0  8 bytes  magic: PLBACKED
  *      8  u64      salt, as in the header
  *     16  u64      end offset: the one after the last record
- *     24  u64      count of records
+ *     24  u64      count of records, including removed ones
  *     32  u64      position of the trailer
  *     40  u32      CRC-32 of all bytes before the trailer
  *     44  u32      CRC-32 of bytes 0..44 of the trailer
@@ -41,8 +42,11 @@
  */
 import { crc32 } from "node:zlib";
 
+import { removalSettings } from "../common/api/log-description.js";
+import { formatWithHoles } from "../common/api/removal.js";
 import { assert } from "../common/assert.js";
 import { ProglogError } from "../common/errors.js";
+import { isRemoved } from "../common/older-records.js";
 import { randomInteger } from "../common/random.js";
 import type { Random } from "../common/random.js";
 import { countStoredRecords } from "../common/record.js";
@@ -99,6 +103,7 @@ export interface BackupOrigin {
 export interface BackupSummary extends BackupOrigin {
   /** Offset after the last record. */
   readonly endOffset: number;
+  /** Number of records, without removed ones. */
   readonly count: number;
   /** Size of the file. */
   readonly bytes: number;
@@ -106,6 +111,11 @@ export interface BackupSummary extends BackupOrigin {
 
 /** The name and the settings of a log. */
 export type SavedLog = Omit<LogRow, "log">;
+
+/** True if a log has a setting that releases before 0.4.0 would lose. */
+export function hasRemovalSettings(log: SavedLog | undefined): boolean {
+  return removalSettings.some((name) => log?.[name] !== undefined);
+}
 
 /** What a backup holds. */
 export type BackupContents =
@@ -159,8 +169,9 @@ export function encodeBackupDescription(contents: BackupContents): Buffer {
   const text = isLog ? Buffer.from(JSON.stringify(contents.log ?? null)) : contents.checkpoint;
   const head = Buffer.alloc(backupDescriptionBytes);
   head.writeUInt16BE(kinds[contents.kind], 0);
-  // An older release can read the backup, unless the cluster uses a newer format.
-  head.writeUInt16BE((isLog ? undefined : contents.format) ?? formatWithQueues, 2);
+  // An older release can read the backup, unless the cluster or the log uses a newer format.
+  const ofLog = isLog && hasRemovalSettings(contents.log) ? formatWithHoles : undefined;
+  head.writeUInt16BE((isLog ? ofLog : contents.format) ?? formatWithQueues, 2);
   head.writeUInt32BE(text.length, 4);
   head.writeUInt32BE(crc32(text), 8);
   head.writeUInt32BE(crc32(head.subarray(0, 12)), 12);
@@ -214,6 +225,7 @@ export class BackupWriter {
   readonly #origin: BackupOrigin;
   readonly #salt: number;
   #endOffset: number;
+  #removedCount = 0;
   #timestampMs = 0;
   /** Where the next buffer goes. Everything before `#writtenPosition` is already written. */
   #position = 0;
@@ -235,19 +247,28 @@ export class BackupWriter {
     return this.#endOffset;
   }
 
+  /** Number of offsets in the holes that were added. */
+  get removedCount(): number {
+    return this.#removedCount;
+  }
+
   /** Bytes added so far. */
   get bytes(): number {
     return this.#position;
   }
 
-  /** Adds the next records of one log. They are written once a chunk is full. */
+  /** Adds the next records or hole of one log. They are written once a chunk is full. */
   async add(batch: RecordBatch): Promise<void> {
-    const { offset, count, timestampMs, records } = batch;
+    const { offset, count } = batch;
+    // A stub becomes a hole again. Its time can be below that of records that were read before it.
+    const isGone = isRemoved(batch);
+    const records = isGone ? padding.subarray(0, 0) : batch.records;
+    const timestampMs = Math.max(batch.timestampMs, isGone ? this.#timestampMs : 0);
     assert(offset === this.#endOffset, "the records of a backup have no gaps");
     assert(count > 0 && timestampMs >= this.#timestampMs, "time never runs backwards along a log");
     const header = Buffer.allocUnsafe(frameHeaderBytes);
     const fields = {
-      kind: frameKinds.records,
+      kind: isGone ? frameKinds.survivors : frameKinds.records,
       preambleBytes: 0,
       bodyBytes: records.length,
       key: offset,
@@ -262,6 +283,7 @@ export class BackupWriter {
     this.#put(records);
     this.#put(padding.subarray(0, frameBytes(0, records.length) - header.length - records.length));
     this.#endOffset = offset + count;
+    if (isGone) this.#removedCount += count;
     this.#timestampMs = timestampMs;
     if (this.#position - this.#writtenPosition >= chunkBytes) await this.#write();
   }
@@ -279,7 +301,7 @@ export class BackupWriter {
     const place = { salt: this.#salt, position: this.#position, checksum: this.#checksum };
     this.#put(encodeBackupTrailer({ ...end, ...place }));
     await this.#write();
-    return { ...this.#origin, ...end, bytes: this.#position };
+    return { ...this.#origin, ...end, count: count - this.#removedCount, bytes: this.#position };
   }
 
   #put(bytes: Buffer): void {
@@ -329,6 +351,7 @@ export class BackupReader {
   readonly #input: Input;
   readonly #salt: number;
   #endOffset: number;
+  #removedCount = 0;
 
   /** Reads the header and the description. @param path Names the backup in errors. */
   static async open(path: string, source: AsyncIterable<Buffer>): Promise<BackupReader> {
@@ -378,7 +401,8 @@ export class BackupReader {
       if (header.key !== this.#endOffset || header.timestampMs < timestampMs) {
         throw new DamageError(path, position, `offset ${String(this.#endOffset)} is missing`);
       }
-      checkRecords(path, position, { header, frame });
+      if (isHoleFrame(header)) this.#removedCount += header.count;
+      else checkRecords(path, position, { header, frame });
       this.#endOffset += header.count;
       timestampMs = header.timestampMs;
       yield { header, frame };
@@ -387,7 +411,7 @@ export class BackupReader {
 
   #isOurs(header: FrameHeader, frame: Buffer): boolean {
     return (
-      header.kind === frameKinds.records &&
+      (header.kind === frameKinds.records || isHoleFrame(header)) &&
       header.fileId === this.#salt &&
       header.preambleBytes === 0 &&
       header.count > 0 &&
@@ -422,7 +446,7 @@ export class BackupReader {
     if ((await queue.peek(1)).length > 0) {
       throw new DamageError(path, this.bytes, "other data follows the end of the backup");
     }
-    return { ...this.origin, endOffset, count, bytes: this.bytes };
+    return { ...this.origin, endOffset, count: count - this.#removedCount, bytes: this.bytes };
   }
 }
 
@@ -455,6 +479,10 @@ export async function looksLikeBackup(file: DiskFile): Promise<boolean> {
   const header = await file.read(0, backupHeaderBytes);
   const trailer = decodeTrailer(await file.read(position, backupTrailerBytes));
   return trailer?.position === position && trailer.salt === readU64(header, 8);
+}
+
+function isHoleFrame({ kind, bodyBytes }: FrameHeader): boolean {
+  return kind === frameKinds.survivors && bodyBytes === 0;
 }
 
 /**

@@ -4,10 +4,14 @@
  * The records don't go through the state machine. It never lets timestamps go back, not even from
  * one log to the next, so it would change those of a log that is restored after a newer one.
  */
+import { formatWithHoles } from "../../common/api/removal.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
+import { isHole } from "../../common/record.js";
 import { defaultLogName } from "../../machine/log-table.js";
+import { hasRemovalSettings } from "../../storage/backup-file.js";
 import type { BackupReader, SavedLog } from "../../storage/backup-file.js";
+import { formatOf } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
@@ -86,6 +90,7 @@ export async function writeLog(
     let { position } = named;
     let { timestampMs: newestMs } = start;
     let unsynced = 0;
+    let isNewer = hasRemovalSettings(saved);
     for await (const { header, frame } of backup.frames()) {
       beforeWrite();
       const { count, timestampMs, bodyCrc: recordsCrc } = header;
@@ -95,6 +100,7 @@ export async function writeLog(
       assert(offset === header.key, "a restored record keeps its offset");
       logs.appended(log);
       position += count;
+      isNewer ||= isHole(append);
       newestMs = Math.max(newestMs, timestampMs);
       unsynced += frame.length;
       if (unsynced < syncBytes) continue;
@@ -102,12 +108,9 @@ export async function writeLog(
       unsynced = 0;
     }
     await failing.unless(logs.sync());
-    const state = logs.stateOf(log);
-    return withLog(
-      { ...start, timestampMs: newestMs, named: { ...named, position } },
-      saved,
-      state,
-    );
+    const format = isNewer && { format: Math.max(formatOf(start), formatWithHoles) };
+    const end = { ...start, ...format, timestampMs: newestMs, named: { ...named, position } };
+    return withLog(end, saved, logs.stateOf(log));
   } finally {
     await logs.close();
   }
@@ -132,11 +135,14 @@ function withLog(checkpoint: Checkpoint, saved: SavedLog, state: LogState): Chec
     return { ...checkpoint, named: { ...named, nextLog: named.nextLog + 1, logs } };
   }
   // A stored 0 would override the options of the new nodes.
-  const { retentionBytes, retentionMs, keys } = saved;
+  const { retentionBytes, retentionMs, keys, compact, compactAfterMs, tombstoneMs } = saved;
   const defaultRetention = {
     ...(retentionBytes > 0 && { retentionBytes }),
     ...(retentionMs > 0 && { retentionMs }),
     ...(keys === true && { keys }),
+    ...(compact === true && { compact }),
+    ...(compactAfterMs !== undefined && { compactAfterMs }),
+    ...(tombstoneMs !== undefined && { tombstoneMs }),
   };
   return { ...checkpoint, ...state, named: { ...named, defaultRetention } };
 }

@@ -25,7 +25,11 @@ import { checkpointIn } from "../../service/logs/cluster-backups.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
 import type { BackupReader, BackupSummary, SavedLog } from "../../storage/backup-file.js";
 import { allSegments, emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
-import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
+import type {
+  Checkpoint,
+  CheckpointStore,
+  DefaultRetention,
+} from "../../storage/checkpoint/checkpoint.js";
 import { logDirectory } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { noFormation, readIdentity, writeIdentity } from "../../storage/identity.js";
@@ -54,7 +58,7 @@ export interface RestoreParts {
   readonly backupBytes?: number | undefined;
   /** For a backup of one log: the log that gets the records. Default: the one that was saved. */
   readonly logName?: string | undefined;
-  /** False: the restored logs keep everything, whatever their retention was. */
+  /** False: the restored logs keep everything, whatever their retention and compaction were. */
   readonly keepsRetention?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -107,19 +111,24 @@ export async function restore(parts: RestoreParts): Promise<Restored> {
 
 const keepAll = { retentionBytes: 0, retentionMs: 0 };
 
+/** The settings of a log that neither deletes nor compacts its records. */
+function keepingAll<Settings extends DefaultRetention>({ compact: _, ...settings }: Settings) {
+  return { ...settings, ...keepAll };
+}
+
 /** The log to restore, or undefined for a whole cluster. @throws UsageError */
 function wantedLog({ backup, logName, keepsRetention }: RestoreParts): SavedLog | undefined {
   if (backup.contents.kind === "cluster") {
     if (logName === undefined) return undefined;
     throw new UsageError("This is a backup of a whole cluster; restore it without --log.");
   }
-  const saved = backup.contents.log ?? { name: defaultLogName, ...keepAll };
+  const saved: SavedLog = backup.contents.log ?? { name: defaultLogName, ...keepAll };
   const name = logName ?? saved.name;
   if (topicOf(name) !== name) {
     throw new UsageError(`${name} is a partition of a topic; choose a name without ~ with --log.`);
   }
   checkName(name);
-  return { ...saved, name, ...(keepsRetention === false && keepAll) };
+  return { ...(keepsRetention === false ? keepingAll(saved) : saved), name };
 }
 
 /** @returns True if the directory is empty. @throws UsageError if it isn't, but must be. */
@@ -188,8 +197,8 @@ function founded(parts: RestoreParts, ids: RestoredIds, saved: Checkpoint): Chec
 function withoutRetention(checkpoint: Checkpoint): Checkpoint {
   const { named } = checkpoint;
   if (named === undefined) return checkpoint;
-  const defaultRetention = { ...named.defaultRetention, ...keepAll };
-  const logs = named.logs.map(({ row, state }) => ({ row: { ...row, ...keepAll }, state }));
+  const defaultRetention = keepingAll(named.defaultRetention);
+  const logs = named.logs.map(({ row, state }) => ({ row: keepingAll(row), state }));
   return { ...checkpoint, named: { ...named, defaultRetention, logs } };
 }
 

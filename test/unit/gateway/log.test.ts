@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 
 import { ProglogError } from "../../../src/common/errors.js";
+import { holeOf } from "../../../src/common/holes.js";
 import { encodeRecords, recordBytes } from "../../../src/common/record.js";
 import type { RecordBatch } from "../../../src/common/record.js";
 import { systemBudget, systemClock, systemRandom } from "../../../src/common/system.js";
@@ -346,6 +347,27 @@ test("a page has the records that were read before the next ones were trimmed", 
   const { log } = await begin(world);
   const page = await log.list({ from: { kind: "earliest" }, limit: 9, bytesMax: 100 });
   expect(page).toMatchObject({ records: [{ offset: 0 }], next: 1 });
+});
+
+test("holes and purgeCount pass through, and a page leaves the holes out", async () => {
+  const world = new GatewayWorld(1);
+  const to = world.to.bind(world);
+  const stored = [holeOf(0, 9, 0), { offset: 9, count: 1, timestampMs: 0, ...append }];
+  const consumeBatches = ({ purgeCount }: { readonly purgeCount?: number | undefined }) => {
+    const left = stored.values();
+    const next = async (): Promise<IteratorResult<RecordBatch, void>> => {
+      if (purgeCount === 2) return left.next();
+      throw new ProglogError("tombstones-purged", "Too late.");
+    };
+    return new PulledBatches(next, () => undefined);
+  };
+  world.to = (address) => ({ ...to(address), consumeBatches });
+  const { log } = await begin(world);
+  const request = { from: { kind: "earliest" }, limit: 9, bytesMax: 100, purgeCount: 2 } as const;
+  expect(await log.list(request)).toMatchObject({ records: [{ offset: 9 }], next: 10 });
+  expect(await offsetsIn(log.stream({ ...request, follow: false }))).toEqual([0, 9]);
+  const refusal = await failureOf(log.list({ ...request, purgeCount: 1 }));
+  expect(refusal.code).toBe("tombstones-purged");
 });
 
 test("a page from beyond the end doesn't change where the log ends, and later readers still wait", async () => {

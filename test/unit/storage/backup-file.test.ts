@@ -6,6 +6,7 @@ import { crc32 } from "node:zlib";
 
 import { describe, expect, test } from "vitest";
 
+import { holeOf, stubAt } from "../../../src/common/holes.js";
 import { encodeRecords } from "../../../src/common/record.js";
 import type { RecordBatch, RecordContent } from "../../../src/common/record.js";
 import {
@@ -99,6 +100,24 @@ describe("a backup file", () => {
     const { bytes, summary } = await write();
     expect(summary).toEqual({ ...origin, endOffset: 11, count: 4, bytes: bytes.length });
     expect(await read(bytes)).toEqual({ summary, batches });
+  });
+
+  test("keeps holes, turns a stub into one, and never lets their time run backwards", async () => {
+    const far = 4_000_000_000;
+    const [before, record] = [holeOf(7, far - 7, 5), batch(far, 9, [{ value: Buffer.of(1) }])];
+    const { bytes, summary } = await write([before, record, stubAt(far + 1, before)]);
+    expect(summary).toMatchObject({ endOffset: far + 2, count: 1 });
+    const found = [before, record, holeOf(far + 1, 1, 9)];
+    expect(await read(bytes)).toEqual({ summary, batches: found });
+  });
+
+  test.each([
+    [{}, 3],
+    [{ compact: true }, 4],
+    [{ tombstoneMs: 0 }, 4],
+  ])("of a log with the settings %j needs disk format %i", (settings, format) => {
+    const log = { name: "orders", retentionBytes: 0, retentionMs: 0, ...settings };
+    expect(encodeBackupDescription({ kind: "log", log }).readUInt16BE(2)).toBe(format);
   });
 
   test("keeps the name and the settings of its log", async () => {

@@ -9,6 +9,7 @@
  */
 import { parseInteger } from "../../../agent/options/option-kinds.js";
 import { UsageError } from "../../../agent/options/usage-error.js";
+import { hasCode } from "../../../client/core/errors.js";
 import { pauseBeforeTry } from "../../../client/core/try-pause.js";
 import { secretsFrom } from "../../../client/grpc/secrets.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
@@ -27,9 +28,10 @@ import { removeAbandonedDrafts } from "./backup-drafts.js";
 import { fileOf, keepBackup, pipeName, placeOf, telling } from "./backup-place.js";
 import { BackupProgress, roundBytes } from "./backup-progress.js";
 import { SourceError, copyCluster } from "./cluster-source.js";
+import { copyLog } from "./log-copy.js";
 import { LogSource } from "./log-source.js";
 
-/** How often the copy of a log starts, if retention deletes the records that it's about to read. */
+/** How often the copy of a log starts, if records are deleted that it is about to read. */
 const startsMax = 5;
 /** The pause before the nodes are asked again, after all have failed. */
 const roundPauseMs = 250;
@@ -222,20 +224,20 @@ async function saveLog(copying: Copying): Promise<Saved> {
   for (let starts = 1; ; starts += 1) {
     const { startOffset, endOffset } = rangeOf(await source.bounds(), options.from);
     const origin = { clusterId, startOffset, takenMs: clock.wallNow() };
-    const contents = { kind: "log", log: await source.describe() } as const;
+    const described = await source.describe();
     if (starts === 1 && options.logName === undefined) await warnOfOthers(copying);
     else if (starts === 1) await warnOfPartitions(copying);
     try {
       return await target.keep(async (sink) => {
-        const writer = new BackupWriter(sink, random, origin, contents);
-        for await (const batch of source.batches(startOffset, endOffset)) {
-          await writer.add(batch);
-          progress.at("Copying the log", writer.endOffset - startOffset, endOffset - startOffset);
-        }
+        const writer = new BackupWriter(sink, random, origin, { kind: "log", log: described.log });
+        const onProgress = (end: number): void =>
+          progress.at("Copying the log", writer.endOffset - startOffset, end - startOffset);
+        await copyLog({ source, described, endOffset, clock, onProgress }, writer);
         return writer.finish();
       });
     } catch (error) {
-      if (!isTrimmedError(error) || starts === startsMax || !target.canStartAgain()) throw error;
+      const isOvertaken = isTrimmedError(error) || hasCode(error, "tombstones-purged");
+      if (!isOvertaken || starts === startsMax || !target.canStartAgain()) throw error;
     }
   }
 }
@@ -289,7 +291,7 @@ function textOf(file: string, saved: Saved): string {
 }
 
 function recordsText({ count, startOffset, endOffset }: BackupSummary): string {
-  if (count === 0) return "no records, because the log is empty";
+  if (endOffset === startOffset) return "no records, because the log is empty";
   return `${String(count)} records, offsets ${String(startOffset)} to ${String(endOffset - 1)}`;
 }
 

@@ -15,6 +15,7 @@ import { resolveClientOptions } from "../../../client/grpc/options.js";
 import type { SecretOptions } from "../../../client/grpc/secrets.js";
 import type { Deadline, Servers } from "../../../client/grpc/servers.js";
 import { GrpcTransport } from "../../../client/grpc/transport.js";
+import { topicOf } from "../../../common/api/log-description.js";
 import type { Clock } from "../../../common/clock.js";
 import { ProglogError } from "../../../common/errors.js";
 import type { Random } from "../../../common/random.js";
@@ -36,6 +37,12 @@ export interface LogSourceParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly signal: AbortSignal;
+}
+
+/** A log's name and settings, and how often tombstones have been removed from it. */
+export interface DescribedLog {
+  readonly log: SavedLog;
+  readonly purgeCount: number;
 }
 
 /** How long a node may take to say which cluster it belongs to. */
@@ -118,14 +125,7 @@ export class LogSource {
    */
   async bounds(): Promise<{ readonly startOffset: number; readonly endOffset: number }> {
     await this.#log.find(this.#limits());
-    const endOffset = await this.#reads
-      .end("linearizable", this.#limits())
-      .catch((error: unknown) => {
-        this.#signal.throwIfAborted();
-        // A node has already answered in `clusterId()`, so `unavailable` would name the wrong
-        // reason.
-        throw unconfirmed(error, "linearizable");
-      });
+    const endOffset = await this.end();
     if (endOffset === 0) return { startOffset: 0, endOffset };
     try {
       await this.#reads.read(0, "linearizable", this.#limits());
@@ -138,14 +138,39 @@ export class LogSource {
     }
   }
 
-  /** Returns the log's name and settings. Call this after `bounds`. @throws ProglogError */
-  async describe(): Promise<SavedLog> {
+  /** Returns the end of the log, as the leader confirms it. @throws ProglogError */
+  async end(): Promise<number> {
+    return this.#reads.end("linearizable", this.#limits()).catch((error: unknown) => {
+      this.#signal.throwIfAborted();
+      // A node has already answered in `clusterId()`, so `unavailable` would name the wrong reason.
+      throw unconfirmed(error, "linearizable");
+    });
+  }
+
+  /** Call this after `bounds`. @throws ProglogError */
+  async describe(): Promise<DescribedLog> {
     const name = this.#logName;
     const found = await this.#askCurrent(async (node, one) =>
       node.call("findLog", { log: name }, one),
     );
-    const { retentionBytes = 0, retentionMs = 0, keys } = found ?? {};
-    return { name, retentionBytes, retentionMs, ...(keys === true && { keys }) };
+    const { retentionBytes = 0, retentionMs = 0, keys, purgeCount = 0 } = found ?? {};
+    const { compact, compactAfterMs, tombstoneMs } = found ?? {};
+    const log = {
+      ...{ name, retentionBytes, retentionMs },
+      ...(keys === true && { keys }),
+      ...(compact === true && { compact, ...(await this.#config()) }),
+      ...(compactAfterMs !== undefined && { compactAfterMs }),
+      ...(tombstoneMs !== undefined && { tombstoneMs }),
+    };
+    return { log, purgeCount };
+  }
+
+  /** Kafka's settings say what a tombstone is. Without them, compaction would drop empty values. */
+  async #config(): Promise<Pick<SavedLog, "config">> {
+    const request = { log: topicOf(this.#logName) };
+    const topic = await this.#askCurrent(async (node, one) => node.call("findTopic", request, one));
+    const { config = {} } = topic ?? {};
+    return Object.keys(config).length === 0 ? {} : { config };
   }
 
   /** Returns one page of the other logs' names. @throws ProglogError */
@@ -176,16 +201,20 @@ export class LogSource {
   }
 
   /**
-   * Yields the records from `from` to just before `to`. All of them must exist.
+   * Yields the records and holes from `from` to just before `to`. The log must reach that far.
    *
    * @throws ProglogError for an error that other nodes would return too, or if nothing has arrived
    *   for a minute. If the signal is aborted, throws its reason.
    */
-  async *batches(from: number, to: number): AsyncGenerator<RecordBatch, void, undefined> {
+  async *batches(
+    from: number,
+    to: number,
+    purgeCount: number,
+  ): AsyncGenerator<RecordBatch, void, undefined> {
     const limit = new WaitLimit(this.#clock, patienceMs);
     const signal = AbortSignal.any([this.#signal, limit.signal]);
     const range = { from, to, signal, limit, follow: false, consistency: "linearizable" } as const;
-    yield* new RangeReader(this.#reads, { ...range, deadlineMs: Infinity }).batches();
+    yield* new RangeReader(this.#reads, { ...range, purgeCount, deadlineMs: Infinity }).batches();
   }
 
   async close(): Promise<void> {

@@ -12,6 +12,7 @@ import type { RestoreParts, Restored } from "../../../../src/agent/offline/resto
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
 import { sleep } from "../../../../src/common/clock.js";
+import { holeOf } from "../../../../src/common/holes.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
@@ -352,6 +353,40 @@ describe("a backup of one log", () => {
       { name: "shop", ...settings, endOffset: 11 },
       { name: "whole", retentionBytes: 0, keys: true, endOffset: 11 },
     ]);
+  });
+
+  test.each(["default", "state"])("brings back the holes of the log %s", async (logName) => {
+    const far = 3_000_000_000;
+    const [one, other] = [batchAt(far, 2, 1000), batchAt(2 * far + 2, 1, 2000)];
+    const given = [holeOf(0, far, 5), one, holeOf(far + 2, far, 1000), other];
+    const disk = quickDisk();
+    const backup = await backupOf([...given, holeOf(2 * far + 3, 2, 2000)]);
+    expect((await restored(disk, { backup, logName })).checkpoint.format).toBe(4);
+    const started = await startOn(disk);
+    const { logs } = started.life.core;
+    const log = logs.records((await settled(started, logs.find(logName))).id);
+    const request = { from: { kind: "earliest" }, limit: 9, bytesMax: mebibyte } as const;
+    const { records, next } = await settled(started, log.list(request));
+    expect(records.slice(0, 3)).toEqual([one, other].flatMap((batch) => [...decodeBatch(batch)]));
+    expect([records.length, next]).toEqual([4, 2 * far + 5]);
+    const appended = log.produce({ records: other.records });
+    expect(await settled(started, appended)).toMatchObject({ offset: 2 * far + 5 });
+  });
+
+  test("brings back compaction, unless all records are to be kept", async () => {
+    const times = { compactAfterMs: 5, tombstoneMs: 6 };
+    const log = { name: "default", ...settings, ...times, compact: true };
+    const [disk, backup] = [quickDisk(), await backupOf(batches, 0, log)];
+    await restored(disk, { backup });
+    await restored(disk, { backup, logName: "state" });
+    await restored(disk, { backup, logName: "whole", keepsRetention: false });
+    const logs = (await logsOf(await startOn(disk))) as { compact?: true }[];
+    expect(logs).toMatchObject([times, times, times]);
+    expect(logs.map(({ compact }) => compact)).toEqual([true, true, undefined]);
+  });
+
+  test("without holes or compaction makes a directory that release 0.3.0 reads", async () => {
+    expect((await restored(quickDisk())).checkpoint.format).toBeUndefined();
   });
 
   test("keeps the end of a named log whose records have all expired", async () => {
