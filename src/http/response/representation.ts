@@ -129,8 +129,9 @@ function otherFields(record: LogRecord, headers: string, listed: string[] | unde
   if (record.key !== undefined) text += `,"key":${JSON.stringify(record.key)}`;
   if (record.keyBytes !== undefined) text += `,"keyBytes":"${base64Of(record.keyBytes)}"`;
   if (record.producedAtMs !== undefined) text += `,"producedAtMs":${String(record.producedAtMs)}`;
-  if (record.isNull === true) text += ',"isNull":true';
+  // A stub isn't shown as null, which a typed loop of release 0.3.0 would hand to its program.
   if (isStub(record)) text += ',"isRemoved":true';
+  else if (record.isNull === true) text += ',"isNull":true';
   if (listed !== undefined) text += `,"headerList":[${listed.join(",")}]`;
   // Empty headers are left out, so that nodes and gateways give the same answer. A gateway reads
   // over gRPC, which can't tell empty headers from missing ones.
@@ -165,8 +166,8 @@ export function recordHeaders(record: LogRecord): Record<string, string> {
     const pairs = names.map((name) => [name, record.headers?.[name] ?? ""].map(encodeURIComponent));
     headers = pairs.map((pair) => pair.join("=")).join("&");
   }
-  if (record.isNull === true) shown["X-Proglog-Null"] = "true";
   if (isStub(record)) shown["X-Proglog-Removed"] = "true";
+  else if (record.isNull === true) shown["X-Proglog-Null"] = "true";
   if (record.producedAtMs !== undefined)
     shown["X-Proglog-Produced-At-Ms"] = String(record.producedAtMs);
   const long = Object.entries({

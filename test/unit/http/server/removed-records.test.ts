@@ -23,6 +23,7 @@ test("a page leaves removed records out, except for the log's last offset", asyn
   const page = await jsonOf(await call(gateway, "/Data"));
   expect(page).toMatchObject({ messages: left, next: far + 7 });
   expect(JSON.stringify(page).match(/isRemoved/g)).toHaveLength(1);
+  expect(JSON.stringify(page)).not.toContain("isNull");
 });
 
 test("a search that ends inside a hole is done", async () => {
