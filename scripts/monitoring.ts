@@ -181,6 +181,32 @@ const rows: Readonly<Record<string, readonly Panel[]>> = {
       lines: { overdue: `max(proglog_schedule_overdue_seconds{${cluster}})` },
     },
   ],
+  "Compaction and erasure": [
+    {
+      title: "Not compacted yet",
+      unit: "bytes",
+      lines: { records: `max(proglog_compaction_pending_bytes{${cluster}})` },
+    },
+    {
+      title: "Freed per second",
+      unit: "Bps",
+      lines: { "{{instance}}": rate("proglog_rewrite_freed_bytes_total") },
+    },
+    {
+      title: "Erasures that aren't done",
+      unit: "short",
+      lines: { "{{state}}": `max by (state) (proglog_erasures{${cluster}})` },
+    },
+    {
+      title: "Time that work has been due",
+      description: "Above an hour, compaction falls behind, or an erasure is stuck.",
+      unit: "s",
+      lines: {
+        compaction: `max(proglog_compaction_due_seconds{${cluster}})`,
+        erasure: `max(proglog_erasure_stuck_seconds{${cluster}})`,
+      },
+    },
+  ],
   Members: [
     {
       title: "Behind the leader",

@@ -408,6 +408,7 @@ export class NodeCore {
             schedules: this.schedules,
             expiredBelow,
           }),
+        cleaning: () => this.cleaning.facts(),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });

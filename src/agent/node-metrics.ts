@@ -8,7 +8,7 @@ import type { Clock } from "../common/clock.js";
 import type { Steps } from "../common/work-budget.js";
 import { boundedText, emptyReading, seriesPerQueue } from "../observability/bounded-gauges.js";
 import type { CursorReading, LogReading } from "../observability/bounded-gauges.js";
-import type { FollowerReading, NodeReading } from "../observability/metrics.js";
+import type { CleaningReading, FollowerReading, NodeReading } from "../observability/metrics.js";
 import { unreadAt } from "../service/cursors/unread.js";
 import { waitFor } from "../service/waiting.js";
 import type { TlsFiles } from "../wire/tls/tls-files.js";
@@ -57,10 +57,23 @@ export function readingOf(
     followers: followersOf(core),
     scheduleCount: replica.schedules.size,
     scheduleOverdueMs: core.schedules.latest?.lateMs ?? 0,
+    ...cleaningReadingOf(core),
     httpStreamCount: servers?.http.streams ?? 0,
     grpcStreamCount: servers?.grpc.streams ?? 0,
     kafka: servers?.kafka,
     certificateExpiresMs: tls?.validity.toMs,
+  };
+}
+
+/** The figures of all logs together, because there can be too many logs for a series each. */
+function cleaningReadingOf({ cleaning }: NodeCore): CleaningReading {
+  const { compacted, erasing } = cleaning.facts();
+  return {
+    uncompactedBytes: compacted.reduce((sum, { newBytes }) => sum + newBytes, 0),
+    compactionDueMs: compacted.reduce((most, { dueMs }) => Math.max(most, dueMs), 0),
+    pendingErasureCount: erasing.reduce((sum, { pending }) => sum + pending, 0),
+    valuesRemovedCount: erasing.reduce((sum, { valuesRemoved }) => sum + valuesRemoved, 0),
+    erasureStuckMs: erasing.reduce((most, { stuckMs }) => Math.max(most, stuckMs), 0),
   };
 }
 

@@ -5,6 +5,7 @@
  * Invariant: together, they never have more than `--metrics-series-max` series. A subject, such as
  * a queue, is shown with all of its series or with none.
  */
+import { lostCountOf } from "../common/api/attention.js";
 import type { QueueStatus } from "../common/api/queues.js";
 import { jobStates } from "../common/api/queues.js";
 import type { Steps } from "../common/work-budget.js";
@@ -127,7 +128,7 @@ function seriesOf(subject: Subject): Series[] {
     ...jobStates.map((state): Series => [
       "proglog_queue_jobs",
       { log, queue, state },
-      subject[state],
+      state === "skipped" ? lostCountOf(subject) : subject[state],
     ]),
     ["proglog_queue_oldest_seconds", { log, queue }, subject.oldestMs / 1000],
   ];

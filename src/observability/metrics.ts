@@ -15,7 +15,7 @@ import { Histogram } from "./histogram.js";
 import type { Buckets } from "./histogram.js";
 
 /** The current state of the node. */
-export interface NodeReading {
+export interface NodeReading extends CleaningReading {
   readonly term: number;
   readonly isLeader: boolean;
   readonly hasLeader: boolean;
@@ -56,6 +56,16 @@ export interface NodeReading {
   readonly kafka?: KafkaReading | undefined;
   /** Undefined without TLS. */
   readonly certificateExpiresMs: number | undefined;
+}
+
+/** Compaction and erasure in all logs. The times are 0 except on a leader. */
+export interface CleaningReading {
+  readonly uncompactedBytes: number;
+  readonly compactionDueMs: number;
+  readonly pendingErasureCount: number;
+  /** The number of erasures in the state `values-removed`. */
+  readonly valuesRemovedCount: number;
+  readonly erasureStuckMs: number;
 }
 
 export interface KafkaReading {
@@ -202,6 +212,26 @@ export const gaugeTable: GaugeTable<NodeReading> = {
     help: "Size of the sealed segments that wait for --compress.",
     read: (node) => node.uncompressedBytes,
   },
+  proglog_compaction_pending_bytes: {
+    help: "Size of the records that compaction has not looked at yet.",
+    read: (node) => node.uncompactedBytes,
+  },
+  proglog_compaction_due_seconds: {
+    help: "Longest time for which a log has been due for compaction, on the leader.",
+    read: (node) => node.compactionDueMs / 1000,
+  },
+  proglog_erasures: {
+    help: "Erasures that are not done, by state.",
+    label: "state",
+    readEach: (node) => [
+      ["pending", node.pendingErasureCount],
+      ["values-removed", node.valuesRemovedCount],
+    ],
+  },
+  proglog_erasure_stuck_seconds: {
+    help: "Longest time for which a step of an erasure has been due, on the leader.",
+    read: (node) => node.erasureStuckMs / 1000,
+  },
   proglog_key_index_lag_records: {
     help: "Records that are missing from the indexes by key that are being built.",
     read: (node) => node.unindexedCount,
@@ -227,6 +257,8 @@ export const eventMetrics = {
   proglog_damage_total: "Reads that found damaged data.",
   proglog_segments_damaged_total: "Segments found damaged, by a read or by the scrub.",
   proglog_segments_repaired_total: "Damaged segments repaired from other members.",
+  proglog_rewrites_total: "Rewrites of segments on this node, by compaction or erasure.",
+  proglog_rewrite_freed_bytes_total: "Bytes by which rewrites have made segments smaller.",
   proglog_scrub_mismatches_total: "Undamaged segments that differ between members.",
   proglog_snapshot_sent_bytes_total: "Bytes of segments sent to other members in snapshots.",
   proglog_snapshot_received_bytes_total: "Bytes of segments received in snapshots.",
@@ -284,6 +316,8 @@ export class Metrics {
   readonly #damage: Counter;
   readonly #segmentsDamaged: Counter;
   readonly #segmentsRepaired: Counter;
+  readonly #rewrites: Counter;
+  readonly #freedBytes: Counter;
   readonly #scrubMismatches: Counter;
   readonly #snapshotSent: Counter;
   readonly #snapshotReceived: Counter;
@@ -331,6 +365,8 @@ export class Metrics {
     this.#damage = counter("proglog_damage_total");
     this.#segmentsDamaged = counter("proglog_segments_damaged_total");
     this.#segmentsRepaired = counter("proglog_segments_repaired_total");
+    this.#rewrites = counter("proglog_rewrites_total");
+    this.#freedBytes = counter("proglog_rewrite_freed_bytes_total");
     this.#scrubMismatches = counter("proglog_scrub_mismatches_total");
     this.#snapshotSent = counter("proglog_snapshot_sent_bytes_total");
     this.#snapshotReceived = counter("proglog_snapshot_received_bytes_total");
@@ -393,6 +429,12 @@ export class Metrics {
 
   segmentRepaired(): void {
     this.#segmentsRepaired.inc();
+  }
+
+  /** Removing a few tiny records can make a segment larger, and a counter must never fall. */
+  segmentsRewritten(freedBytes: number): void {
+    this.#rewrites.inc();
+    this.#freedBytes.inc(Math.max(0, freedBytes));
   }
 
   segmentsDiffer(): void {

@@ -154,12 +154,17 @@ function refuseStrayToken(args: readonly string[]): void {
  * @throws UsageError
  */
 function refuseIgnoredWords(args: readonly string[], split: SplitArguments): void {
-  for (const word of args.includes("--") ? args.slice(0, args.indexOf("--")) : args) {
+  const words = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  for (const word of words) {
     const [, flag = "", value] = /^--([^=]+)=(.*)$/s.exec(word) ?? [];
     if (typeof split[flag] !== "boolean" || value === "true" || value === "false") continue;
     throw new UsageError(`--${flag} takes no value, or true or false.`);
   }
   const [command, ...ignored] = split["_"] as readonly string[];
+  // Of `erase a --key b`, only one key would be left.
+  if (command === "erase" && words.some((word) => /^--key(?:=|$)/.test(word))) {
+    throw new UsageError("erase takes one key, without --key.");
+  }
   if (command !== "produce" && ignored.length > 0) {
     throw new UsageError(`${command} takes nothing after --.`);
   }

@@ -48,6 +48,7 @@ export function statusLines(queue: QueueStatus): string[] {
     ["queue", `${queue.name} of the log ${queue.log}${queue.paused ? ", paused" : ""}`],
     ["paused", queue.paused ? "yes" : "no"],
     ["jobs", jobStates.map((state) => `${queue[state]} ${state}`).join(", ")],
+    ...(queue.erased === undefined ? [] : [["erased", `${queue.erased} of the skipped jobs`]]),
     ...(queue.counting ? [["counts", "not final; some delayed jobs still count as waiting"]] : []),
     ["oldest", ageOf(queue)],
     ["attempts", String(queue.attempts)],

@@ -15,9 +15,17 @@ const oldestWarnedMs = 60_000;
 export interface WatchedQueue
   extends
     Pick<QueueStatus, "log" | "name" | "paused" | "activeMax" | "startsMax" | "workers">,
-    Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "oldestMs"> {
+    Pick<QueueStatus, "waiting" | "active" | "dead" | "skipped" | "erased" | "oldestMs"> {
   /** True if `startsMax` would allow more starts now. Only the leader knows that. */
   readonly hasStartsLeft?: boolean;
+}
+
+/** The number of jobs that retention has deleted. Erased jobs were skipped on purpose. */
+export function lostCountOf(queue: {
+  readonly skipped: number;
+  readonly erased?: number | undefined;
+}): number {
+  return queue.skipped - (queue.erased ?? 0);
 }
 
 /** True if one of the queue's limits keeps its jobs from starting, as far as the caller knows. */
@@ -35,7 +43,7 @@ export function queuesByConcern<Queue extends WatchedQueue>(
   const late = running.filter((queue) => !isUnserved(queue) && queue.oldestMs >= oldestWarnedMs);
   return {
     dead: queues.filter(({ dead }) => dead > 0),
-    skipped: queues.filter(({ skipped }) => skipped > 0),
+    skipped: queues.filter((queue) => lostCountOf(queue) > 0),
     paused: queues.filter(({ paused }) => paused),
     unserved: running.filter(isUnserved),
     limited: late.filter(isLimited),

@@ -12,10 +12,15 @@ export const removalSettingSchemas = {
   tombstoneMs: { ...integer, description: "How long a tombstone outlives its key's records" },
 } as const;
 
-/** The optional fields in the description of a log or a topic. */
-export const removalFields = {
+/** The same in the description of a log or a topic, where they are optional. */
+export const describedSettings = {
   ...removalSettingSchemas,
   compact: { const: true, description: removalSettingSchemas.compact.description },
+} as const;
+
+/** The optional fields in the description of a log. */
+export const removalFields = {
+  ...describedSettings,
   compactedOffset: { ...integer, description: "Compaction has looked at the records below this" },
   purgedOffset: { ...integer, description: "The offset after the last removed tombstone" },
   purgeCount: { ...integer, description: "Rises whenever tombstones are removed" },

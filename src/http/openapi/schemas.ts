@@ -347,7 +347,10 @@ export const schemas = {
       oldestMs: { ...integer, description: "The time since the oldest waiting job became due" },
       workers: { type: "array", items: objectOf({ name: text, active: integer }) },
     },
-    { counting: { const: true, description: "Some delayed jobs still count as waiting" } },
+    {
+      erased: { ...integer, description: "How many of the skipped jobs were erased, if any" },
+      counting: { const: true, description: "Some delayed jobs still count as waiting" },
+    },
   ),
   Job: { allOf: [schema("Record"), objectOf({ attempt: integer, lease: text })] },
   DeadJob: { allOf: [schema("Record"), objectOf({ ...failures, diedAt: timestamp })] },

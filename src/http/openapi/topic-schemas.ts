@@ -4,7 +4,7 @@
  */
 import { groupStates } from "../../common/api/topics.js";
 import { integer, objectOf, schema, text } from "./description.js";
-import { removalFields } from "./removal-schemas.js";
+import { describedSettings } from "./removal-schemas.js";
 
 const integerOrNull = { ...integer, type: ["integer", "null"] } as const;
 const textOrNull = { type: ["string", "null"] } as const;
@@ -19,7 +19,7 @@ export const topicSchemas = {
     {
       name: text,
       id: { ...integer, description: "The id of its first log" },
-      records: { ...integer, description: "Number of records in all partitions" },
+      records: { ...integer, description: "Records in all partitions, with removed ones" },
       bytes: { ...integer, description: "Bytes of all partitions, before compression" },
       retentionBytes: { ...integer, description: "For each partition; 0 keeps everything" },
       retentionMs: { ...integer, description: "0 keeps everything" },
@@ -31,7 +31,7 @@ export const topicSchemas = {
         }),
       ),
     },
-    { keys: { const: true, description: "Its records can be read by key" }, ...removalFields },
+    { keys: { const: true, description: "Its records can be read by key" }, ...describedSettings },
   ),
   GroupSummary: objectOf(
     {

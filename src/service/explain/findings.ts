@@ -8,8 +8,10 @@
 import { quorumCount } from "../../raft/index.js";
 import type { RaftStatus } from "../../raft/index.js";
 import type { ClusterStatus, MemberStatus } from "../api.js";
+import type { CleaningFacts } from "../cleaning/cleaning.js";
 import { explainAddresses } from "./addresses.js";
 import type { MemberAddress } from "./addresses.js";
+import { explainCleaning } from "./cleaning-findings.js";
 import { explainLoad } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
@@ -53,6 +55,8 @@ export interface ExplainFacts {
   readonly load: LoadFacts;
   /** Only the leader knows them. */
   readonly readers?: ReaderFacts | undefined;
+  /** Only given on the leader. */
+  readonly cleaning?: CleaningFacts | undefined;
   /** The entries that this node must apply before it's ready. */
   readonly catchUpCount?: number;
   /** Only meaningful on the leader. */
@@ -85,6 +89,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     ...explainIndexes(facts),
     ...(facts.raft.role === "leader" ? explainLoad(facts.load, node) : []),
     ...(facts.readers === undefined ? [] : explainReaders(facts.readers)),
+    ...(facts.cleaning === undefined ? [] : explainCleaning(facts.cleaning)),
   ];
   const findings = bySeverity(found);
   return {

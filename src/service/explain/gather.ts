@@ -13,6 +13,7 @@ import { sleep } from "../../common/clock.js";
 import type { Clock } from "../../common/clock.js";
 import type { Replica } from "../../replica/replica.js";
 import type { ClusterStatus } from "../api.js";
+import type { CleaningFacts } from "../cleaning/cleaning.js";
 import type { CatchUp } from "../cluster/catch-up.js";
 import type { VoteNotes } from "../cluster/vote-notes.js";
 import type { PeerCalls } from "../peer-calls.js";
@@ -38,6 +39,7 @@ export interface ExplainingParts {
   /** The share of the recent time in which the event loop was busy. */
   readonly busyShare: () => number;
   readonly readers?: () => Promise<ReaderFacts | undefined>;
+  readonly cleaning?: () => CleaningFacts;
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
   readonly certificate?: (() => ExpiringCertificate | undefined) | undefined;
@@ -108,6 +110,7 @@ export class Explaining {
       certificate: this.#parts.certificate?.(),
       load: { busyShare: this.#parts.busyShare(), keys: replica.keyMemory },
       readers,
+      cleaning: replica.isLeader ? this.#parts.cleaning?.() : undefined,
       unindexed: replica.keys
         .building()
         .map(({ log, lag }) => ({ lag, log: replica.logTable.nameOf(log) ?? "" })),

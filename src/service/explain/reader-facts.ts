@@ -4,6 +4,7 @@
  *
  * Invariant: this takes at most `readMsMax`, because other members wait only two seconds for it.
  */
+import { lostCountOf } from "../../common/api/attention.js";
 import type { WatchedQueue } from "../../common/api/attention.js";
 import type { CursorDescription } from "../../common/api/log-description.js";
 import type { QueueStatus } from "../../common/api/queues.js";
@@ -120,7 +121,9 @@ function watchedQueues(
   readings: readonly QueueStatus[],
 ): ReaderFacts["queues"] {
   const byId = new Map(readings.map((reading) => [reading.id, reading]));
-  return replica.queues.all().map(({ queue, log, name, settings, skipped, jobs, reserved }) => {
+  return replica.queues.all().map((row) => {
+    const { queue, log, name, settings, jobs, reserved } = row;
+    const skipped = lostCountOf(row);
     const { paused, activeMax = 0, startsMax = 0 } = settings;
     const { waiting = 0, active = 0, oldestMs = 0, workers = [] } = byId.get(queue) ?? {};
     const expired = expiredBelow(log);

@@ -160,7 +160,7 @@ function readerNames(readers: readonly Reader[]): string {
 }
 
 /** One warning about these subjects, if there are any. */
-function warning<Subject>(
+export function warning<Subject>(
   code: FindingCode,
   [first]: readonly Subject[],
   say: (first: Subject) => readonly [detail: string, action: string],
@@ -170,7 +170,8 @@ function warning<Subject>(
   return [{ code, severity: "warning", member: null, detail, action }];
 }
 
-function worstFirst<Subject extends Readonly<Record<Key, number>>, Key extends string>(
+/** Sorts by a number, the largest first. */
+export function worstFirst<Subject extends Readonly<Record<Key, number>>, Key extends string>(
   subjects: readonly Subject[],
   key: Key,
 ): Subject[] {
@@ -200,7 +201,8 @@ function namesOf(subjects: readonly Named[], noun = "queue"): string {
   );
 }
 
-function listed(subjects: readonly string[], noun: string): string {
+/** `the log a`, `the logs a, b, c, d, e and 2 more`. */
+export function listed(subjects: readonly string[], noun: string): string {
   const names = subjects.slice(0, namedMax);
   const rest = subjects.length - names.length;
   const all = joined(rest > 0 ? [...names, `${String(rest)} more`] : names);

@@ -48,6 +48,8 @@ export const findingTable = {
   "jobs-not-counted": "the leader couldn't count the waiting jobs in time",
   "retention-held": "retention keeps expired records, because a queue hasn't finished them",
   "schedule-late": "the run of a schedule is more than a minute late",
+  "compaction-behind": "a log's compaction has been due for a quarter of an hour, or fails",
+  "erasure-stuck": "an erasure hasn't moved on for an hour, and the finding says why",
   "unread-deleted": "retention has deleted records that a cursor or a group hadn't reached",
   "reader-behind": "a cursor or a group is far behind the end of its logs",
 } as const;

@@ -199,6 +199,21 @@ const situations: Readonly<
     differs: { proglog_schedule_overdue_seconds: onLeader("0+0x86 3600 0+0x3") },
     fires: {},
   },
+  "compaction never catches up": {
+    differs: { proglog_compaction_due_seconds: onLeader("0+60") },
+    fires: { ProglogCompactionBehind: 1 },
+  },
+  "an erasure waits for a member": {
+    differs: { proglog_erasure_stuck_seconds: onLeader("0+60") },
+    fires: { ProglogErasureStuck: 1 },
+  },
+  "a pass and an erasure take most of an hour": {
+    differs: {
+      proglog_compaction_due_seconds: onLeader("0+0x34 0+60x55"),
+      proglog_erasure_stuck_seconds: onLeader("0+0x34 0+60x55"),
+    },
+    fires: {},
+  },
   "retention has deleted jobs": {
     differs: { [jobs("skipped")]: onLeader("0+0x70 12+0x19") },
     fires: { ProglogJobsSkipped: 1 },

@@ -69,6 +69,8 @@ function nodeMetrics(): Metrics {
     damagedCount: 1,
     uncompressedBytes: 0,
     unindexedCount: 0,
+    ...{ uncompactedBytes: 512, compactionDueMs: 0, erasureStuckMs: 4000 },
+    ...{ pendingErasureCount: 1, valuesRemovedCount: 2 },
     lagMs: 1500,
     followers: [
       { name: "n2", lagEntries: 4, roundTripMs: 2 },
@@ -89,6 +91,8 @@ function nodeMetrics(): Metrics {
   metrics.checkpointEnded(20, false);
   metrics.snapshotEnded("sent", 2000);
   metrics.damageFound();
+  metrics.segmentsRewritten(300);
+  metrics.segmentsRewritten(-8);
   metrics.scheduleRan(250);
   return metrics;
 }
@@ -112,6 +116,10 @@ test("a node's scrape has each metric with its value", async () => {
   expect(body).toContain("\nproglog_idempotency_key_oldest_seconds 2.5\n");
   expect(body).toContain("\nproglog_event_loop_busy_ratio 0.25\n");
   expect(body).toContain("\nproglog_schedule_run_delay_seconds_sum 0.25\n");
+  expect(body).toContain("\nproglog_rewrites_total 2\n");
+  expect(body).toContain("\nproglog_rewrite_freed_bytes_total 300\n");
+  expect(body).toContain('\nproglog_erasures{state="values-removed"} 2\n');
+  expect(body).toContain("\nproglog_erasure_stuck_seconds 4\n");
   const stages = { wait: "0.001", sync: "0.003", replicate: "0.002", apply: "0.002" };
   for (const [stage, seconds] of Object.entries(stages)) {
     expect(body).toContain(`proglog_append_stage_seconds_sum{stage="${stage}"} ${seconds}\n`);

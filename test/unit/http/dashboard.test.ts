@@ -388,7 +388,12 @@ describe("what needs attention", () => {
   test("in a log covers all of its queues", () => {
     const sizes = { bytes: 0, retentionBytes: 0, retentionMs: 0, rate: null };
     const log = { name: "a", id: 1, startOffset: 0, endOffset: 1000, ...sizes };
-    const changes = [{ dead: 1 }, { paused: true }, { dead: 500, skipped: 2 }, { paused: true }];
+    const changes = [
+      { dead: 1 },
+      { paused: true },
+      { dead: 500, skipped: 5, erased: 3 },
+      { paused: true },
+    ];
     const queues = changes.map((change) => ({ ...queue, ...change }));
     const texts = logRows([log], [], queues)[0]?.concerns.map(({ text }) => text);
     expect(texts).toEqual(["501 dead jobs", "2 skipped jobs", "Paused"]);

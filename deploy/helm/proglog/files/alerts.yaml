@@ -193,3 +193,21 @@ groups:
           summary: The run of a schedule is {{ $value | humanizeDuration }} late.
           description: The leader can't append its record, or has too many runs. proglog status --explain names the schedule.
           runbook_url: docs/troubleshooting.md#a-schedule-is-late
+      - alert: ProglogCompactionBehind
+        expr: max by (namespace, job) (max_over_time(proglog_compaction_due_seconds[5m])) > 3600
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Compaction in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}.
+          description: It is slower than the appends, or it fails. proglog status --explain names the log.
+          runbook_url: docs/troubleshooting.md#compaction-falls-behind
+      - alert: ProglogErasureStuck
+        expr: max by (namespace, job) (max_over_time(proglog_erasure_stuck_seconds[5m])) > 3600
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: An erasure in {{ $labels.job }} has been held up for {{ $value | humanizeDuration }}.
+          description: A member still has erased data. proglog status --explain says what the erasure waits for.
+          runbook_url: docs/troubleshooting.md#an-erasure-doesnt-end

@@ -147,7 +147,7 @@ async function untilDone(started: Erasure, watched: Watched, session: Session): 
   let trouble: string | undefined;
   while (erasure.state !== "done") {
     const { offset, state, waitsFor } = erasure;
-    const reasons = waitsFor.length === 0 ? "" : ` It waits for: ${waitsFor.join("; ")}`;
+    const reasons = waitsFor.length === 0 ? "" : ` It waits for ${waitsFor.join("; ")}.`;
     tell(trouble ?? `The erasure ${offset} is in the state ${state}.${reasons}`);
     try {
       erasure = await lookAgain(erasure, watched, session);

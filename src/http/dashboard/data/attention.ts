@@ -2,7 +2,7 @@
  * Words what needs attention in a log or a queue, and makes the rows of the overview.
  * It doesn't touch the page.
  */
-import { cursorConcernOf, queuesByConcern } from "../../../common/api/attention.js";
+import { cursorConcernOf, lostCountOf, queuesByConcern } from "../../../common/api/attention.js";
 import { topicOf } from "../../../common/api/log-description.js";
 import type { CursorDescription, LogDescription } from "../../../common/api/log-description.js";
 import type { QueueStatus } from "../../../common/api/queues.js";
@@ -41,7 +41,7 @@ export interface LogRow extends Pick<RatedLog, "name" | "id" | "bytes" | "rate">
 export function queueConcerns(...queues: readonly QueueStatus[]): Concern[] {
   const { paused, unserved, slow, limited, ...failed } = queuesByConcern(queues);
   const dead = sumOf(failed.dead, (queue) => queue.dead);
-  const skipped = sumOf(failed.skipped, (queue) => queue.skipped);
+  const skipped = sumOf(failed.skipped, lostCountOf);
   const concerns: Concern[] = [];
   if (dead > 0) concerns.push({ tone: "bad", text: counted(dead, "dead job") });
   if (skipped > 0) concerns.push({ tone: "bad", text: counted(skipped, "skipped job") });

@@ -1,0 +1,51 @@
+/**
+ * The findings about compaction and erasure. Each kind is one finding, which names the worst logs
+ * first. Only the leader makes them, because it does that work.
+ */
+import type { CleaningFacts } from "../cleaning/cleaning.js";
+import { listed, warning, worstFirst } from "./reader-findings.js";
+import { timeText } from "./types.js";
+import type { Finding } from "./types.js";
+
+/** At the default rate, a pass over 25 GB is quicker. */
+const dueWarnedMs = 15 * 60_000;
+/** If nobody waits for an erasure, the members clear their disks only once in most of an hour. */
+const stuckWarnedMs = 60 * 60_000;
+
+/** Says whether compaction falls behind, and what holds up erasures. */
+export function explainCleaning({ compacted, erasing }: CleaningFacts): Finding[] {
+  const behind = worstFirst(
+    compacted.filter(({ dueMs, error }) => dueMs >= dueWarnedMs || error !== undefined),
+    "dueMs",
+  );
+  const stuck = worstFirst(
+    erasing.filter(({ stuckMs }) => stuckMs >= stuckWarnedMs),
+    "stuckMs",
+  );
+  return [
+    ...warning("compaction-behind", behind, ({ dueMs }) => {
+      const { log, error } = behind.find((one) => one.error !== undefined) ?? {};
+      const detail = `Compaction has been due for up to ${timeText(dueMs)} in ${namesOf(behind)}.`;
+      if (error === undefined) {
+        return [detail, "If it doesn't catch up, raise --compaction-bytes-per-second."];
+      }
+      return [
+        `${detail} In ${log ?? ""}, its last step has failed: ${error}`,
+        "The leader keeps trying. Look for damaged data or a full disk in the other findings.",
+      ];
+    }),
+    ...warning("erasure-stuck", stuck, ({ log, stuckMs, waitsFor }) => [
+      `An erasure has been held up for ${timeText(stuckMs)} in ${namesOf(stuck)}.` +
+        (waitsFor.length === 0 ? "" : ` In ${log}, it waits for ${waitsFor.join("; ")}.`),
+      "Start or remove a member that is down, delete a damaged/ directory, or let a backup end. " +
+        `To see each erasure, run proglog erasures --log ${log}`,
+    ]),
+  ];
+}
+
+function namesOf(logs: readonly { readonly log: string }[]): string {
+  return listed(
+    logs.map(({ log }) => log),
+    "log",
+  );
+}

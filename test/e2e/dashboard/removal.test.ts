@@ -1,0 +1,116 @@
+/** The dashboard in a real browser: compaction, erasure, and records around holes. */
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+
+import { openBrowser, whyNoBrowser } from "../../support/browser.js";
+import { TestCluster } from "../../support/cluster/harness.js";
+import { until } from "../../support/cluster/poll.js";
+import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
+import { skipWithout } from "../../support/needs.js";
+import { contrastFaults } from "./contrast.js";
+import { hostile, hostileShown, Stage } from "./stage.js";
+
+let cluster: TestCluster;
+let stage: Stage;
+showLogsOnFailure(() => cluster);
+
+beforeAll(async () => {
+  if (whyNoBrowser !== undefined) return;
+  cluster = new TestCluster();
+  const node = await cluster.prepare([]);
+  node.start();
+  stage = new Stage(await openBrowser(), node.httpUrl);
+  await stage.page.emulateMedia({ reducedMotion: "reduce" });
+});
+
+beforeEach((context) => skipWithout(context, "browser", whyNoBrowser));
+
+afterAll(async () => {
+  await stage?.browser.close();
+  await cluster?.close();
+});
+
+async function append(log: string, keys: readonly string[]): Promise<void> {
+  const [messages, each] = [keys.map(() => "value"), keys.map((key) => ({ key }))];
+  await stage.send("POST", `logs/${log}/data`, { messages, each });
+}
+
+async function expectSound(): Promise<void> {
+  await stage.expectFit(320);
+  for (const colorScheme of ["dark", "light"] as const) {
+    await stage.page.emulateMedia({ colorScheme });
+    expect(await stage.page.evaluate(contrastFaults), colorScheme).toEqual([]);
+  }
+  stage.expectQuiet();
+}
+
+/** Waits until the table has so many records, from one offset to another. */
+async function showsPage(count: number, first: number, last: number): Promise<void> {
+  await until(`a page from ${first} to ${last}`, async () => {
+    const offsets = (await stage.texts("#records tbody th")).map(Number);
+    expect([offsets.length, offsets[0], offsets.at(-1)]).toEqual([count, first, last]);
+    return true;
+  });
+}
+
+test("a log is compacted, and its pages cross the holes in both directions", async () => {
+  const { page } = stage;
+  const unique = (prefix: string, length: number) => Array.from({ length }, (_, at) => prefix + at);
+  await stage.makeLog("prices");
+  // The records from 10 to 119 and from 5119 to 5129 stay.
+  await append("prices", [...Array<string>(10).fill("busy"), ...unique("a", 110)]);
+  await append("prices", [...Array<string>(5000).fill("busy"), ...unique("b", 10)]);
+  await stage.open("logs/prices?tab=settings");
+  await stage.press(stage.button("Change the settings"));
+  await page.getByLabel("Compaction", { exact: true }).selectOption("on");
+  await page.getByLabel("Tombstones stay", { exact: true }).fill("2");
+  await page.locator("dialog [type=submit]").press("Enter");
+  await stage.shows("#settings", /Compaction\s+on[^]*Tombstones stay\s+2 days/);
+  await stage.press(stage.link("Compact and erase"));
+  await stage.press(stage.button("Compact now"));
+  await stage.shows("#compaction", /offset 5130[^]*yet\s+0 records[^]*The pass has ended/);
+  await stage.shows(".tiles", /Records\s+≤\s5130/);
+  await expectSound();
+
+  await stage.press(stage.link("Records"));
+  await showsPage(100, 5129, 31);
+  await stage.visit("logs/prices?from=5119");
+  await showsPage(11, 5119, 5129);
+  await stage.press(stage.link("Older"));
+  await showsPage(50, 70, 119);
+  await stage.press(stage.link("Newer"));
+  await showsPage(11, 5119, 5129);
+  await stage.visit("logs/prices?from=before:20");
+  await showsPage(10, 10, 19);
+  expect(await stage.link("Older").getAttribute("aria-disabled")).toBe("true");
+
+  await stage.visit("logs/prices?from=3000&record=3000");
+  await stage.shows("#record", /removed Compaction or an erasure has removed this record/);
+  await page.locator('#record a[href*="record=119"]', { hasText: "Previous" }).press("Enter");
+  await page.locator('#record a[href*="record=5119"]', { hasText: "Next" }).waitFor();
+});
+
+test("a key is erased after the log's name has been typed", async () => {
+  const { page } = stage;
+  await stage.send("PUT", "logs/users", { keys: true });
+  await append("users", [hostile, "bob"]);
+  await stage.open("logs/users?tab=removal");
+  await page.getByLabel("Key to erase").fill(hostile);
+  await stage.press(stage.button("Erase the key"));
+  await stage.shows("dialog", hostileShown);
+  await expectSound();
+  await page.getByLabel("Type users to confirm").fill("users");
+  await stage.press(page.locator("dialog [type=submit]"));
+  await stage.shows("#result", /^Started the erasure 2\./);
+  await stage.shows("tbody tr", /^2\s[^]*pending/);
+  await expectSound();
+  const { asked } = stage.browser;
+  const lists = asked.filter((url) => url.includes("/erasures?logId"));
+  expect(new Set(lists.map((url) => url.includes("isPassive=true")))).toEqual(new Set([true]));
+  expect([page.url(), ...asked].filter((url) => url.includes("script"))).toEqual([]);
+
+  await stage.press(stage.link("Records"));
+  await stage.shows("#records tbody", /^2\s.*key erased\s+1\s.*bob\s+value$/s);
+
+  await stage.send("POST", "logs/users/erasures", { key: "bob" });
+  await stage.shows("#records tbody", /^3\s.*bob\s+key erased\s+2\s.*key erased$/s);
+});
