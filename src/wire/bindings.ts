@@ -89,37 +89,37 @@ const nothing = [() => ({}), () => undefined] as const;
 const view = [() => ({}), (_: unknown, isLocal: boolean) => ({ isLocal })] as const;
 const member = [same, requireId] as const;
 
-type Retention<Count> = Readonly<Record<"retentionBytes" | "retentionMs", Count>>;
+type Counts<Count> = Readonly<Record<"retentionBytes" | "retentionMs", Count>> &
+  Readonly<Partial<Record<"compactAfterMs" | "tombstoneMs", Count | undefined>>>;
 
-function topicToWire<Topic extends Retention<number> & { readonly log: string }>({
-  log: topic,
-  retentionBytes,
-  retentionMs,
-  ...rest
-}: Topic): Omit<Topic, "log" | keyof Retention<number>> &
-  Retention<bigint> & { readonly topic: string } {
+function topicToWire<Topic extends Counts<number> & { readonly log: string }>(
+  request: Topic,
+): Omit<Topic, "log" | keyof Counts<number>> & Counts<bigint> & { readonly topic: string } {
+  const { log: topic, retentionBytes, retentionMs, compactAfterMs, tombstoneMs, ...rest } = request;
   return {
     ...rest,
     topic,
     retentionBytes: BigInt(retentionBytes),
     retentionMs: BigInt(retentionMs),
+    compactAfterMs: queues.longToWire(compactAfterMs),
+    tombstoneMs: queues.longToWire(tombstoneMs),
   };
 }
 
-function topicFromWire<Wire extends Retention<bigint> & { readonly topic: string }>({
-  topic,
-  retentionBytes,
-  retentionMs,
-  ...rest
-}: Wire): Omit<Wire, "topic" | keyof Retention<bigint>> &
-  Retention<number> & { readonly log: string } {
+function topicFromWire<Wire extends Counts<bigint> & { readonly topic: string }>(
+  wire: Wire,
+): Omit<Wire, "topic" | keyof Counts<bigint>> & Counts<number> & { readonly log: string } {
+  const { topic, retentionBytes, retentionMs, compactAfterMs, tombstoneMs, ...rest } = wire;
   return {
     ...rest,
     log: topic,
     retentionBytes: offsetFrom(retentionBytes, "retention_bytes"),
     retentionMs: offsetFrom(retentionMs, "retention_ms"),
+    compactAfterMs: queues.longFromWire(compactAfterMs, "compact_after_ms"),
+    tombstoneMs: queues.longFromWire(tombstoneMs, "tombstone_ms"),
   };
 }
+
 const asJson = (answer: unknown): { json: string } => ({ json: JSON.stringify(answer) });
 
 /** The binding of each operation. */

@@ -10,14 +10,28 @@ import { longFromWire, longToWire, oneOf } from "./queues.js";
 import { offsetFrom } from "./records.js";
 
 export function topicToWire(topic: api.TopicDescription): gen.Topic {
-  return { ...topic, keys: topic.keys === true, partitions: [...topic.partitions] };
+  return {
+    ...topic,
+    keys: topic.keys === true,
+    compactAfterMs: longToWire(topic.compactAfterMs),
+    tombstoneMs: longToWire(topic.tombstoneMs),
+    partitions: [...topic.partitions],
+  };
 }
 
 /** @throws ProglogError */
 export function topicFromWire(wire: gen.Topic | undefined): api.TopicDescription {
   if (wire === undefined) throw new ProglogError("internal", "The answer has no topic.");
-  const { keys, ...rest } = wire;
-  return { ...rest, ...(keys && { keys }) };
+  const { keys, compact, compactAfterMs: longAfterMs, tombstoneMs: longMs, ...rest } = wire;
+  const compactAfterMs = longFromWire(longAfterMs, "compact_after_ms");
+  const tombstoneMs = longFromWire(longMs, "tombstone_ms");
+  return {
+    ...rest,
+    ...(keys && { keys }),
+    ...(compact === true && { compact }),
+    ...(compactAfterMs !== undefined && { compactAfterMs }),
+    ...(tombstoneMs !== undefined && { tombstoneMs }),
+  };
 }
 
 function deletedFromWire(deleted: bigint | undefined): { readonly deleted?: number } {

@@ -52,7 +52,7 @@ export interface CursorsPage {
 }
 
 /** A topic with all its settings. A trial checks the change, but doesn't make it. */
-interface TopicRequest {
+interface TopicRequest extends Omit<LogSettings, "keys"> {
   readonly log: string;
   readonly config: Readonly<Record<string, string>>;
   readonly retentionBytes: number;

@@ -3,21 +3,23 @@
  * group's offsets are cursors. These types show each of them as one thing.
  */
 import { partitionName } from "./log-description.js";
-import type { CursorDescription, LogDescription } from "./log-description.js";
+import type { CursorDescription, LogDescription, LogSettings } from "./log-description.js";
 
 /** Describes a topic, as GET /topics/{name} does. Every log belongs to one. */
-export interface TopicDescription extends Omit<LogDescription, Ends | "partitions"> {
-  /** Number of records in all partitions. `bytes` is their sum too. */
+export interface TopicDescription extends Pick<LogDescription, "name" | "id" | keyof LogSettings> {
+  /** Number of offsets in all partitions. Those of removed records count too. */
   readonly records: number;
+  /** Bytes of all partitions. */
+  readonly bytes: number;
   /** The settings that Kafka's clients have given it. */
   readonly config: Readonly<Record<string, string>>;
   readonly partitions: readonly TopicPartition[];
 }
 
-type Ends = "startOffset" | "endOffset";
+type Extent = "startOffset" | "endOffset" | "bytes";
 
 /** A partition of a topic. `log` and `id` are those of its log. */
-export interface TopicPartition extends Pick<LogDescription, Ends | "id" | "bytes"> {
+export interface TopicPartition extends Pick<LogDescription, "id" | Extent> {
   readonly partition: number;
   readonly log: string;
 }

@@ -33,13 +33,14 @@ import type { AdminParts } from "./parts.js";
 import { itemsOf, typeOf, types } from "./setting-rules.js";
 import {
   configOf,
+  policyName,
   sources,
   describeBroker,
   describeTopic,
   topicDefaults,
   topicSettings,
 } from "./settings.js";
-import type { Config, Setting } from "./settings.js";
+import type { Change, Config, Setting } from "./settings.js";
 
 const resourceTypes = { topic: 2, broker: 4 };
 const operations = { set: 0, delete: 1, append: 2, subtract: 3 };
@@ -152,7 +153,10 @@ export function alterConfigsApi(parts: AdminParts): Api {
     response: altered,
     handle: async ({ resources, isTrial }, call) => ({
       results: await mapChanges(parts, resources, call, async ({ configs, ...resource }) =>
-        alter(parts, call, { ...resource, isTrial }, () => configs),
+        alter(parts, call, { ...resource, isTrial }, (config) => ({
+          given: configs,
+          setsPolicy: isPolicyMeant(config, configs),
+        })),
       ),
     }),
   });
@@ -172,21 +176,34 @@ export function incrementalAlterConfigsApi(parts: AdminParts): Api {
     response: altered,
     handle: async ({ resources, isTrial }, call) => ({
       results: await mapChanges(parts, resources, call, async ({ edits, ...resource }) =>
-        alter(parts, call, { ...resource, isTrial }, (config) =>
-          edited(config, edits, topicDefaults(parts)),
-        ),
+        alter(parts, call, { ...resource, isTrial }, (config) => ({
+          given: edited(config, edits, topicDefaults(parts)),
+          setsPolicy: edits.some(({ name }) => name === policyName),
+        })),
       ),
     }),
   });
 }
 
-type Given = Parameters<typeof topicSettings>[1];
+type Given = readonly { readonly name: string; readonly value: string | null }[];
+
+/** Makes all new settings of a topic from the old ones. */
+type Replace = (config: Config) => Pick<Change, "setsPolicy"> & { readonly given: Given };
+
+/**
+ * To change one setting, AlterConfigs has to repeat the others. So a policy that is only repeated
+ * beside another setting's new value doesn't count as set.
+ */
+function isPolicyMeant(config: Config, given: Given): boolean {
+  const changed = given.filter(({ name, value }) => (value ?? undefined) !== config[name]);
+  return changed.length === 0 || changed.some(({ name }) => name === policyName);
+}
 
 async function alter(
   parts: AdminParts,
   call: KafkaCall,
   { type, name, isTrial }: Resource & { readonly isTrial: boolean },
-  replace: (config: Config) => Given,
+  replace: Replace,
 ): Promise<Resource & Failure> {
   if (type !== resourceTypes.topic) {
     const errorMessage = "Only the settings of topics can be changed. A node has options instead.";
@@ -209,15 +226,15 @@ async function change(
   parts: AdminParts,
   log: string,
   isTrial: boolean,
-  replace: (config: Config) => Given,
+  replace: Replace,
 ): Promise<void> {
   const { topics, logs, call } = parts.services;
   for (let tries = 0; tries < triesMax; tries += 1) {
     await logs.confirm();
     const topic = topics.get(log);
     if (topic === undefined) throw unknownTopic();
-    const config = configOf(topic, topics.defaults);
-    const settings = topicSettings(parts, replace(config), config);
+    const { given, setsPolicy } = replace(configOf(topic, topics.defaults));
+    const settings = topicSettings(parts, given, { topic, setsPolicy });
     const asked = { log, before: stampOf(topic), isTrial, ...settings };
     if ((await call("changeTopic", asked, { scope: everyLog })).isChanged) return;
   }

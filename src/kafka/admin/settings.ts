@@ -2,17 +2,23 @@
  * The settings of topics and brokers, as Kafka names them, and what they mean for a log.
  *
  * A topic stores each setting as the text that it was given, and reports this text back. Only the
- * retention may differ, because our own clients can change it too.
+ * retention and compaction may differ, because our own clients can change them too.
+ *
+ * Before disk format 4, the policy `compact` is only stored, with the promise that every record
+ * stays. Such a topic isn't compacted until its policy is set again. It still reports the policy,
+ * because Kafka Connect won't start without it.
  */
+import { removalDefaults } from "../../common/api/removal.js";
 import { quorumCount } from "../../raft/index.js";
-import type { Topic, TopicSettings } from "../../service/logs/topics.js";
+import type { Removal, Topic, TopicSettings } from "../../service/logs/topics.js";
 import type { KafkaLimits } from "../api.js";
 import { KafkaError } from "../wire/codes.js";
 import type { AdminParts } from "./parts.js";
-import { faultOf, typeOf, types, usualValues } from "./setting-rules.js";
+import { faultOf, itemsOf, typeOf, types, usualValues } from "./setting-rules.js";
 
 export type Config = Topic["config"];
 type Retention = Pick<Topic, "retentionBytes" | "retentionMs">;
+type Stored = Omit<Topic, "name" | "partitions">;
 
 /** Where the value of a setting comes from. */
 export const sources = { topic: 1, broker: 4, default: 5 } as const;
@@ -29,6 +35,13 @@ const retentionNames = [
   ["retention.bytes", "retentionBytes"],
   ["retention.ms", "retentionMs"],
 ] as const;
+
+const removalNames = [
+  ["min.compaction.lag.ms", "compactAfterMs"],
+  ["delete.retention.ms", "tombstoneMs"],
+] as const;
+
+export const policyName = "cleanup.policy";
 
 /** A batch with one record has at least this many other bytes. */
 const batchHeaderBytes = 61;
@@ -49,9 +62,9 @@ function check(name: string, value: string | null, { recordBytesMax }: KafkaLimi
   refuse(name, `can be at most ${bytesMax}. To allow more, raise --max-record-bytes on every node`);
 }
 
-/** A compacted topic keeps every record, because its newest record of a key may be old. */
+/** Without the policy `delete`, there is no retention. The newest record of a key may be old. */
 function retentionOf(config: Config, defaults: Retention): Retention {
-  const isKept = config["cleanup.policy"]?.includes("delete") === false;
+  const isKept = config[policyName]?.includes("delete") === false;
   const limitOf = (given: string | undefined, otherwise: number): number => {
     if (isKept || given === undefined) return isKept ? 0 : otherwise;
     const limit = Number(given);
@@ -68,18 +81,51 @@ function textOf(limit: number): string {
   return String(limit === 0 ? -1 : limit);
 }
 
+function asksForCompaction(config: Config): boolean {
+  return itemsOf(config[policyName] ?? "").includes("compact");
+}
+
+/** One of the times of compaction, if the topic has been given it. */
+function durationOf(config: Config, name: string): number | undefined {
+  const text = valueOf(config, name);
+  return text === undefined ? undefined : Math.min(Math.abs(Number(text)), Number.MAX_SAFE_INTEGER);
+}
+
+/** Leaves out what a topic has never had, so that a log without compaction stores nothing new. */
+function removalOf(config: Config, topic: Removal, setsPolicy: boolean): Removal {
+  const removal: { -readonly [Field in keyof Removal]: Removal[Field] } = {};
+  if (asksForCompaction(config) ? setsPolicy : topic.compact === true)
+    removal.compact = asksForCompaction(config);
+  for (const [name, field] of removalNames) {
+    const ms = durationOf(config, name);
+    if (ms !== undefined || topic[field] !== undefined)
+      removal[field] = ms ?? removalDefaults[field];
+  }
+  return removal;
+}
+
+/** A change of a topic that exists. */
+export interface Change {
+  readonly topic: Stored;
+  /** False if the caller only leaves `cleanup.policy` as it is. */
+  readonly setsPolicy: boolean;
+}
+
 /**
  * What to store for these settings. A null value means the default.
  *
- * @param before The topic's settings so far. Those that stay aren't checked again, because release
- *   0.3.0 has stored bad values, and because a node's limit can change.
+ * @param change Settings that stay aren't checked again, because release 0.3.0 has stored bad
+ *   values, and because a node's limit can change.
  * @throws KafkaError
  */
 export function topicSettings(
   { services, limits }: AdminParts,
   given: Iterable<{ readonly name: string; readonly value: string | null }>,
-  before: Config = {},
+  change?: Change,
 ): TopicSettings & Retention {
+  const { defaults } = services.topics;
+  const { topic, setsPolicy } = change ?? { topic: { config: {}, ...defaults }, setsPolicy: true };
+  const before = configOf(topic, defaults);
   const config: Record<string, string> = {};
   for (const { name, value } of given) {
     if (value !== before[name]) check(name, value, limits);
@@ -89,15 +135,36 @@ export function topicSettings(
   const hasNewLags = config[least] !== before[least] || config[most] !== before[most];
   if (hasNewLags && Number(valueOf(config, least)) > Number(valueOf(config, most)))
     refuse(least, `can't be above ${most}`);
-  return { config, ...retentionOf(config, services.topics.defaults) };
+  const meant = { ...retentionOf(config, defaults), ...removalOf(config, topic, setsPolicy) };
+  // If our own client has turned compaction on, a stored policy would change what a tombstone is.
+  const isOurs = !setsPolicy && asksForCompaction(config) && !asksForCompaction(topic.config);
+  const { [policyName]: _policy, ...others } = config;
+  return { config: isOurs ? others : config, ...meant };
+}
+
+/** The policy that is in force, if it isn't the stored one. */
+function policyOf({ config, compact, retentionBytes, retentionMs }: Stored): string | undefined {
+  const isAsked = asksForCompaction(config);
+  if (compact !== true) return compact === false && isAsked ? "delete" : undefined;
+  if (retentionBytes === 0 && retentionMs === 0) return isAsked ? undefined : "compact";
+  return isAsked && config[policyName]?.includes("delete") === true ? undefined : "compact,delete";
 }
 
 /** The settings that a topic has been given, by Kafka's clients or by ours. */
-export function configOf(topic: Retention & Pick<Topic, "config">, defaults: Retention): Config {
-  const meant = retentionOf(topic.config, defaults);
-  const changed = retentionNames.filter(([, field]) => meant[field] !== topic[field]);
-  const texts = changed.map(([name, field]) => [name, textOf(topic[field])] as const);
-  return { ...topic.config, ...Object.fromEntries(texts) };
+export function configOf(topic: Stored, defaults: Retention): Config {
+  const config = { ...topic.config };
+  const policy = policyOf(topic);
+  if (policy !== undefined) config[policyName] = policy;
+  const meant = retentionOf(config, defaults);
+  for (const [name, field] of retentionNames) {
+    if (meant[field] !== topic[field]) config[name] = textOf(topic[field]);
+  }
+  for (const [name, field] of removalNames) {
+    const usualMs = removalDefaults[field];
+    const ms = topic[field] ?? (topic.compact === true ? usualMs : undefined);
+    if (ms !== undefined && ms !== (durationOf(config, name) ?? usualMs)) config[name] = String(ms);
+  }
+  return config;
 }
 
 /** The values of the settings that a topic hasn't been given. */
@@ -112,10 +179,7 @@ export function topicDefaults({ services, limits, brokers }: AdminParts): Config
   };
 }
 
-export function describeTopic(
-  parts: AdminParts,
-  topic: Retention & Pick<Topic, "config">,
-): Setting[] {
+export function describeTopic(parts: AdminParts, topic: Stored): Setting[] {
   const config = configOf(topic, parts.services.topics.defaults);
   return Object.entries({ ...topicDefaults(parts), ...config }).map(([name, value]) => ({
     name,

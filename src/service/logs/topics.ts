@@ -7,9 +7,16 @@
  */
 import { crc32 } from "node:zlib";
 
-import { partitionName, partitionOf, topicOf } from "../../common/api/log-description.js";
+import {
+  partitionName,
+  partitionOf,
+  removalSettings,
+  topicOf,
+} from "../../common/api/log-description.js";
+import type { LogSettings } from "../../common/api/log-description.js";
 import type { In } from "../../common/api/operations.js";
 import { checkRange } from "../../common/api/queues.js";
+import { formatWithHoles } from "../../common/api/removal.js";
 import type { TopicDescription, TopicsPage } from "../../common/api/topics.js";
 import { ProglogError } from "../../common/errors.js";
 import { defaultLogName } from "../../machine/log-table.js";
@@ -26,7 +33,10 @@ interface Kept {
   readonly retentionMs: number;
 }
 
-export interface Topic extends Kept {
+/** Each is undefined until somebody sets it. The text in `config` alone has no effect. */
+export type Removal = Pick<LogSettings, (typeof removalSettings)[number]>;
+
+export interface Topic extends Kept, Removal {
   readonly name: string;
   /** The ids of its logs, by partition. */
   readonly partitions: readonly number[];
@@ -34,8 +44,11 @@ export interface Topic extends Kept {
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** If a retention is missing, a new topic gets the node's default, and an existing one keeps it. */
-export interface TopicSettings {
+/**
+ * If a setting is missing, a new topic gets the default, and an existing one keeps it. Before disk
+ * format 4, those of `Removal` are dropped, so Kafka's clients only store their text.
+ */
+export interface TopicSettings extends Removal {
   readonly config: Readonly<Record<string, string>>;
   readonly retentionBytes?: number | undefined;
   readonly retentionMs?: number | undefined;
@@ -78,7 +91,8 @@ export class Topics {
     if (log === undefined) return undefined;
     const stored = { ...this.defaults, ...logTable.settingsOf(log) };
     const { retentionBytes, retentionMs, config = {} } = stored;
-    return { name, partitions: logTable.partitionsOf(log), config, retentionBytes, retentionMs };
+    const partitions = logTable.partitionsOf(log);
+    return { name, partitions, config, retentionBytes, retentionMs, ...removalOf(stored) };
   }
 
   /** Lists the topics that the caller may see. @throws ProglogError cannot-confirm */
@@ -119,9 +133,16 @@ export class Topics {
     const { partitions: ids = [], config = {} } = this.get(name) ?? {};
     const logs = ids.flatMap((_, at) => this.#logs.describe(partitionName(name, at)) ?? []);
     if (logs[0] === undefined) return undefined;
-    const { startOffset: _start, endOffset: _end, partitions: _count, ...first } = logs[0];
+    const { id, retentionBytes, retentionMs, keys, compact, compactAfterMs, tombstoneMs } = logs[0];
     return {
-      ...first,
+      name,
+      id,
+      retentionBytes,
+      retentionMs,
+      ...(keys && { keys }),
+      ...(compact && { compact }),
+      ...(compactAfterMs !== undefined && { compactAfterMs }),
+      ...(tombstoneMs !== undefined && { tombstoneMs }),
       records: logs.reduce((sum, log) => sum + log.endOffset - log.startOffset, 0),
       bytes: logs.reduce((sum, log) => sum + log.bytes, 0),
       config,
@@ -199,12 +220,12 @@ export class Topics {
   ): Promise<boolean> {
     checkName(name, "topic");
     checkCount(partitions, 0);
-    const { config, ...retention } = checked(settings);
+    const { config } = checked(settings);
     await this.#lead();
     if (this.get(name) !== undefined) return false;
     if (isTrial) return this.#logs.add(name, { count: () => partitions, make: nothing });
     await this.#raise();
-    return this.#logs.create(name, retention, { partitions, config });
+    return this.#logs.create(name, this.#storable(settings), { partitions, config });
   }
 
   /** Adds partitions. @throws ProglogError unknown-log, and the errors of `create`. */
@@ -223,7 +244,8 @@ export class Topics {
   /**
    * Replaces a topic's settings. The changes of one topic take turns, so none undoes another.
    *
-   * @throws ProglogError unknown-log, and the errors of `create`; what `edit` throws.
+   * @throws ProglogError unknown-log, `unsafe-change` for compaction of a topic with a queue, and
+   *   the errors of `create`; what `edit` throws.
    */
   async change(
     name: string,
@@ -234,13 +256,25 @@ export class Topics {
     if (!isTrial) await this.#raise();
     while (this.#changing.has(name)) await this.#changing.get(name)?.catch(nothing);
     const { log, ...topic } = this.#changeable(name);
-    const { config, ...retention } = checked(edit(topic));
+    const { config, ...wanted } = checked(edit(topic));
+    const settings = this.#storable(wanted);
+    if (settings.compact === true) this.#logs.checkCompactable(log);
     if (isTrial) return;
     const changing = this.#replica
-      .changeLogs({ change: [{ log, config, ...given(retention) }] })
+      .changeLogs({ change: [{ log, config, ...given(settings) }] })
       .finally(() => this.#changing.delete(name));
     this.#changing.set(name, changing);
     await changing;
+    // A queue may have come first. The other settings are in force then.
+    if (settings.compact === true && this.get(name)?.compact !== true)
+      this.#logs.checkCompactable(log, "applied");
+  }
+
+  /** The settings that the cluster's disk format has. */
+  #storable(settings: Omit<TopicSettings, "config">): LogSettings {
+    const { retentionBytes, retentionMs } = settings;
+    const hasRemoval = this.#replica.formats.applied >= formatWithHoles;
+    return { retentionBytes, retentionMs, ...(hasRemoval && removalOf(settings)) };
   }
 
   #changeable(name: string): Topic & { readonly log: number } {
@@ -278,9 +312,20 @@ export class Topics {
 }
 
 /** A text that is the same on each node that has the same topic with the same settings. */
-export function stampOf({ partitions: [log], config, retentionBytes, retentionMs }: Topic): string {
+export function stampOf(topic: Topic): string {
+  const { partitions, config, retentionBytes, retentionMs } = topic;
   const settings = Object.entries(config).sort(([one], [other]) => (one < other ? -1 : 1));
-  return JSON.stringify([log, retentionBytes, retentionMs, settings]);
+  // Without these, the text is the one that release 0.3.0 makes.
+  const removal = Object.entries(removalOf(topic));
+  return JSON.stringify([partitions[0], retentionBytes, retentionMs, settings, ...removal]);
+}
+
+function removalOf({ compact, compactAfterMs, tombstoneMs }: LogSettings): Removal {
+  return {
+    ...(compact !== undefined && { compact }),
+    ...(compactAfterMs !== undefined && { compactAfterMs }),
+    ...(tombstoneMs !== undefined && { tombstoneMs }),
+  };
 }
 
 export function unknownTopic(name: string): ProglogError {
@@ -303,7 +348,7 @@ function checkCount(partitions: number, current: number): void {
 
 function checked(settings: TopicSettings): TopicSettings {
   const { config, retentionBytes, retentionMs } = settings;
-  checkSettings({ retentionBytes, retentionMs });
+  checkSettings({ retentionBytes, retentionMs, ...removalOf(settings) });
   if (Buffer.byteLength(JSON.stringify(config)) <= configBytesMax) return settings;
   const detail = `The settings of a topic may have ${String(configBytesMax)} bytes.`;
   throw new ProglogError("invalid-request", detail);

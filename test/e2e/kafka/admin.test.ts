@@ -193,16 +193,16 @@ async function editAt(
   expect(results).toMatchObject([{ code, ...(code === 0 && { message: "" }) }]);
 }
 
-test("a compacted topic keeps everything, until an edit adds the policy delete", async () => {
+test("a compacted topic has no retention, until an edit adds the policy delete", async () => {
   await create("table", 1, { "cleanup.policy": "compact", "retention.ms": "60000" });
-  expect(await logOf("table")).toMatchObject({ retentionMs: 0 });
+  expect(await logOf("table")).toMatchObject({ compact: true, retentionMs: 0 });
   const append = { name: "cleanup.policy", operation: 2, value: "delete" };
   await editAt(kafkaAddrOf(await cluster.leader()), "table", append);
   expect(await settingsOf("table")).toEqual({
     "cleanup.policy": "compact,delete",
     "retention.ms": "60000",
   });
-  expect(await logOf("table")).toMatchObject({ retentionMs: 60_000 });
+  expect(await logOf("table")).toMatchObject({ compact: true, retentionMs: 60_000 });
 });
 
 test("a bad value changes nothing, however it is set", async () => {
@@ -239,6 +239,22 @@ async function askFollower<Answer = unknown>(
 function creation(name: string): object {
   return { topics: [{ name, partitions: 2, replicationFactor: 3, assignments: [], configs: [] }] };
 }
+
+test("a follower passes the settings of compaction on", async () => {
+  const name = "passed";
+  const configs = [
+    { name: "cleanup.policy", value: "compact" },
+    { name: "min.compaction.lag.ms", value: "5" },
+  ];
+  const topic = { name, partitions: 2, replicationFactor: 3, assignments: [], configs };
+  await askFollower("CreateTopics", 0, { topics: [topic] });
+  expect(await logOf("passed~1")).toMatchObject({ compact: true, compactAfterMs: 5 });
+  const others = [{ name: "delete.retention.ms", value: "6" }];
+  await askFollower("AlterConfigs", 0, { resources: [{ type: 2, name, configs: others }] });
+  const log = await logOf("passed~1");
+  expect(log).toMatchObject({ compactAfterMs: 0, tombstoneMs: 6 });
+  expect(log).not.toHaveProperty("compact");
+});
 
 test("a follower creates, grows, trims and deletes a topic, even in the oldest versions", async () => {
   const name = "relayed";

@@ -1,6 +1,7 @@
 /** Which settings a topic takes, and what becomes of the bad ones that release 0.3.0 has stored. */
 import { expect, test } from "vitest";
 
+import { removalDefaults } from "../../../src/common/api/removal.js";
 import type { AdminParts } from "../../../src/kafka/admin/parts.js";
 import { describeTopic, topicSettings, writeRulesOf } from "../../../src/kafka/admin/settings.js";
 import type { Config } from "../../../src/kafka/admin/settings.js";
@@ -15,7 +16,8 @@ const parts = {
 
 function stored(config: Config, before?: Config): ReturnType<typeof topicSettings> {
   const given = Object.entries(config).map(([name, value]) => ({ name, value }));
-  return topicSettings(parts, given, before);
+  const topic = before && { config: before, retentionBytes: 0, retentionMs: 0 };
+  return topicSettings(parts, given, topic && { topic, setsPolicy: false });
 }
 
 test.each([
@@ -59,7 +61,7 @@ test("a topic reports the defaults that Kafka's tools read, and takes them back"
     "retention.ms": "5000",
     "segment.bytes": "1073741824",
   });
-  expect(stored(config)).toEqual({ config, ...defaults });
+  expect(stored(config)).toEqual({ config, ...defaults, ...removalDefaults });
 });
 
 const old = {
@@ -77,7 +79,8 @@ test("bad values that are stored block no write", () => {
 
 test("bad values that are stored block no other change, and keep their meaning", () => {
   const config = { ...old, "segment.ms": "1000" };
-  expect(stored(config, old)).toEqual({ config, retentionBytes: 0, retentionMs: 0 });
+  const meant = { retentionBytes: 0, retentionMs: 0, compactAfterMs: 2 };
+  expect(stored(config, old)).toEqual({ config, ...meant });
   expect(() => stored({ ...old, "max.message.bytes": "-2" }, old)).toThrow("max.message.bytes");
 });
 

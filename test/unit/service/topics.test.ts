@@ -6,7 +6,7 @@ import { encodeRecords } from "../../../src/common/record.js";
 import { systemClock } from "../../../src/common/system.js";
 import { LogScope } from "../../../src/security/log-scope.js";
 import { ReplicatedLogs } from "../../../src/service/logs/replicated-logs.js";
-import { Topics } from "../../../src/service/logs/topics.js";
+import { stampOf, Topics } from "../../../src/service/logs/topics.js";
 import type { PeerCalls } from "../../../src/service/peer-calls.js";
 import { gaplessFault, gaplessProducer } from "../../../src/service/records/producer.js";
 import { ReplicaNet, until } from "../replica/replica-net.js";
@@ -129,6 +129,19 @@ test("no topic is created while a member is too old", async () => {
   await expect(topics.create("orders", 2, { config })).rejects.toMatchObject({
     code: "unsafe-change",
   });
+});
+
+test("before format 4, a topic stores only the text of its compaction", async () => {
+  const settings = { config, compact: true, compactAfterMs: 5, tombstoneMs: 6 };
+  await topics.create("orders", 1, settings);
+  await topics.change("orders", () => settings);
+  const topic = { name: "orders", partitions: [1], config, ...retention };
+  expect(topics.get("orders")).toEqual(topic);
+  // Members of release 0.3.0 compare this text when they pass a change on.
+  expect(stampOf(topic)).toBe('[1,0,604800000,[["cleanup.policy","compact"]]]');
+  [logs, topics] = servicesOf(0, 4);
+  await topics.change("orders", () => settings);
+  expect(topics.get("orders")).toEqual({ ...topic, ...settings });
 });
 
 test("a trim ends at an offset within the log", async () => {

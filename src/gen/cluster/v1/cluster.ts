@@ -213,6 +213,10 @@ export interface ChangeTopicRequest {
   retentionMs: bigint;
   /** Check the change, but don't make it. */
   isTrial: boolean;
+  /** As in PutLogRequest. They have no effect before disk format 4. */
+  compact?: boolean | undefined;
+  compactAfterMs?: bigint | undefined;
+  tombstoneMs?: bigint | undefined;
 }
 
 export interface ChangeTopicRequest_ConfigEntry {
@@ -233,6 +237,10 @@ export interface CreateTopicRequest {
   retentionMs: bigint;
   /** Check the change, but don't make it. */
   isTrial: boolean;
+  /** As in ChangeTopicRequest. */
+  compact?: boolean | undefined;
+  compactAfterMs?: bigint | undefined;
+  tombstoneMs?: bigint | undefined;
 }
 
 export interface CreateTopicRequest_ConfigEntry {
@@ -1796,7 +1804,17 @@ export const BackupResponse: MessageFns<BackupResponse> = {
 };
 
 function createBaseChangeTopicRequest(): ChangeTopicRequest {
-  return { topic: "", before: "", config: {}, retentionBytes: 0n, retentionMs: 0n, isTrial: false };
+  return {
+    topic: "",
+    before: "",
+    config: {},
+    retentionBytes: 0n,
+    retentionMs: 0n,
+    isTrial: false,
+    compact: undefined,
+    compactAfterMs: undefined,
+    tombstoneMs: undefined,
+  };
 }
 
 export const ChangeTopicRequest: MessageFns<ChangeTopicRequest> = {
@@ -1824,6 +1842,21 @@ export const ChangeTopicRequest: MessageFns<ChangeTopicRequest> = {
     }
     if (message.isTrial !== false) {
       writer.uint32(48).bool(message.isTrial);
+    }
+    if (message.compact !== undefined) {
+      writer.uint32(56).bool(message.compact);
+    }
+    if (message.compactAfterMs !== undefined) {
+      if (BigInt.asUintN(64, message.compactAfterMs) !== message.compactAfterMs) {
+        throw new globalThis.Error("value provided for field message.compactAfterMs of type uint64 too large");
+      }
+      writer.uint32(64).uint64(message.compactAfterMs);
+    }
+    if (message.tombstoneMs !== undefined) {
+      if (BigInt.asUintN(64, message.tombstoneMs) !== message.tombstoneMs) {
+        throw new globalThis.Error("value provided for field message.tombstoneMs of type uint64 too large");
+      }
+      writer.uint32(72).uint64(message.tombstoneMs);
     }
     return writer;
   },
@@ -1890,6 +1923,30 @@ export const ChangeTopicRequest: MessageFns<ChangeTopicRequest> = {
             }
 
             message.isTrial = reader.bool();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.compact = reader.bool();
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.compactAfterMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.tombstoneMs = reader.uint64() as bigint;
             continue;
           }
         }
@@ -2009,7 +2066,17 @@ export const ChangeTopicResponse: MessageFns<ChangeTopicResponse> = {
 };
 
 function createBaseCreateTopicRequest(): CreateTopicRequest {
-  return { topic: "", partitions: 0, config: {}, retentionBytes: 0n, retentionMs: 0n, isTrial: false };
+  return {
+    topic: "",
+    partitions: 0,
+    config: {},
+    retentionBytes: 0n,
+    retentionMs: 0n,
+    isTrial: false,
+    compact: undefined,
+    compactAfterMs: undefined,
+    tombstoneMs: undefined,
+  };
 }
 
 export const CreateTopicRequest: MessageFns<CreateTopicRequest> = {
@@ -2037,6 +2104,21 @@ export const CreateTopicRequest: MessageFns<CreateTopicRequest> = {
     }
     if (message.isTrial !== false) {
       writer.uint32(48).bool(message.isTrial);
+    }
+    if (message.compact !== undefined) {
+      writer.uint32(56).bool(message.compact);
+    }
+    if (message.compactAfterMs !== undefined) {
+      if (BigInt.asUintN(64, message.compactAfterMs) !== message.compactAfterMs) {
+        throw new globalThis.Error("value provided for field message.compactAfterMs of type uint64 too large");
+      }
+      writer.uint32(64).uint64(message.compactAfterMs);
+    }
+    if (message.tombstoneMs !== undefined) {
+      if (BigInt.asUintN(64, message.tombstoneMs) !== message.tombstoneMs) {
+        throw new globalThis.Error("value provided for field message.tombstoneMs of type uint64 too large");
+      }
+      writer.uint32(72).uint64(message.tombstoneMs);
     }
     return writer;
   },
@@ -2103,6 +2185,30 @@ export const CreateTopicRequest: MessageFns<CreateTopicRequest> = {
             }
 
             message.isTrial = reader.bool();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.compact = reader.bool();
+            continue;
+          }
+          case 8: {
+            if (tag !== 64) {
+              break;
+            }
+
+            message.compactAfterMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 9: {
+            if (tag !== 72) {
+              break;
+            }
+
+            message.tombstoneMs = reader.uint64() as bigint;
             continue;
           }
         }

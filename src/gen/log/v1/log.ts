@@ -1228,7 +1228,7 @@ export interface Topic {
   name: string;
   /** The id of its first log. */
   id: number;
-  /** The sums of all partitions. */
+  /** The sums of all partitions. Removed records count as records, because they have offsets. */
   records: number;
   bytes: number;
   /** For each partition, as in LogDescription. */
@@ -1238,6 +1238,10 @@ export interface Topic {
   /** The settings that Kafka's clients have given it. */
   config: { [key: string]: string };
   partitions: TopicPartition[];
+  /** As in LogDescription. */
+  compact?: boolean | undefined;
+  compactAfterMs?: bigint | undefined;
+  tombstoneMs?: bigint | undefined;
 }
 
 export interface Topic_ConfigEntry {
@@ -9155,6 +9159,9 @@ function createBaseTopic(): Topic {
     keys: false,
     config: {},
     partitions: [],
+    compact: undefined,
+    compactAfterMs: undefined,
+    tombstoneMs: undefined,
   };
 }
 
@@ -9198,6 +9205,21 @@ export const Topic: MessageFns<Topic> = {
     });
     for (const v of message.partitions) {
       TopicPartition.encode(v!, writer.uint32(74).fork()).join();
+    }
+    if (message.compact !== undefined) {
+      writer.uint32(80).bool(message.compact);
+    }
+    if (message.compactAfterMs !== undefined) {
+      if (BigInt.asUintN(64, message.compactAfterMs) !== message.compactAfterMs) {
+        throw new globalThis.Error("value provided for field message.compactAfterMs of type uint64 too large");
+      }
+      writer.uint32(88).uint64(message.compactAfterMs);
+    }
+    if (message.tombstoneMs !== undefined) {
+      if (BigInt.asUintN(64, message.tombstoneMs) !== message.tombstoneMs) {
+        throw new globalThis.Error("value provided for field message.tombstoneMs of type uint64 too large");
+      }
+      writer.uint32(96).uint64(message.tombstoneMs);
     }
     return writer;
   },
@@ -9288,6 +9310,30 @@ export const Topic: MessageFns<Topic> = {
             }
 
             message.partitions.push(TopicPartition.decode(reader, reader.uint32()));
+            continue;
+          }
+          case 10: {
+            if (tag !== 80) {
+              break;
+            }
+
+            message.compact = reader.bool();
+            continue;
+          }
+          case 11: {
+            if (tag !== 88) {
+              break;
+            }
+
+            message.compactAfterMs = reader.uint64() as bigint;
+            continue;
+          }
+          case 12: {
+            if (tag !== 96) {
+              break;
+            }
+
+            message.tombstoneMs = reader.uint64() as bigint;
             continue;
           }
         }

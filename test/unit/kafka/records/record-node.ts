@@ -1,10 +1,11 @@
-/** A simulated node with the topic `t`, and requests to its APIs for records. */
+/** A simulated node with the topic `t`, and requests to its APIs for records and topics. */
 import { Readable } from "node:stream";
 
 import type { NodeCore, NodeLimits } from "../../../../src/agent/node-core.js";
 import { restore } from "../../../../src/agent/offline/restore.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { present } from "../../../../src/common/assert.js";
+import { adminApis } from "../../../../src/kafka/admin/apis.js";
 import type { Api, KafkaCall } from "../../../../src/kafka/api.js";
 import { Brokers } from "../../../../src/kafka/brokers.js";
 import { recordApis } from "../../../../src/kafka/records/apis.js";
@@ -85,7 +86,7 @@ export class RecordNode {
     this.#node.start();
     await this.#simulation.run(() => this.#node.life?.core.replica.isLeader === true);
     const { core, process } = this.#life;
-    this.#apis = recordApis({
+    const parts = {
       services: core,
       brokers: new Brokers({
         cluster: core.cluster,
@@ -101,7 +102,8 @@ export class RecordNode {
       random: new SeededRandom(5),
       logger: silentLogger,
       stopping: new AbortController().signal,
-    });
+    };
+    this.#apis = [...recordApis(parts), ...adminApis(parts)];
   }
 
   get #life(): NodeLife {
@@ -160,6 +162,13 @@ export class RecordNode {
    * @returns The partition's part of the answer.
    */
   async ask(name: string, request: object, terms: Terms = {}): Promise<Record<string, unknown>> {
+    const answer = await this.request(name, request, terms);
+    const { topics } = answer as { topics: { partitions: Record<string, unknown>[] }[] };
+    return topics[0]?.partitions[0] ?? {};
+  }
+
+  /** Like `ask`, but returns the whole answer. */
+  async request(name: string, request: object, terms: Terms = {}): Promise<unknown> {
     const api = present(
       this.#apis.find((one) => one.name === name),
       "the API is offered",
@@ -171,8 +180,7 @@ export class RecordNode {
     await before;
     const answer = await api.handle(request, { ...anyCall, version, signal, proceed });
     proceed();
-    const { topics } = answer as { topics: { partitions: Record<string, unknown>[] }[] };
-    return topics[0]?.partitions[0] ?? {};
+    return answer;
   }
 
   /** Starts a Produce. A text has one record for each letter. @returns The offset, or the code. */
