@@ -2,7 +2,10 @@
  * Converts our records to Kafka's batches, for one partition of a Fetch.
  *
  * The batches aren't compressed, and name no producer and no leader epoch. A record's time is its
- * producer's, or else that of its append. Invariant: no batch is empty or cut short.
+ * producer's, or else that of its append. Small stored batches share one of Kafka's, even across
+ * holes, because compaction leaves many with a single record.
+ *
+ * Invariant: no batch is empty or cut short, and each starts and ends with the offset of a record.
  */
 import {
   nextRecordPosition,
@@ -20,6 +23,11 @@ import { crc32c } from "./crc32c.js";
 
 const { hasKey, hasHeaders, hasHeaderList, isNull, hasTime } = recordAttributes;
 
+/** A batch of this size takes no further stored batch. */
+const sharedBytes = 16 * 1024;
+/** Offsets within a batch are 32-bit numbers with a sign. */
+const sharedSpanMax = 2 ** 30;
+
 export interface Room {
   readonly bytesMax: number;
   /** True: the first record may exceed `bytesMax`, so that its reader isn't stuck. */
@@ -29,15 +37,19 @@ export interface Room {
 export class BatchEncoder {
   /** Number of records so far. */
   count = 0;
+  /** The offset after the last record; 0 without records. */
+  endOffset = 0;
   readonly #room: Room;
   readonly #sink = new Sink({ expected: 0, max: Infinity });
+  #open: OpenBatch | undefined;
 
   constructor(room: Room) {
     this.#room = room;
   }
 
-  /** The batches so far. */
-  get written(): Buffer {
+  /** Returns the batches so far. */
+  finish(): Buffer {
+    this.#seal();
     return this.#sink.written;
   }
 
@@ -51,33 +63,49 @@ export class BatchEncoder {
     this.#sink.room(Math.min(batchAt.records + records.length + 4 * count, this.bytesLeft));
   }
 
-  /** Writes as many records as fit, as one batch. @returns False if some didn't fit. */
+  /** Writes as many records as fit. Don't pass a hole. @returns False if some didn't fit. */
   add(batch: RecordBatch): boolean {
-    const sink = this.#sink;
     const source = new Source(batch.records);
-    const start = sink.length;
-    sink.room(batchAt.records);
-    sink.length += batchAt.records;
-    const firstMs = recordTime(batch, 0);
-    let [count, highestMs, attributes] = [0, firstMs, 0];
+    const open = this.#openFor(batch);
+    const laterOffsets = batch.offset - open.offset;
+    let [count, highestMs, attributes] = [0, open.highestMs, 0];
     for (; count < batch.count; count += 1) {
       const timeMs = recordTime(batch, source.at);
       const own = batch.records[source.at + 4] ?? 0;
-      if (!this.#write(source, timeMs - firstMs, count)) break;
+      if (!this.#write(source, timeMs - open.firstMs, laterOffsets + count)) break;
       highestMs = Math.max(highestMs, timeMs);
       attributes |= own;
       this.count += 1;
     }
-    if (count === 0) sink.length = start;
-    else {
-      const isAppendTime = (attributes & hasTime) === 0;
-      this.#seal(start, { offset: batch.offset, count, firstMs, highestMs, isAppendTime });
-    }
+    open.count += count;
+    open.highestMs = highestMs;
+    open.isAppendTime &&= (attributes & hasTime) === 0;
+    if (count > 0) this.endOffset = batch.offset + count;
+    if (open.count === 0) this.#sink.length = open.start;
+    else this.#open = open;
     return count === batch.count;
   }
 
+  /** The open batch if these records can share it, or else a new one. */
+  #openFor(batch: RecordBatch): OpenBatch {
+    const [sink, open] = [this.#sink, this.#open];
+    const firstMs = recordTime(batch, 0);
+    if (open !== undefined && sink.length - open.start < sharedBytes) {
+      const isNear = batch.offset + batch.count - open.offset <= sharedSpanMax;
+      const hasOwnTime = ((batch.records[4] ?? 0) & hasTime) !== 0;
+      const isAlike = open.isAppendTime ? !hasOwnTime && firstMs === open.firstMs : hasOwnTime;
+      if (isNear && isAlike) return open;
+    }
+    this.#seal();
+    const start = sink.length;
+    sink.room(batchAt.records);
+    sink.length += batchAt.records;
+    const { offset } = batch;
+    return { start, offset, firstMs, count: 0, highestMs: firstMs, isAppendTime: true };
+  }
+
   /** Writes the source's next record. @returns False if it doesn't fit. */
-  #write(source: Source, laterMs: number, ordinal: number): boolean {
+  #write(source: Source, laterMs: number, laterOffsets: number): boolean {
     const sink = this.#sink;
     const { bytes: records, at: position } = source;
     const attributes = records[position + 4] ?? 0;
@@ -89,7 +117,7 @@ export class BatchEncoder {
     const valueBytes = (attributes & isNull) === 0 ? end - valueAt : -1;
     const headerBytes =
       (attributes & hasHeaders) === 0 ? 1 : headersSize(records, headersAt, attributes);
-    const placeBytes = 1 + signedBytes(laterMs) + signedBytes(ordinal);
+    const placeBytes = 1 + signedBytes(laterMs) + signedBytes(laterOffsets);
     const bytes = placeBytes + fieldSize(keyBytes) + fieldSize(valueBytes) + headerBytes;
     const isOwed = this.count === 0 && this.#room.takesFirst;
     const recordBytes = fieldSize(bytes);
@@ -98,7 +126,7 @@ export class BatchEncoder {
     sink.signed(bytes);
     sink.byte(0);
     sink.signed(laterMs);
-    sink.signed(ordinal);
+    sink.signed(laterOffsets);
     source.at = keyAt + 2;
     writeField(sink, source, keyBytes);
     source.at = valueAt;
@@ -110,8 +138,12 @@ export class BatchEncoder {
     return true;
   }
 
-  #seal(start: number, batch: Sealed): void {
-    const sink = this.#sink;
+  /** Writes the header of the open batch. */
+  #seal(): void {
+    const [sink, batch] = [this.#sink, this.#open];
+    if (batch === undefined) return;
+    this.#open = undefined;
+    const { start } = batch;
     const { view, bytes, length: end } = sink;
     // Every field that isn't set is -1.
     bytes.fill(0xff, start, start + batchAt.records);
@@ -119,7 +151,7 @@ export class BatchEncoder {
     view.setInt32(start + batchAt.length, end - start - batchAt.leaderEpoch);
     view.setInt8(start + batchAt.version, batchVersion);
     view.setInt16(start + batchAt.attributes, batch.isAppendTime ? batchAttributes.appendTime : 0);
-    view.setInt32(start + batchAt.lastOffset, batch.count - 1);
+    view.setInt32(start + batchAt.lastOffset, this.endOffset - 1 - batch.offset);
     sink.int64At(start + batchAt.firstTime, batch.firstMs);
     sink.int64At(start + batchAt.highestTime, batch.highestMs);
     view.setInt32(start + batchAt.count, batch.count);
@@ -127,12 +159,16 @@ export class BatchEncoder {
   }
 }
 
-interface Sealed {
+/** One of Kafka's batches that has no header yet. */
+interface OpenBatch {
+  /** Its position in the answer. */
+  readonly start: number;
   readonly offset: number;
-  readonly count: number;
   readonly firstMs: number;
-  readonly highestMs: number;
-  readonly isAppendTime: boolean;
+  count: number;
+  highestMs: number;
+  /** True if no record has a time of its own. Clients then give all records the highest time. */
+  isAppendTime: boolean;
 }
 
 /** The size of some bytes with their length. -1 stands for null. */

@@ -4,6 +4,9 @@
  * There are no sessions, so each request names all its partitions. Invariants: a waiting request
  * holds no records. An offset counts as out of range only after the leader has confirmed its lead.
  *
+ * Holes are left out. Clients only move on when they get a record, so a read always goes on to the
+ * record after a hole. At the end of the log, that may be a stub (common/holes.ts).
+ *
  * Versions 0 to 3 expect old formats of records, and get `UNSUPPORTED_VERSION`. Version 4 adds the
  * isolation level, 5 the start of the log, 7 sessions, 9 the leader epoch, 10 zstd and 11 the rack.
  * Version 12 is flexible, and 13 names topics by their ids. Versions 6 and 8 only change how
@@ -12,7 +15,7 @@
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { randomInteger } from "../../common/random.js";
 import type { Lane } from "../../common/work-budget.js";
-import { slicesOf } from "../../common/record.js";
+import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { Span } from "../../observability/tracing.js";
 import type { LogService } from "../../service/api.js";
@@ -286,7 +289,7 @@ class FetchCall {
       await this.#lane.take(readWork);
       for await (const batch of batchesFrom(found.service, offset, span)) {
         const hasEnough = !(await this.#add(batch, encoder));
-        isCut = hasEnough && offset + encoder.count < endOf(place);
+        isCut = hasEnough && encoder.endOffset < endOf(place);
         if (hasEnough || signal.aborted) break;
       }
       span?.set({ "messaging.batch.message_count": encoder.count });
@@ -298,12 +301,13 @@ class FetchCall {
       if (encoder.count === 0) fail(place, error);
     }
     // An empty view would keep the encoder's memory.
-    if (encoder.count > 0) place.records = encoder.written;
+    if (encoder.count > 0) place.records = encoder.finish();
     return isCut;
   }
 
   /** @returns False if the partition has enough. */
   async #add(batch: RecordBatch, encoder: BatchEncoder): Promise<boolean> {
+    if (isHole(batch)) return true;
     encoder.expect(batch);
     for (const slice of slicesOf(batch, sliceCount)) {
       const turn = this.#lane.take(convertWork(slice.count, slice.records.length));

@@ -154,6 +154,11 @@ class Offsets {
     const index = new TimeIndex({
       records: logs.records(log),
       sealed: async () => replica.times.of(log),
+      generation: () =>
+        (replica.logs.has(log) ? replica.logs.sealedFrom(log, 0) : []).reduce(
+          (newest, { generation = 0 }) => Math.max(newest, generation),
+          0,
+        ),
       lane: this.#lane,
       stopping,
     });

@@ -7,11 +7,15 @@
  * highest time also reads the last one.
  *
  * Of the segments that it has read, the index remembers the highest time of each MiB, so that the
- * next search reads little. Invariant: only one search runs at a time.
+ * next search reads little. It forgets them when records are removed from inside the log.
+ *
+ * Invariant: only one search runs at a time.
  */
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
-import { nextRecordPosition, slicesOf } from "../../common/record.js";
+import { holeOf } from "../../common/holes.js";
+import { isRemoved } from "../../common/older-records.js";
+import { isHole, nextRecordPosition, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import { latestTimeOf, recordTime } from "../../storage/record-time.js";
 import type { Lane } from "../../common/work-budget.js";
@@ -41,6 +45,8 @@ export interface TimeIndexParts {
   readonly records: LogService;
   /** The log's sealed segments, in order. */
   readonly sealed: () => Promise<readonly SegmentTime[]>;
+  /** Changes whenever a segment of the log is rewritten. */
+  readonly generation: () => number;
   readonly lane: Lane;
   /** Ends a search that has started. */
   readonly stopping: AbortSignal;
@@ -54,6 +60,8 @@ export class TimeIndex {
   readonly #searches = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
   /** By the base offset of their segment. They have no gaps, and may reach beyond its end. */
   readonly #stretches = new Map<number, Stretch[]>();
+  /** The log's generation before the first of these stretches was read. */
+  #generation = 0;
 
   constructor(parts: TimeIndexParts) {
     this.#parts = parts;
@@ -94,8 +102,11 @@ export class TimeIndex {
     return this.#parts.records.bounds().startOffset;
   }
 
-  /** All segments with records. The highest time of the last one isn't known. */
+  /** All segments that aren't trimmed. The highest time of the last one isn't known. */
   async #segments(): Promise<readonly SegmentTime[]> {
+    const generation = this.#parts.generation();
+    if (generation !== this.#generation) this.#stretches.clear();
+    this.#generation = generation;
     const { endOffset } = this.#parts.records.bounds();
     const sealed = await this.#parts.sealed().catch(noneIfDamaged);
     const active = { baseOffset: sealed.at(-1)?.endOffset ?? 0, endOffset, latestMs: Infinity };
@@ -182,8 +193,12 @@ export class TimeIndex {
     const offset = Math.max(from, this.#startOffset);
     if (offset >= to) return;
     for await (const batch of batchesFrom(records, offset)) {
-      for (const slice of slicesOf(batch, sliceCount)) {
-        await lane.take(1 + slice.count / 64 + slice.records.length / 16_384);
+      // No search may find a stub.
+      const stored = isRemoved(batch)
+        ? holeOf(batch.offset, batch.count, batch.timestampMs)
+        : batch;
+      for (const slice of slicesOf(stored, sliceCount)) {
+        await lane.take(isHole(slice) ? 1 : 1 + slice.count / 64 + slice.records.length / 16_384);
         stopping.throwIfAborted();
         yield slice;
         if (slice.offset + slice.count >= to) return;
@@ -204,7 +219,7 @@ function byRank(one: TimedOffset, other: TimedOffset): number {
 }
 
 function firstIn(slice: RecordBatch, timeMs: number): TimedOffset | undefined {
-  for (let [ordinal, at] = [0, 0]; ordinal < slice.count; ordinal += 1) {
+  for (let [ordinal, at] = [0, 0]; at < slice.records.length; ordinal += 1) {
     const ownMs = recordTime(slice, at);
     if (ownMs >= timeMs) return { offset: slice.offset + ordinal, timeMs: ownMs };
     at = nextRecordPosition(slice.records, at);

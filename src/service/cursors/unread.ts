@@ -1,6 +1,7 @@
 /**
  * How many records a cursor hasn't reached: those that still exist, and those that don't.
- * Descriptions, metrics and findings all count them here.
+ * Descriptions, metrics and findings all count them here. As in Kafka, the lag includes the offsets
+ * of records that compaction has removed, because counting the others would mean reading them.
  */
 import type { CursorDescription } from "../../common/api/log-description.js";
 

@@ -33,7 +33,7 @@ function stored(records: Buffer): RecordBatch {
 function encode(records: Buffer, room = { bytesMax: Infinity, takesFirst: true }): Buffer {
   const encoder = new BatchEncoder(room);
   encoder.add(stored(records));
-  return encoder.written;
+  return encoder.finish();
 }
 
 function randomRecords(random: SeededRandom): KafkaRecord[] {
