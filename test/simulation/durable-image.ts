@@ -180,16 +180,28 @@ export interface SealedSegment {
 }
 
 /**
- * Returns the sealed segments of the default log in the checkpoint. A node trusts their checksums
- * at a start.
+ * Returns the sealed segments in the checkpoint, of the default log or of all logs. A node trusts
+ * their checksums at a start.
  */
-export function sealedSegments(disk: SimulatedDisk): SealedSegment[] {
-  return lookAt(disk, coveredBy(disk).segments.slice(0, -1));
+export function sealedSegments(disk: SimulatedDisk, logs: "default" | "all"): SealedSegment[] {
+  const states = logsIn(coveredBy(disk)).slice(0, logs === "all" ? undefined : 1);
+  return states.flatMap(({ segments }) => lookAt(disk, segments.slice(0, -1)));
 }
 
 /** Returns all segments of all logs in the checkpoint. The last of a log may have grown since. */
 export function namedSegments(disk: SimulatedDisk): SealedSegment[] {
-  return logsIn(coveredBy(disk)).flatMap(({ segments }) => lookAt(disk, segments));
+  return lookAt(disk, segmentsIn(disk));
+}
+
+export function segmentsIn(disk: SimulatedDisk): SegmentRef[] {
+  return logsIn(coveredBy(disk)).flatMap(({ segments }) => segments);
+}
+
+/** Returns the plain bytes of a segment, unless its file is missing or damaged. */
+export function wholeBytes(disk: SimulatedDisk, ref: SegmentRef): Buffer | undefined {
+  const stored = disk.durableBytes(segmentPath(ref)) ?? Buffer.alloc(0);
+  const held = plainOf(stored).subarray(0, ref.bytes);
+  return held.length === ref.bytes && crc32(held) === ref.checksum ? held : undefined;
 }
 
 /** The states of all logs in a checkpoint. */
@@ -199,12 +211,10 @@ function logsIn(covered: Covered): LogState[] {
 
 function lookAt(disk: SimulatedDisk, segments: readonly SegmentRef[]): SealedSegment[] {
   return segments.map((ref) => {
-    const { bytes, checksum } = ref;
     const path = segmentPath(ref);
     const stored = disk.durableBytes(path) ?? Buffer.alloc(0);
-    const held = plainOf(stored).subarray(0, bytes);
-    const isWhole = held.length === bytes && crc32(held) === checksum;
-    return { path, isWhole, bytes: isCompressed(stored) ? stored.length : bytes };
+    const isWhole = wholeBytes(disk, ref) !== undefined;
+    return { path, isWhole, bytes: isCompressed(stored) ? stored.length : ref.bytes };
   });
 }
 
@@ -216,7 +226,7 @@ function isCompressed(file: Buffer): boolean {
 const knownPlain = new Map<string, Buffer>();
 
 /** The plain bytes of a segment's file. Empty if a compressed file is damaged anywhere. */
-function plainOf(file: Buffer): Buffer {
+export function plainOf(file: Buffer): Buffer {
   if (!isCompressed(file)) return file;
   if (knownPlain.size > 10_000) knownPlain.clear();
   const key = hash("md5", file);
@@ -245,13 +255,15 @@ function decompressed(file: Buffer): Buffer {
  * Returns what is wrong with the segments in the checkpoint: one is missing, or they don't follow
  * each other from the start of the log to its end. Checks both the durable bytes and the current
  * ones, because the node could lose power or be killed.
+ *
+ * @param mayBeDamaged If so, a rewrite may have failed. Its file is missing until it is repaired.
  */
-export function faultOfCheckpoint(disk: SimulatedDisk): string | undefined {
+export function faultOfCheckpoint(disk: SimulatedDisk, mayBeDamaged: boolean): string | undefined {
   for (const view of ["durable", "current"] as const) {
     const read = (path: string): Buffer | undefined =>
       view === "durable" ? disk.durableBytes(path) : disk.snapshotBytes(path);
     for (const state of logsIn(coveredBy(disk, read(checkpointFile)))) {
-      const fault = faultOfLog(state, read);
+      const fault = faultOfLog(state, read, mayBeDamaged);
       if (fault !== undefined) return `the ${view} checkpoint ${fault}`;
     }
   }
@@ -261,6 +273,7 @@ export function faultOfCheckpoint(disk: SimulatedDisk): string | undefined {
 function faultOfLog(
   { segments, startOffset, endOffset }: LogState,
   read: (path: string) => Buffer | undefined,
+  mayBeDamaged: boolean,
 ): string | undefined {
   const [first] = segments;
   let next = first?.baseOffset ?? startOffset;
@@ -274,7 +287,9 @@ function faultOfLog(
     if (file !== undefined && isCompressed(file) && ref === segments.at(-1)) {
       return `names the compressed file ${path} as the active segment`;
     }
-    if (bytes < ref.bytes) return `names ${ref.bytes} bytes of ${path}, there are ${bytes}`;
+    const isAwaited = file === undefined && ref.generation !== undefined && mayBeDamaged;
+    if (bytes < ref.bytes && !isAwaited)
+      return `names ${ref.bytes} bytes of ${path}, there are ${bytes}`;
     next = ref.endOffset;
   }
   return next === endOffset ? undefined : `ends at ${endOffset}, its log at ${next}`;

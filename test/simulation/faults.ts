@@ -17,6 +17,7 @@ import type { SimulatedProcess } from "../../src/testing/simulated/process.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { FaultClass } from "./plan.js";
 import { durableImage, provenBytes, sealedSegments } from "./durable-image.js";
+import type { SealedSegment } from "./durable-image.js";
 import { Silences } from "./silences.js";
 import type { World } from "./world.js";
 
@@ -120,7 +121,8 @@ export class Faults {
       const isQuorum = configurations.every(
         (voters) => 2 * voters.filter((id) => ids.has(id)).length > voters.length,
       );
-      if (isQuorum && isRepairable(whole)) this.#break(node);
+      if (isQuorum && isRepairable([...whole].flatMap((each) => this.#sealedOn(each))))
+        this.#break(node);
       else whole.add(node);
     }
     return [...whole];
@@ -181,7 +183,7 @@ export class Faults {
     const { nodes, flipped } = this.#world;
     const random = this.#flipRandom;
     const node = random.pick(nodes);
-    const segments = sealedSegments(node.disk);
+    const segments = this.#sealedOn(node);
     if (segments.length === 0 || this.#churned !== undefined) return;
     // `#churned` may be unset because an older removal has timed out while a newer one is in
     // progress.
@@ -193,7 +195,7 @@ export class Faults {
     const spoiled = this.#spoilsDisks ? this.#victim : undefined;
     const others = nodes.filter((other) => other !== node && other !== spoiled);
     const isKept = others.some((other) =>
-      sealedSegments(other.disk).some((segment) => segment.path === path && segment.isWhole),
+      this.#sealedOn(other).some((segment) => segment.path === path && segment.isWhole),
     );
     // The file may have lost its end to another fault.
     const held = [node.disk.durableBytes(path), node.disk.snapshotBytes(path)];
@@ -201,6 +203,11 @@ export class Faults {
     flipped.add(node.name);
     this.#world.inject("flip", node.name, `${path} at ${String(position)}`);
     node.disk.corrupt(path, position, random.integer(0, 7));
+  }
+
+  /** The segments whose bits may flip. With compaction, they may become the input of a rewrite. */
+  #sealedOn({ disk }: SimulatedNode): SealedSegment[] {
+    return sealedSegments(disk, this.#world.plan.model?.removal === undefined ? "default" : "all");
   }
 
   readonly #faults: Readonly<Record<FaultClass, Fault>> = {
@@ -770,7 +777,7 @@ export class Faults {
 
   #isWholeElsewhere(node: SimulatedNode): boolean {
     const others = this.#world.nodes.filter((other) => other !== node);
-    return others.every(({ disk }) => sealedSegments(disk).every(({ isWhole }) => isWhole));
+    return others.every((other) => this.#sealedOn(other).every(({ isWhole }) => isWhole));
   }
 
   /** Replaces the node's disk with an empty one. A new node starts under the old name. */
@@ -876,9 +883,8 @@ export class Faults {
 
 const noMembers: Configuration = { voters: [], learners: [] };
 
-/** Returns true if every segment that is damaged on one of these nodes is intact on another one. */
-function isRepairable(nodes: ReadonlySet<SimulatedNode>): boolean {
-  const copies = [...nodes].flatMap(({ disk }) => sealedSegments(disk));
+/** Returns true if every segment that is damaged in one of these copies is intact in another one. */
+function isRepairable(copies: readonly SealedSegment[]): boolean {
   const whole = new Set(copies.filter(({ isWhole }) => isWhole).map(({ path }) => path));
   return copies.every(({ path }) => whole.has(path));
 }

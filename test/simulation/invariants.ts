@@ -303,7 +303,7 @@ export class Invariants {
     // A flipped bit hides how long a compressed segment is.
     if (this.#world.flipped.has(node.name) && compresses(seed, node.name)) return;
     if (faults.has("rot") || faults.has("lost-writes") || faults.has("misdirected-writes")) return;
-    const fault = faultOfCheckpoint(node.disk);
+    const fault = faultOfCheckpoint(node.disk, this.#world.mayBeDamaged(node.name));
     if (fault !== undefined) this.#broken("R-S3", node, fault);
   }
 

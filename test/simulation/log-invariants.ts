@@ -1,6 +1,6 @@
 /**
  * The invariants of named logs and cursors. Nodes that have applied the same entries have the same
- * logs, with the same settings and bounds, and the same cursors and queues.
+ * logs, with the same settings, bounds and segments, and the same cursors and queues.
  */
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
@@ -28,9 +28,11 @@ export class LogInvariants {
     }
     if (this.#seen.get(life) === appliedIndex) return;
     this.#seen.set(life, appliedIndex);
-    const rows = Array.from(logTable.rows(), (row) => {
-      const { startOffset, endOffset } = logs.stateOf(row.log);
-      return { ...row, startOffset, endOffset };
+    const hasRemoval = this.#world.plan.model?.removal !== undefined;
+    const rows = [{ log: 0 }, ...logTable.rows()].map((row) => {
+      const { startOffset, endOffset, segments } = logs.stateOf(row.log);
+      const files = hasRemoval ? segments.map((ref) => [ref.generation, ref.checksum]) : [];
+      return { ...row, startOffset, endOffset, files };
     });
     const jobs = queues.all().map(({ queue, settings, done, skipped, jobs: pages, workers }) => {
       const parked = [...pages.parkedFrom(0)]

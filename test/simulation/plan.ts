@@ -16,6 +16,7 @@ import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
 import { withKafka } from "./model/kafka/plan.js";
 import { withControls, withQueues } from "./model/queues/plan.js";
+import { withRemoval } from "./model/removal/plan.js";
 import { withSchedules } from "./model/schedules/plan.js";
 
 /** From this seed on, runs damage disks (see damages.ts). */
@@ -41,6 +42,9 @@ export const firstBadKafkaSeed = 7_000_000;
 
 /** From this seed on, a bad day has queues again, with their limits and with schedules. */
 export const firstScheduleSeed = 8_000_000;
+
+/** From this seed on, the model has compaction and erasure. */
+export const firstRemovalSeed = 9_000_000;
 
 /** Steps with faults that are enough for a seed of the model. */
 export const modelSteps = 7000;
@@ -182,6 +186,7 @@ function planOfKind(seed: number, nodeCount?: number): Plan {
   if (seed < firstLogSeed) return damagePlan(whole);
   if (seed < firstModelSeed) return logPlan(whole);
   const usual = modelPlan(whole, nodeCount);
+  if (seed >= firstRemovalSeed) return removalPlan(usual, random);
   const model = seed < firstBadDaySeed ? usual : withBadDay(usual);
   const hasKafka =
     seed < firstScheduleSeed &&
@@ -190,6 +195,12 @@ function planOfKind(seed: number, nodeCount?: number): Plan {
   const mixed = seed < firstQueueSeed ? model : extend(model);
   const full = seed < firstScheduleSeed ? mixed : schedulePlan(mixed, usual);
   return random.chance(0.1) ? damagePlan(full) : full;
+}
+
+/** Some of these seeds are bad days, because tombstones expire by the clock. */
+function removalPlan(usual: Plan, random: SeededRandom): Plan {
+  const plan = withRemoval(random.chance(0.15) ? withBadDay(usual) : usual);
+  return random.chance(0.25) ? damagePlan(plan) : plan;
 }
 
 /** Limits and schedules are most at risk when the leader changes, so that happens more often. */

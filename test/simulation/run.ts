@@ -17,6 +17,7 @@ import { Invariants } from "./invariants.js";
 import { LogInvariants } from "./log-invariants.js";
 import { LogKeeper } from "./programs/log-keeper.js";
 import { Model } from "./model/model.js";
+import { valueOf } from "./model/removal/names.js";
 import { ObservedLog } from "./observed-log.js";
 import { SimulatedPipe } from "./programs/pipe.js";
 import { SimulatedShop } from "./programs/shop.js";
@@ -47,6 +48,7 @@ export interface RunReport {
   readonly virtualMs: number;
   readonly hash: string;
   readonly injected: ReadonlyMap<string, number>;
+  readonly counts: ReadonlyMap<string, number>;
   readonly acknowledged: number;
   readonly unknown: number;
   readonly rejected: number;
@@ -169,7 +171,7 @@ class Run {
       );
     };
     process.on("unhandledRejection", unhandled);
-    const endWatch = this.#model?.ledger.watch();
+    const endWatch = this.#model?.watch();
     try {
       this.#startNodes();
       this.#startClients();
@@ -311,7 +313,7 @@ class Run {
     this.#restartAll();
     // The model's calls find out more if they don't wait for the cluster to come to rest.
     if (this.#model === undefined) await this.#settle("come to rest");
-    await this.#serve();
+    await this.#serve({ isWhole: true });
     await this.#catchUp();
     if (this.#world.plan.clients.copiesRate > 0) await this.#repeat();
     await this.#judge();
@@ -337,7 +339,7 @@ class Run {
     this.#restartAll();
     // A leader that can't send entries may stay until there is something to append.
     if (this.#model === undefined) await this.#settle("come to rest with a quorum");
-    await this.#serve();
+    await this.#serve({ isWhole: false });
     this.#whole = this.#world.nodes;
     this.#world.network.heal();
   }
@@ -399,8 +401,8 @@ class Run {
   }
 
   /** A cluster at rest must serve: one client's writes and another one's reads have to succeed. */
-  async #serve(): Promise<void> {
-    if (this.#model !== undefined) return this.#serveModel(this.#model);
+  async #serve(cluster: { readonly isWhole: boolean }): Promise<void> {
+    if (this.#model !== undefined) return this.#serveModel(this.#model, cluster);
     const { simulation } = this.#world;
     const deadlineMs = simulation.nowMs + restMs;
     const before = this.#counts();
@@ -422,12 +424,12 @@ class Run {
     });
   }
 
-  async #serveModel(model: Model): Promise<void> {
+  async #serveModel(model: Model, cluster: { readonly isWhole: boolean }): Promise<void> {
     const { simulation } = this.#world;
     const deadlineMs = simulation.nowMs + restMs;
     let isDone = false;
     this.#watch(
-      model.serve().then(() => {
+      model.serve(cluster).then(() => {
         isDone = true;
       }),
     );
@@ -520,7 +522,7 @@ class Run {
         ?.all()
         .map((log) => [log, logs.stateOf(log).startOffset, logs.stateOf(log).endOffset]);
     });
-    return JSON.stringify(bounds);
+    return JSON.stringify([bounds, this.#model?.ledger.removals.count]);
   }
 
   async #readLogs(observed: ObservedLog): Promise<FinalLog[]> {
@@ -563,7 +565,10 @@ class Run {
       try {
         for (const batch of await commitLog.read(offset, 64 * 1024)) {
           for (const record of decodeBatch(batch)) {
-            records.push({ offset: record.offset, value: record.value.toString() });
+            records.push({
+              offset: record.offset,
+              value: valueOf(record, record.value.toString()),
+            });
             observed.times.record(record.offset, record.timestampMs);
           }
           offset = batch.offset + batch.count;
@@ -630,13 +635,14 @@ class Run {
   }
 
   #report(): RunReport {
-    const { plan, simulation, trace, injected, violation } = this.#world;
+    const { plan, simulation, trace, injected, counts, violation } = this.#world;
     return {
       plan,
       steps: simulation.stepCount,
       virtualMs: simulation.nowMs,
       hash: trace.hash,
       injected,
+      counts,
       ...this.#counts(),
       leaders: this.#invariants.leaderCount,
       compressed: this.#world.compressedCount,

@@ -77,6 +77,8 @@ export class World {
   readonly rates = new Map<string, number>();
   /** Number of injected faults, by kind. */
   readonly injected = new Map<string, number>();
+  /** How often features have done what the checks are about, by name. */
+  readonly counts = new Map<string, number>();
   /** Nodes that ended by themselves since the last look, with their errors. */
   readonly failures: { readonly node: SimulatedNode; readonly error: Error }[] = [];
   /** The node whose disk was damaged. It may report damage. */
@@ -211,6 +213,7 @@ export class World {
             `${name} reports damage that no fault caused: ${text}`,
           );
         }
+        if (event === "scrub-mismatch") this.fail("divergence", `${name} reports ${text}`);
         if (event === "segment-repaired") this.repairedCount += 1;
       };
     return {
@@ -246,9 +249,19 @@ export class World {
     this.note(node, "fault", `${kind}: ${text}`);
   }
 
+  /** Counts something for the summary. */
+  count(name: string, count = 1): void {
+    this.counts.set(name, (this.counts.get(name) ?? 0) + count);
+  }
+
   violate(invariant: string, message: string): never {
+    throw this.fail(invariant, message);
+  }
+
+  /** Ends the run after this step. For checks inside a node's code, which mustn't throw. */
+  fail(invariant: string, message: string): Violation {
     this.violation ??= new Violation(invariant, message);
-    throw this.violation;
+    return this.violation;
   }
 
   /** Returns the node that leads in the highest term, as far as the running nodes know. */

@@ -4,9 +4,10 @@
  */
 import type { World } from "../world.js";
 import type { Call } from "./call.js";
-import type { Ledger } from "./ledger.js";
+import type { Ledger, TrueLog } from "./ledger.js";
 import type { Moves } from "./moves.js";
 import type { Program } from "./program.js";
+import type { Settings } from "./settings.js";
 import type { Writes } from "./writes.js";
 
 /** What all features of a run share. */
@@ -21,6 +22,8 @@ export interface Scene {
   readonly deletions: { readonly name: string; readonly call: Call }[];
   /** The calls of `createLog`. To Kafka's clients, such a log is a topic with one partition. */
   readonly creations: { readonly name: string; readonly call: Call }[];
+  /** Every call that may change the settings of a log is noted here. */
+  readonly logSettings: Settings<TrueLog>;
   /** For the summary of the run. */
   readonly tally: { reads: number };
 }
@@ -42,6 +45,10 @@ export interface Feature {
   readonly prepare?: (program: Program) => Promise<unknown>;
   /** Makes calls that a healthy quorum must serve. It is repeated until it resolves to true. */
   readonly probe?: (program: Program) => Promise<boolean>;
+  /** Like `probe`, for what needs all members. It resolves to what is still missing. */
+  readonly finish?: (program: Program) => Promise<string | undefined>;
+  /** Starts to watch the code under test. Returns a function that ends the watch. */
+  readonly watch?: () => () => void;
   /** Checks the whole history at the end of the run. */
   readonly judge?: () => void;
 }

@@ -8,9 +8,10 @@ import { ProglogError } from "../../../src/common/errors.js";
 import type { Call } from "./call.js";
 import type { Feature, Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
-import type { Filter, TrueLog } from "./ledger.js";
+import type { Filter, TrueLog, TrueRecord } from "./ledger.js";
 import type { Program } from "./program.js";
 import { Reading } from "./reading.js";
+import type { Starts } from "./reading.js";
 import { nameOf } from "./writes.js";
 import type { Write } from "./writes.js";
 
@@ -35,8 +36,16 @@ export function conditionOn(
 ): { readonly key: string; readonly ifUnchanged: IfUnchanged } {
   const key = random.pick(usedKeys);
   const named = random.chance(0.2) ? [key, random.pick(usedKeys)] : [key];
-  const entries = named.map((each) => [each, log?.last(each)?.offset ?? null] as const);
+  const entries = named.map((each) => {
+    const last = log?.last(each);
+    return [each, last === undefined || isGone(last) ? null : last.offset] as const;
+  });
   return { key, ifUnchanged: Object.fromEntries(entries) };
+}
+
+/** True if a key whose newest record this is has counted as one without records since an entry. */
+function isGone({ kind, removed }: TrueRecord, index = Infinity): boolean {
+  return kind === "erasure" || (removed !== undefined && removed.index < index);
 }
 
 export function keys(scene: Scene): Feature {
@@ -67,7 +76,7 @@ async function update(scene: Scene, program: Program): Promise<void> {
   const { ledger, writes } = scene;
   const handle = program.anyHandle();
   const key = program.random.pick(usedKeys);
-  const reading = (): Reading => new Reading(scene, handle, { key });
+  const reading = (): Reading => new Reading(scene, handle, { key }, afterErasure(key));
   let read = reading();
   let last: Write | undefined;
   const work = handle.api.stream(key).update(({ records, lastOffset }) => {
@@ -88,21 +97,40 @@ async function update(scene: Scene, program: Program): Promise<void> {
   if (last !== undefined) writes.check(last);
 }
 
+/** The stream of a key starts after the last erasure, which may have come during the read. */
+function afterErasure(key: string): Starts {
+  return (log, beganAt, earliest) => {
+    const erasures = log.records.filter((each) => each.key === key && each.kind === "erasure");
+    const before = erasures.findLast(({ at }) => at < beganAt)?.offset ?? -1;
+    const later = erasures.filter(({ at }) => at >= beganAt).map(({ offset }) => offset);
+    return [before, ...later].map((offset) => Math.max(earliest, offset + 1));
+  };
+}
+
 /** The conditions were met when the call began, so only a later change can be a reason. */
-function checkRefusal({ world }: Scene, log: TrueLog, write: Write, { error }: Call): void {
+function checkRefusal(
+  { world }: Scene,
+  log: TrueLog,
+  write: Write,
+  { error, beganAt }: Call,
+): void {
   if (error?.code !== "key-changed") return;
   const isChanged = Object.entries(write.ifUnchanged ?? {}).some(([key, expected]) => {
-    const offset = log.last(key)?.offset ?? null;
-    return offset !== expected || (offset !== null && offset < log.startOffset);
+    const last = log.last(key);
+    if (last === undefined) return expected !== null;
+    if (expected === null) return !isGone(last) || last.at >= beganAt;
+    return last.offset !== expected || last.offset < log.startOffset || last.removed !== undefined;
   });
   if (isChanged) return;
   world.violate("stale-refusal", `${nameOf(write)} is refused for no reason: ${error.message}`);
 }
 
 function checkConditions({ world, writes }: Scene, write: Write): void {
-  for (const { log, offset, startOffset } of writes.copiesOf(write)) {
+  for (const { log, offset, startOffset, index } of writes.copiesOf(write)) {
     for (const [key, expected] of Object.entries(write.ifUnchanged ?? {})) {
-      const before = log.last(key, offset)?.offset ?? -1;
+      const last = log.last(key, offset);
+      const before = last?.offset ?? -1;
+      if (expected === null && last !== undefined && isGone(last, index)) continue;
       // Trimmed records count as never written.
       if (expected === null ? before < startOffset : before === expected) continue;
       world.violate("condition", `${nameOf(write)} is at ${offset}, after ${key} at ${before}`);

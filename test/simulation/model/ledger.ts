@@ -5,11 +5,11 @@
  * The ledger notes the effect of each entry when the first node applies it. It only watches, and
  * the invariants make sure that all other nodes agree. Times are numbers of steps.
  */
+import type { LogSettings } from "../../../src/common/api/log-description.js";
 import { decodeBatch } from "../../../src/common/record.js";
-import type { LogRecord } from "../../../src/common/record.js";
+import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
 import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
-import type { Retention } from "../../../src/machine/log-table.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
@@ -19,6 +19,9 @@ import type { Simulation } from "../../../src/testing/simulation.js";
 import { GrantLedger } from "./queues/grant-ledger.js";
 import { QueueLedger } from "./queues/queue-ledger.js";
 import type { QueueLedgerParts } from "./queues/queue-ledger.js";
+import { kindOf, valueOf } from "./removal/names.js";
+import type { RecordKind } from "./removal/names.js";
+import { RemovalLedger } from "./removal/removal-ledger.js";
 import { ScheduleLedger } from "./schedules/schedule-ledger.js";
 
 /** Which records a reader wants. Without either field, it wants all. */
@@ -37,13 +40,23 @@ export interface TrueRecord extends Moment {
   readonly log: TrueLog;
   readonly offset: number;
   readonly key: string | undefined;
+  readonly kind: RecordKind;
+  /** A tombstone has a name instead (removal/names.ts). */
   readonly value: string;
+  /** The encoded record, as latin1. */
+  readonly bytes: string;
   readonly timestampMs: number;
   /** When it was appended, by a wall clock that is right. */
   readonly wallMs: number;
   /** Where the log started when the record was appended. */
   readonly startOffset: number;
+  /** When compaction or an erasure removed it. */
+  removed?: Moment & { readonly wallMs: number };
 }
+
+type TrueSettings = {
+  readonly [Name in keyof LogSettings]-?: NonNullable<LogSettings[Name]>;
+} & { readonly at: number };
 
 export class TrueLog {
   readonly id: number;
@@ -52,9 +65,7 @@ export class TrueLog {
   deletedAt = Infinity;
   startOffset = 0;
   /** All settings that it has had, oldest first. */
-  readonly settings: (Required<Pick<Retention, "retentionBytes" | "retentionMs" | "keys">> & {
-    readonly at: number;
-  })[] = [];
+  readonly settings: TrueSettings[] = [];
   /** Where it started after each trim, and when that was by a wall clock that is right. */
   readonly trims: { readonly startOffset: number; readonly wallMs: number }[] = [];
   /** By offset. */
@@ -70,17 +81,28 @@ export class TrueLog {
     return this.settings.some(({ retentionBytes }) => retentionBytes > 0);
   }
 
-  noteSettings(row: Partial<Retention>, at: number): void {
-    const { retentionBytes = 0, retentionMs = 0, keys = false } = row;
-    const last = this.settings.at(-1);
-    const isSame = last?.retentionBytes === retentionBytes && last.retentionMs === retentionMs;
-    if (!isSame || last.keys !== keys)
-      this.settings.push({ retentionBytes, retentionMs, keys, at });
+  get isCompacted(): boolean {
+    return this.settings.at(-1)?.compact === true;
   }
 
-  /** Returns the first wanted record from an offset on. */
-  next({ key, keyPrefix }: Filter, from: number): TrueRecord | undefined {
+  noteSettings(row: LogSettings, at: number): void {
+    const { retentionBytes = 0, retentionMs = 0, keys = false } = row;
+    const { compact = false, compactAfterMs = 0, tombstoneMs = 86_400_000 } = row;
+    const now = { retentionBytes, retentionMs, keys, compact, compactAfterMs, tombstoneMs };
+    const last: Record<string, unknown> = this.settings.at(-1) ?? {};
+    if (Object.entries(now).some(([name, value]) => last[name] !== value))
+      this.settings.push({ ...now, at });
+  }
+
+  /** Returns the settings that it has had since a step. */
+  settingsSince(at: number): TrueSettings[] {
+    return this.settings.filter((_, nth) => (this.settings[nth + 1]?.at ?? Infinity) >= at);
+  }
+
+  /** Returns the first wanted record from an offset on that wasn't removed up to a step. */
+  next({ key, keyPrefix }: Filter, from: number, at = Infinity): TrueRecord | undefined {
     return this.records.slice(from).find((record) => {
+      if (record.removed !== undefined && record.removed.at <= at) return false;
       if (key !== undefined) return record.key === key;
       return keyPrefix === undefined || record.key?.startsWith(keyPrefix) === true;
     });
@@ -121,6 +143,18 @@ type CursorWatcher = (
   timestampMs: number,
 ) => void;
 
+/** The id of a log, a record, and its encoded bytes. */
+type Added = readonly [number, LogRecord, string];
+
+function recordsOf(log: number, batch: RecordBatch): Added[] {
+  let end = 0;
+  return Array.from(decodeBatch(batch), (record) => {
+    const start = end;
+    end += 4 + batch.records.readUInt32BE(start);
+    return [log, record, batch.records.toString("latin1", start, end)];
+  });
+}
+
 export class Ledger {
   /** By id. */
   readonly logs = new Map([[0, new TrueLog(0, "default", 0)]]);
@@ -138,6 +172,7 @@ export class Ledger {
   };
   readonly queues = new QueueLedger(this.#parts);
   readonly schedules = new ScheduleLedger(this.#parts);
+  readonly removals = new RemovalLedger(this.#parts);
   readonly grants: GrantLedger;
   /** The records with each value. */
   readonly byValue = new Map<string, TrueRecord[]>();
@@ -204,9 +239,9 @@ export class Ledger {
     const logs = CommitLogs.prototype;
     const apply = Reflect.get(machines, "apply");
     const recorded = Reflect.get(logs, "recorded");
-    let added: (readonly [number, LogRecord])[] | undefined;
+    let added: Added[] | undefined;
     logs.recorded = function (log, batch) {
-      added?.push(...Array.from(decodeBatch(batch), (record) => [log ?? 0, record] as const));
+      added?.push(...recordsOf(log ?? 0, batch));
       recorded.call(this, log, batch);
     };
     const begin = ({ index, term }: { index: number; term: number }): void => {
@@ -224,6 +259,7 @@ export class Ledger {
       this.queues.watch(),
       this.grants.watch(),
       this.schedules.watch(),
+      this.removals.watch(),
     ];
     machines.apply = function (input) {
       begin(input);
@@ -255,12 +291,12 @@ export class Ledger {
     return () => void (tables.apply = apply);
   }
 
-  #note(state: Checkpoint, added: readonly (readonly [number, LogRecord])[]): void {
+  #note(state: Checkpoint, added: readonly Added[]): void {
     this.#index = state.appliedIndex;
     const moment = { index: this.#index, at: this.now };
     if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
-    for (const [id, content] of added) {
+    for (const [id, content, bytes] of added) {
       const { offset, key, value, timestampMs } = content;
       const log = this.#logOf(id);
       const { startOffset } = log;
@@ -269,7 +305,9 @@ export class Ledger {
         log,
         offset,
         key,
-        value: value.toString(),
+        kind: kindOf(content),
+        value: valueOf(content, value.toString()),
+        bytes,
         timestampMs,
         wallMs: this.wallMs,
         startOffset,
@@ -279,6 +317,7 @@ export class Ledger {
       this.byValue.set(record.value, [...(this.byValue.get(record.value) ?? []), record]);
     }
     this.#noteCursors(state.cursors, moment);
+    this.removals.noteEntry(state);
   }
 
   #logOf(id: number): TrueLog {

@@ -8,7 +8,8 @@ import { mayActAt } from "./call.js";
 import type { Feature, Scene } from "./feature.js";
 import type { TrueLog } from "./ledger.js";
 import type { Program } from "./program.js";
-import { Settings } from "./settings.js";
+import { anyRemoval } from "./removal/plan.js";
+import type { Settings } from "./settings.js";
 
 const hourMs = 3_600_000;
 
@@ -20,6 +21,9 @@ export function logs(scene: Scene): Feature {
       replace: { weight: 0.4, run: async (program) => keeper.replace(program) },
       ...(scene.world.plan.badDay && {
         changeTwice: { weight: 6, run: async (program) => keeper.changeTwice(program) },
+      }),
+      ...(scene.world.plan.model?.removal && {
+        change: { weight: 2, run: async (program) => keeper.createAny(program) },
       }),
     },
     prepare: async (program) => keeper.prepare(program),
@@ -38,7 +42,8 @@ function anySettings({ random, plan }: Program): LogSettings {
   const retention = random.chance(plan.retentionRate)
     ? random.pick(plan.retentions)
     : random.pick([{}, { retentionBytes: 0, retentionMs: 0 }]);
-  return { ...retention, keys: random.chance(0.95) };
+  const keys = random.chance(0.95);
+  return { ...retention, keys, ...(plan.removal && anyRemoval(random, plan.removal)) };
 }
 
 class Keeper {
@@ -48,7 +53,7 @@ class Keeper {
 
   constructor(scene: Scene) {
     this.#scene = scene;
-    this.#settings = new Settings(scene.world);
+    this.#settings = scene.logSettings;
   }
 
   async prepare(program: Program): Promise<void> {
@@ -86,8 +91,10 @@ class Keeper {
     const { ledger, world } = this.#scene;
     const what = `creation of ${name} ${JSON.stringify(settings)}`;
     const call = program.begin(what, program.client.createLog(name, settings));
+    // An earlier try may have changed a log that was deleted during the call.
     const mayBeFor = (log: TrueLog): boolean =>
-      log.name === name && log.id === (call.answer?.value.id ?? log.id);
+      log.name === name &&
+      (log.id === (call.answer?.value.id ?? log.id) || log.deletedAt <= call.endedAt);
     this.#settings.calls.push({ values: settings, call, mayBeFor });
     this.#scene.creations.push({ name, call });
     await call.ended;

@@ -19,8 +19,10 @@ import type { ModelPlan } from "./plan.js";
 import { Program } from "./program.js";
 import { queues } from "./queues/queues.js";
 import { reads } from "./reads.js";
+import { removal } from "./removal/removal.js";
 import { results } from "./results.js";
 import { schedules } from "./schedules/schedules.js";
+import { Settings } from "./settings.js";
 import { Writes } from "./writes.js";
 
 /** A new feature joins the model here. */
@@ -36,6 +38,7 @@ const features: Readonly<Record<string, (scene: Scene) => Feature>> = {
   // Its probe ends the schedules, whose jobs would keep the queues busy.
   schedules,
   queues,
+  removal,
 };
 
 /** A program skips a wave while this many actions are under way. Mere retries show little. */
@@ -65,6 +68,7 @@ export class Model {
       moves,
       deletions: [],
       creations: [],
+      logSettings: new Settings<TrueLog>(world),
       tally: { reads: 0 },
     };
     this.plan = plan;
@@ -85,6 +89,17 @@ export class Model {
       new Program(scene, plan, first),
       ...others.map((name) => new Program(scene, plan, name, onlyHost())),
     ];
+  }
+
+  /** Watches the nodes of this process. @returns A function that ends the watch. */
+  watch(): () => void {
+    const ends = [
+      this.ledger.watch(),
+      ...this.#features.flatMap(([, { watch }]) => watch?.() ?? []),
+    ];
+    return () => {
+      for (const end of ends) end();
+    };
   }
 
   /** Lets the programs work. Resolves when they are stopped and all their calls have ended. */
@@ -126,14 +141,23 @@ export class Model {
   }
 
   /** Resolves when the probe of each feature has succeeded. */
-  async serve(): Promise<void> {
-    const { simulation } = this.#scene.world;
-    for (const [name, { probe }] of this.#features) {
+  async serve({ isWhole }: { readonly isWhole: boolean }): Promise<void> {
+    const [first] = this.#programs;
+    for (const [name, { probe, finish }] of this.#features) {
       this.probing = name;
-      while ((await probe?.(this.#programs[0])) === false) {
-        await new Promise<void>((resolve) => void simulation.schedule(probePauseMs, resolve));
+      while ((await probe?.(first)) === false) await this.#pause();
+      while (isWhole && finish !== undefined) {
+        const lack = await finish(first);
+        if (lack === undefined) break;
+        this.probing = `${name}: ${lack}`;
+        await this.#pause();
       }
     }
+  }
+
+  async #pause(): Promise<void> {
+    const { simulation } = this.#scene.world;
+    await new Promise<void>((resolve) => void simulation.schedule(probePauseMs, resolve));
   }
 
   /** Checks the whole history. */
@@ -145,9 +169,12 @@ export class Model {
 
   /** Checks that a node still holds the records that were appended to a log. */
   judgeCopy(log: TrueLog, { node, startOffset = 0, records, mayLag }: FinalLog): void {
-    const wanted = log.records.slice(log.startOffset);
+    const wanted = log.records.slice(log.startOffset).filter(({ removed }) => !removed);
     const isWhole = startOffset === log.startOffset && records.length === wanted.length;
-    const isSame = records.every(({ offset, value }) => log.records[offset]?.value === value);
+    const isSame = records.every(({ offset, value }) => {
+      const record = log.records[offset];
+      return record?.value === value && record.removed === undefined;
+    });
     if (isSame && (isWhole || mayLag === true)) return;
     this.#scene.world.violate("divergence", `${node} doesn't hold the records of ${String(log)}`);
   }

@@ -115,7 +115,7 @@ function isMoved(
   moves: readonly Move[],
 ): boolean {
   const wantedFrom = (offset: number): number =>
-    log.next(cursorFilters[name] ?? {}, offset)?.offset ?? Infinity;
+    log.next(cursorFilters[name] ?? {}, offset, after.at)?.offset ?? Infinity;
   // A former holder may move the cursor until somebody else claims it.
   const fences = [before, after].flatMap(({ holder, epoch }) =>
     holder === "" ? [0, epoch - 1] : [epoch],

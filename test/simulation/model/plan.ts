@@ -8,6 +8,7 @@ import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import type { FaultClass, Plan } from "../plan.js";
 import type { KafkaPlan } from "./kafka/plan.js";
 import type { QueuePlan } from "./queues/plan.js";
+import type { RemovalPlan } from "./removal/plan.js";
 import type { SchedulePlan } from "./schedules/plan.js";
 
 export interface ModelPlan {
@@ -37,6 +38,8 @@ export interface ModelPlan {
   readonly kafka?: KafkaPlan;
   /** Undefined in seeds below `firstScheduleSeed`. */
   readonly schedules?: SchedulePlan;
+  /** Undefined in seeds below `firstRemovalSeed`. */
+  readonly removal?: RemovalPlan;
 }
 
 /** Turns a plan into one for the model, which has no other clients. */

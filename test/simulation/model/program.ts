@@ -95,6 +95,15 @@ export class Program {
     this.#process.end();
   }
 
+  /** Lets the process stand still until `thaw`. */
+  freeze(): void {
+    this.#process.pause();
+  }
+
+  thaw(): void {
+    this.#process.resume();
+  }
+
   /** Returns a signal that aborts after some time, or when the program is stopped. */
   signalFor(ms: number): AbortSignal {
     const ending = new AbortController();

@@ -1,14 +1,16 @@
 /**
  * Checks one loop over records. It gets each wanted record once and in order, and never skips one
- * silently. Without `follow`, it ends only after all records that were there when it began.
+ * silently, unless it was removed. Without `follow`, it ends only after all records that were
+ * there when it began.
  */
 import type { ConsumedRecord } from "../../../src/client/grpc/record.js";
 import type { Scene } from "./feature.js";
 import type { Handle } from "./handle.js";
 import type { Filter, TrueLog } from "./ledger.js";
+import { valueOf } from "./removal/names.js";
 
-/** Returns the offsets at which a loop may have started. */
-export type Starts = (log: TrueLog, beganAt: number) => readonly number[];
+/** Returns the offsets at which a loop may have started. The log began at `earliest`. */
+export type Starts = (log: TrueLog, beganAt: number, earliest: number) => readonly number[];
 
 export class Reading {
   readonly beganAt: number;
@@ -29,7 +31,7 @@ export class Reading {
 
   got(record: ConsumedRecord): void {
     const { offset, key } = record;
-    const value = record.text();
+    const value = valueOf(record, record.text());
     const copies = this.#scene.ledger.byValue.get(value)?.filter((copy) => copy.offset === offset);
     // Schedules of two logs can append the same value.
     const held = copies?.findLast(({ log }) => this.#handle.mayUse(log)) ?? copies?.[0];
@@ -39,7 +41,11 @@ export class Reading {
     const { log } = held;
     this.#handle.used(log, "a loop");
     const places = this.#places(log, Math.min(offset, log.startOffset));
-    if (!places.some((from) => log.next(this.#filter, from) === held)) {
+    // A node that is behind may still have a removed record.
+    const isWanted = log.next(this.#filter, offset, 0) === held;
+    const isNext = (from: number): boolean =>
+      from <= offset && (log.next(this.#filter, from)?.offset ?? Infinity) >= offset;
+    if (!isWanted || !places.some(isNext)) {
       this.#violate("skipped", `goes from offset ${places.join(" or ")} to ${offset}`);
     }
     this.#next = offset + 1;
@@ -59,7 +65,7 @@ export class Reading {
   /** Returns the offsets from which the loop may go on. */
   #places(log: TrueLog, earliest: number): readonly number[] {
     if (this.#next !== undefined) return [this.#next];
-    return this.#starts?.(log, this.beganAt) ?? [earliest];
+    return this.#starts?.(log, this.beganAt, earliest) ?? [earliest];
   }
 
   #violate(promise: string, what: string): never {

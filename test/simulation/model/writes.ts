@@ -8,6 +8,7 @@ import type { Call } from "./call.js";
 import type { Handle } from "./handle.js";
 import type { Ledger, TrueRecord } from "./ledger.js";
 import type { Program } from "./program.js";
+import { markedValue } from "./removal/names.js";
 import type { World } from "../world.js";
 
 /** One append as the program means it. Its values are unique in the run. */
@@ -44,9 +45,11 @@ export class Writes {
 
   /** Makes an append with one record for each key. */
   make(handle: Handle, keys: readonly (string | undefined)[], terms: Terms = {}): Write {
+    const isMarked = this.#world.plan.model?.removal !== undefined;
     const records = keys.map((key) => {
       this.#valueCount += 1;
-      return { value: `v${this.#valueCount}`, ...(key === undefined ? {} : { key }) };
+      const value = isMarked ? markedValue(this.#valueCount) : `v${this.#valueCount}`;
+      return { value, ...(key === undefined ? {} : { key }) };
     });
     const write = { ...terms, handle, records, madeMs: this.#ledger.wallMs, calls: [] };
     this.all.push(write);
@@ -87,7 +90,10 @@ export class Writes {
     if (this.#world.wallClocks.areTrusted) for (const write of this.all) this.#checkTime(write);
     const sent = new Set(this.all.flatMap(({ records }) => records.map(({ value }) => value)));
     for (const value of this.#otherValues) sent.add(value);
-    const stranger = [...this.#ledger.byValue.keys()].find((value) => !sent.has(value));
+    const [stranger] =
+      [...this.#ledger.byValue].find(
+        ([value, [first]]) => !sent.has(value) && first?.kind !== "erasure",
+      ) ?? [];
     if (stranger !== undefined) this.#world.violate("stranger", `nobody sent ${stranger}`);
   }
 

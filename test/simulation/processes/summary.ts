@@ -17,6 +17,7 @@ export interface SeedResult {
   readonly compressed: number;
   readonly trims: number;
   readonly injected: readonly (readonly [string, number])[];
+  readonly counts: readonly (readonly [string, number])[];
   readonly hash: string;
   /** The report of the failure, or undefined if the run passed. */
   readonly failure?: string | undefined;
@@ -41,6 +42,7 @@ export function resultOf(report: RunReport): SeedResult {
     trims,
     hash,
     injected: [...injected],
+    counts: [...report.counts],
     failure: violation?.message,
   };
 }
@@ -48,8 +50,8 @@ export function resultOf(report: RunReport): SeedResult {
 /** The result of a run that didn't end. */
 export function unfinished(seed: number, failure: string): SeedResult {
   const nothing = { steps: 0, nodeHours: 0, acknowledged: 0, unknown: 0, rejected: 0, reads: 0 };
-  const none = { leaders: 0, repaired: 0, compressed: 0, trims: 0, injected: [], hash: "" };
-  return { seed, ...nothing, ...none, failure };
+  const none = { leaders: 0, repaired: 0, compressed: 0, trims: 0, injected: [], counts: [] };
+  return { seed, ...nothing, ...none, hash: "", failure };
 }
 
 export class Summary {
@@ -72,11 +74,7 @@ export class Summary {
   }
 
   text(): string {
-    const injected = new Map<string, number>();
-    for (const [kind, count] of this.#runs.flatMap((run) => run.injected)) {
-      injected.set(kind, (injected.get(kind) ?? 0) + count);
-    }
-    const faults = [...injected].sort(([one], [other]) => one.localeCompare(other));
+    const counts = totals(this.#runs.flatMap((run) => run.counts));
     const failed = this.#runs.filter((run) => run.failure !== undefined).map((run) => run.seed);
     return [
       `${this.#runs.length} seeds, ${failed.length} failed${failed.length > 0 ? `: ${failed.join(", ")}` : ""}`,
@@ -87,7 +85,16 @@ export class Summary {
         `${this.#sum((run) => run.repaired)} segments repaired, ` +
         `${this.#sum((run) => run.compressed)} compressed; ` +
         `logs trimmed ${this.#sum((run) => run.trims)} times`,
-      `faults: ${faults.map(([kind, count]) => `${kind} ${count}`).join(", ")}`,
+      ...(counts === "" ? [] : [counts]),
+      `faults: ${totals(this.#runs.flatMap((run) => run.injected))}`,
     ].join("\n");
   }
+}
+
+/** Adds up the numbers of each name. */
+function totals(counts: SeedResult["counts"]): string {
+  const sums = new Map<string, number>();
+  for (const [name, count] of counts) sums.set(name, (sums.get(name) ?? 0) + count);
+  const sorted = [...sums].sort(([one], [other]) => one.localeCompare(other));
+  return sorted.map(([name, count]) => `${name} ${count}`).join(", ");
 }

@@ -1,7 +1,7 @@
 /**
  * Checks at the end of a run that something explains each change of a job: a handler, a lease that
- * has ended, a call of an operator, a newer job of its key, or retention by size. So no job is lost
- * or done twice.
+ * has ended, a call of an operator, a newer job of its key, an erasure, or retention by size. So
+ * no job is lost or done twice.
  */
 import { mayActAt } from "../call.js";
 import type { Call } from "../call.js";
@@ -9,7 +9,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { TrueRecord } from "../ledger.js";
 import { judgeGrants } from "./grants.js";
-import { isEnd } from "./queue-ledger.js";
+import { isEnd, isNoJob } from "./queue-ledger.js";
 import type { JobEvent, TrueQueue } from "./queue-ledger.js";
 import { nameOf } from "./runs.js";
 import type { Run, Runs } from "./runs.js";
@@ -137,9 +137,9 @@ export class JobHistory {
         return isOrdered("dropDead") || this.#isBetween(event.wallMs, dropMs, Infinity);
       }
       case "cancel":
-        return this.#isCancelled(change) || this.#isReplaced(change);
+        return isNoJob(record, event.at) || this.#isCancelled(change) || this.#isReplaced(change);
       case "skip":
-        return queue.log.hasHadSizeLimit;
+        return queue.log.hasHadSizeLimit || record.removed?.index === event.index;
     }
   }
 

@@ -6,9 +6,9 @@ import type { QueueSettings } from "../../../../src/common/api/queues.js";
 import { QueueTable } from "../../../../src/machine/queues/queue-table.js";
 import type { Queue, QueueChange } from "../../../../src/machine/queues/queue-table.js";
 import type { ParkedJob } from "../../../../src/storage/checkpoint/rows.js";
-import type { Moment, TrueLog } from "../ledger.js";
+import type { Moment, TrueLog, TrueRecord } from "../ledger.js";
 
-/** `result` is an append with `after`, and `skip` is a trim. */
+/** `result` is an append with `after`, and `skip` is a trim or an erasure. */
 export type Cause = "done" | "result" | "park" | "fail" | "run" | "drop" | "cancel" | "skip";
 
 export interface JobEvent extends Moment {
@@ -84,6 +84,11 @@ export function isEnd(event: JobEvent | undefined): boolean {
   return event !== undefined && (event.parked?.state ?? "dead") === "dead";
 }
 
+/** Returns true if queues pass over this offset at a step. */
+export function isNoJob({ kind, removed }: TrueRecord, at: number): boolean {
+  return kind === "erasure" || (removed !== undefined && removed.at <= at);
+}
+
 export interface QueueLedgerParts {
   /** The moment of the entry that is being applied; undefined unless that is the first time. */
   readonly moment: () => Omit<JobEvent, "cause" | "parked"> | undefined;
@@ -114,6 +119,8 @@ export class QueueLedger {
     const apply = Reflect.get(tables, "apply");
     const step = Reflect.get(tables, "step");
     const trimmed = Reflect.get(tables, "trimmed");
+    const removed = Reflect.get(tables, "removed");
+    const noteRemoval = this.#noteRemoval.bind(this);
     const noteChange = this.#noteChange.bind(this);
     const noteJobs = this.#noteJobs.bind(this);
     const noteTrim = this.#noteTrim.bind(this);
@@ -130,7 +137,11 @@ export class QueueLedger {
       trimmed.call(this, log, startOffset);
       for (const row of this.all()) if (row.log === log) noteTrim(row, startOffset);
     };
-    return () => void Object.assign(tables, { apply, step, trimmed });
+    tables.removed = function (log, removal) {
+      removed.call(this, log, removal);
+      for (const row of this.all()) if (row.log === log) noteRemoval(row);
+    };
+    return () => void Object.assign(tables, { apply, step, trimmed, removed });
   }
 
   #noteChange(id: number, row: Queue | undefined, change: QueueChange): void {
@@ -154,6 +165,14 @@ export class QueueLedger {
     const from = this.all.get(row.queue)?.from ?? startOffset;
     const offsets = Array.from({ length: startOffset - from }, (_, nth) => from + nth);
     this.#noteJobs(row, "skip", offsets);
+  }
+
+  /** Looks at all jobs, so that it also sees what happens to those whose records stay. */
+  #noteRemoval(row: Queue): void {
+    const queue = this.all.get(row.queue);
+    for (const { offset, kind } of queue?.log.records.slice(queue.from) ?? []) {
+      this.#noteJobs(row, kind === "erasure" ? "cancel" : "skip", [offset]);
+    }
   }
 
   #noteJobs(row: Queue | undefined, cause: Cause, offsets: readonly number[]): void {

@@ -6,7 +6,7 @@ import type { Scene } from "../feature.js";
 import type { TrueRecord } from "../ledger.js";
 import type { Write } from "../writes.js";
 import type { Grant } from "./grant-ledger.js";
-import { isEnd } from "./queue-ledger.js";
+import { isEnd, isNoJob } from "./queue-ledger.js";
 import type { TrueQueue } from "./queue-ledger.js";
 
 export type Ending =
@@ -57,6 +57,7 @@ export class Runs {
     const overtaken = this.overtaken(queue, record, Infinity);
     if (overtaken !== undefined) this.#violate("job-order", run, `before job ${overtaken}`);
     if (record.offset < queue.from) this.#violate("job-state", run, "before its first job");
+    if (isNoJob(record, run.grant.at - 1)) this.#violate("job-state", run, "but it is no job");
     const paused = [
       queue.settingsAt(worker.beganAt - 1),
       ...queue.settings.filter(({ at }) => at >= worker.beganAt),
@@ -79,6 +80,7 @@ export class Runs {
     if (!isOrdered(queue) || record.key === undefined) return;
     return queue.log.records
       .slice(queue.from, record.offset)
+      .filter((other) => !isNoJob(other, at))
       .find(
         (other) => other.key === record.key && !this.delays.has(other.value) && !hasEnded(other),
       )?.offset;

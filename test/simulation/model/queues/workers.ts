@@ -8,6 +8,7 @@ import type { Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import { anyKeys } from "../keys.js";
 import type { Program } from "../program.js";
+import { valueOf } from "../removal/names.js";
 import type { QueuePlan } from "./plan.js";
 import type { Ending, Run, Runs } from "./runs.js";
 
@@ -117,7 +118,7 @@ export class Worker {
     const record = queue?.log.records[offset];
     if (
       queue?.name !== this.#parts.queue.name ||
-      record?.value !== job.text() ||
+      record?.value !== valueOf(job, job.text()) ||
       record.key !== key
     ) {
       return world.violate("wrong-read", `${this.name} gets ${job.text()} as job ${offset}`);

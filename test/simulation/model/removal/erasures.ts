@@ -1,0 +1,176 @@
+/**
+ * Erasures, and what their states promise: at `values-removed`, no member's disk has a value of the
+ * key's earlier records, or of a log that was deleted before. At `done`, none has the key either.
+ */
+import type { Erasure } from "../../../../src/common/api/removal.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
+import { mayActAt } from "../call.js";
+import type { Call } from "../call.js";
+import type { Scene } from "../feature.js";
+import type { Handle } from "../handle.js";
+import type { TrueLog, TrueRecord } from "../ledger.js";
+import type { Program } from "../program.js";
+import type { Traces } from "./traces.js";
+
+type State = Erasure["state"];
+const states: readonly State[] = ["pending", "values-removed", "done"];
+
+/** How far an erasure has come, and since which step. */
+interface Progress {
+  readonly state: State;
+  readonly at: number;
+}
+
+export class Erasures {
+  readonly #scene: Scene;
+  readonly #traces: Traces;
+  readonly #calls: { readonly handle: Handle; readonly key: string; readonly call: Call }[] = [];
+  /** By tombstone. */
+  readonly #progress = new Map<TrueRecord, Progress>();
+
+  constructor(scene: Scene, traces: Traces) {
+    this.#scene = scene;
+    this.#traces = traces;
+  }
+
+  async erase(program: Program, handle: Handle, key: string): Promise<void> {
+    const what = `erasure of ${key} through ${String(handle)}`;
+    const call = program.begin(what, handle.api.erase(key));
+    this.#calls.push({ handle, key, call });
+    await call.ended;
+    handle.checkError(call);
+    if (call.answer === undefined) return;
+    const { offset } = call.answer.value;
+    const tombstone = this.#tombstones().find(
+      (each) => each.offset === offset && each.key === key && handle.mayUse(each.log),
+    );
+    if (tombstone === undefined || tombstone.at < call.beganAt)
+      return this.#scene.world.violate("lost", `the ${what} has no new tombstone at ${offset}`);
+    if (program.random.chance(0.7)) await this.list(program, handle);
+  }
+
+  /** Asking also makes the leader hurry. */
+  async list(program: Program, handle: Handle): Promise<void> {
+    const { ledger, world } = this.#scene;
+    const log = handle.likelyLog;
+    const call = await program.call(`erasures through ${String(handle)}`, handle.api.erasures());
+    handle.checkError(call);
+    if (call.answer === undefined || log?.deletedAt !== Infinity) return;
+    const listed = new Map(call.answer.value.map(({ offset, state }) => [offset, state]));
+    for (const tombstone of this.#tombstones([log])) {
+      const state = listed.get(tombstone.offset);
+      const known = this.#progress.get(tombstone) ?? { state: "pending", at: tombstone.at };
+      listed.delete(tombstone.offset);
+      if (state !== undefined && isAfter(state, known.state)) this.#reach(tombstone, state);
+      else if (state !== known.state && known.at < call.beganAt) {
+        const what = `is ${state ?? "missing"}, but was ${known.state} at step ${known.at}`;
+        world.violate("stale-read", `${nameOf(tombstone)} ${what}`);
+      }
+    }
+    const [stranger] = listed.keys();
+    if (stranger !== undefined)
+      world.violate("stranger", `${String(log)} has no erasure at ${stranger}, step ${ledger.now}`);
+  }
+
+  /** Checks the disks at the first moment at which a program could hear of a new state. */
+  noteWipe({ erasures, wipes }: Checkpoint): void {
+    const isWiped = (step?: { index: number }): boolean =>
+      step !== undefined && step.index < (wipes?.doneIndex ?? 0);
+    for (const { log, offset, removed, purged } of erasures) {
+      const tombstone = this.#scene.ledger.logs.get(log)?.records[offset];
+      const state = isWiped(purged) ? "done" : isWiped(removed) ? "values-removed" : "pending";
+      if (tombstone !== undefined && isAfter(state, this.#stateOf(tombstone)))
+        this.#reach(tombstone, state);
+    }
+  }
+
+  #stateOf(tombstone: TrueRecord): State {
+    return this.#progress.get(tombstone)?.state ?? "pending";
+  }
+
+  /** Checks the promises of a state. */
+  #reach(tombstone: TrueRecord, state: State): void {
+    const { ledger, world } = this.#scene;
+    const { log, key = "", offset } = tombstone;
+    this.#progress.set(tombstone, { state, at: ledger.now });
+    world.count(`erasures ${state}`);
+    const ofKey = log.records.filter((record) => record.key === key);
+    const gone = ofKey.filter((record) =>
+      state === "done"
+        ? record.offset <= offset
+        : record.offset < offset && record.kind !== "erasure",
+    );
+    const left = gone.find((record) => record.offset >= log.startOffset && !record.removed);
+    if (left !== undefined)
+      world.fail("erasure", `${nameOf(tombstone)} is ${state}, but ${left.offset} is there`);
+    const deleted = [...ledger.logs.values()].filter(({ deletedAt }) => deletedAt < tombstone.at);
+    const records = [...gone, ...deleted.flatMap((each) => each.records)];
+    const values = records.map(({ value }) => value);
+    const isKeyGone = state === "done" && ofKey.at(-1) === tombstone;
+    this.#traces.forbid(isKeyGone ? [...values, key] : values, tombstone);
+    for (const node of world.nodes) {
+      const trace = this.#traces.find(node, (each) => ledger.removals.isMemberSince(node.id, each));
+      if (trace !== undefined) world.fail("erasure", trace);
+    }
+  }
+
+  /** Does what an operator would do to end all erasures. @returns What is still missing. */
+  async finish(program: Program): Promise<string | undefined> {
+    const { ledger, world } = this.#scene;
+    // With wrong clocks, a tombstone may stay for hours.
+    const goal = world.wallClocks.areTrusted ? "done" : "values-removed";
+    const open = (): TrueRecord[] =>
+      this.#tombstones(ledger.liveLogs()).filter((tombstone) =>
+        isAfter(goal, this.#stateOf(tombstone)),
+      );
+    for (const node of world.nodes) if (open().length > 0) removeDamaged(node);
+    for (const log of new Set(open().map((tombstone) => tombstone.log))) {
+      if ((log.settings.at(-1)?.tombstoneMs ?? 0) > 1000) await this.#hurry(program, log);
+      await this.list(program, program.handle(log.name));
+    }
+    const [first] = open();
+    if (first !== undefined) return `${nameOf(first)} isn't ${goal}`;
+    // A node that has come back with its old disk must clear it too.
+    return world.nodes.flatMap((node) => this.#traces.find(node, () => true) ?? [])[0];
+  }
+
+  async #hurry(program: Program, log: TrueLog): Promise<void> {
+    const values = { tombstoneMs: 100 };
+    const call = program.begin(`change of ${log.name}`, program.client.createLog(log.name, values));
+    this.#scene.logSettings.calls.push({ values, call, mayBeFor: (each) => each === log });
+    await call.ended;
+  }
+
+  /** A copy of a request that comes after the answer would erase what was appended since. */
+  judge(): void {
+    for (const tombstone of this.#tombstones()) {
+      const { log, key, at } = tombstone;
+      const isAsked = this.#calls.some(
+        (each) => each.key === key && each.handle.mayUse(log) && mayActAt(each.call, at),
+      );
+      if (isAsked) continue;
+      this.#scene.world.violate("unasked", `no call explains ${nameOf(tombstone)} at step ${at}`);
+    }
+  }
+
+  #tombstones(logs = [...this.#scene.ledger.logs.values()]): TrueRecord[] {
+    return logs.flatMap(({ records }) => records.filter(({ kind }) => kind === "erasure"));
+  }
+}
+
+function isAfter(state: State, other: State): boolean {
+  return states.indexOf(state) > states.indexOf(other);
+}
+
+function nameOf({ key = "", offset, log }: TrueRecord): string {
+  return `the erasure of ${key} at ${offset} of ${String(log)}`;
+}
+
+/** A node never deletes the data that it has set aside as damaged. */
+function removeDamaged({ disk }: SimulatedNode): void {
+  const { root } = disk.fileSystem;
+  root.current.delete("damaged");
+  root.durable.delete("damaged");
+  root.pending = root.pending.filter(({ name }) => name !== "damaged");
+}

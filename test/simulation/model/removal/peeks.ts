@@ -1,0 +1,55 @@
+/**
+ * Reads at single nodes, even at those that are cut off. A node never serves a record once it has
+ * applied the entry that removes it, and it serves all others with their values and times.
+ */
+import type { Scene } from "../feature.js";
+import type { TrueLog, TrueRecord } from "../ledger.js";
+import type { Program } from "../program.js";
+import { valueOf } from "./names.js";
+
+export async function peek({ world }: Scene, program: Program): Promise<void> {
+  const { random } = program;
+  const log = program.anyHandle().likelyLog;
+  const { host } = random.pick(world.nodes);
+  const first = log && anyRecord(program, log);
+  if (log === undefined || first === undefined) return;
+  const { offset } = first;
+  const key = random.chance(0.5) ? first.key : undefined;
+  const reading = program.reach(host, 0, async (at) => {
+    const { logs, replica } = at.core();
+    const { appliedIndex } = replica;
+    const { records, next } = await logs.records(log.id, log.name).list({
+      from: { kind: "offset", offset },
+      limit: 20,
+      bytesMax: 1 << 20,
+      consistency: "local",
+      match: key === undefined ? undefined : { key },
+    });
+    const shown = records
+      .filter(({ headers }) => headers?.["proglog-removed"] === undefined)
+      .map((each) => [each.offset, each.timestampMs, valueOf(each, each.value.toString())].join());
+    return { appliedIndex, next, shown };
+  });
+  const what = `read of ${key ?? "all keys"} from ${offset} of ${String(log)} at ${host}`;
+  const { answer } = await program.call(what, reading);
+  if (answer === undefined) return;
+  const { appliedIndex, next, shown } = answer.value;
+  const left = new Set(shown);
+  for (const record of log.records.slice(offset, next)) {
+    if (key !== undefined && record.key !== key) continue;
+    const isShown = left.delete([record.offset, record.timestampMs, record.value].join());
+    const removedBy = record.removed?.index ?? Infinity;
+    if (isShown ? removedBy > appliedIndex : removedBy < Infinity) continue;
+    const fault = `${isShown ? "has" : "lacks"} ${record.offset} at entry ${appliedIndex}`;
+    world.violate("wrong-read", `a ${what} ${fault}, but entry ${removedBy} removes it`);
+  }
+  if (left.size > 0) world.violate("wrong-read", `a ${what} has ${[...left].join(" and ")}`);
+}
+
+/** Often one that has just been removed. */
+function anyRecord({ random }: Program, { records }: TrueLog): TrueRecord | undefined {
+  const newest = Math.max(...records.map(({ removed }) => removed?.index ?? 0));
+  const fresh = records.filter(({ removed }) => removed?.index === newest);
+  const some = fresh.length > 0 && random.chance(0.7) ? fresh : records;
+  return some.length === 0 ? undefined : random.pick(some);
+}

@@ -1,0 +1,57 @@
+/** What a seed decides for compaction and erasure. */
+import type { LogSettings } from "../../../../src/common/api/log-description.js";
+import { SeededRandom } from "../../../../src/testing/seeded-random.js";
+import type { Plan } from "../../plan.js";
+import { withQueues } from "../queues/plan.js";
+
+export interface RemovalPlan {
+  /** Share of the changes of a log that turn compaction on. Most others turn it off. */
+  readonly compactRate: number;
+  /** What a change may set besides. */
+  readonly delays: readonly LogSettings[];
+  /** Share of the program's own records that delete their key. */
+  readonly tombstoneRate: number;
+}
+
+/** Adds compaction and erasure to a plan of the model. Some of these plans have queues too. */
+export function withRemoval(given: Plan): Plan {
+  const random = new SeededRandom(given.seed, "removal");
+  const hasQueues = random.chance(0.25);
+  const plan = hasQueues ? withQueues(given) : given;
+  if (plan.model === undefined) return plan;
+  const anyDelays = (): LogSettings => ({
+    compactAfterMs: random.pick([0, 0, 0, 300]),
+    tombstoneMs: random.pick([1, 50, 200, 600]),
+  });
+  const removal: RemovalPlan = {
+    compactRate: random.pick(hasQueues ? [0, 0, 0.5] : [0, 0.7, 0.9, 1, 1, 1]),
+    delays: [anyDelays(), anyDelays()],
+    tombstoneRate: random.pick([0.1, 0.3]),
+  };
+  const { limits: usual } = plan.model;
+  const limits = { ...usual, ...(random.chance(0.1) && { format: 3 }) };
+  // Passes and wipes take time, so programs do less at once.
+  const waves = { waveMs: random.pick([100, 200]), waveActionsMax: random.pick([3, 5]) };
+  const retentionRate = random.pick([0, 0, 0.3]);
+  return {
+    ...plan,
+    model: { ...plan.model, ...waves, retentionRate, limits, removal },
+    healsQuorumFirst: random.chance(0.25),
+    options: {
+      ...plan.options,
+      // Passes and wipes save checkpoints too.
+      checkpointBytes: random.pick([2048, 16_384, 16_384]),
+      // Below the range of the option, so that a few keys fill the memory.
+      compactionMemoryBytes: random.pick([1, 500, 1 << 20]),
+      compactionBytesPerSecond: random.pick([16_384, 1 << 25, 1 << 25]),
+    },
+    limits: { ...plan.limits, ...limits },
+  };
+}
+
+/** Returns the settings for a change of a log. */
+export function anyRemoval(random: SeededRandom, plan: RemovalPlan): LogSettings {
+  const delays = random.pick(plan.delays);
+  if (random.chance(plan.compactRate)) return { ...delays, compact: true };
+  return random.chance(0.8) ? { ...delays, compact: false } : delays;
+}

@@ -1,0 +1,84 @@
+/** The ledger's part for compaction and erasure: what rewrites remove, and who must wipe a disk. */
+import type { Configuration } from "../../../../src/raft/index.js";
+import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
+import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
+import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
+import type { Moment, TrueRecord } from "../ledger.js";
+import type { QueueLedgerParts } from "../queues/queue-ledger.js";
+
+export class RemovalLedger {
+  /** How many records have been removed. */
+  count = 0;
+  /** Called with the records that an entry has removed. It must not throw. */
+  onRemoved: (records: readonly TrueRecord[]) => void = () => undefined;
+  /** Called if an entry says that all members have wiped their disks. It must not throw. */
+  onWiped: (state: Checkpoint) => void = () => undefined;
+  readonly #parts: QueueLedgerParts;
+  /** Oldest first. */
+  readonly #members: { readonly index: number; readonly ids: readonly string[] }[] = [];
+  /** The entry of each rewrite, by log and generation. */
+  readonly #indexes = new Map<string, number>();
+  #removed: TrueRecord[] = [];
+  #wipedIndex = 0;
+
+  constructor(parts: QueueLedgerParts) {
+    this.#parts = parts;
+  }
+
+  /** Watches all commit logs of this process. @returns A function that ends the watch. */
+  watch(): () => void {
+    const logs = CommitLogs.prototype;
+    const rewrite = Reflect.get(logs, "rewrite");
+    const note = this.#noteRewrite.bind(this);
+    logs.rewrite = function (log, change) {
+      const isApplied = rewrite.call(this, log, change);
+      if (isApplied) note(log, change);
+      return isApplied;
+    };
+    return () => void (logs.rewrite = rewrite);
+  }
+
+  #noteRewrite(log: number, { inputs, runs, result }: Rewrite): void {
+    const moment = this.#parts.moment();
+    if (moment === undefined) return;
+    this.#indexes.set(`${log} ${result.generation}`, moment.index);
+    const { records } = this.#parts.logOf(log);
+    let offset = inputs[0]?.[0] ?? 0;
+    for (const [nth, count] of runs.entries()) {
+      const run = records.slice(offset, offset + count);
+      offset += count;
+      if (nth % 2 === 0) continue;
+      for (const record of run.filter(({ removed }) => removed === undefined)) {
+        record.removed = moment;
+        this.#removed.push(record);
+      }
+    }
+  }
+
+  /** Call this after the first node has applied an entry. */
+  noteEntry(state: Checkpoint): void {
+    const { configurationIndex: index, configuration, wipes } = state;
+    if (index > (this.#members.at(-1)?.index ?? 0)) {
+      const { voters, learners } = JSON.parse(configuration) as Configuration;
+      this.#members.push({ index, ids: [...voters, ...learners].map(({ id }) => id) });
+    }
+    this.count += this.#removed.length;
+    if (this.#removed.length > 0) this.onRemoved(this.#removed);
+    this.#removed = [];
+    if (wipes !== undefined && wipes.doneIndex > this.#wipedIndex) this.onWiped(state);
+    this.#wipedIndex = wipes?.doneIndex ?? 0;
+  }
+
+  /** The index of the entry that has made a rewritten segment. */
+  indexOf({ log, generation = 0 }: SegmentRef): number {
+    return this.#indexes.get(`${log} ${generation}`) ?? 0;
+  }
+
+  /** True if a node has been a member all the time since an entry. */
+  isMemberSince(id: string, { index }: Moment): boolean {
+    return this.#members
+      .filter((_, nth) => (this.#members[nth + 1]?.index ?? Infinity) > index)
+      .every(({ ids }) => ids.includes(id));
+  }
+}

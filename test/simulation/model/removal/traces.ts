@@ -1,0 +1,83 @@
+/**
+ * Searches disks for what an erasure promises to have removed. It reads every file, with its
+ * current and its durable bytes, and under its current and its durable names.
+ */
+import { RaftLogStore } from "../../../../src/storage/raft-log/raft-log.js";
+import { SimulatedDirectory } from "../../../../src/testing/simulated/file-system.js";
+import type { SparseImage } from "../../../../src/testing/simulated/file-system.js";
+import type { SimulatedNode } from "../../../../src/testing/simulated/node.js";
+import { plainOf } from "../../durable-image.js";
+import type { TrueRecord } from "../ledger.js";
+import { markersIn } from "./names.js";
+
+export class Traces {
+  /** The markers that no member may have, and the tombstone of the erasure that says so. */
+  readonly #forbidden = new Map<string, TrueRecord>();
+  /** The highest index of an entry with each marker, in any node's Raft log, committed or not. */
+  readonly #written = new Map<string, number>();
+
+  /** Watches all Raft logs of this process. @returns A function that ends the watch. */
+  watch(): () => void {
+    const logs = RaftLogStore.prototype;
+    const append = Reflect.get(logs, "append");
+    const written = this.#written;
+    logs.append = function (added, done) {
+      for (const { frame, index } of added.frames) {
+        for (const marker of markersIn(frame)) {
+          written.set(marker, Math.max(index, written.get(marker) ?? 0));
+        }
+      }
+      append.call(this, added, done);
+    };
+    return () => void (logs.append = append);
+  }
+
+  /** Notes that an erasure has removed the last copy of these values or keys. */
+  forbid(texts: readonly string[], tombstone: TrueRecord): void {
+    for (const marker of texts.flatMap(markersIn)) this.#forbidden.set(marker, tombstone);
+  }
+
+  /**
+   * Describes a copy that a node must not have. What a program has sent again after the erasure,
+   * such as a repeat of an append, is new data.
+   *
+   * @param covers False for an erasure that promises nothing about this node.
+   */
+  find(node: SimulatedNode, covers: (tombstone: TrueRecord) => boolean): string | undefined {
+    if (this.#forbidden.size === 0) return undefined;
+    for (const [path, image] of imagesIn(node.disk.fileSystem.root, "")) {
+      for (const marker of markersOf(image)) {
+        const tombstone = this.#forbidden.get(marker);
+        if (tombstone === undefined || !covers(tombstone)) continue;
+        if ((this.#written.get(marker) ?? 0) > tombstone.index) continue;
+        const erasure = `the erasure at ${tombstone.offset} of ${String(tombstone.log)}`;
+        return `${node.name} has ${marker} in ${path}, after ${erasure}`;
+      }
+    }
+    return undefined;
+  }
+}
+
+function* imagesIn(directory: SimulatedDirectory, path: string): Generator<[string, SparseImage]> {
+  const { current, durable } = directory;
+  const removed = [...durable].filter(([name, node]) => current.get(name) !== node);
+  for (const [name, node] of [...current, ...removed]) {
+    const shown = `${path}${name}${current.get(name) === node ? "" : " (removed, but not durably)"}`;
+    if (node instanceof SimulatedDirectory) yield* imagesIn(node, `${shown}/`);
+    else {
+      yield [shown, node.current];
+      if (node.pending.length > 0) yield [`the durable bytes of ${shown}`, node.durable];
+    }
+  }
+}
+
+/** Files are searched far more often than they change. */
+const known = new WeakMap<SparseImage, { version: number; markers: readonly string[] }>();
+
+function markersOf(image: SparseImage): readonly string[] {
+  const before = known.get(image);
+  if (before?.version === image.version) return before.markers;
+  const markers = markersIn(plainOf(image.read(0, image.size)));
+  known.set(image, { version: image.version, markers });
+  return markers;
+}
