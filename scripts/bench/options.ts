@@ -22,6 +22,7 @@ const help = `npm run bench -- [options]
   --growth         instead, measure the costs of large logs, and fail if one misses its aim
   --sizes N,N      with --growth: the records in a log (default 500000,5000000)
   --segments N,N   with --growth: the segments of a log (default 1000,10000)
+  --compaction     instead, compact and erase in a log of --records N (default 5000000)
   --limits         instead, try each documented limit, and fail if one stalls a node
   --queues         instead, try work queues (--only kills, --only delayed), and fail at a miss
   --jobs N         jobs for each measurement (default 100000, with --peer bullmq 20000)
@@ -51,6 +52,7 @@ const flags = {
   growth: { type: "boolean", default: false },
   sizes: { type: "string", default: "500000,5000000" },
   segments: { type: "string", default: "1000,10000" },
+  compaction: { type: "boolean", default: false },
   limits: { type: "boolean", default: false },
   kafka: { type: "boolean", default: false },
   queues: { type: "boolean", default: false },
@@ -81,6 +83,7 @@ export interface BenchOptions {
   readonly isGrowth: boolean;
   readonly sizes: readonly number[];
   readonly segments: readonly number[];
+  readonly isCompaction: boolean;
   readonly isLimits: boolean;
   readonly isKafka: boolean;
   readonly isQueues: boolean;
@@ -121,6 +124,7 @@ export function readOptions(): BenchOptions | string {
     isGrowth: values.growth,
     sizes: countsOf("--sizes", values.sizes),
     segments: countsOf("--segments", values.segments),
+    isCompaction: values.compaction,
     isLimits: values.limits,
     isKafka: values.kafka,
     isQueues: values.queues,

@@ -4,7 +4,8 @@ import type { BenchOptions } from "../../options.js";
 export interface Row {
   /** Ends with the unit of the figure. */
   readonly name: string;
-  readonly aim: { readonly most: number } | { readonly least: number };
+  /** Missing if the figure is only reported. */
+  readonly aim?: { readonly most: number } | { readonly least: number };
 }
 
 export interface Figure {

@@ -1,12 +1,13 @@
 /**
  * `npm run bench -- --growth`: measures costs that must stay low while a log grows, and compares
- * each with its aim. To add a cost, add a trial.
+ * each with its aim. To add a cost, add a trial. `--compaction` does the same with other trials.
  */
 import { inspect } from "node:util";
 
 import { markdownTable } from "../../markdown-table.js";
 import type { BenchOptions } from "../../options.js";
 import { clientTrials } from "./client-memory.js";
+import { compactionTrials } from "./compaction.js";
 import { compressionTrials } from "./compression.js";
 import { kafkaTrial } from "./kafka.js";
 import { keyTrials } from "./keys.js";
@@ -15,7 +16,7 @@ import { segmentTrial } from "./segments.js";
 import { spaced } from "./trial.js";
 import type { Figure, Row } from "./trial.js";
 
-const trials = [
+const growthTrials = [
   ...keyTrials,
   plainLogTrial,
   ...clientTrials,
@@ -24,14 +25,19 @@ const trials = [
   kafkaTrial,
 ];
 
-/** Undefined if there is no figure. */
+/** Undefined if there is no figure, or no aim. */
 function isMet({ row: { aim }, value }: Figure): boolean | undefined {
-  if (value === undefined) return undefined;
+  if (value === undefined || aim === undefined) return undefined;
   return "most" in aim ? value <= aim.most : value >= aim.least;
 }
 
 function short(value: number): string {
   return value >= 100 ? spaced(value) : String(Number(value.toPrecision(3)));
+}
+
+function aimText({ aim }: Row): string {
+  if (aim === undefined) return "–";
+  return "most" in aim ? `≤ ${short(aim.most)}` : `≥ ${short(aim.least)}`;
 }
 
 function cellsOf(figure: Figure) {
@@ -40,8 +46,8 @@ function cellsOf(figure: Figure) {
     row: row.name,
     size,
     figure: value === undefined ? "–" : short(value),
-    aim: "most" in row.aim ? `≤ ${short(row.aim.most)}` : `≥ ${short(row.aim.least)}`,
-    met: value === undefined ? "–" : isMet(figure) === true ? "yes" : "NO",
+    aim: aimText(row),
+    met: isMet(figure) === undefined ? "–" : isMet(figure) === true ? "yes" : "NO",
     detail,
   };
 }
@@ -54,6 +60,7 @@ export async function tryGrowth(
   const { only = "" } = options;
   const isWanted = ({ name }: Row): boolean =>
     only.split("|").some((text) => name.toLowerCase().includes(text));
+  const trials = options.isCompaction ? compactionTrials : growthTrials;
   const wanted = trials.filter(({ rows }) => rows.some(isWanted));
   if (wanted.length === 0) throw new Error(`No row has "${only}" in its name.`);
   const figures: Figure[] = [];
