@@ -36,7 +36,7 @@ const rpcAddresses = (): string[] => cluster.nodes.map((node) => node.rpcAddr);
 const httpUrls = (): string[] => cluster.nodes.map((node) => node.httpUrl);
 
 const pages = filesUnder("docs").filter((path) =>
-  /\/(client(-\w+)?|logs|cursors|queues|queue-recipes|schedules)\.md$/.test(path),
+  /\/(client(-\w+)?|logs|compaction|cursors|queues|queue-recipes|schedules)\.md$/.test(path),
 );
 
 /** The names in the first column of all tables of a page, such as `cluster.status`. */
@@ -87,6 +87,7 @@ describe("the snippets of the client's pages", () => {
     // A worker's handler runs after the snippet's last line.
     if (body.includes(".work(")) await until("a job", async () => Promise.resolve(lines[0]));
     if (body.includes("console.log(")) expect(lines.length).toBeGreaterThan(0);
+    if (body.includes("prices.compact()")) expect(lines).toEqual([[2, "32"]]);
     if (body.includes("again.duplicate")) expect(lines).toEqual([[true]]);
   });
 });

@@ -66,6 +66,8 @@ const figures: Readonly<Record<string, readonly number[]>> = {
   queues: of(queueTable, "queueCountMax"),
   workers: of(queueTable, "workerCountMax"),
   schedules: of("machine/schedule-table", "scheduleCountMax", "scheduleBytesMax"),
+  "erasures that aren't": of("service/cleaning/cleaning", "unfinishedMax"),
+  "erasures that are done": of("machine/cleaning-table", "doneCountMax"),
 
   "a batch": [appendBytesMax(options)],
   "bytes of a key, ": [u16Max],
