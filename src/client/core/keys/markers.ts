@@ -1,4 +1,7 @@
-/** Knows stubs and the tombstones of erasures among the records of both clients. */
+/**
+ * Finds stubs and the tombstones of erasures among the records of both clients. The rule is that of
+ * common/api/removal.ts, but a record over HTTP has no bytes to measure.
+ */
 import { erasedHeader, removedHeader } from "../../../common/api/removal.js";
 
 /** The parts of a record that show whether it is one of them. */
