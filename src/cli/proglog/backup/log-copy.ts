@@ -45,7 +45,7 @@ export async function copyLog(copy: LogCopy, writer: BackupWriter): Promise<void
       }
     } catch (error) {
       if (!hasCode(error, "tombstones-purged")) throw error;
-      // A tombstone outlives its key's records. So a quicker copy has none of those records.
+      // A tombstone outlives its key's records. So a quicker copy never saw those records.
       const now = await source.describe();
       if (clock.now() - beganMs >= Math.min(tombstoneMsOf(described), tombstoneMsOf(now))) {
         throw tooSlow();

@@ -373,7 +373,7 @@ describe("a backup of one log", () => {
     expect(await settled(started, appended)).toMatchObject({ offset: 2 * far + 5 });
   });
 
-  test("brings back compaction, unless all records are to be kept", async () => {
+  test("brings back compaction, unless the restore keeps all records", async () => {
     const times = { compactAfterMs: 5, tombstoneMs: 6 };
     const log = { name: "default", ...settings, ...times, compact: true };
     const [disk, backup] = [quickDisk(), await backupOf(batches, 0, log)];
