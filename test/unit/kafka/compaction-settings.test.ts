@@ -160,7 +160,7 @@ test("a queue and compaction that are asked for together don't both succeed", as
   expect(node.core.logs.describe("c")?.compact).toBe(queue === undefined ? true : undefined);
 });
 
-test("a topic's description has its settings, and nothing about one partition's passes", async () => {
+test("a topic's description has its settings, but no partition's progress", async () => {
   await create({ [policy]: "compact", [lag]: "5" });
   const topic = await call("findTopic", { log: "c" });
   expect(topic).toMatchObject({ compact: true, compactAfterMs: 5, tombstoneMs: 86_400_000 });
