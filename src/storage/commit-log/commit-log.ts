@@ -660,11 +660,20 @@ export class CommitLog {
   async read(offset: number, bytesMax: number): Promise<RecordBatch[]> {
     if (offset < this.#startOffset) throw offsetTrimmed(offset, this.#startOffset);
     if (offset >= this.#endOffset) return [];
-    const cached = offset < this.#rewrittenOffset ? undefined : this.#tail.read(offset, bytesMax);
+    const cached = this.#cached(offset, bytesMax);
     if (cached !== undefined) return trimStart(cached, offset);
     const segment = this.#reader.segmentOf(offset);
     this.#use(segment);
     return this.#reader.read(segment, offset, bytesMax);
+  }
+
+  /** What the cache has from an offset on, without the old records of a rewritten segment. */
+  #cached(offset: number, bytesMax: number): RecordBatch[] | undefined {
+    const cached = this.#tail.read(offset, bytesMax);
+    if (cached === undefined || offset >= this.#rewrittenOffset) return cached;
+    // An earlier segment that wasn't rewritten may be nowhere else yet.
+    const { generation, endOffset } = this.#reader.segmentOf(offset);
+    return generation === 0 ? cached.filter((batch) => batch.offset < endOffset) : undefined;
   }
 
   /**
@@ -847,6 +856,7 @@ export class CommitLog {
   }
 
   async #stopReplacing(): Promise<void> {
+    if (this.#replacer.segment === undefined) return;
     const detail = "The log is closing or installing a snapshot.";
     this.#replacer.stop(new ProglogError("unavailable", detail));
     await this.#replacer.ended();

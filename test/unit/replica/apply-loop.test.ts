@@ -26,6 +26,7 @@ function noop(index: number, term: number): Entry {
 
 /** A state machine that remembers what it was given, as `index/term`. */
 class Listing {
+  readonly cleaning = { wipes: { index: 0 } };
   readonly clusterId = "cluster";
   readonly seen: string[] = [];
   readonly table = { withKeys: () => [] };
@@ -98,6 +99,7 @@ function follower(
       ...commitLog,
       default: commitLog,
       onRecords: nothing,
+      onRewritten: nothing,
     },
     checkpoints: { save: later, close: later },
     disk: { freeBytes: async () => 1e12 },

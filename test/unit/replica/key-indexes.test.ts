@@ -16,6 +16,8 @@ function batchesOf(count: number): RecordBatch[] {
   });
 }
 
+const unrewritten = { generationOf: () => 0, onRewritten: () => undefined, replacedCount: 0 };
+
 function start(disk = quickDisk(), recentKeysMax = 10) {
   const clock = manualClock();
   const batches = batchesOf(50);
@@ -35,7 +37,7 @@ function start(disk = quickDisk(), recentKeysMax = 10) {
   const onRecords: KeyIndexesParts["logs"]["onRecords"] = (listener) => {
     added = listener;
   };
-  const logs = { has: () => true, at: () => log, boundsOf: () => log, onRecords };
+  const logs = { has: () => true, at: () => log, boundsOf: () => log, onRecords, ...unrewritten };
   const kept = new Set([1]);
   const warn = (fields: object): void => void warnings.push(fields);
   const { disk: counting, openCount } = countingOpenFiles(disk);

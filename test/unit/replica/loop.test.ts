@@ -33,6 +33,7 @@ const configuration: Configuration = {
 };
 
 class Machine {
+  readonly cleaning = { wipes: { index: 0 } };
   readonly clusterId = "cluster";
   readonly timestampMs = 0;
   readonly producerCountMin = producerCountMax;
@@ -143,6 +144,7 @@ class Bench {
         default: this.commitLog,
         hold: () => nothing,
         onRecords: nothing,
+        onRewritten: nothing,
         unsyncedCount: 0,
         state: () => ({ segments: [], startOffset: 0, endOffset: 0 }),
         sync: later,

@@ -201,3 +201,30 @@ test("compaction and queues exclude each other, even if both are asked for at on
   await world.set({ compact: true });
   await expect(world.call("putQueue", queue)).rejects.toThrow(/The log is compacted/);
 });
+
+test("with more keys than fit in memory, several passes do the work", async () => {
+  const world = await start(
+    { compact: true, compactAfterMs: hourMs },
+    { nodes: 1, memoryBytes: 2 ** 20 },
+  );
+  const keys = Array.from({ length: 2000 }, (_, at) => `${at}${"k".repeat(500)}`);
+  for (const round of [1, 2]) await world.add(...keys.map((key) => `${key}=${round}`));
+  await world.set({ compactAfterMs: 0 });
+  await world.compact();
+  expect(await world.read()).toEqual(keys.map((key, at) => `${2000 + at}:${key}=2`));
+});
+
+test("a clock that was a year ahead doesn't keep tombstones for a year", async () => {
+  const world = await start({ compact: true, tombstoneMs: hourMs }, { nodes: 1 });
+  const skew = async (stepMs: number): Promise<void> => {
+    world.cluster.leader()?.skewClock({ stepMs });
+    await world.cluster.advance(120_000);
+  };
+  await world.add("a=1", "a=", "b=1");
+  await skew(365 * 24 * hourMs);
+  await world.compact();
+  await skew(-365 * 24 * hourMs);
+  expect(await world.read()).toEqual(["1:a=", "2:b=1"]);
+  await world.cluster.advance(2 * hourMs);
+  expect(await world.read()).toEqual(["2:b=1"]);
+});

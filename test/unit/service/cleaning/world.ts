@@ -35,9 +35,15 @@ export function diskOf(node: TestNode): SimulatedDisk {
   return disks.get(coreOf(node)) as SimulatedDisk;
 }
 
-export async function start(settings: LogSettings, { nodes = 3, log = "users", seed = 1 } = {}) {
+export async function start(
+  settings: LogSettings,
+  { nodes = 3, log = "users", seed = 1, memoryBytes = 2 ** 26 } = {},
+) {
   const opening = vi.spyOn(NodeCore, "open").mockImplementation(async (parts) => {
-    const opened = await open(parts);
+    const opened = await open({
+      ...parts,
+      options: { ...parts.options, compactionMemoryBytes: memoryBytes },
+    });
     disks.set(opened, parts.directory.disk);
     return opened;
   });

@@ -302,7 +302,7 @@ describe("an index by key", () => {
     await addRuns(index, log, 2);
     log.startOffset = 1;
     await addRuns(index, log, 1);
-    expect(await disk.list(directory)).toEqual([2, 3].map(runName));
+    expect(await disk.list(directory)).toEqual([2, 3].map((number) => runName(number)));
     expect((await index.find({ key: "a" }, 1)).offsets).toEqual([1, 2]);
     await index.close();
     log.startOffset = 2;
@@ -445,7 +445,7 @@ describe("an index by key", () => {
     expect([index.to, log.faults.length]).toEqual([2, 1]);
     release();
     await settled();
-    expect(await disk.list(directory)).toEqual([1, 2].map(runName));
+    expect(await disk.list(directory)).toEqual([1, 2].map((number) => runName(number)));
     await index.follow();
     expect(await index.find({ key: "a" }, 0)).toEqual({ offsets: [0, 1, 2, 3], to: 4 });
   });
