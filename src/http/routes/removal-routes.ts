@@ -28,7 +28,7 @@ const changeProblems: readonly ErrorCode[] = [
   ...(["outcome-unknown", "disk-full", "record-too-large", "unsupported-media-type"] as const),
 ];
 
-/** A request that waits for a whole pass outlasts an election, but not a cluster that stays down. */
+/** The wait for a whole pass outlasts an election, but not a cluster that stays down. */
 const retryMs = 250;
 const retriesMax = 120;
 

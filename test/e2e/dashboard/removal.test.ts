@@ -68,7 +68,7 @@ test("a log is compacted, and its pages cross the holes in both directions", asy
   await stage.press(stage.link("Compact and erase"));
   await stage.press(stage.button("Compact now"));
   await stage.shows("#compaction", /offset 5130[^]*yet\s+0 records[^]*The pass has ended/);
-  await stage.shows(".tiles", /Records\s+≤\s5130/);
+  await stage.shows(".tiles", /Records, at most\s+5130/);
   await expectSound();
 
   await stage.press(stage.link("Records"));

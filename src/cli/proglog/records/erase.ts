@@ -2,8 +2,8 @@
  * `proglog erase` removes the records of a key from every member, and `proglog erasures` lists how
  * far the erasures of a log are.
  *
- * Invariants: the erased key is exactly the one that was typed. The output never repeats it, because
- * scripts keep their output in logs.
+ * Invariants: the erased key is exactly the one that was typed. The output never repeats it,
+ * because scripts keep their output in logs.
  */
 import type { Argv } from "yargs";
 

@@ -20,6 +20,11 @@ export function recordCount(value: number, hasHoles: boolean): string {
   return `${hasHoles && value > 0 ? "≤\u00a0" : ""}${count(value)}`;
 }
 
+/** The title of a tile with such a number. A sign would make long numbers wrap there. */
+export function recordsTitle(hasHoles: boolean): string {
+  return hasHoles ? "Records, at most" : "Records";
+}
+
 /** A short text for a rate or a label of a scale, such as 12.5k. */
 export function short(value: number): string {
   if (value >= 1e6) return `${trim(value / 1e6)}M`;

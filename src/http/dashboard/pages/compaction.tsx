@@ -30,7 +30,7 @@ export function removalFacts(log: LogDescription): Fact[] {
   const { compactAfterMs, tombstoneMs } = { ...removalDefaults, ...log };
   return [
     ["Compaction", log.compact === true ? "on" : "off"],
-    ["Compact after", exactDuration(compactAfterMs)],
+    ["Compact after", compactAfterMs === 0 ? "no delay" : exactDuration(compactAfterMs)],
     ["Tombstones stay", exactDuration(tombstoneMs)],
   ];
 }

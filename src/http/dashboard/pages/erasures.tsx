@@ -97,10 +97,11 @@ function Erase({ log, partitions, refusal }: OfTopic): VNode {
     return `Started the erasure ${count((JSON.parse(await sent.text()) as Erasure).offset)}.`;
   };
   const all = partitions.length === 1 ? "" : `all ${count(partitions.length)} partitions of `;
+  const quoted = `"${visible(key, 500)}"`;
   const body = (
     <>
       <p>
-        This removes all records of the key <code class="exact">"{visible(key, 500)}"</code> from{" "}
+        This removes all records of the key <code class="exact">{quoted}</code> from{" "}
         {all + visible(name)}, on every member. You can't undo it.
       </p>
       <p class="note">

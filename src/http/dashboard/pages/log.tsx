@@ -1,5 +1,5 @@
 /**
- * The page of one log: its records, a search, its cursors, queues, schedules, removals and settings.
+ * The page of one log: its records, a search, cursors, queues, schedules, removals and settings.
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */
@@ -10,7 +10,7 @@ import type { CursorDescription, LogDescription } from "../../../common/api/log-
 import { mayHaveHoles } from "../../../common/api/record-count.js";
 import { address, linkTo, linkWith, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, known, recordCount, short, size } from "../data/format.js";
+import { count, known, recordsTitle, short, size } from "../data/format.js";
 import { rated } from "../data/logs.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
@@ -98,7 +98,7 @@ function Parts(props: { readonly log: RatedLog; readonly refusal: string | undef
         as="tiles"
         facts={[
           ["Records/s", known(log.rate, short)],
-          ["Records", recordCount(endOffset - startOffset, mayHaveHoles(log))],
+          [recordsTitle(mayHaveHoles(log)), count(endOffset - startOffset)],
           ["Size", size(log.bytes)],
           ["Start offset", count(startOffset)],
           ["End offset", count(endOffset)],

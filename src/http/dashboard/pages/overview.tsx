@@ -9,7 +9,7 @@ import type { CursorDescription } from "../../../common/api/log-description.js";
 import { linkTo } from "../data/address.js";
 import { logRows, severityOf } from "../data/attention.js";
 import type { LogRow } from "../data/attention.js";
-import { count, counted, known, recordCount, short, size } from "../data/format.js";
+import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
 import type { RatedLogs } from "../data/logs.js";
 import { usePoll } from "../data/poll.js";
 import type { Polled } from "../data/poll.js";
@@ -100,7 +100,7 @@ export function Overview({ logs }: { readonly logs: Polled<RatedLogs> }): VNode 
           as="tiles"
           facts={[
             ["Logs", known(rows?.length, count)],
-            ["Records", known(rows && sumOf(rows, recordsOf), (sum) => recordCount(sum, hasHoles))],
+            [recordsTitle(hasHoles), known(rows && sumOf(rows, recordsOf), count)],
             ["Size", known(rows && sumOf(rows, ({ bytes }) => bytes), size)],
             ["Need attention", known(troubled, count), Boolean(troubled) && "warn"],
             ["Total lag", known(lag, count)],

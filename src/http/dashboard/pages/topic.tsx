@@ -9,7 +9,7 @@ import { mayHaveHoles } from "../../../common/api/record-count.js";
 import type { TopicDescription } from "../../../common/api/topics.js";
 import { address, linkTo, pathOf } from "../data/address.js";
 import type { RatedLog } from "../data/attention.js";
-import { count, counted, known, recordCount, short, size } from "../data/format.js";
+import { count, counted, known, recordCount, recordsTitle, short, size } from "../data/format.js";
 import { usePoll } from "../data/poll.js";
 import { visible } from "../data/record-text.js";
 import { sumOf } from "../data/samples.js";
@@ -88,7 +88,7 @@ function Parts({
         as="tiles"
         facts={[
           ["Records/s", known(rate, short)],
-          ["Records", recordCount(sumOf(logs, recordsOf), logs.some(mayHaveHoles))],
+          [recordsTitle(logs.some(mayHaveHoles)), count(sumOf(logs, recordsOf))],
           ["Size", size(sumOf(logs, ({ bytes }) => bytes))],
           ["Partitions", count(logs.length)],
           ["Groups", known(groups.value?.length, count)],

@@ -1,4 +1,7 @@
-/** What `explain` finds. The node asks every member for this, so it is fetched rarely. */
+/**
+ * Shows what `explain` finds.
+ * The node asks every member for this, so it is fetched rarely.
+ */
 import type { VNode } from "preact";
 
 import type { Explanation } from "../../../common/api/cluster-status.js";
