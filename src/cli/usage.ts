@@ -3,7 +3,7 @@
  * was thrown.
  */
 import { UsageError } from "../agent/options/usage-error.js";
-import { mayHoldSecret } from "../common/secret-text.js";
+import { mayHoldSecret } from "../common/text/secret-text.js";
 
 /** Rewrites an error message of yargs in the style of proglog's own messages. */
 export function usageMessage(message: string): string {

@@ -41,7 +41,7 @@ import type { SnapshotPart, SnapshotRequest } from "./snapshot/snapshot-parts.js
 import { sendSnapshot } from "./snapshot/snapshot-sending.js";
 import type { Introduction } from "./transport.js";
 import type { Lag } from "./watch/lag.js";
-import { Wiping } from "./wiping.js";
+import { Wiping } from "./retention/wiping.js";
 
 /** Who leads, and whether a leader can be elected. This tells `no-leader` from `no-quorum`. */
 export interface Contact {

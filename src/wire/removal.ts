@@ -1,4 +1,8 @@
-/** Converts compactions and erasures to and from their messages. */
+/**
+ * Converts compactions and erasures to and from their messages.
+ *
+ * The gRPC client and the server both use these functions, each in one direction.
+ */
 import { erasureStates } from "../common/api/removal.js";
 import type { Erasure, EraseRequest, ErasuresPage } from "../common/api/removal.js";
 import { ProglogError } from "../common/errors.js";

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 
 import { ProglogError } from "../../common/errors.js";
-import { mayHoldSecret } from "../../common/secret-text.js";
+import { mayHoldSecret } from "../../common/text/secret-text.js";
 import { Access } from "../../security/access.js";
 import type { AccessTerms } from "../../security/access.js";
 import type { NodeOptions } from "./options.js";

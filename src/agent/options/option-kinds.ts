@@ -9,7 +9,7 @@ import {
   isPlainPath,
   mayHoldSecret,
   withoutUrlSecrets,
-} from "../../common/secret-text.js";
+} from "../../common/text/secret-text.js";
 import { shownValue } from "../../common/shown-value.js";
 import { parseTags, tagCountMax, tagsText } from "../../common/tags.js";
 import type { Tags } from "../../common/tags.js";

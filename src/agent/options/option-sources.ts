@@ -5,7 +5,7 @@
  * or file key is an error. An unknown `PROGLOG_` variable is only a warning, because other programs
  * set variables too.
  */
-import { isPemText, mayHoldSecret } from "../../common/secret-text.js";
+import { isPemText, mayHoldSecret } from "../../common/text/secret-text.js";
 import { listedIn } from "../../observability/trace-settings.js";
 import type { OptionRow } from "./option-kinds.js";
 import { optionTable } from "./option-table.js";

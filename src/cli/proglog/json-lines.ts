@@ -6,7 +6,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { withoutByteOrderMark } from "../../common/byte-order-mark.js";
+import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
 
 /** True if the text is one JSON value. */

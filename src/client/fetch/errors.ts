@@ -4,7 +4,7 @@
  */
 import { isErrorCode, ProglogError } from "../../common/errors.js";
 import type { ErrorFields, Outcome } from "../../common/errors.js";
-import { withoutUrlSecrets } from "../../common/secret-text.js";
+import { withoutUrlSecrets } from "../../common/text/secret-text.js";
 import { hasCode } from "../core/errors.js";
 
 /** The statuses with which a proxy refuses a request for its size, without passing it on. */

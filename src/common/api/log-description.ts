@@ -62,7 +62,7 @@ export interface LogDescription {
   readonly compactAfterMs?: number;
   /** Only if the log is compacted, or has been given this setting. */
   readonly tombstoneMs?: number;
-  /** Only if the log is or was compacted: compaction has looked at the records below this offset. */
+  /** Only if the log is or was compacted: compaction has seen the records below this offset. */
   readonly compactedOffset?: number;
   /** The offset after the last tombstone that was removed; missing if none was. */
   readonly purgedOffset?: number;

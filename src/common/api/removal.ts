@@ -3,7 +3,7 @@
  * compaction, or by the erasure of a key. Browsers load this file.
  */
 
-/** Marks a stub, which stands for a removed record. Stubs are made for readers, and never stored. */
+/** Marks a stub, which stands for a removed record. Stubs are made for readers, never stored. */
 export const removedHeader = "proglog-removed";
 /** Marks the tombstone of an erasure. */
 export const erasedHeader = "proglog-erased";
@@ -100,7 +100,7 @@ export interface ErasuresPage {
   readonly next: number | null;
 }
 
-/** How far a member has cleared its disk of removed records (replica/cleaning/wiping.ts). */
+/** How far a member has cleared its disk of removed records (replica/retention/wiping.ts). */
 export interface WipeState {
   readonly id: string;
   /** Its disk has nothing that was removed before the entry with this index. */

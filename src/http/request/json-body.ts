@@ -5,7 +5,7 @@
  */
 import { isUtf8 } from "node:buffer";
 
-import { withoutByteOrderMark } from "../../common/byte-order-mark.js";
+import { withoutByteOrderMark } from "../../common/text/byte-order-mark.js";
 import { ProglogError } from "../../common/errors.js";
 import { finish } from "../../common/work-budget.js";
 import type { Steps } from "../../common/work-budget.js";

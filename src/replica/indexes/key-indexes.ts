@@ -138,7 +138,7 @@ export class KeyIndexes {
   }
 
   /**
-   * Durably deletes the indexes that no log keeps, and every row of these logs whose record is gone.
+   * Durably deletes the indexes that no log keeps, and these logs' rows whose records are gone.
    *
    * @throws DiskError, DamageError, ProglogError
    */
@@ -151,7 +151,7 @@ export class KeyIndexes {
     if ((await disk.list("")).includes(keysDirectory)) await disk.syncDirectory(keysDirectory);
   }
 
-  /** Closes and deletes the indexes that their logs no longer keep. @returns The other stored ones. */
+  /** Closes and deletes the indexes that no log keeps any more. @returns The other stored ones. */
   async #dropUnkept(): Promise<Set<number>> {
     const { disk, keeps } = this.#parts;
     const drop = async (): Promise<Set<number>> => {

@@ -1,10 +1,10 @@
 /**
  * Sends snapshots: this node's newest checkpoint, and the bytes that it names.
  *
- * These bytes can be read while appends go on, until a trim or a rewrite deletes them. Then the transfer ends,
- * and the receiver asks for a newer snapshot. The sender holds one chunk in memory for each
- * receiver. All transfers share the node's rate limit, so the sender is protected no matter how
- * many receivers ask (ADR-0018).
+ * These bytes can be read while appends go on, until a trim or a rewrite deletes them. Then the
+ * transfer ends, and the receiver asks for a newer snapshot. The sender holds one chunk in memory
+ * for each receiver. All transfers share the node's rate limit, so the sender is protected no
+ * matter how many receivers ask (ADR-0018).
  */
 import { crc32 } from "node:zlib";
 

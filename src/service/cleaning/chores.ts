@@ -2,7 +2,7 @@
  * Runs a leader's background work for each log when it is due, for only a few logs at once. Without
  * work, there is no timer.
  *
- * Invariant: a log's chore never runs twice at once. If it's asked for while it runs, it runs again.
+ * Invariant: a log's chore never runs twice at once. If it's asked for meanwhile, it runs again.
  */
 import type { Clock, Timer } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
@@ -12,7 +12,7 @@ export interface ChoresParts {
   /** Aborts when the term ends. */
   readonly signal: AbortSignal;
   readonly placesMax: number;
-  /** @returns The time until the chore should run again; Infinity if there is nothing to wait for. */
+  /** @returns The time until the chore should run again, or Infinity if nothing is due. */
   readonly run: (log: number) => Promise<number>;
   /** Called for the first error after a success. The chore is tried again. */
   readonly onError: (log: number, error: string) => void;

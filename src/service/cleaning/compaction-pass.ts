@@ -4,8 +4,8 @@
  * tombstones that have expired.
  *
  * Invariants: a record is removed only if a later one has its key, or if it's a tombstone whose
- * key's earlier records were removed `tombstoneMs` ago. The log's last record, records without a key,
- * and the tombstones of erasures stay.
+ * key's earlier records were removed `tombstoneMs` ago. The log's last record, records without a
+ * key, and the tombstones of erasures stay.
  */
 import { nextRecordPosition, recordAttributes, valuePosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
@@ -74,8 +74,8 @@ export class CompactionPass {
   }
 
   /**
-   * Compacts up to an offset, or as far as the memory allows. If that is compacted already, the pass
-   * only removes tombstones.
+   * Compacts up to an offset, or as far as the memory allows. If that is compacted already, the
+   * pass only removes tombstones.
    *
    * @throws ProglogError, DamageError, DiskError, SettingsChanged
    */

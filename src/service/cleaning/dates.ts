@@ -1,4 +1,8 @@
-/** Works out when tombstones expire and wipes are due, by the cluster's time. */
+/**
+ * Works out when tombstones expire and wipes are due.
+ *
+ * All times are the cluster's, so a node with a wrong clock removes nothing early.
+ */
 
 /** Tombstones expire in at most this many waves during `tombstoneMs`. */
 const waveCount = 24;
@@ -23,7 +27,7 @@ export class Dates {
 
   /**
    * When a tombstone expires, if its key's records were removed at this time. The result is rounded
-   * up, because each wave rewrites segments, and makes the tables that are being loaded start again.
+   * up, because each wave rewrites segments, and makes tables that are loading start again.
    */
   expiryOf(atMs: number, tombstoneMs: number): number {
     const stepMs = Math.max(1, Math.floor(tombstoneMs / waveCount));

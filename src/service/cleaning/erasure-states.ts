@@ -1,4 +1,8 @@
-/** Says how far erasures have come, and what each one waits for. */
+/**
+ * Says how far erasures have come, and what each one waits for.
+ *
+ * The replicated state has the step. What a step waits for is known only to the leader.
+ */
 import { erasureStates } from "../../common/api/removal.js";
 import type { Erasure } from "../../common/api/removal.js";
 import type { Replica } from "../../replica/replica.js";

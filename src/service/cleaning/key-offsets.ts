@@ -66,7 +66,7 @@ export class KeyOffsets {
     return entry === 0 ? -1 : this.#view.getFloat64(entry - 1);
   }
 
-  /** The slot that has the key whose length is at `start`, or else the free one where it belongs. */
+  /** The slot of the key whose length is at `start`, or else the free one where it belongs. */
   #slotOf(records: Buffer, start: number): number {
     const [slots, entries] = [this.#slots, this.#entries];
     const bytes = 2 + textBytesAt(records, start);

@@ -1,10 +1,10 @@
 /**
- * Plans and proposes the rewrites of segments, for one term of a leader. Compaction and erasure only
- * say which records should go.
+ * Plans and proposes the rewrites of segments, for one term of a leader. Compaction and erasure
+ * only say which records should go.
  *
  * Invariants: a log has one plan under way at a time, so its generations rise. Records are removed
- * in the order of their offsets, so a pass that is cut short leaves no older record of a key without
- * the newer ones.
+ * in the order of their offsets, so a pass that is cut short leaves no older record of a key
+ * without the newer ones.
  */
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";

@@ -182,7 +182,7 @@ export class ReplicatedLogs implements LogsService, LogChanges {
     const partitions = new Set(logTable.partitionsOf(log));
     const queue = queues.all().find((one) => partitions.has(one.log));
     if (queue === undefined) return;
-    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete the queue first.`;
+    const detail = `Compaction would remove jobs of the queue ${queue.name}. Delete it first.`;
     throw new ProglogError("unsafe-change", detail, { retryable: false, outcome });
   }
 

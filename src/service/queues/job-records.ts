@@ -13,7 +13,7 @@ export const answerBytesMax = 1024 * 1024;
 
 const noJobError = "The record is no job.";
 
-/** Stands for an offset that a queue passes over: a hole, a stub, or the tombstone of an erasure. */
+/** Stands for an offset that a queue passes over: a hole, a stub, or an erasure's tombstone. */
 export function noJobAt(offset: number): ParkedJob {
   return { offset, state: "dead", atMs: 0, attempts: 0, hash: 0, error: noJobError };
 }

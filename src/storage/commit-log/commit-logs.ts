@@ -425,7 +425,7 @@ export class CommitLogs {
     this.appended(log);
   }
 
-  /** Removes records from sealed segments. @returns False if the log doesn't have these any more. */
+  /** Removes records from sealed segments. @returns False if the log no longer has them. */
   rewrite(log: number, rewrite: Rewrite): boolean {
     const commitLog = this.at(log);
     const { bytes } = commitLog;

@@ -2,7 +2,7 @@
  * Finds the files of segments that a durable checkpoint has left behind, by a trim or a rewrite.
  *
  * Invariant: no later entry and no later snapshot creates a file with such a name again, because
- * base offsets of new segments rise, and so do generations. So the files can be deleted at any time.
+ * base offsets of new segments rise, and so do generations. So the files can go at any time.
  */
 import type { LogState } from "../checkpoint/checkpoint.js";
 import { removeIfThere } from "../disk/disk.js";

@@ -2,7 +2,8 @@
  * Reads records of a commit log from its segments, by offset and by time.
  *
  * The log may be trimmed during a read. The segment's file can then be missing, and the reader gets
- * `offset-trimmed`. After a rewrite, the read starts again. Any other fault in a segment is reported as damage.
+ * `offset-trimmed`. After a rewrite, the read starts again. Any other fault in a segment is
+ * reported as damage.
  */
 import { crc32 } from "node:zlib";
 

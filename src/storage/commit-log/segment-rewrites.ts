@@ -70,7 +70,8 @@ export class SegmentRewrites {
     job.output.whenWritten = async () =>
       this.#until(job).catch((cause: unknown) => {
         const isFull = cause instanceof DiskError && cause.fault === "full";
-        const detail = `This node can't write these records now${isFull ? ": its disk is full" : ""}.`;
+        const reason = isFull ? ": its disk is full" : "";
+        const detail = `This node can't write these records now${reason}.`;
         throw new ProglogError("unavailable", `${detail} Ask another node.`, { cause });
       });
     this.#jobs.push(job);

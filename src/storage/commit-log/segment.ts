@@ -38,7 +38,7 @@ import { SparseIndex } from "./sparse-index.js";
 export interface SegmentId {
   readonly log: number;
   readonly baseOffset: number;
-  /** Rises with each rewrite of the log. Missing, which counts as 0, if none has made the segment. */
+  /** Rises with each rewrite of the log. It's missing, and counts as 0, in an original segment. */
   readonly generation?: number;
 }
 
@@ -82,7 +82,7 @@ function stemOf(baseOffset: number, generation: number): string {
   return String(baseOffset).padStart(20, "0") + (generation === 0 ? "" : `.g${generation}`);
 }
 
-/** The name is `00000000000000000042.log` for base offset 42, and `…42.g7.log` in generation 7. */
+/** `00000000000000000042.log` for base offset 42, and `…42.g7.log` in generation 7. */
 export function storeName(baseOffset: number, generation = 0): string {
   return `${stemOf(baseOffset, generation)}.log`;
 }
@@ -176,11 +176,6 @@ export function segmentPath({ log, baseOffset, generation }: SegmentId): string 
 /** A segment's name in log events. It contains the directory only if the log is a named one. */
 export function segmentName(id: SegmentId): string {
   return id.log === 0 ? storeName(id.baseOffset, id.generation) : segmentPath(id);
-}
-
-/** The base offset in a store's name, or undefined for any other name. */
-export function baseOffsetOf(name: string): number | undefined {
-  return name.endsWith(".log") ? segmentOfFile(name)?.baseOffset : undefined;
 }
 
 export class Segment {

@@ -15,7 +15,7 @@ import type { SecureContextOptions } from "node:tls";
 import { isNodeCertificate, nodeDnsName } from "../../common/caller.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
-import { isPemBody, isPemText, isPlainPath } from "../../common/secret-text.js";
+import { isPemBody, isPemText, isPlainPath } from "../../common/text/secret-text.js";
 import { endMsOf, pathOf } from "./certificate-path.js";
 import { refusalOf } from "../handshake.js";
 import type { TlsSide } from "../handshake.js";

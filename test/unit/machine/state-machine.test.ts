@@ -15,7 +15,6 @@ import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../../src/storage/commit-log/commit-log.js";
 import type { CommitLog } from "../../../src/storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
-import { baseOffsetOf } from "../../../src/storage/commit-log/segment.js";
 import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import { manualClock, quickDisk, randomFrom, slowDisk, unevenDisk } from "../storage/simulated.js";
@@ -298,7 +297,7 @@ test("segments are the same bytes on every node, whatever the timing of its disk
       if (ordinal % (disk.random.next() < 0.5 ? 7 : 31) === 0) await node.log.sync();
     }
     await node.log.close();
-    const names = (await disk.list("log")).filter((name) => baseOffsetOf(name) !== undefined);
+    const names = (await disk.list("log")).filter((name) => name.endsWith(".log"));
     images.push(new Map(names.map((name) => [name, disk.snapshotBytes(`log/${name}`)])));
   }
   expect(images[0]?.size).toBeGreaterThan(5);

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- --compaction`: compacts a large log on three nodes, with and without other load,
- * and erases a key in such a log.
+ * `npm run bench -- --compaction`: compacts a large log on three nodes, with and without other
+ * load, and erases a key in such a log.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";

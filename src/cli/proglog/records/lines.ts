@@ -5,7 +5,7 @@
  * line too. A byte-order mark before the first line is dropped. Invariant: at most one chunk and
  * `bytesMax` bytes of an unfinished line are in memory.
  */
-import { withoutByteOrderMark } from "../../../common/byte-order-mark.js";
+import { withoutByteOrderMark } from "../../../common/text/byte-order-mark.js";
 import { ProglogError } from "../../../common/errors.js";
 
 const lineFeed = 0x0a;

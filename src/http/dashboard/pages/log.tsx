@@ -1,5 +1,9 @@
 /**
+<<<<<<< HEAD
  * The page of one log: its records, a search, cursors, queues, schedules, removals and settings.
+=======
+ * The page of one log: records, a search, cursors, queues, schedules, removals and settings.
+>>>>>>> af0f8be7 (Sort two crowded folders, and list compaction in the changelog)
  * If another log gets its name, everything that belonged to the old one is dropped, except for
  * what the user has typed.
  */

@@ -1,20 +1,20 @@
 /**
  * Clears this node's disk of everything that was removed from the logs before a `wipe` entry
- * (ADR-0052). Such records can still be in the Raft log, in the files of old segments, in indexes by
- * key, and in a snapshot that was never installed.
+ * (ADR-0052). Such records can still be in the Raft log, in the files of old segments, in indexes
+ * by key, and in a snapshot that was never installed.
  *
  * The state has the index of the last `wipe` entry, so a snapshot can't skip it. The file `wiped`
  * has the index of the last wipe that this node has finished.
  *
  * Invariant: that file is written only after all removals are durable. Every step can be repeated.
  */
-import { unlessAborted } from "../common/abort.js";
-import { sleep } from "../common/clock.js";
-import { DiskError, readWholeFile, replaceFile } from "../storage/disk/disk.js";
-import { asideDirectory } from "../storage/damage.js";
-import type { KeyIndexes } from "./indexes/key-indexes.js";
-import type { ReplicaLoop, ReplicaParts } from "./loop.js";
-import { incomingDirectory } from "./snapshot/incoming-segments.js";
+import { unlessAborted } from "../../common/abort.js";
+import { sleep } from "../../common/clock.js";
+import { DiskError, readWholeFile, replaceFile } from "../../storage/disk/disk.js";
+import { asideDirectory } from "../../storage/damage.js";
+import type { KeyIndexes } from "../indexes/key-indexes.js";
+import type { ReplicaLoop, ReplicaParts } from "../loop.js";
+import { incomingDirectory } from "../snapshot/incoming-segments.js";
 
 /** What keeps a node from finishing a wipe. */
 export type WipeObstacle = "damaged" | "backup" | "snapshot" | "fault";
