@@ -101,6 +101,23 @@ export class Damages {
     });
   }
 
+  /** Sometimes damages a file that a rewrite is about to read, always on the same node. */
+  aimAt(inputs: readonly string[]): void {
+    const { plan, nodes, ailing, flipped } = this.#world;
+    if (!plan.damagesFiles || inputs.length === 0 || this.#isOver()) return;
+    const node = (this.#target ??= this.#random.pick(nodes));
+    const { voters = [] } = this.#world.leader()?.life?.core.replica.status().configuration ?? {};
+    const isSafe = voters.length >= 3 && [...ailing].every((other) => other === node);
+    const path = this.#random.pick(inputs);
+    const bytes = node.disk.snapshotBytes(path)?.length ?? 0;
+    if (!isSafe || bytes === 0 || this.#random.chance(0.5)) return;
+    flipped.add(node.name);
+    this.#world.inject("damaged-input", node.name, path);
+    node.disk.corrupt(path, this.#random.integer(0, bytes - 1), this.#random.integer(0, 7));
+  }
+
+  #target: SimulatedNode | undefined;
+
   /** Ends the nodes that haven't restarted since they were hit. Only a start finds all damage. */
   heal(): void {
     for (const node of this.#hit.keys()) if (this.#isDue(node)) node.crash("kill");

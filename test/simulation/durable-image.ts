@@ -256,7 +256,7 @@ function decompressed(file: Buffer): Buffer {
  * each other from the start of the log to its end. Checks both the durable bytes and the current
  * ones, because the node could lose power or be killed.
  *
- * @param mayBeDamaged If so, a rewrite may have failed. Its file is missing until it is repaired.
+ * @param mayBeDamaged If so, a rewrite may have failed. Its file is missing or short until a repair.
  */
 export function faultOfCheckpoint(disk: SimulatedDisk, mayBeDamaged: boolean): string | undefined {
   for (const view of ["durable", "current"] as const) {
@@ -287,7 +287,7 @@ function faultOfLog(
     if (file !== undefined && isCompressed(file) && ref === segments.at(-1)) {
       return `names the compressed file ${path} as the active segment`;
     }
-    const isAwaited = file === undefined && ref.generation !== undefined && mayBeDamaged;
+    const isAwaited = ref.generation !== undefined && mayBeDamaged;
     if (bytes < ref.bytes && !isAwaited)
       return `names ${ref.bytes} bytes of ${path}, there are ${bytes}`;
     next = ref.endOffset;

@@ -210,6 +210,10 @@ class Run {
   #startModel(model: Model): void {
     this.#faults.onceFormed(() => {
       this.#startFaults();
+      model.ledger.removals.onWork = (inputs) => {
+        this.#damages.aimAt(inputs);
+        this.#faults.strikeSoon();
+      };
       this.#watch(model.work());
     });
   }

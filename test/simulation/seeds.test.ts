@@ -12,6 +12,7 @@ import {
   firstLogSeed,
   firstModelSeed,
   firstQueueSeed,
+  firstRemovalSeed,
   firstScheduleSeed,
   modelSteps,
   planOf,
@@ -71,6 +72,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...range(firstBadDaySeed, 10).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstBadKafkaSeed, 2).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstScheduleSeed, 3).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstRemovalSeed + 300, 12).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];

@@ -97,12 +97,15 @@ async function update(scene: Scene, program: Program): Promise<void> {
   if (last !== undefined) writes.check(last);
 }
 
-/** The stream of a key starts after the last erasure, which may have come during the read. */
+/**
+ * The stream of a key starts after the last erasure, which may have come during the read. A read
+ * can miss an erasure whose tombstone has expired.
+ */
 function afterErasure(key: string): Starts {
   return (log, beganAt, earliest) => {
     const erasures = log.records.filter((each) => each.key === key && each.kind === "erasure");
-    const before = erasures.findLast(({ at }) => at < beganAt)?.offset ?? -1;
-    const later = erasures.filter(({ at }) => at >= beganAt).map(({ offset }) => offset);
+    const before = erasures.findLast(({ at, removed }) => at < beganAt && !removed)?.offset ?? -1;
+    const later = erasures.map(({ offset }) => offset).filter((offset) => offset > before);
     return [before, ...later].map((offset) => Math.max(earliest, offset + 1));
   };
 }

@@ -170,7 +170,10 @@ class Keeper {
       world.violate("unasked", `${String(log)} was trimmed, but never had a retention`);
     if (!world.wallClocks.areTrusted) return;
     for (const { startOffset, wallMs } of log.trims) {
-      const { timestampMs = 0, wallMs: appendedMs = 0 } = log.records[startOffset - 1] ?? {};
+      const newest = log.records
+        .slice(0, startOffset)
+        .findLast(({ removed }) => (removed?.wallMs ?? Infinity) > wallMs);
+      const { timestampMs = 0, wallMs: appendedMs = 0 } = newest ?? {};
       const ageMs = wallMs - Math.min(timestampMs, appendedMs);
       if (ageMs >= keptMs - world.wallClocks.slackMs) continue;
       const what = `lost a record after ${ageMs} ms, but keeps them for ${keptMs} ms`;

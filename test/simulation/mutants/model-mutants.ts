@@ -59,8 +59,8 @@ export const modelMutants: readonly Mutant[] = [
     rule: "R-L4",
     why: "a leader that was paused refuses an append because of keys as they once were",
     file: "src/service/records/key-guard.ts",
-    find: "if (confirmation.isDone) throw verdict;",
-    replace: "throw verdict;",
+    find: "if (!confirmation.isDone) {",
+    replace: "if (false) {",
   },
   {
     name: "index-finds-nothing-where-it-was-trimmed",

@@ -12,6 +12,7 @@ import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { queueMutants } from "./queue-mutants.js";
+import { removalMutants } from "./removal-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
@@ -26,4 +27,5 @@ export const mutants: readonly Mutant[] = [
   ...kafkaMutants,
   ...badDayMutants,
   ...scheduleMutants,
+  ...removalMutants,
 ];

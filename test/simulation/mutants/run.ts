@@ -15,6 +15,7 @@ import {
   firstKafkaSeed,
   firstModelSeed,
   firstQueueSeed,
+  firstRemovalSeed,
   firstScheduleSeed,
   modelSteps,
   planOf,
@@ -24,6 +25,7 @@ import { kafkaMutants } from "./kafka-mutants.js";
 import { modelMutants } from "./model-mutants.js";
 import { mutants } from "./mutants.js";
 import { queueMutants } from "./queue-mutants.js";
+import { removalMutants } from "./removal-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
@@ -124,6 +126,7 @@ const modelSeeds = [
   [kafkaMutants, firstKafkaSeed],
   [badDayMutants, firstBadDaySeed],
   [scheduleMutants, firstScheduleSeed],
+  [removalMutants, firstRemovalSeed],
 ] as const;
 
 /** Returns the runs to try for a bug that only the model can find. */

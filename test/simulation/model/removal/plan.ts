@@ -11,6 +11,8 @@ export interface RemovalPlan {
   readonly delays: readonly LogSettings[];
   /** Share of the program's own records that delete their key. */
   readonly tombstoneRate: number;
+  /** Share of the rewrites and wipes during which a node crashes or the leader is deposed. */
+  readonly strikeRate: number;
 }
 
 /** Adds compaction and erasure to a plan of the model. Some of these plans have queues too. */
@@ -27,6 +29,7 @@ export function withRemoval(given: Plan): Plan {
     compactRate: random.pick(hasQueues ? [0, 0, 0.5] : [0, 0.7, 0.9, 1, 1, 1]),
     delays: [anyDelays(), anyDelays()],
     tombstoneRate: random.pick([0.1, 0.3]),
+    strikeRate: random.pick([0, 0.1, 0.3]),
   };
   const { limits: usual } = plan.model;
   const limits = { ...usual, ...(random.chance(0.1) && { format: 3 }) };

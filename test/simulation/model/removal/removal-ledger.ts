@@ -3,6 +3,7 @@ import type { Configuration } from "../../../../src/raft/index.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { CommitLogs } from "../../../../src/storage/commit-log/commit-logs.js";
 import type { Rewrite } from "../../../../src/storage/commit-log/segment-rewrites.js";
+import { segmentId, segmentPath } from "../../../../src/storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../../src/storage/commit-log/segment.js";
 import type { Moment, TrueRecord } from "../ledger.js";
 import type { QueueLedgerParts } from "../queues/queue-ledger.js";
@@ -14,6 +15,8 @@ export class RemovalLedger {
   onRemoved: (records: readonly TrueRecord[]) => void = () => undefined;
   /** Called if an entry says that all members have wiped their disks. It must not throw. */
   onWiped: (state: Checkpoint) => void = () => undefined;
+  /** Called when the first node starts a wipe, or a rewrite of these files. It must not throw. */
+  onWork: (inputs: readonly string[]) => void = () => undefined;
   readonly #parts: QueueLedgerParts;
   /** Oldest first. */
   readonly #members: { readonly index: number; readonly ids: readonly string[] }[] = [];
@@ -43,6 +46,7 @@ export class RemovalLedger {
     const moment = this.#parts.moment();
     if (moment === undefined) return;
     this.#indexes.set(`${log} ${result.generation}`, moment.index);
+    this.onWork(inputs.map(([base, generation]) => segmentPath(segmentId(log, base, generation))));
     const { records } = this.#parts.logOf(log);
     let offset = inputs[0]?.[0] ?? 0;
     for (const [nth, count] of runs.entries()) {
@@ -67,6 +71,7 @@ export class RemovalLedger {
     if (this.#removed.length > 0) this.onRemoved(this.#removed);
     this.#removed = [];
     if (wipes !== undefined && wipes.doneIndex > this.#wipedIndex) this.onWiped(state);
+    if (wipes?.index === state.appliedIndex) this.onWork([]);
     this.#wipedIndex = wipes?.doneIndex ?? 0;
   }
 
