@@ -127,4 +127,9 @@ export const keptSeeds: readonly KeptSeed[] = [
     steps: 7000,
     bug: "after all nodes had restarted, a record got a time before that of earlier entries",
   },
+  {
+    seed: 9_000_450,
+    steps: 7000,
+    bug: "after a rewrite, a follower looked on its disk for records that were only in its cache",
+  },
 ];
