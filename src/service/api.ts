@@ -55,7 +55,7 @@ export interface AppendRequest extends Conditions {
   /** The run of a schedule that this append is. Only the leader sets this, and never relays it. */
   readonly schedule?: ScheduleStep | undefined;
   /** True if the record is the tombstone of an erasure. Only the leader sets this too. */
-  readonly erases?: boolean;
+  readonly erases?: true;
   /** True if another node relayed this request. Such a request is never relayed again. */
   readonly forwarded?: boolean;
   /** The caller's span; undefined if the append isn't traced. */

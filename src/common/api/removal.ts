@@ -18,6 +18,7 @@ export const removalDefaults = { compactAfterMs: 0, tombstoneMs: 24 * 60 * 60 * 
 export const removalWaitMsMax = 30_000;
 
 interface Marked {
+  readonly key?: unknown;
   readonly value: { readonly length: number };
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
@@ -29,7 +30,7 @@ function isMarked({ value, headers }: Marked, name: string): boolean {
 
 /** True if the record only stands for one that was removed. */
 export function isStub(record: Marked): boolean {
-  return isMarked(record, removedHeader);
+  return isMarked(record, removedHeader) && record.key === undefined;
 }
 
 /** True if the record says that its key was erased. */

@@ -17,7 +17,7 @@ import type { ReplicaLoop, ReplicaParts } from "../loop.js";
 import { incomingDirectory } from "../snapshot/incoming-segments.js";
 
 /** What keeps a node from finishing a wipe. */
-export type WipeObstacle = "damaged" | "backup" | "snapshot" | "fault";
+export type WipeObstacle = "damaged" | "full" | "backup" | "snapshot" | "fault";
 
 const fileName = "wiped";
 const lookMs = 100;
@@ -58,7 +58,9 @@ export class Wiping {
   /** The last wipe that is finished. It doesn't count while old data is set aside. */
   async state(): Promise<{ readonly index: number; readonly obstacle: WipeObstacle | undefined }> {
     const isAside = (await this.#parts.disk.list(asideDirectory)).length > 0;
-    return { index: this.#index, obstacle: isAside ? "damaged" : this.#obstacle };
+    const { raftLog, logs } = this.#parts;
+    const obstacle = raftLog.isFull || logs.isFull ? "full" : this.#obstacle;
+    return { index: this.#index, obstacle: isAside ? "damaged" : obstacle };
   }
 
   /** Never rejects. */

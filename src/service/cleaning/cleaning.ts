@@ -173,7 +173,7 @@ export class Cleaning {
       hasDetails: true,
       erases: true,
       forwarded: true,
-    };
+    } as const;
     // The first partition comes last, so that its erasure can stand for all of them.
     await Promise.all(others.map(async (other) => logs.records(other).produce(append))).catch(
       inPart,

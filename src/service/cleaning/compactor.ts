@@ -27,6 +27,14 @@ interface Goal {
   readonly sinceMs: number;
 }
 
+/** The records below `oldEnd` are `ageMs` old. Those below `end` were there at `sinceMs`. */
+interface Age {
+  readonly ageMs: number;
+  readonly oldEnd: number;
+  readonly end: number;
+  readonly sinceMs: number;
+}
+
 /** With two, the long pass of a large log doesn't hold up all others. They share the memory. */
 const passesMax = 2;
 /** A log is looked at this long after an append, and after a pass. */
@@ -51,6 +59,7 @@ export class Compactor {
   /** Ends the watching of each compacted log. */
   readonly #watched = new Map<number, () => void>();
   readonly #goals = new Map<number, Goal>();
+  readonly #ages = new Map<number, Age>();
   readonly #passes = new Map<number, CompactionPass>();
   /** The timestamp of each log's first new record. */
   readonly #oldest = new Map<number, { readonly offset: number; readonly atMs: number }>();
@@ -77,7 +86,7 @@ export class Compactor {
       return;
     }
     this.#watched.get(log)?.();
-    for (const byLog of [this.#watched, this.#goals, this.#oldest]) byLog.delete(log);
+    for (const byLog of [this.#watched, this.#goals, this.#ages, this.#oldest]) byLog.delete(log);
   }
 
   /** The offset below which a log's records are old enough to be compacted. */
@@ -85,7 +94,21 @@ export class Compactor {
     const { replica, dates } = this.#parts;
     const { compactAfterMs } = replica.cleaning.settingsOf(log);
     if (compactAfterMs === 0) return replica.logs.boundsOf(log).endOffset;
-    return replica.logs.at(log).offsetAt(dates.nowMs() - compactAfterMs + 1);
+    const end = await replica.logs.at(log).offsetAt(dates.nowMs() - compactAfterMs + 1);
+    if (replica.timestampsAheadMs > 0) return Math.max(end, this.#agedEnd(log, compactAfterMs));
+    this.#ages.delete(log);
+    return end;
+  }
+
+  /** Timestamps never fall. After a clock was ahead, only this leader's own wait shows an age. */
+  #agedEnd(log: number, ageMs: number): number {
+    const { replica, clock } = this.#parts;
+    const age = this.#ages.get(log);
+    if (age?.ageMs === ageMs && clock.now() - age.sinceMs < ageMs) return age.oldEnd;
+    const oldEnd = age?.ageMs === ageMs ? age.end : 0;
+    const end = replica.logs.boundsOf(log).endOffset;
+    this.#ages.set(log, { ageMs, oldEnd, end, sinceMs: clock.now() });
+    return oldEnd;
   }
 
   /** Compacts a log up to an offset, which must not be beyond `endOf`. */

@@ -65,14 +65,14 @@ export function describeErasures(
   log: number,
 ): (row: ErasureRow) => Erasure {
   const { cleaning, logTable } = replica;
-  const others = logTable
-    .partitionsOf(log)
-    .slice(1)
-    .flatMap((other) => cleaning.unfinishedOf(other));
-  others.sort((one, other) => one.index - other.index);
-  const oldest = erasureStates.flatMap(
-    (state) => others.find((row) => cleaning.stateOf(row) === state) ?? [],
-  );
+  const firsts = new Map<Erasure["state"], ErasureRow>();
+  for (const other of logTable.partitionsOf(log).slice(1)) {
+    for (const row of cleaning.erasuresOf(other).values()) {
+      const state = cleaning.stateOf(row);
+      if (row.index < (firsts.get(state)?.index ?? Infinity)) firsts.set(state, row);
+    }
+  }
+  const oldest = erasureStates.flatMap((state) => firsts.get(state) ?? []);
   const rankOf = (row: ErasureRow): number => erasureStates.indexOf(cleaning.stateOf(row));
   return (row) => {
     const slowest =

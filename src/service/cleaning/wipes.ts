@@ -29,6 +29,7 @@ const askMs = { least: 100, share: 1 / 8, most: 10_000 };
 
 const obstacleTexts: Readonly<Record<string, string>> = {
   damaged: "its directory damaged/ has to be deleted",
+  full: "its disk is full",
   backup: "it is sending a backup",
   snapshot: "it is transferring a snapshot",
   fault: "its wipe fails",

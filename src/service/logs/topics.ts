@@ -7,12 +7,8 @@
  */
 import { crc32 } from "node:zlib";
 
-import {
-  partitionName,
-  partitionOf,
-  removalSettings,
-  topicOf,
-} from "../../common/api/log-description.js";
+import { partitionName, partitionOf, topicOf } from "../../common/api/log-description.js";
+import type { removalSettings } from "../../common/api/log-description.js";
 import type { LogSettings } from "../../common/api/log-description.js";
 import type { In } from "../../common/api/operations.js";
 import { checkRange } from "../../common/api/queues.js";

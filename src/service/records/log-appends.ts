@@ -7,6 +7,7 @@
 import { ProglogError } from "../../common/errors.js";
 import { formatWithDetails } from "../../common/older-records.js";
 import { countRecords } from "../../common/record.js";
+import type { Append } from "../../machine/command.js";
 import type { CursorStep } from "../../machine/cursor-table.js";
 import type { ProducerSequence } from "../../machine/producers.js";
 import type { JobStep } from "../../machine/queues/queue-table.js";
@@ -63,7 +64,7 @@ export class LogAppends {
       return this.#produceElsewhere({ ...request, log, logName: this.#log.meantName }, options);
     }
     if (request.hasDetails === true) this.#replica.formats.require(formatWithDetails);
-    const { records, expectedOffset, producer, cursor: move, ifUnchanged, schedule } = request;
+    const { records, producer, cursor: move, ifUnchanged } = request;
     const timeoutMs = this.#timeoutMs(request);
     const startMs = this.#parts.clock.now();
     // A repeat gets the answer of its first try, whatever has changed since.
@@ -77,21 +78,10 @@ export class LogAppends {
     const cursor = move === undefined ? undefined : this.#stepOf(move);
     const job = repeat === undefined ? this.#jobStepOf(request) : undefined;
     if (job instanceof ProglogError) throw job;
-    const erases = request.erases === true || undefined;
     const copies = copiesOf(this.#replica, request, log);
     const read: LogHandle["records"]["read"] = async (...range) => this.#log.records.read(...range);
     return new Promise((resolve, reject) => {
-      const append = {
-        log,
-        records,
-        count,
-        expectedOffset,
-        producer,
-        cursor,
-        job,
-        schedule,
-        erases,
-      };
+      const append = appendOf(request, { log, count, cursor, job });
       const onDurable = copies === "leader" ? () => resolve({ isCommitted: false }) : undefined;
       const free = job && this.#parts.jobs?.().keep(job);
       const done: AppendDone = (result, times) => {
@@ -255,4 +245,12 @@ function checkMove({ from, to, epoch = 0 }: CursorMove): void {
   const isEpoch = Number.isInteger(epoch) && epoch >= 0 && epoch < 2 ** 32;
   if (isOffset(from) && isOffset(to) && from <= to && isEpoch) return;
   throw invalid("A cursor moves from an offset to one that isn't below it, with a valid epoch.");
+}
+
+/** What is proposed for a request, once its log, cursor and job are known. */
+function appendOf(
+  { records, expectedOffset, producer, schedule, erases }: AppendRequest,
+  { log, count, cursor, job }: Pick<Append, "log" | "count" | "cursor" | "job">,
+): Append {
+  return { log, records, count, expectedOffset, producer, cursor, job, schedule, erases };
 }

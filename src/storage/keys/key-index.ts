@@ -339,9 +339,9 @@ export class KeyIndex {
   }
 
   async #purge(isThorough: boolean): Promise<void> {
-    const { log } = this.#parts;
-    // Later rewrites and trims must not keep this call from ending.
-    const { generation, startOffset } = log;
+    // Later rewrites and trims must not keep this call from ending, and must not hide a rewrite.
+    const { generation, startOffset, segments } = this.#parts.log;
+    const log = { generation, segments: [...segments] };
     const from = isThorough ? startOffset : 0;
     const isStale = (part: Covered): boolean =>
       (part.from < from && part.from < part.to) ||
@@ -352,18 +352,21 @@ export class KeyIndex {
     this.#learnt.clear();
     for (let run = this.#runs.find(isStale); run !== undefined; run = this.#runs.find(isStale)) {
       const stale = run;
-      await this.#reading(async (runs) => runs.includes(stale) && this.#filter(stale, from));
+      await this.#reading(async (runs) => runs.includes(stale) && this.#filter(stale));
     }
   }
 
-  async #filter(run: KeyRun, startOffset: number): Promise<void> {
+  async #filter(run: KeyRun): Promise<void> {
     const { log, budget } = this.#parts;
     const lane = budget.lane("key-merges");
     const { bounds, generation } = await holesIn(log, run, async (work) => {
       await lane.take(work);
       this.#refuseClosed();
     });
-    const from = Math.max(run.from, startOffset);
+    // The holes in what has been trimmed meanwhile are unknown, so all rows there must go.
+    const from = Math.max(run.from, log.startOffset);
+    await this.#removeTrimmed();
+    if (!this.#runs.includes(run)) return;
     const rows = this.#inTurns(liveRows(run.allBytes(readBytes), { from, bounds }, lane), 0);
     await this.#replace(
       [run],

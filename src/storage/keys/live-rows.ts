@@ -20,7 +20,10 @@ const boundsMax = 4_000_000;
 const readBytes = 256 * 1024;
 
 /** The segments in which records may have been removed since, oldest generation first. */
-export function rewrittenSince(log: IndexedLog, { from, to, generation }: Covered): SegmentRef[] {
+export function rewrittenSince(
+  log: Pick<IndexedLog, "generation" | "segments">,
+  { from, to, generation }: Covered,
+): SegmentRef[] {
   if (log.generation <= generation || from === to) return [];
   const isNewer = (ref: SegmentRef): boolean =>
     (ref.generation ?? 0) > generation && ref.baseOffset < to && ref.endOffset > from;

@@ -78,21 +78,26 @@ export class RaftFilePool {
    * Prepares the file with this sequence.
    *
    * @param takeCovered Returns a file that isn't needed any more, if there is one.
+   * @param isStale True if nothing of that file's bytes may stay.
    * @returns undefined if the pool was closed while the disk was full.
    */
   async prepare(
     sequence: number,
     bytesMin: number,
     takeCovered: () => LogFile | undefined,
+    isStale: (file: LogFile) => boolean,
   ): Promise<LogFile | undefined> {
-    let bytes: number | undefined;
+    let covered: LogFile | undefined;
+    let isReused = false;
     for (;;) {
       // Called again for each try, because a new checkpoint may have made a file available.
-      bytes ??= await this.#draftCovered(takeCovered());
+      if (covered === undefined && (covered = takeCovered()) !== undefined) {
+        isReused = !isStale(covered);
+        await this.#draftCovered(covered);
+      }
       try {
-        const isReused = bytes !== undefined;
-        const bytesNew = Math.max(this.#options.fileBytes, bytesMin);
-        const file = await this.#make(sequence, bytes ?? bytesNew, isReused);
+        const bytes = covered?.bytes ?? Math.max(this.#options.fileBytes, bytesMin);
+        const file = await this.#make(sequence, bytes, isReused);
         this.#isFull = false;
         return file;
       } catch (error) {
@@ -108,14 +113,12 @@ export class RaftFilePool {
     }
   }
 
-  /** Turns a file that isn't needed any more into the draft. @returns Its size. */
-  async #draftCovered(covered: LogFile | undefined): Promise<number | undefined> {
-    if (covered === undefined) return undefined;
+  /** Turns a file that isn't needed any more into the draft. */
+  async #draftCovered(covered: LogFile): Promise<void> {
     await covered.file.close();
     await this.#disk.rename(covered.path, this.#draft);
     // The old name must be durably gone before the old header is overwritten.
     await this.#disk.syncDirectory(this.#options.directory);
-    return covered.bytes;
   }
 
   async #make(sequence: number, bytes: number, isReused: boolean): Promise<LogFile> {

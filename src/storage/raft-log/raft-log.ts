@@ -137,7 +137,7 @@ export class RaftLogStore {
   /** Index of the last entry that is durable and hasn't been cut, or 0. */
   #lastDurableIndex: number;
   #whenIdle: (() => void)[] = [];
-  /** Files with a lower sequence may have removed records, so they are never recycled. */
+  /** Files with a lower sequence may have removed records. If one is recycled, it's zeroed. */
   #staleBelow = 0;
 
   /**
@@ -417,8 +417,11 @@ export class RaftLogStore {
     // Frees one file at a time, oldest first. Two at once could leave a gap after a crash.
     const trimmed = this.#trimming;
     const preparing = trimmed.then(async () =>
-      this.#pool.prepare(sequence, bytesMin, () =>
-        this.#staleFiles.length > 0 ? undefined : this.#takeCovered(bytesMin),
+      this.#pool.prepare(
+        sequence,
+        bytesMin,
+        () => this.#takeCovered(bytesMin),
+        (file) => file.sequence < this.#staleBelow,
       ),
     );
     this.#trimming = preparing.then(() => undefined);
@@ -481,7 +484,7 @@ export class RaftLogStore {
   }
 
   /**
-   * Goes on in a file that has never had other bytes. The files before it are stale from then on.
+   * Goes on in a file that has no older bytes. The files before it are stale from then on.
    * After a failure, this never resolves.
    */
   async startAfresh(): Promise<void> {

@@ -54,7 +54,8 @@ async function showsPage(count: number, first: number, last: number): Promise<vo
 
 test("a log is compacted, and its pages cross the holes in both directions", async () => {
   const { page } = stage;
-  const unique = (prefix: string, length: number) => Array.from({ length }, (_, at) => prefix + at);
+  const unique = (prefix: string, length: number) =>
+    Array.from({ length }, (_, at) => `${prefix}${at}`);
   await stage.makeLog("prices");
   // The records from 10 to 119 and from 5119 to 5129 stay.
   await append("prices", [...Array<string>(10).fill("busy"), ...unique("a", 110)]);

@@ -7,6 +7,7 @@ import { erasedHeader, removedHeader } from "../../../common/api/removal.js";
 /** The parts of a record that show whether it is one of them. */
 export interface Markable {
   readonly headers: Readonly<Record<string, string>>;
+  readonly key?: unknown;
   readonly isNull?: true;
   text(): string;
 }
@@ -17,7 +18,7 @@ function isMarked(record: Markable, header: string): boolean {
 }
 
 export function standsForRemoved(record: Markable): boolean {
-  return isMarked(record, removedHeader);
+  return isMarked(record, removedHeader) && record.key === undefined;
 }
 
 export function erasesKey(record: Markable): boolean {

@@ -92,7 +92,7 @@ test("a table keeps its old state until it has loaded the whole log again", asyn
   const opening = watch(client.table());
   await finish(row(0, "gone"), row(1, "same"), row(2, "changed"));
   const table = present(opening.value, "the table is open");
-  const keys = (): string[] => [...table.entries()].map(([key, { offset }]) => key + offset);
+  const keys = (): string[] => [...table.entries()].map(([key, { offset }]) => `${key}${offset}`);
   const heard: unknown[] = [];
   table.onChange((key, record) => heard.push([key, record?.offset, table.size]));
   expect(nodes.reads.request).toMatchObject({ offset: 3, purgeCount: 0 });

@@ -125,7 +125,11 @@ async function planOf({ logs }: Node, log: number, generation: number): Promise<
   const runs = Array.from({ length: sealed.at(-1)?.endOffset ?? 0 }, () => 1);
   const frames = new SurvivorFrames({ log, baseOffset: 0, generation }, removedBy(0, runs));
   await logs.write(log);
-  for (const ref of sealed) await logs.at(log).readSegment(ref, (batch) => void frames.add(batch));
+  for (const ref of sealed)
+    await logs.at(log).readSegment(ref, (batch) => {
+      frames.add(batch);
+      return undefined;
+    });
   frames.finish();
   const inputs = sealed.map((ref) => [ref.baseOffset, ref.generation ?? 0] as const);
   return { inputs, runs, result: { generation, bytes: frames.bytes, checksum: frames.checksum } };
