@@ -14,7 +14,7 @@ import { until } from "../../../../test/support/cluster/poll.js";
 import { expectCount, mebibyte, patienceMs, Stage, times } from "../../limits/stage.js";
 import { Meter } from "../../loads/load.js";
 import { RpcLoad } from "../../loads/rpc-load.js";
-import { batchesOf, filesIn, fill, patience, untilIdle, untilZero } from "./nodes.js";
+import { batchesOf, filesIn, fill, patience, untilZero } from "./nodes.js";
 import { spaced } from "./trial.js";
 import type { Figure, Row, Trial } from "./trial.js";
 
@@ -176,7 +176,6 @@ async function measureErasure({ stage, client }: Filled): Promise<Figure[]> {
   const log = client.log(logName);
   await until("the index", async () => log.stream(keyOf(0)).last(), patience);
   for (const node of stage.cluster.nodes) await untilZero(node, "proglog_key_index_lag_records");
-  await untilIdle(await stage.cluster.leader());
   const isDone = async () => (await log.erasures())[0]?.state === "done" || undefined;
   const { seconds, turn } = await watch(stage, erasureTurn, async () => {
     await log.erase(keyOf(0));
