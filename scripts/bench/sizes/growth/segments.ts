@@ -68,7 +68,8 @@ const kinds: readonly (Row & { open(client: Client): Promise<Caller> })[] = [
 ];
 
 async function restartWithSegmentBytes(node: NodeProcess, segmentBytes: number): Promise<void> {
-  await node.terminate();
+  const { code } = await node.terminate();
+  if (code !== 0) throw new Error("The node didn't stop in time. Is the disk busy?");
   const checkpoint = new Level(join(node.dataDir, "checkpoint"), { compression: false });
   const meta = JSON.parse((await checkpoint.get("meta")).slice(8)) as object;
   const json = JSON.stringify({ ...meta, segmentBytes });
@@ -85,7 +86,7 @@ async function makeSegments({ node, client }: Nodes, count: number): Promise<voi
   for (let at = 1; at < count; at += 1) {
     await client.produce("x");
     // A node writes such tiny segments only when it stops, and a stop has a time limit.
-    if (at % 1000 === 0) await restartWithSegmentBytes(node, 1);
+    if (at % 400 === 0) await restartWithSegmentBytes(node, 1);
   }
   await restartWithSegmentBytes(node, 64 * mebibyte);
   const found = filesIn(node, "log").filter(({ name }) => name.endsWith(".log")).length;
