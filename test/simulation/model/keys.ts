@@ -99,12 +99,13 @@ async function update(scene: Scene, program: Program): Promise<void> {
 
 /**
  * The stream of a key starts after the last erasure, which may have come during the read. A read
- * can miss an erasure whose tombstone has expired.
+ * can miss an erasure whose tombstone expires meanwhile.
  */
 function afterErasure(key: string): Starts {
   return (log, beganAt, earliest) => {
     const erasures = log.records.filter((each) => each.key === key && each.kind === "erasure");
-    const before = erasures.findLast(({ at, removed }) => at < beganAt && !removed)?.offset ?? -1;
+    const isSeen = ({ at, removed }: TrueRecord): boolean => (removed?.at ?? at) < beganAt;
+    const before = erasures.findLast(isSeen)?.offset ?? -1;
     const later = erasures.map(({ offset }) => offset).filter((offset) => offset > before);
     return [before, ...later].map((offset) => Math.max(earliest, offset + 1));
   };
