@@ -256,7 +256,7 @@ function decompressed(file: Buffer): Buffer {
  * each other from the start of the log to its end. Checks both the durable bytes and the current
  * ones, because the node could lose power or be killed.
  *
- * @param mayBeDamaged If so, a rewrite may have failed. Its file is missing or short until a repair.
+ * @param mayBeDamaged If so, the file of a failed rewrite may be missing or short until a repair.
  */
 export function faultOfCheckpoint(disk: SimulatedDisk, mayBeDamaged: boolean): string | undefined {
   for (const view of ["durable", "current"] as const) {

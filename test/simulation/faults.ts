@@ -894,7 +894,7 @@ export class Faults {
 
 const noMembers: Configuration = { voters: [], learners: [] };
 
-/** Returns true if every segment that is damaged in one of these copies is intact in another one. */
+/** Returns true if every segment has an intact copy among these. */
 function isRepairable(copies: readonly SealedSegment[]): boolean {
   const whole = new Set(copies.filter(({ isWhole }) => isWhole).map(({ path }) => path));
   return copies.every(({ path }) => whole.has(path));

@@ -128,6 +128,11 @@ export const keptSeeds: readonly KeptSeed[] = [
     bug: "after all nodes had restarted, a record got a time before that of earlier entries",
   },
   {
+    seed: 9_000_347,
+    steps: 7000,
+    bug: "a follower that had missed an erasure gave the key's old records to an update",
+  },
+  {
     seed: 9_000_450,
     steps: 7000,
     bug: "after a rewrite, a follower looked on its disk for records that were only in its cache",

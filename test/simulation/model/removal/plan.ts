@@ -7,7 +7,7 @@ import { withQueues } from "../queues/plan.js";
 export interface RemovalPlan {
   /** Share of the changes of a log that turn compaction on. Most others turn it off. */
   readonly compactRate: number;
-  /** What a change may set besides. */
+  /** Each change also sets one of these. */
   readonly delays: readonly LogSettings[];
   /** Share of the program's own records that delete their key. */
   readonly tombstoneRate: number;

@@ -38,8 +38,8 @@ export class Traces {
   }
 
   /**
-   * Describes a copy that a node must not have. What a program has sent again after the erasure,
-   * such as a repeat of an append, is new data.
+   * Describes a copy that a node must not have. It ignores data that a program has sent again
+   * after the erasure, such as a repeat of an append.
    *
    * @param covers False for an erasure that promises nothing about this node.
    */
@@ -62,7 +62,7 @@ function* imagesIn(directory: SimulatedDirectory, path: string): Generator<[stri
   const { current, durable } = directory;
   const removed = [...durable].filter(([name, node]) => current.get(name) !== node);
   for (const [name, node] of [...current, ...removed]) {
-    const shown = `${path}${name}${current.get(name) === node ? "" : " (removed, but not durably)"}`;
+    const shown = path + name + (current.get(name) === node ? "" : " (not durably removed)");
     if (node instanceof SimulatedDirectory) yield* imagesIn(node, `${shown}/`);
     else {
       yield [shown, node.current];
