@@ -138,12 +138,18 @@ export function simulatedSnapshots(parts: CallParts): SnapshotSource {
   return async function* fetch(peer, request, signal) {
     const at = hostOf(peer.rpcAddr);
     let served: AsyncGenerator<SnapshotPart, void, undefined> | undefined;
-    const forget = process.onEnd(() => void served?.return());
+    // A request that arrives after the end must not start a transfer that nobody ends.
+    const ending = new AbortController();
+    const end = (): void => {
+      ending.abort();
+      void served?.return();
+    };
+    const forget = process.onEnd(end);
     try {
       for (;;) {
         signal.throwIfAborted();
         const next = await network.call(caller, at, async (endpoint) => {
-          if (endpoint.self.id !== peer.id) throw lost();
+          if (endpoint.self.id !== peer.id || ending.signal.aborted) throw lost();
           served ??= (endpoint as CallEndpoint).core().snapshots.send(request);
           return served.next();
         });
@@ -152,7 +158,7 @@ export function simulatedSnapshots(parts: CallParts): SnapshotSource {
       }
     } finally {
       forget();
-      void served?.return();
+      end();
     }
   };
 }
