@@ -73,6 +73,7 @@ test("seeds with all faults, features and tiny limits pass", async () => {
     ...range(firstBadKafkaSeed, 2).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstScheduleSeed, 3).map((seed) => ({ seed, steps: modelSteps })),
     ...range(firstRemovalSeed + 300, 12).map((seed) => ({ seed, steps: modelSteps })),
+    ...range(firstRemovalSeed + 2000, 6).map((seed) => ({ seed, steps: modelSteps })),
     ...range(1, moreSeeds).map((seed) => ({ seed, steps })),
   ];
   const failures: string[] = [];

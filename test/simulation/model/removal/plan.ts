@@ -13,7 +13,10 @@ export interface RemovalPlan {
   readonly tombstoneRate: number;
   /** Share of the rewrites and wipes during which a node crashes or the leader is deposed. */
   readonly strikeRate: number;
+  readonly hasBackups: boolean;
 }
+
+const firstBackupSeed = 9_002_000;
 
 /** Adds compaction and erasure to a plan of the model. Some of these plans have queues too. */
 export function withRemoval(given: Plan): Plan {
@@ -30,6 +33,7 @@ export function withRemoval(given: Plan): Plan {
     delays: [anyDelays(), anyDelays()],
     tombstoneRate: random.pick([0.1, 0.3]),
     strikeRate: random.pick([0, 0.1, 0.3]),
+    hasBackups: given.seed >= firstBackupSeed,
   };
   const { limits: usual } = plan.model;
   const limits = { ...usual, ...(random.chance(0.1) && { format: 3 }) };

@@ -6,6 +6,7 @@
 import type { Feature, Scene } from "../feature.js";
 import type { Handle } from "../handle.js";
 import type { Program } from "../program.js";
+import { backUp } from "./backups.js";
 import { Erasures } from "./erasures.js";
 import { peek } from "./peeks.js";
 import { People } from "./people.js";
@@ -30,6 +31,7 @@ export function removal(scene: Scene): Feature {
   ledger.removals.onWiped = (state) => erasures.noteWipe(state);
   const operator = new Operator(scene, { erasures, people, segments });
   const compact = async (program: Program): Promise<void> => operator.compactAny(program);
+  const save = async (program: Program): Promise<void> => backUp(scene, program);
   const away = async (program: Program): Promise<void> =>
     tables.keepAway(program, async (handle, key) => operator.remove(program, handle, key));
   return {
@@ -42,6 +44,9 @@ export function removal(scene: Scene): Feature {
       away: { weight: 30, run: away },
       compare: { weight: 4, run: async (program) => tables.checkAny(program) },
       peek: { weight: 15, run: async (program) => peek(scene, program) },
+      ...(plan.hasBackups && {
+        backUp: { weight: 20, isLong: true, isEssential: true, run: save },
+      }),
     },
     watch: () => traces.watch(),
     probe: async (program) => {

@@ -11,10 +11,12 @@ import { restore } from "../../../../src/agent/offline/restore.js";
 import type { RestoreParts, Restored } from "../../../../src/agent/offline/restore.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { UsageError } from "../../../../src/agent/options/usage-error.js";
+import type { In, Name } from "../../../../src/common/api/operations.js";
 import { sleep } from "../../../../src/common/clock.js";
 import { holeOf } from "../../../../src/common/holes.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
 import type { LogRecord, RecordBatch } from "../../../../src/common/record.js";
+import { everyLog } from "../../../../src/security/log-scope.js";
 import { ClusterBackups } from "../../../../src/service/logs/cluster-backups.js";
 import {
   backupHeaderBytes,
@@ -448,6 +450,41 @@ describe("a backup of a cluster", () => {
     await settled(started, sent);
     return Buffer.concat(pieces);
   }
+
+  test("has holes and unfinished erasures, even if segments are rewritten meanwhile", async () => {
+    const call = async <N extends Name>({ life }: Started, name: N, request: In<N>) =>
+      life.core.call(name, request, { scope: everyLog });
+    const log = "default";
+    const untilDone = async (started: Started): Promise<void> => {
+      const states = async () =>
+        (await settled(started, call(started, "listErasures", { log }))).erasures;
+      while ((await states()).some(({ state }) => state !== "done")) {
+        await settled(started, sleep(started.life.process, 500));
+      }
+    };
+    const started = await source();
+    const settings = { keys: true, tombstoneMs: 0 };
+    await settled(started, call(started, "putLog", { log, settings }));
+    await settled(started, call(started, "erase", { log, key: "key 1" }));
+    await untilDone(started);
+    await settled(started, call(started, "erase", { log, key: "key 5" }));
+    const backup = await saved(started, async () => {
+      const { generation } = started.life.core.replica.logs.default;
+      await call(started, "erase", { log, key: "key 9" });
+      await sleep(started.life.process, 5000);
+      expect(started.life.core.replica.logs.default.generation).toBeGreaterThan(generation);
+      await started.life.core.replica.checkpoint(true);
+    });
+    const disk = quickDisk();
+    await restored(disk, { backup });
+    const copy = await startOn(disk);
+    await copy.simulation.run(() => copy.life.core.replica.status().isReady);
+    await untilDone(copy);
+    const offsets = (await recordsOf(copy)).map(({ offset }) => offset);
+    expect(offsets).toEqual([0, 2, 3, 4, 6, 7, 8, 9, 10, 11]);
+    const { erasures } = await settled(copy, call(copy, "listErasures", { log }));
+    expect(erasures).toMatchObject([{ offset: 12 }, { offset: 13, state: "done" }]);
+  });
 
   test("has the logs of its moment, though they are trimmed and deleted for a long time", async () => {
     const started = await source();

@@ -1,0 +1,54 @@
+/**
+ * Slow backups of the whole cluster, from any node, while segments are rewritten and disks wiped. A
+ * backup that ends has every segment that its checkpoint names, with the right checksum.
+ */
+import { sleep } from "../../../../src/common/clock.js";
+import { ProglogError } from "../../../../src/common/errors.js";
+import { ClusterBackups, checkpointIn } from "../../../../src/service/logs/cluster-backups.js";
+import { BackupReader } from "../../../../src/storage/backup-file.js";
+import { allSegments } from "../../../../src/storage/checkpoint/checkpoint.js";
+import { DamageError } from "../../../../src/storage/damage.js";
+import type { Scene } from "../feature.js";
+import type { Program } from "../program.js";
+
+export async function backUp({ world }: Scene, program: Program): Promise<void> {
+  const { random } = program;
+  const node = random.pick(world.nodes);
+  const pauseMs = random.pick([0, 100, 1000]);
+  const pieces: Buffer[] = [];
+  const sending = program.reach(node.host, 5000, async (at) => {
+    const { replica, snapshots } = at.core();
+    const clock = node.life?.process;
+    if (clock === undefined) throw new Error("a node that answers runs");
+    let isOvertaken = false;
+    const backups = new ClusterBackups({ replica, sending: snapshots, clock, random });
+    const sent = backups.send(async (bytes) => {
+      if (pieces.push(Buffer.from(bytes)) === 1) await sleep(clock, pauseMs);
+      isOvertaken ||= replica.logs.hasTrimmed;
+    });
+    await sent.catch((error: unknown) => {
+      if (!(error instanceof DamageError)) throw error;
+      throw new ProglogError("data-damaged", error.message);
+    });
+    return isOvertaken;
+  });
+  const { answer } = await program.call(`backup from ${node.host}`, sending);
+  world.count(answer === undefined ? "backups that failed" : "backups");
+  if (answer === undefined) return;
+  if (answer.value) world.count("backups that kept old files");
+  await check(pieces).catch((error: unknown) => {
+    world.violate("survivors", `a backup from ${node.host} isn't whole: ${String(error)}`);
+  });
+}
+
+async function check(pieces: readonly Buffer[]): Promise<void> {
+  async function* source(): AsyncGenerator<Buffer> {
+    for (const piece of pieces) yield await Promise.resolve(piece);
+  }
+  const reader = await BackupReader.open("backup", source());
+  for (const ref of allSegments(checkpointIn(reader))) {
+    const chunks = reader.segment(ref);
+    while ((await chunks.next()).done !== true);
+  }
+  await reader.finish();
+}
