@@ -137,4 +137,19 @@ export const keptSeeds: readonly KeptSeed[] = [
     steps: 7000,
     bug: "after a rewrite, a follower looked on its disk for records that were only in its cache",
   },
+  {
+    seed: 9_002_039,
+    steps: 5000,
+    bug: "an erasure ended while a damaged node was replaced, and nothing told of that node's copies",
+  },
+  {
+    seed: 9_002_267,
+    steps: 5000,
+    bug: "a leader that couldn't read an erasure's tombstone refused a condition that was met",
+  },
+  {
+    seed: 9_002_612,
+    steps: 5000,
+    bug: "a follower installed a snapshot while it sent one, and then read a log that was gone",
+  },
 ];

@@ -85,6 +85,8 @@ export class World {
   damaged: SimulatedNode | undefined;
   /** Nodes that must heal damage by themselves (see damages.ts). */
   readonly ailing = new Set<SimulatedNode>();
+  /** Names of the nodes that have asked an operator to delete their `damaged/`. */
+  readonly unwiped = new Set<string>();
   /** Names of the nodes with damaged sealed segments. */
   readonly flipped = new Set<string>();
   repairedCount = 0;
@@ -214,6 +216,7 @@ export class World {
           );
         }
         if (event === "scrub-mismatch") this.fail("divergence", `${name} reports ${text}`);
+        if (event === "damaged-not-wiped") this.unwiped.add(name);
         if (event === "segment-repaired") this.repairedCount += 1;
       };
     return {

@@ -78,6 +78,8 @@ export class Wiping {
       await replaceFile(disk, fileName, Buffer.from(`${index}\n`));
       [this.#index, this.#obstacle] = [index, undefined];
       logger.info({ index }, "disk-wiped");
+      // While this node was being replaced, it was no member, and no erasure waited for it.
+      if ((await this.state()).obstacle === "damaged") logger.warn({ index }, "damaged-not-wiped");
     } catch (error) {
       if (signal.aborted) return;
       if (this.#obstacle !== "fault") logger.warn({ error: String(error) }, "wipe-failed");

@@ -125,7 +125,9 @@ export class KeyGuard {
 
   async #isVoid(log: number, offset: number): Promise<boolean> {
     const reading = this.#replica.logs.at(log).read(offset, 1);
-    const [batch] = await reading.catch(() => []);
+    const [batch] = await reading.catch((cause: unknown) => {
+      throw uncheckable(cause);
+    });
     return batch !== undefined && (isHole(batch) || isErasure(decodeRecord(batch.records, 0)));
   }
 
@@ -191,8 +193,7 @@ export class KeyGuard {
       while ((await waitFor(this.#clock, blocker, limits())) === "timeout" && isWaiting());
     } catch (cause) {
       if (cause instanceof ProglogError && cause.outcome === "not_applied") throw cause;
-      const detail = "The append's keys can't be checked on this node. It wasn't applied. Retry.";
-      throw new ProglogError("unavailable", detail, { cause });
+      throw uncheckable(cause);
     }
   }
 
@@ -269,6 +270,11 @@ async function learnAll(index: KeyIndex, rawKeys: readonly string[]): Promise<vo
     const some = rawKeys.slice(at, at + learntAtOnce);
     await Promise.all(some.map(async (rawKey) => index.learnLast(rawKey)));
   }
+}
+
+function uncheckable(cause: unknown): ProglogError {
+  const detail = "The append's keys can't be checked on this node. It wasn't applied. Retry.";
+  return new ProglogError("unavailable", detail, { cause });
 }
 
 function keyChanged(key: string, lastOffset: number | null): ProglogError {

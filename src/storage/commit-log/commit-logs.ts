@@ -35,6 +35,7 @@ import {
   segmentPath,
 } from "./segment.js";
 import type { SegmentId, SegmentRef } from "./segment.js";
+import { segmentTrimmed } from "./trimmed.js";
 
 /** Called for damage in a segment. */
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
@@ -557,6 +558,8 @@ export class CommitLogs {
 
   /** Reads the plain bytes of a segment, even if its log was deleted just now. */
   async readRaw(id: SegmentId, position: number, bytes: number): Promise<Buffer> {
+    // A snapshot can remove a log while this node is sending another snapshot or a backup.
+    if (!this.#deleted.has(id.log) && !this.has(id.log)) throw segmentTrimmed();
     const commitLog = this.#deleted.get(id.log) ?? this.at(id.log);
     return commitLog.readRaw(id.baseOffset, position, bytes, id.generation);
   }

@@ -124,7 +124,9 @@ export class Erasures {
       this.#tombstones(ledger.liveLogs()).filter((tombstone) =>
         isAfter(goal, this.#stateOf(tombstone)),
       );
-    for (const node of world.nodes) if (open().length > 0) removeDamaged(node);
+    for (const node of world.nodes) {
+      if (open().length > 0 || world.unwiped.has(node.name)) removeDamaged(node);
+    }
     for (const log of new Set(open().map((tombstone) => tombstone.log))) {
       if ((log.settings.at(-1)?.tombstoneMs ?? 0) > 1000) await this.#hurry(program, log);
       await this.list(program, program.handle(log.name));

@@ -46,7 +46,7 @@ export class Tables {
     this.#count += 1;
     const owner = new Program(this.#scene, program.plan, `table-${this.#count}`);
     const keyPrefix = program.random.chance(0.25) ? "a" : undefined;
-    let opened: OpenTable | undefined;
+    let opened: OpenTable | undefined = undefined;
     const onError = (error: unknown): void => {
       world.note(owner.name, "call", `its table is told: ${String(error)}`);
       if (opened !== undefined) opened.hasFailed = true;
