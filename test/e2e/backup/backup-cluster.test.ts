@@ -17,6 +17,7 @@ import { startNode } from "../../../src/index.js";
 import { inspectDirectory } from "../../../src/storage/inspect/inspect.js";
 import { GatewayProcess } from "../../support/cluster/gateway-process.js";
 import { TestCluster } from "../../support/cluster/harness.js";
+import { calmFlags } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 import { cleanEnvironment } from "../../support/environment.js";
@@ -33,7 +34,7 @@ let server: string[];
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "proglog-backup-"));
-  cluster = await TestCluster.start({ nodeCount: 3, flags });
+  cluster = await TestCluster.start({ nodeCount: 3, flags: [...flags, ...calmFlags] });
   server = ["--server", cluster.nodes.map((node) => node.rpcAddr).join()];
 });
 

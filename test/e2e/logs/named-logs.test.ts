@@ -8,13 +8,14 @@ import { Client } from "../../../src/client/client.js";
 import type { ClientLog } from "../../../src/client/grpc/client-log.js";
 import { ProglogError } from "../../../src/common/errors.js";
 import { TestCluster } from "../../support/cluster/harness.js";
+import { calmFlags } from "../../support/cluster/members.js";
 import { until } from "../../support/cluster/poll.js";
 import { showLogsOnFailure } from "../../support/cluster/show-logs.js";
 
 let cluster: TestCluster;
 
 beforeAll(async () => {
-  cluster = await TestCluster.start({ nodeCount: 3 });
+  cluster = await TestCluster.start({ nodeCount: 3, flags: calmFlags });
 });
 
 afterAll(async () => {

@@ -64,10 +64,13 @@ function installed(path: string): string {
   return join(app, "node_modules", "proglog", path);
 }
 
-/** Runs Node.js in the project, and returns all that it prints. Rejects unless it exits with 0. */
+/**
+ * Runs the Node.js that npm has used in the project, and returns all that it prints. Rejects unless
+ * it exits with 0.
+ */
 async function node(...words: readonly string[]): Promise<string> {
   const env = { ...process.env, NO_COLOR: "1" };
-  const { stdout, stderr } = await run(process.execPath, words, { cwd: app, env });
+  const { stdout, stderr } = await run("node", words, { cwd: app, env });
   return stdout + stderr;
 }
 
@@ -198,7 +201,7 @@ test("a node runs from one file that a bundler made, with only its native part b
     external: ["classic-level"],
     logLevel: "error",
   });
-  const { stdout } = await run(process.execPath, ["node.cjs"], { cwd: place });
+  const { stdout } = await run("node", ["node.cjs"], { cwd: place });
   expect(stdout).toBe("0\n");
 });
 
