@@ -277,8 +277,7 @@ export class HttpConsumer {
     const from = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
     this.#again = { from, to: this.#next };
     this.#isInDoubt = bookmark.hasMark;
-    // A reader may wait long for its first record.
-    if (follow && !bookmark.hasMark) bookmark.fetch(this.#next, this.#markReader(server, signal));
+    if (follow) bookmark.fetchFirst(this.#again, this.#markReader(server, signal));
     const terms = `follow=${String(follow)}&consistency=${consistency}`;
     const guard = purgeCount === undefined || this.#isOlder ? "" : `&purgeCount=${purgeCount}`;
     const path = dataPath(log, `from=${from}&${terms}${guard}${this.#keyQuery}`);

@@ -154,9 +154,9 @@ export class RangeReader {
     const offset = follow && match !== undefined ? bookmark.resumeAt(this.#next) : this.#next;
     this.#again = { from: offset, to: this.#next };
     this.#isInDoubt = bookmark.hasMark;
-    // A reader may wait long for its first record. A gateway's callers have marks of their own.
-    if (follow && !bookmark.hasMark && gateway === undefined) {
-      bookmark.fetch(this.#next, this.#markReader(address, signal));
+    // A gateway's callers have marks of their own.
+    if (follow && gateway === undefined) {
+      bookmark.fetchFirst(this.#again, this.#markReader(address, signal));
     }
     const request = { offset, follow, match, consistency, purgeCount, traceparent };
     return new BatchReader(channels.to(address), request);

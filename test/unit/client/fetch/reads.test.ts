@@ -169,6 +169,23 @@ test.each([
   expect(loop.offsets).toEqual(offsets);
 });
 
+test("a loop by key takes no mark from a log that it hasn't searched again", async () => {
+  const { client, next, requests } = openDesk({ servers: ["http://a.test"] });
+  const loop = watchLoop(client.consume({ from: 0, key: "k", follow: true }));
+  const stream = await (await next()).stream();
+  await stream.write('{"next":3}\n');
+  await stream.breakOff();
+  // The log is replaced, and its node answers reads of single records before it serves a stream.
+  await next(1000);
+  for (const asked of requests.slice(1)) {
+    if (asked.query["offset"] === "2") await asked.answer(shown(2));
+    else await asked.breakOff();
+  }
+  await next(1000);
+  expect(requests.at(-1)?.query).toMatchObject({ from: "0", key: "k", follow: "true" });
+  expect(loop.isDone).toBe(false);
+});
+
 test.each([
   [new Date(timestampMs), `timestamp:${timestamp}`, { messages: [shown(4)], next: 9 }, "4"],
   [-3, "-3", { messages: [shown(4)], next: 5 }, "4"],
