@@ -106,7 +106,7 @@ const suites: Readonly<Record<string, Suite>> = {
     timeoutMs: 180_000,
     workers: 3,
     sharesProcesses: true,
-    env: { ...inMemory, ...allVersions, PROGLOG_TEST_SMALL_FILES: "yes" },
+    env: { ...inMemory, ...allVersions, PROGLOG_TEST_THRIFTY: "yes" },
   },
   hosts: { group: 4, files: ["deploy/hosts/*"], timeoutMs: 180_000, env: {} },
   // Each file has its own Docker engine.

@@ -44,14 +44,19 @@ export interface Exit {
 }
 
 /**
- * A new node fills its first files of the Raft log with zeros, which takes a quarter of the
- * processor time of its start. So the suite `e2e` uses smaller files, unless a flag says otherwise.
+ * Options that save processor time in the suite `e2e`, unless a flag says otherwise. A new node
+ * fills its first files of the Raft log with zeros, which takes a quarter of the time of its start.
+ * And heartbeats take most of the time of a node that waits for a test's next step.
  */
-function smallFiles(args: readonly string[]): Record<string, string> {
-  const isWanted = process.env["PROGLOG_TEST_SMALL_FILES"] !== undefined;
-  // A file must hold two records.
-  const hasOwnLimit = args.some((word) => word.startsWith("--max-record-bytes"));
-  return isWanted && !hasOwnLimit ? { PROGLOG_RAFT_LOG_FILE_BYTES: "4MiB" } : {};
+function thriftyOptions(args: readonly string[]): Record<string, string> {
+  if (process.env["PROGLOG_TEST_THRIFTY"] === undefined) return {};
+  const has = (flag: string): boolean => args.some((word) => word.startsWith(flag));
+  const fewHeartbeats = { PROGLOG_HEARTBEAT_MS: "120", PROGLOG_ELECTION_TIMEOUT_MS: "720" };
+  return {
+    // A file must hold two records.
+    ...(has("--max-record-bytes") ? {} : { PROGLOG_RAFT_LOG_FILE_BYTES: "4MiB" }),
+    ...(has("--heartbeat-ms") ? {} : fewHeartbeats),
+  };
 }
 
 const running = new Set<ChildProcess>();
@@ -188,7 +193,7 @@ export class NodeProcess {
     if (this.isRunning) throw new Error(`${this.name} is already running`);
     this.#isStopped = false;
     const args = [...this.args, ...flags];
-    const env = { ...smallFiles(args), ...this.#launch.env };
+    const env = { ...thriftyOptions(args), ...this.#launch.env };
     this.#run = new Run(args, this.logPath, { ...this.#launch, env });
   }
 

@@ -16,7 +16,7 @@ import { until } from "./poll.js";
  * A long election timeout. With the default, a busy machine could cause elections, and a test
  * couldn't tell them from the ones that it looks for.
  */
-export const calmFlags = ["--election-timeout-ms", "2000", "--heartbeat-ms", "100"] as const;
+export const calmFlags = ["--election-timeout-ms", "2000", "--heartbeat-ms", "200"] as const;
 
 export function portOf(address: string): number {
   return Number(address.slice(address.lastIndexOf(":") + 1));

@@ -11,7 +11,7 @@ export const deadlineMs = 60_000;
 
 export interface PollOptions {
   readonly timeoutMs?: number;
-  /** Time between two checks. By default, it grows from 20 to 60 ms. */
+  /** Time between two checks. By default, it grows from 20 to 200 ms. */
   readonly everyMs?: number;
 }
 
@@ -44,7 +44,7 @@ export async function until<T>(
     }
     // During a long wait, frequent checks would slow down the processes that the test waits for.
     const waitedMs = performance.now() - start;
-    await pause(everyMs ?? Math.min(60, Math.max(20, waitedMs / 20)));
+    await pause(everyMs ?? Math.min(200, Math.max(20, waitedMs / 12)));
   }
 }
 
