@@ -18,7 +18,7 @@ import { writeCompressed } from "../storage/commit-log/compressed-file.js";
 import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
 import { segmentName } from "../storage/commit-log/segment.js";
 import type { SegmentRef } from "../storage/commit-log/segment.js";
-import { RateLimit } from "./rate-limit.js";
+import { SpareRateLimit } from "./rate-limit.js";
 
 export interface CompressionParts {
   readonly logs: CommitLogs;
@@ -43,27 +43,21 @@ const shareMin = 1 / 8;
 
 export class Compression {
   readonly #parts: CompressionParts;
-  readonly #rateLimit: RateLimit;
+  readonly #rateLimit: SpareRateLimit;
   /** For each log, an offset below which all segments are compressed. */
   readonly #doneBelow = new Map<number, number>();
   /** Segments that failed, by name, and when to try them again. */
   readonly #retryAtMs = new Map<string, number>();
   #replacedCount: number;
   #looksWithoutCheckpoint = 0;
-  /** What was appended to all logs since `sinceMs`, and the rate before that. */
-  #appended = { bytes: 0, sinceMs: 0, bytesPerSecond: 0 };
 
   constructor(parts: CompressionParts) {
     this.#parts = parts;
-    this.#rateLimit = new RateLimit({ ...parts, creditMsMax: 50 });
+    this.#rateLimit = new SpareRateLimit({ ...parts, creditMsMax: 50, shareMin });
     this.#replacedCount = parts.logs.replacedCount;
   }
 
   start(): void {
-    this.#appended.sinceMs = this.#parts.clock.now();
-    this.#parts.logs.onRecords((_log, { records }) => {
-      this.#appended.bytes += records.length;
-    });
     this.#parts.logs.onRewritten(({ log, baseOffset }) => {
       this.#doneBelow.set(log, Math.min(baseOffset, this.#doneBelow.get(log) ?? 0));
     });
@@ -154,7 +148,7 @@ export class Compression {
     await logs.at(ref.log).replaceSegment(ref, async (draft, stopped) => {
       const signal = AbortSignal.any([stopped, this.#parts.signal]);
       const read = async (position: number, bytes: number): Promise<Buffer> => {
-        await this.#rateLimit.spend(bytes / this.#share(), signal);
+        await this.#rateLimit.spend(bytes, signal);
         signal.throwIfAborted();
         const plain = await logs.readRaw(ref, position, bytes);
         checksum = crc32(plain, checksum);
@@ -169,18 +163,6 @@ export class Compression {
       { segment: segmentName(ref), bytes: ref.bytes, storedBytes },
       "segment-compressed",
     );
-  }
-
-  /** The share of the rate that appends have left over in the last second. */
-  #share(): number {
-    const { clock, bytesPerSecond } = this.#parts;
-    const nowMs = clock.now();
-    const { bytes, sinceMs } = this.#appended;
-    if (nowMs - sinceMs >= 1000) {
-      const rate = (1000 * bytes) / (nowMs - sinceMs);
-      this.#appended = { bytes: 0, sinceMs: nowMs, bytesPerSecond: rate };
-    }
-    return Math.max(shareMin, 1 - this.#appended.bytesPerSecond / bytesPerSecond);
   }
 }
 

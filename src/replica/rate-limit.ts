@@ -44,3 +44,34 @@ export class RateLimit {
     if (waitMs >= 0) await sleep(this.#clock, waitMs, signal);
   }
 }
+
+export interface SpareRateParts extends RateLimitParts {
+  readonly logs: { readonly appendedBytes: number };
+  /** However much is appended, the work keeps this share of its rate. */
+  readonly shareMin: number;
+}
+
+/** A limit whose rate the appends use up first. The work gets what they left in the last second. */
+export class SpareRateLimit extends RateLimit {
+  readonly #parts: SpareRateParts;
+  /** When the appends were last counted, and the share that they had left over by then. */
+  #counted: { readonly atMs: number; readonly bytes: number; readonly share: number };
+
+  constructor(parts: SpareRateParts) {
+    super(parts);
+    this.#parts = parts;
+    this.#counted = { atMs: parts.clock.now(), bytes: parts.logs.appendedBytes, share: 1 };
+  }
+
+  override async spend(bytes: number, signal?: AbortSignal): Promise<void> {
+    const { clock, logs, bytesPerSecond, shareMin } = this.#parts;
+    const atMs = clock.now();
+    const tookMs = atMs - this.#counted.atMs;
+    if (tookMs >= 1000) {
+      const rate = (1000 * (logs.appendedBytes - this.#counted.bytes)) / tookMs;
+      const share = Math.max(shareMin, 1 - rate / bytesPerSecond);
+      this.#counted = { atMs, bytes: logs.appendedBytes, share };
+    }
+    return super.spend(bytes / this.#counted.share, signal);
+  }
+}

@@ -13,7 +13,7 @@ import { isHole, slicesOf } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { CleaningChange, RemovalSettings } from "../../machine/cleaning-table.js";
 import type { RewriteChange } from "../../machine/cleaning-table.js";
-import { RateLimit } from "../../replica/rate-limit.js";
+import { SpareRateLimit } from "../../replica/rate-limit.js";
 import { unknownLog } from "../../replica/refusals.js";
 import type { Replica } from "../../replica/replica.js";
 import { segmentWith } from "../../storage/commit-log/obsolete-files.js";
@@ -50,10 +50,12 @@ const inputsMax = 64;
 const [sliceCount, recordWork] = [4096, 1 / 32];
 /** The rate and the budget are asked after this many bytes, or this much work. */
 const [paceBytes, paceWork] = [256 * 1024, 100];
+/** Appends may take only half of the rate, because they also add to the work of compaction. */
+const shareMin = 1 / 2;
 
 export class Rewriter {
   readonly #parts: RewriterParts;
-  readonly #rateLimit: RateLimit;
+  readonly #rateLimit: SpareRateLimit;
   /** The plans that are under way, by log. They never reject. */
   readonly #planning = new Map<number, Promise<unknown>>();
   /** A node stops applying entries while it has two rewrites to write. */
@@ -62,7 +64,8 @@ export class Rewriter {
 
   constructor(parts: RewriterParts) {
     this.#parts = parts;
-    this.#rateLimit = new RateLimit({ ...parts, creditMsMax: 50 });
+    const { logs } = parts.replica;
+    this.#rateLimit = new SpareRateLimit({ ...parts, logs, creditMsMax: 50, shareMin });
   }
 
   /** Proposes a change in this term. @returns False if it has no effect. @throws ProglogError */

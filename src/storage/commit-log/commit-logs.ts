@@ -82,6 +82,7 @@ export class CommitLogs {
   #heldSinceMs = 0;
   /** Number of backups that are being sent. */
   #backupCount = 0;
+  #appendedBytes = 0;
   #onDamage: DamageListener = () => undefined;
   /** Damage in named logs that was found at the start. Kept until a listener is set. */
   #damaged: [SegmentId, DamageError][] = [];
@@ -334,7 +335,13 @@ export class CommitLogs {
 
   /** Called with the records of each append, after they were added. */
   recorded(log: number, batch: RecordBatch): void {
+    this.#appendedBytes += batch.records.length;
     for (const listener of this.#onRecords) listener(log, batch);
+  }
+
+  /** Bytes of the records that were appended to all logs since they were opened. */
+  get appendedBytes(): number {
+    return this.#appendedBytes;
   }
 
   /** Called after each append. Writes all named logs once enough data is waiting. */

@@ -3,7 +3,7 @@
  */
 import { expect, test } from "vitest";
 
-import { RateLimit } from "../../../src/replica/rate-limit.js";
+import { RateLimit, SpareRateLimit } from "../../../src/replica/rate-limit.js";
 import { manualClock, outcomeOf, settled } from "../storage/simulated.js";
 
 test("bytes are allowed once their time has passed", async () => {
@@ -54,4 +54,21 @@ test("a caller that stops waiting gets the signal's reason", async () => {
 test("nobody waits if the rate is unlimited", async () => {
   const limit = new RateLimit({ clock: manualClock(), bytesPerSecond: Infinity, creditMsMax: 50 });
   for (let count = 0; count < 3; count += 1) await limit.spend(1e9);
+});
+
+test.each([
+  [0, 100],
+  [200, 125],
+  [5000, 200],
+])("after appends of %i bytes in a second, 100 bytes take %i ms", async (appendedBytes, ms) => {
+  const clock = manualClock();
+  const logs = { appendedBytes: 7000 };
+  const limit = new SpareRateLimit({ clock, logs, bytesPerSecond: 1000, shareMin: 1 / 2 });
+  logs.appendedBytes += appendedBytes;
+  clock.advance(1000);
+  const spent = limit.spend(100);
+  clock.advance(ms - 1);
+  expect(await outcomeOf(spent)).toBe("pending");
+  clock.advance(1);
+  expect(await outcomeOf(spent)).toBe("resolved");
 });
