@@ -76,8 +76,8 @@ export class Bookmark {
   }
 
   /**
-   * Takes a first mark for a new stream, because a reader may wait long for its first record. If the
-   * stream searches offsets again, it isn't known yet whether the log is the same.
+   * Takes a first mark for a new stream, because a reader may wait long for its first record. If
+   * the stream searches offsets again, it isn't known yet whether the log is the same.
    */
   fetchFirst(again: { readonly from: number; readonly to: number }, read: ReadMark): void {
     if (!this.hasMark && again.from === again.to) this.fetch(again.to, read);
