@@ -56,14 +56,11 @@ test("a match that a reader has passed shows no restore if it is removed", async
   const first = await (await next()).stream();
   await first.write('{"next":5}\n');
   await first.breakOff();
-  // The reader asks for a mark with each stream, as long as it has none.
-  await (await next(1000)).breakOff();
   // This server hasn't heard of the removal until it catches up.
-  await (await (await next()).stream()).write(linesOf(3));
+  await (await (await next(1000)).stream()).write(linesOf(3));
   await (await next()).refuse("offset-out-of-range", { endOffset: 8 });
   await (await next()).answer(stubAt(3));
-  await (await next(1000)).breakOff();
-  await (await (await next()).stream()).write(linesOf(7));
+  await (await (await next(1000)).stream()).write(linesOf(7));
   expect(loop).toEqual({ isDone: false, offsets: [7] });
 });
 
