@@ -42,7 +42,7 @@ export interface RewriterParts {
   readonly signal: AbortSignal;
 }
 
-/** These keep an entry quick to send and to apply. What is left takes another rewrite. */
+/** These keep an entry quick to send and to apply. Further records take another rewrite. */
 const runsMax = 400_000;
 const jobChangesMax = 100_000;
 const inputsMax = 64;
