@@ -547,3 +547,56 @@ test("closing the client ends a wait for room without another turn of the event 
   await turns();
   expect(ready.end).toBeUndefined();
 });
+
+describe("a lost try that could meet a condition of null later", () => {
+  /** Loses a try and refuses the next one. The test answers the question about the outcome. */
+  async function refuseSecondTry(options: object = {}) {
+    const nodes = new HandNodes();
+    const questions: { producer: unknown; answer: (outcome: any) => void }[] = [];
+    nodes.calls = () => ({
+      findLog: async () => Promise.resolve({ keys: true } as never),
+      outcome: async ({ producer }) =>
+        new Promise((answer) => void questions.push({ producer, answer })),
+    });
+    const client = nodes.client();
+    const call = watch(client.produce("a", { key: "k", ifUnchanged: { k: null }, ...options }));
+    await turns();
+    await nodes.appends.end("broken");
+    await nodes.appends.refuse(refusal("key-changed"));
+    return { nodes, client, call, questions };
+  }
+
+  test.each([
+    ["never", "not_applied"],
+    ["unknown", "unknown"],
+    ["applied", "unknown"],
+  ])("is asked about, and the answer %s makes the outcome %s", async (type, outcome) => {
+    const { nodes, call, questions } = await refuseSecondTry();
+    const { producerId: id, sequence } = nodes.appends.requests[0] ?? {};
+    expect(questions).toMatchObject([{ producer: { id, sequence } }]);
+    expect(call.end).toBe("open");
+    questions[0]?.answer({ type });
+    await turns();
+    expect(call.end).toMatchObject({ code: "key-changed", outcome });
+  });
+
+  test("doesn't use up an idempotency key, so its outcome is unknown", async () => {
+    const { call, questions } = await refuseSecondTry({ idempotencyKey: "once" });
+    expect(questions).toEqual([]);
+    expect(call.end).toMatchObject({ code: "key-changed", outcome: "unknown" });
+  });
+
+  test("ends in the call's time if the question gets no answer", async () => {
+    const { nodes, call } = await refuseSecondTry({ timeoutMs: 1000 });
+    await nodes.clock.advance(1000);
+    expect(call.end).toMatchObject({ outcome: "unknown" });
+  });
+
+  test("ends when its caller leaves during the question", async () => {
+    const leaving = new AbortController();
+    const { call } = await refuseSecondTry({ signal: leaving.signal });
+    leaving.abort();
+    await turns();
+    expect(call.end).toMatchObject({ outcome: "unknown" });
+  });
+});
