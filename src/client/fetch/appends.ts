@@ -369,13 +369,15 @@ export class HttpAppends {
    * True if the last error is `key-changed`, and no try can be applied any more. Nor was one
    * applied, or the node would have recognized the repeat before it checked the conditions.
    */
-  async #isFinal({ appends, last, mayBeApplied, sequence }: Sending): Promise<boolean> {
+  async #isFinal(sending: Sending): Promise<boolean> {
+    const { appends, last, mayBeApplied, sequence, deadlineMs, givenUp } = sending;
     const { ifUnchanged = {}, idempotencyKey } = appends[0]?.terms ?? {};
     const isOpen = mayBeApplied && mayBeMetAgain(last, Object.values(ifUnchanged));
     if (!isOpen) return last.code === "key-changed";
     // The program may use its key again, so the key must not be used up.
     if (idempotencyKey !== undefined || this.#producerId === undefined) return false;
-    return ruleOut(this.#parts.log, { id: this.#producerId, sequence });
+    const limits = { timeoutMs: deadlineMs - this.#parts.clock.now(), signal: givenUp.signal };
+    return ruleOut(this.#parts.log, { id: this.#producerId, sequence }, limits);
   }
 
   /**

@@ -6,6 +6,7 @@
  * meet a condition of `null`.
  */
 import type { ProglogError } from "../../../common/errors.js";
+import type { CallOptions } from "../calls.js";
 import type { LogLookup } from "../log-lookup.js";
 
 /** True if a try that arrives later may meet the conditions that this refusal is about. */
@@ -22,8 +23,9 @@ export function mayBeMetAgain(
 export async function ruleOut(
   { calls, id, name }: LogLookup,
   producer: { readonly id: string; readonly sequence: number },
+  options: CallOptions = {},
 ): Promise<boolean> {
   const request = { log: id ?? 0, logName: name, producer };
-  const asking = calls.within({}, async (limits) => calls.ask("outcome", request, limits));
+  const asking = calls.within(options, async (limits) => calls.ask("outcome", request, limits));
   return (await asking.catch(() => undefined))?.type === "never";
 }

@@ -94,6 +94,25 @@ test.each([
   },
 );
 
+test.each(["its time is over", "its caller leaves"])(
+  "the question about a lost try ends with the call when %s",
+  async (cause) => {
+    let question: AbortSignal | null | undefined;
+    const ignore: Answer = async (apply, signal) => hang(apply, (question = signal));
+    const { clock, client } = start([loseAnswer, refuse("key-changed"), ignore]);
+    const leaving = new AbortController();
+    const timeoutMs = cause === "its time is over" ? 500 : 60_000;
+    const options = { key: "k", ifUnchanged: { k: null }, timeoutMs, signal: leaving.signal };
+    const ends: unknown[] = [];
+    void failureOf(client.produce("x", options)).then((error) => ends.push(error));
+    await clock.advance(499);
+    expect([ends, question?.aborted]).toEqual([[], false]);
+    if (cause === "its caller leaves") leaving.abort();
+    await clock.advance(1);
+    expect([ends, question?.aborted]).toMatchObject([[{ outcome: "unknown" }], true]);
+  },
+);
+
 test("appends that may be in the log aren't sent again one by one after a refusal", async () => {
   const { web, clock, client } = start([loseAnswer, refuse("invalid-request")]);
   const failures = ["a", "b"].map(async (value) => failureOf(client.produce(value)));
