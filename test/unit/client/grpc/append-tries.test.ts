@@ -552,7 +552,7 @@ describe("a lost try that could meet a condition of null later", () => {
   /** Loses a try and refuses the next one. The test answers the question about the outcome. */
   async function refuseSecondTry(options: object = {}) {
     const nodes = new HandNodes();
-    const questions: { producer: unknown; answer: (outcome: any) => void }[] = [];
+    const questions: { producer: unknown; answer: (outcome: never) => void }[] = [];
     nodes.calls = () => ({
       findLog: async () => Promise.resolve({ keys: true } as never),
       outcome: async ({ producer }) =>
@@ -575,7 +575,7 @@ describe("a lost try that could meet a condition of null later", () => {
     const { producerId: id, sequence } = nodes.appends.requests[0] ?? {};
     expect(questions).toMatchObject([{ producer: { id, sequence } }]);
     expect(call.end).toBe("open");
-    questions[0]?.answer({ type });
+    questions[0]?.answer({ type } as never);
     await turns();
     expect(call.end).toMatchObject({ code: "key-changed", outcome });
   });
