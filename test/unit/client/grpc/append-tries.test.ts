@@ -1,6 +1,7 @@
 /** The tries of an append: what is sent when, and what its callers hear. */
 import { describe, expect, test } from "vitest";
 
+import type { Out } from "../../../../src/common/api/operations.js";
 import { refusal } from "./fake-cluster.js";
 import { turns } from "../hand-clock.js";
 import { AppendStream, HandNodes, leaderIs, watch } from "./hand-nodes.js";
@@ -552,8 +553,9 @@ describe("a lost try that could meet a condition of null later", () => {
   /** Loses a try and refuses the next one. The test answers the question about the outcome. */
   async function refuseSecondTry(options: object = {}) {
     const nodes = new HandNodes();
-    const questions: { producer: unknown; answer: (outcome: never) => void }[] = [];
+    const questions: { producer: unknown; answer: (outcome: Out<"outcome">) => void }[] = [];
     nodes.calls = () => ({
+      // Only `keys` matters to these tests, so the cast leaves out the other fields.
       findLog: async () => Promise.resolve({ keys: true } as never),
       outcome: async ({ producer }) =>
         new Promise((answer) => void questions.push({ producer, answer })),
@@ -567,15 +569,15 @@ describe("a lost try that could meet a condition of null later", () => {
   }
 
   test.each([
-    ["never", "not_applied"],
-    ["unknown", "unknown"],
-    ["applied", "unknown"],
-  ])("is asked about, and the answer %s makes the outcome %s", async (type, outcome) => {
+    [{ type: "never" }, "not_applied"],
+    [{ type: "unknown" }, "unknown"],
+    [{ type: "applied", offset: 0, count: 1, timestampMs: 0 }, "unknown"],
+  ] as const)("is asked about, and the answer %j makes the outcome %s", async (answer, outcome) => {
     const { nodes, call, questions } = await refuseSecondTry();
     const { producerId: id, sequence } = nodes.appends.requests[0] ?? {};
     expect(questions).toMatchObject([{ producer: { id, sequence } }]);
     expect(call.end).toBe("open");
-    questions[0]?.answer({ type } as never);
+    questions[0]?.answer(answer);
     await turns();
     expect(call.end).toMatchObject({ code: "key-changed", outcome });
   });
