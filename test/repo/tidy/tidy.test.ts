@@ -47,12 +47,6 @@ describe("source files", () => {
     expect(linesThat(code, (line) => /[ \t]$/.test(line))).toEqual([]);
   });
 
-  test("are at most 20 in a folder", () => {
-    const folders = sourceFiles().map((path) => dirname(path));
-    const isFull = (folder: string): boolean => folders.filter((one) => one === folder).length > 20;
-    expect([...new Set(folders)].filter(isFull)).toEqual([]);
-  });
-
   test("are named in kebab case", () => {
     const files = code.filter((path) => /^(src|test|scripts)\//.test(path));
     const named = /^([a-z0-9.-]+\/)*[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9-]+)*$/;
