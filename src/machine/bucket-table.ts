@@ -5,11 +5,13 @@
  * Invariants: an object is named by one segment, or is retired, or is never named again. The
  * evicted segments of a log are its oldest ones.
  */
+import { assert } from "../common/assert.js";
 import type { BaseRow, BucketState, Checkpoint } from "../storage/checkpoint/checkpoint.js";
 import type { RetiredRow, Rows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { StoredSegment } from "../storage/commit-log/segment-ref.js";
 import type { SegmentId } from "../storage/commit-log/segment.js";
+import type { Inherit } from "./heir.js";
 import type { LogTable } from "./log-table.js";
 
 export type BucketChange =
@@ -40,6 +42,13 @@ export interface BucketTableParts {
   /** Called when `cleanIndex` has risen. */
   readonly onClean: () => void;
 }
+
+/** Only the restore knows which objects it has copied, so it decides (bucket-state.ts). */
+export const inheritBucket: Inherit = (saved) => {
+  const isUnused = saved.bucket?.address === undefined && saved.retired.length === 0;
+  assert(isUnused, "a new cluster doesn't take over the backup of the lost one");
+  return saved;
+};
 
 export class BucketTable {
   readonly #parts: BucketTableParts;

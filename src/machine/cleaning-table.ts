@@ -13,6 +13,7 @@ import type { CompactionRow, ErasureRow, Rows } from "../storage/checkpoint/rows
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
 import type { Rewrite } from "../storage/commit-log/segment-rewrites.js";
 import type { BucketTable } from "./bucket-table.js";
+import type { Inherit } from "./heir.js";
 import type { LogTable } from "./log-table.js";
 import type { QueueTable } from "./queues/queue-table.js";
 
@@ -61,6 +62,9 @@ export interface CleaningTableParts {
 
 const untouched = { offset: 0, tombstoneOffset: 0, passes: [], purgedOffset: 0, purgeCount: 0 };
 const noErasures: ReadonlyMap<number, ErasureRow> = new Map();
+
+/** Compactions and erasures go on. Their indexes stay valid, because the entries count on. */
+export const inheritCleaning: Inherit = (saved) => saved;
 
 export class CleaningTable {
   /** Called after an erasure has begun or a log has changed, and without a log after a wipe has. */

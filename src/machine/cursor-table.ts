@@ -13,7 +13,10 @@
  * Invariants: a cursor's number is never used again. A cursor is never beyond the end of its log.
  * From format 3 on, a claim has a higher epoch than all claims of deleted cursors.
  */
+import type { Checkpoint, Floors } from "../storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../storage/checkpoint/rows.js";
+import { highest } from "./heir.js";
+import type { Inherit } from "./heir.js";
 
 /** A change of a cursor. Changes from the same turn of the event loop share an entry. */
 export type CursorChange =
@@ -103,6 +106,24 @@ export interface CursorStep {
 /** Where a log ends; undefined if there is no such log. */
 type EndOf = (log: number) => number | undefined;
 
+interface SavedCursors extends Pick<Checkpoint, "cursors" | "floors"> {
+  readonly named?: { readonly nextCursor: number } | undefined;
+}
+
+/** Cursors keep their numbers, and lose their claims. */
+export const inheritCursors: Inherit = (saved, skip) => {
+  // Without `lookedMs`, the time until the offsets of groups expire starts again.
+  const { lookedMs: _, ...floors } = saved.floors;
+  const released = (row: CursorRow): CursorRow =>
+    row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
+  return {
+    ...saved,
+    cursors: saved.cursors.map(released),
+    named: { ...saved.named, nextCursor: skip.number(saved.named.nextCursor) },
+    floors: { ...floors, epoch: skip.epoch(highest(saved.cursors, "epoch", floors.epoch)) },
+  };
+};
+
 export class CursorTable {
   /** Every new claim gets a higher epoch than this. undefined before format 3. */
   epochFloor: number | undefined;
@@ -114,10 +135,12 @@ export class CursorTable {
   readonly #numbers = new Map<string, number>();
   readonly #endOf: EndOf;
 
-  constructor(rows: readonly CursorRow[], nextCursor: number, endOf: EndOf) {
-    this.#nextCursor = nextCursor;
+  constructor({ cursors, named, floors }: SavedCursors, endOf: EndOf) {
+    this.#nextCursor = named?.nextCursor ?? 1;
+    this.epochFloor = floors?.epoch;
+    this.lookedMs = floors?.lookedMs;
     this.#endOf = endOf;
-    for (const row of rows) this.#set(row);
+    for (const row of cursors) this.#set(row);
   }
 
   get nextCursor(): number {
@@ -245,6 +268,11 @@ export class CursorTable {
 
   capture(): { readonly cursors: CursorRow[] } {
     return { cursors: this.rows() };
+  }
+
+  floors(): Partial<Floors> {
+    const { epochFloor: epoch = 0, lookedMs } = this;
+    return { epoch, ...(lookedMs !== undefined && { lookedMs }) };
   }
 
   dropLog(log: number): void {

@@ -5,7 +5,10 @@
  * Invariants: a group without members has no rows. A member has a row only while its group lists
  * it. The leader keeps the table within its limits for groups (kafka/groups/coordinator.ts).
  */
+import type { Checkpoint, Floors } from "../storage/checkpoint/checkpoint.js";
 import type { GroupMemberRow, GroupRow, Rows } from "../storage/checkpoint/rows.js";
+import { highest } from "./heir.js";
+import type { Inherit } from "./heir.js";
 
 /** Replaces a group's row, and deletes the members that it doesn't list. */
 export interface GroupChange extends GroupRow {
@@ -21,12 +24,18 @@ export interface StoredGroup {
 
 type GroupRows = Pick<Rows, "groups" | "groupMembers">;
 
+/** The members join again, and get generations that the lost cluster never had. */
+export const inheritGroups: Inherit = (saved, skip) => {
+  const generation = skip.epoch(highest(saved.groups, "generation", saved.floors.generation));
+  return { ...saved, groups: [], groupMembers: [], floors: { ...saved.floors, generation } };
+};
+
 export class GroupTable {
   readonly #groups = new Map<string, { row: GroupRow; members: Map<string, GroupMemberRow> }>();
   #generationFloor: number;
 
-  constructor({ groups, groupMembers }: GroupRows, generationFloor: number) {
-    this.#generationFloor = generationFloor;
+  constructor({ groups, groupMembers, floors }: Checkpoint) {
+    this.#generationFloor = floors?.generation ?? 0;
     for (const row of groups) this.#groups.set(row.group, { row, members: new Map() });
     for (const member of groupMembers) {
       this.#groups.get(member.group)?.members.set(member.id, member);
@@ -65,6 +74,10 @@ export class GroupTable {
       groups: sortedBy(groups, ({ group }) => group),
       groupMembers: sortedBy(members, ({ group, id }) => `${group}/${id}`),
     };
+  }
+
+  floors(): Partial<Floors> {
+    return this.#generationFloor > 0 ? { generation: this.#generationFloor } : {};
   }
 
   dropLog(): void {

@@ -5,8 +5,16 @@
  * Invariants: a run's record and the step to the next planned time happen together, or not at all.
  * The planned times of a schedule's records rise. A schedule gets a new number whenever it's
  * replaced, so a run that was proposed before that adds nothing.
+ *
+ * A cluster that release 0.4.0 has restored or recovered counts its schedules from 1 again, so a new
+ * one can overwrite another. Its entries must apply that way until format 5, which `repair` starts.
  */
+import { assert } from "../common/assert.js";
+import { formatWithUniqueSchedules } from "../storage/checkpoint/checkpoint.js";
+import type { Checkpoint, Floors } from "../storage/checkpoint/checkpoint.js";
 import type { Rows, ScheduleRow } from "../storage/checkpoint/rows.js";
+import { highest } from "./heir.js";
+import type { Inherit } from "./heir.js";
 
 /** These limits decide what an entry does, so changing one requires a new disk format. */
 export const scheduleCountMax = 100_000;
@@ -37,7 +45,16 @@ export interface ScheduleAnswer {
   readonly row: ScheduleRow | undefined;
 }
 
+/** Schedules go on. No program knows their numbers, so none has to be skipped. */
+export const inheritSchedules: Inherit = (saved) => {
+  const schedule = highest(saved.schedules, "schedule", saved.floors.schedule);
+  const floors = { ...saved.floors, ...(schedule > 0 && { schedule }) };
+  return { ...saved, schedules: byNumber(saved.schedules), floors };
+};
+
 export class ScheduleTable {
+  /** True if a change may hit another schedule than the one that it names. */
+  needsRepair: boolean;
   /** Every new schedule gets a higher number than this. */
   lastSchedule: number;
   /** Called with each row that is new or has changed. */
@@ -50,15 +67,14 @@ export class ScheduleTable {
   readonly #sorted = new Map<number, readonly string[]>();
   readonly #hasLog: (log: number) => boolean;
   #bytes = 0;
+  #hasUniqueNumbers: boolean;
 
-  constructor(
-    rows: readonly ScheduleRow[],
-    lastSchedule: number,
-    hasLog: (log: number) => boolean,
-  ) {
-    this.lastSchedule = lastSchedule;
+  constructor({ schedules, floors, format = 1 }: Checkpoint, hasLog: (log: number) => boolean) {
+    this.lastSchedule = floors?.schedule ?? 0;
+    this.needsRepair = highest(schedules, "schedule") > this.lastSchedule;
+    this.#hasUniqueNumbers = format >= formatWithUniqueSchedules;
     this.#hasLog = hasLog;
-    for (const row of rows) this.#add(row);
+    for (const row of schedules) this.#add(row);
   }
 
   get size(): number {
@@ -87,6 +103,21 @@ export class ScheduleTable {
 
   capture(): Pick<Rows, "schedules"> {
     return { schedules: [...this.#rows.values()] };
+  }
+
+  floors(): Partial<Floors> {
+    return this.lastSchedule > 0 ? { schedule: this.lastSchedule } : {};
+  }
+
+  /** Starts format 5: counts on above all rows, and forgets the names of overwritten ones. */
+  repair(): void {
+    const rows = byNumber([...this.#rows.values()]);
+    this.lastSchedule = highest(rows, "schedule", this.lastSchedule);
+    this.needsRepair = false;
+    this.#hasUniqueNumbers = true;
+    for (const index of [this.#rows, this.#named, this.#sorted]) index.clear();
+    this.#bytes = 0;
+    for (const row of rows) this.#add(row);
   }
 
   apply(change: ScheduleChange): ScheduleAnswer {
@@ -148,6 +179,7 @@ export class ScheduleTable {
   }
 
   #add(row: ScheduleRow): void {
+    assert(!this.#hasUniqueNumbers || !this.#rows.has(row.schedule), "a schedule's number is free");
     const names = this.#named.get(row.log) ?? new Map<string, number>();
     this.#named.set(row.log, names.set(row.name, row.schedule));
     this.#rows.set(row.schedule, row);
@@ -178,4 +210,8 @@ function isSameRule({ rule: one }: Declared, { rule: other }: Declared): boolean
 
 function bytesOf({ record }: Declared): number {
   return Math.floor((record.length * 3) / 4);
+}
+
+function byNumber(rows: readonly ScheduleRow[]): ScheduleRow[] {
+  return rows.toSorted((one, other) => one.schedule - other.schedule);
 }

@@ -18,6 +18,7 @@ import {
   formatWithGroups,
   formatWithLogs,
   formatWithQueues,
+  formatWithUniqueSchedules,
 } from "../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, Floors, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
@@ -165,23 +166,14 @@ export class StateMachine {
     this.#logs = logs;
     this.#table = new LogTable(checkpoint.named);
     this.#position = checkpoint.named?.position;
-    const { nextCursor = 1 } = checkpoint.named ?? {};
     const boundsOf = (log: number): Omit<LogState, "segments"> | undefined =>
       logs.has(log) ? logs.boundsOf(log) : undefined;
-    this.#cursors = new CursorTable(
-      checkpoint.cursors,
-      nextCursor,
-      (log) => boundsOf(log)?.endOffset,
-    );
-    this.#queues = new QueueTable(checkpoint, checkpoint.floors?.queue ?? 0, (log) =>
+    this.#cursors = new CursorTable(checkpoint, (log) => boundsOf(log)?.endOffset);
+    this.#queues = new QueueTable(checkpoint, (log) =>
       this.#table.settingsOf(log)?.compact === true ? undefined : boundsOf(log),
     );
-    this.#groups = new GroupTable(checkpoint, checkpoint.floors?.generation ?? 0);
-    this.#schedules = new ScheduleTable(
-      checkpoint.schedules,
-      checkpoint.floors?.schedule ?? 0,
-      (log) => logs.has(log),
-    );
+    this.#groups = new GroupTable(checkpoint);
+    this.#schedules = new ScheduleTable(checkpoint, (log) => logs.has(log));
     const index = (): number => this.#appliedIndex + 1;
     const parts = { logs, table: this.#table, queues: this.#queues, index };
     this.#bucket = new BucketTable(checkpoint, { ...parts, onClean: () => this.#cleaning.count() });
@@ -194,8 +186,6 @@ export class StateMachine {
       groups: this.#groups,
       schedules: this.#schedules,
     };
-    this.#cursors.lookedMs = checkpoint.floors?.lookedMs;
-    this.#cursors.epochFloor = checkpoint.floors?.epoch;
     this.#format = formatOf(checkpoint);
     this.#appliedIndex = checkpoint.appliedIndex;
     this.#appliedTerm = checkpoint.appliedTerm;
@@ -257,7 +247,7 @@ export class StateMachine {
     return this.#queues;
   }
 
-  get schedules(): Omit<ScheduleTable, "apply" | "run" | "dropLog"> {
+  get schedules(): Omit<ScheduleTable, "apply" | "run" | "dropLog" | "repair"> {
     return this.#schedules;
   }
 
@@ -340,7 +330,7 @@ export class StateMachine {
   capture(): Checkpoint {
     const { segments, startOffset, endOffset } = this.#logs.default.state();
     const named = this.#captureNamed();
-    const floors = this.#captureFloors();
+    const floors: Floors = { epoch: 0, position: this.#producers.floor, queue: 0 };
     const checkpoint = {
       appliedIndex: this.#appliedIndex,
       appliedTerm: this.#appliedTerm,
@@ -356,25 +346,14 @@ export class StateMachine {
       producers: this.#producers.states(),
       segments,
       ...(named === undefined ? {} : { named }),
-      ...(floors === undefined ? {} : { floors }),
+      ...(this.#format >= formatWithQueues && { floors }),
       ...(this.#format >= formatWithGroups && { format: this.#format }),
     };
-    for (const table of Object.values(this.#tables)) Object.assign(checkpoint, table.capture());
+    for (const table of Object.values(this.#tables)) {
+      Object.assign(checkpoint, table.capture());
+      Object.assign(floors, table.floors?.());
+    }
     return checkpoint;
-  }
-
-  #captureFloors(): Floors | undefined {
-    const { epochFloor: epoch, lookedMs } = this.#cursors;
-    if (epoch === undefined) return undefined;
-    const { generationFloor: generation } = this.#groups;
-    return {
-      epoch,
-      position: this.#producers.floor,
-      queue: this.#queues.lastQueue,
-      ...(generation > 0 && { generation }),
-      ...(this.#schedules.lastSchedule > 0 && { schedule: this.#schedules.lastSchedule }),
-      ...(lookedMs !== undefined && { lookedMs }),
-    };
   }
 
   #captureNamed(): NamedLogs | undefined {
@@ -485,9 +464,12 @@ export class StateMachine {
     const before = this.#format;
     if (format < formatWithQueues || format <= before) return;
     this.#format = format;
-    if (before >= formatWithQueues) return;
-    this.#cursors.epochFloor = 0;
-    this.#producers.separateClients();
+    const starts = (first: number): boolean => before < first && first <= format;
+    if (starts(formatWithQueues)) {
+      this.#cursors.epochFloor = 0;
+      this.#producers.separateClients();
+    }
+    if (starts(formatWithUniqueSchedules)) this.#schedules.repair();
   }
 
   #append(added: DecodedPart, term: number): AppliedPart {

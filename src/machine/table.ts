@@ -10,6 +10,7 @@ import {
   formatWithLogs,
   formatWithQueues,
 } from "../storage/checkpoint/checkpoint.js";
+import type { Floors } from "../storage/checkpoint/checkpoint.js";
 import type { GroupRow, Rows } from "../storage/checkpoint/rows.js";
 import { frameKinds } from "../storage/frame.js";
 import type { FrameKind } from "../storage/frame.js";
@@ -39,6 +40,8 @@ export interface Table<Change, Answer> {
   apply(change: Change, timestampMs: number): Answer;
   /** Its rows, for a checkpoint. */
   capture(): Partial<Rows>;
+  /** Its counters, for a checkpoint from format 3 on. */
+  floors?(): Partial<Floors>;
   /** Drops the rows of a deleted log. */
   dropLog(log: number): void;
 }

@@ -114,7 +114,7 @@ export interface BackupSummary extends BackupOrigin {
 export type SavedLog = Omit<LogRow, "log">;
 
 /** True if a log has a setting that releases before 0.4.0 would lose. */
-export function hasNewerSettings(log: SavedLog | undefined): boolean {
+function hasNewerSettings(log: SavedLog | undefined): boolean {
   return newerSettings.some((name) => log?.[name] !== undefined);
 }
 

@@ -8,8 +8,17 @@
 import { assert } from "../../common/assert.js";
 import { randomInteger } from "../../common/random.js";
 import type { Random } from "../../common/random.js";
-import type { Checkpoint, NamedLogs } from "../../storage/checkpoint/checkpoint.js";
-import type { CursorRow } from "../../storage/checkpoint/rows.js";
+import { inheritBucket } from "../../machine/bucket-table.js";
+import { inheritCleaning } from "../../machine/cleaning-table.js";
+import { inheritCursors } from "../../machine/cursor-table.js";
+import { inheritGroups } from "../../machine/group-table.js";
+import { highest } from "../../machine/heir.js";
+import type { Inherit, Inherited, Skip } from "../../machine/heir.js";
+import { inheritQueues } from "../../machine/queues/queue-table.js";
+import { inheritSchedules } from "../../machine/schedule-table.js";
+import type { TableName } from "../../machine/table.js";
+import { formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 
 /** More logs and cursors than the lost cluster is expected to have created since. */
 const skipMin = 2 ** 16;
@@ -26,44 +35,49 @@ const epochZeroMs = Date.UTC(2020, 0, 1);
 
 const nothingNamed = { nextLog: 1, defaultRetention: {}, logs: [], nextCursor: 1 };
 
+const rules: Readonly<Record<TableName, Inherit>> = {
+  cursors: inheritCursors,
+  queues: inheritQueues,
+  groups: inheritGroups,
+  schedules: inheritSchedules,
+  cleaning: inheritCleaning,
+  bucket: inheritBucket,
+};
+
 /**
- * The state in format 3 or later, with no claims, workers or members of groups, and with numbers,
- * epochs and generations that skip ahead. Existing logs and cursors keep their numbers.
+ * The state as each table hands it on. Existing logs keep their numbers. It has the newest disk
+ * format, which is safe because the new cluster has only one member.
  */
 export function withNewNumbers(checkpoint: Checkpoint, random: Random, wallMs: number): Checkpoint {
-  const named: NamedLogs = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
-  const skipped = (next: number): number => {
-    const number = next + skipMin + randomInteger(random, skipRandomMax);
-    assert(number < numberMax, "a new cluster has numbers left for logs and cursors");
-    return number;
+  const skip: Skip = {
+    number: (counter) => {
+      const number = counter + skipMin + randomInteger(random, skipRandomMax);
+      assert(number < numberMax, "a new cluster has numbers left for logs and cursors");
+      return number;
+    },
+    epoch: (counter) => Math.max(counter + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000)),
   };
-  const above = (used: readonly number[], floor = 0): number => {
-    const highest = used.reduce((one, other) => Math.max(one, other), floor);
-    return Math.max(highest + epochSkip, Math.floor((wallMs - epochZeroMs) / 1000));
-  };
-  const epochs = checkpoint.cursors.map(({ epoch }) => epoch);
-  const generations = checkpoint.groups.map(({ generation }) => generation);
-  return {
+  const named = checkpoint.named ?? { ...nothingNamed, position: checkpoint.endOffset };
+  let state: Inherited = {
     ...checkpoint,
-    named: {
-      ...named,
-      nextLog: skipped(named.nextLog),
-      nextCursor: skipped(named.nextCursor),
-    },
+    format: formatVersionMax,
+    named: { ...named, nextLog: skip.number(named.nextLog) },
     restored: { position: named.position, leaderEpoch: nextLeaderEpoch(checkpoint, wallMs) },
-    cursors: checkpoint.cursors.map(released),
-    workers: [],
-    groups: [],
-    groupMembers: [],
-    // Without `lookedMs`, the time until the offsets of groups expire starts again.
-    floors: {
-      epoch: above(epochs, checkpoint.floors?.epoch),
-      generation: above(generations, checkpoint.floors?.generation),
-      // Older formats don't say which producers they have forgotten.
-      position: checkpoint.floors?.position ?? named.position,
-      queue: skipped(checkpoint.floors?.queue ?? 0),
-    },
+    // Older formats don't say which producers they have forgotten.
+    floors: checkpoint.floors ?? { epoch: 0, position: named.position, queue: 0 },
   };
+  for (const inherit of Object.values(rules)) state = inherit(state, skip);
+  checkCounters(state);
+  return state;
+}
+
+function checkCounters({ named, floors, cursors, queues, schedules }: Inherited): void {
+  const logs = named.logs.map(({ row }) => row);
+  assert(highest(logs, "log") < named.nextLog, "a new log gets a free number");
+  assert(highest(cursors, "cursor") < named.nextCursor, "a new cursor gets a free number");
+  assert(highest(queues, "queue") <= floors.queue, "a new queue gets a free number");
+  const { schedule = 0 } = floors;
+  assert(highest(schedules, "schedule") <= schedule, "a new schedule gets a free number");
 }
 
 /** Kafka's clients ignore a leader whose epoch is below one that they have seen. */
@@ -71,8 +85,4 @@ function nextLeaderEpoch({ restored }: Checkpoint, wallMs: number): number {
   const seconds = Math.floor((wallMs - epochZeroMs) / 1000);
   // The epoch has 31 bits, which a wrong clock mustn't use up.
   return Math.max((restored?.leaderEpoch ?? 0) + epochSkip, Math.min(seconds, 2 ** 31 - 2 ** 28));
-}
-
-function released(row: CursorRow): CursorRow {
-  return row.holder === "" ? row : { ...row, holder: "", epoch: row.epoch + 1 };
 }

@@ -4,14 +4,11 @@
  * The records don't go through the state machine. It never lets timestamps go back, not even from
  * one log to the next, so it would change those of a log that is restored after a newer one.
  */
-import { formatWithHoles } from "../../common/api/removal.js";
 import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
-import { isHole } from "../../common/record.js";
 import { defaultLogName } from "../../machine/log-table.js";
-import { hasNewerSettings } from "../../storage/backup-file.js";
 import type { BackupReader, SavedLog } from "../../storage/backup-file.js";
-import { formatOf, isLocal } from "../../storage/checkpoint/checkpoint.js";
+import { isLocal } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
 import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
@@ -91,7 +88,6 @@ export async function writeLog(
     let { position } = named;
     let { timestampMs: newestMs } = start;
     let unsynced = 0;
-    let isNewer = hasNewerSettings(saved);
     for await (const { header, frame } of backup.frames()) {
       beforeWrite(frame.length);
       const { count, timestampMs, bodyCrc: recordsCrc } = header;
@@ -101,7 +97,6 @@ export async function writeLog(
       assert(offset === header.key, "a restored record keeps its offset");
       logs.appended(log);
       position += count;
-      isNewer ||= isHole(append);
       newestMs = Math.max(newestMs, timestampMs);
       unsynced += frame.length;
       if (unsynced < syncBytes) continue;
@@ -109,8 +104,7 @@ export async function writeLog(
       unsynced = 0;
     }
     await failing.unless(logs.sync());
-    const format = isNewer && { format: Math.max(formatOf(start), formatWithHoles) };
-    const end = { ...start, ...format, timestampMs: newestMs, named: { ...named, position } };
+    const end = { ...start, timestampMs: newestMs, named: { ...named, position } };
     return withLog(end, saved, logs.stateOf(log));
   } finally {
     await logs.close();

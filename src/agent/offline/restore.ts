@@ -14,7 +14,11 @@ import { parseConfiguration } from "../../replica/entry-frame.js";
 import { checkpointIn } from "../../service/logs/cluster-backups.js";
 import { checkName } from "../../service/logs/replicated-logs.js";
 import type { BackupReader, BackupSummary, SavedLog } from "../../storage/backup-file.js";
-import { allSegments, emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
+import {
+  allSegments,
+  emptyCheckpoint,
+  formatVersionMax,
+} from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import { bytesIn, logDirectory } from "../../storage/commit-log/segment.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -128,7 +132,8 @@ async function addLog(parts: RestoreParts, log: SavedLog): Promise<Written> {
       throw new UsageError(`The directory already has a log ${JSON.stringify(log.name)}.`);
     }
     // An older release may have restored the directory.
-    const start = saved.floors ? saved : withNewNumbers(saved, random, clock.wallNow());
+    const start =
+      saved.format === formatVersionMax ? saved : withNewNumbers(saved, random, clock.wallNow());
     const written = await writeAdded(parts, start, log);
     await checkpoints.save(written.checkpoint);
     return { ...ids, ...written };

@@ -6,6 +6,7 @@
  * that isn't finished has its record in the log. A change that is repeated changes nothing.
  */
 import type { QueueSettings } from "../../common/api/queues.js";
+import type { Checkpoint, Floors } from "../../storage/checkpoint/checkpoint.js";
 import type {
   EarlierStarts,
   ParkedJob,
@@ -13,6 +14,7 @@ import type {
   Rows,
   WorkerRow,
 } from "../../storage/checkpoint/rows.js";
+import type { Inherit } from "../heir.js";
 import { JobPages } from "./job-pages.js";
 
 /** These limits decide what an entry does, so changing one requires a new disk format. */
@@ -92,6 +94,13 @@ type BoundsOf = (
   log: number,
 ) => { readonly startOffset: number; readonly endOffset: number } | undefined;
 
+/** Queues keep their numbers and their jobs, and lose their workers. */
+export const inheritQueues: Inherit = (saved, skip) => ({
+  ...saved,
+  workers: [],
+  floors: { ...saved.floors, queue: skip.number(saved.floors.queue) },
+});
+
 export class QueueTable {
   /** Every new queue gets a higher number than this. */
   lastQueue: number;
@@ -103,8 +112,8 @@ export class QueueTable {
   readonly #named = new Map<number, Map<string, Queue>>();
   readonly #boundsOf: BoundsOf;
 
-  constructor({ queues, workers, jobPages }: Rows, lastQueue: number, boundsOf: BoundsOf) {
-    this.lastQueue = lastQueue;
+  constructor({ queues, workers, jobPages, floors }: Checkpoint, boundsOf: BoundsOf) {
+    this.lastQueue = floors?.queue ?? 0;
     this.#boundsOf = boundsOf;
     for (const row of queues) this.#add(row);
     for (const row of workers) this.#queues.get(row.queue)?.workers.set(row.worker, row);
@@ -159,6 +168,10 @@ export class QueueTable {
       ),
       jobPages: all.flatMap(({ jobs }) => jobs.capture()),
     };
+  }
+
+  floors(): Partial<Floors> {
+    return { queue: this.lastQueue };
   }
 
   #add({ floor, ...row }: QueueRow): void {

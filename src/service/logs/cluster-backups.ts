@@ -15,7 +15,12 @@ import type { SnapshotSending } from "../../replica/snapshot/snapshot-sending.js
 import { BackupWriter, backupHeaderBytes } from "../../storage/backup-file.js";
 import type { BackupReader, BackupSink } from "../../storage/backup-file.js";
 import { checkpointTexts, decodeCheckpoint } from "../../storage/checkpoint/checkpoint-text.js";
-import { allSegments, formatOf, formatVersionMax } from "../../storage/checkpoint/checkpoint.js";
+import {
+  allSegments,
+  formatOf,
+  formatVersionMax,
+  formatWithGroups,
+} from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { QueueRow } from "../../storage/checkpoint/rows.js";
 import { generationOf } from "../../storage/commit-log/segment.js";
@@ -79,8 +84,7 @@ export class ClusterBackups {
         continue;
       }
       const origin = { clusterId: part.checkpoint.clusterId, startOffset: 0, takenMs };
-      const state =
-        formatOf(part.checkpoint) > formatMax ? inFormat3(part.checkpoint) : part.checkpoint;
+      const state = inFormat(formatMax, part.checkpoint);
       const texts: Buffer[] = [];
       for (const text of checkpointTexts(state)) {
         texts.push(Buffer.from(text));
@@ -111,9 +115,16 @@ export class ClusterBackups {
   }
 }
 
+/** The state as an older command can read it, so that its nightly backups go on after an upgrade. */
+function inFormat(formatMax: number, checkpoint: Checkpoint): Checkpoint {
+  if (formatOf(checkpoint) <= formatMax) return checkpoint;
+  // Format 5 has the same rows as format 4.
+  if (formatMax === formatWithGroups) return { ...checkpoint, format: formatMax };
+  return inFormat3(checkpoint);
+}
+
 /**
- * The state as the command of release 0.3.0 can read it, so that its nightly backups go on after an
- * upgrade. Only the members of groups are left out, which a restore drops anyway.
+ * For release 0.3.0. Only the members of groups are left out, which a restore drops anyway.
  *
  * @throws ProglogError `unsafe-change` if the cluster has something that 0.3.0 would lose.
  */

@@ -10,6 +10,7 @@ import { decodeRecord, encodeRecords, recordBytes } from "../../common/record.js
 import { parseJson } from "../../common/text/parse-json.js";
 import { isSame, scheduleBytesMax, scheduleCountMax } from "../../machine/schedule-table.js";
 import { unknownLog } from "../../replica/refusals.js";
+import { formatWithUniqueSchedules } from "../../storage/checkpoint/checkpoint.js";
 import type { ScheduleRow } from "../../storage/checkpoint/rows.js";
 import { leaderHint, noLeaderError, notApplied } from "../leader.js";
 import type { ReplicatedLogs } from "../logs/replicated-logs.js";
@@ -79,9 +80,9 @@ export class Schedules {
     const log = await this.#lead(request);
     const known = replica.schedules.find(log, name);
     // Every process may declare its schedules at its start, so that takes no entry.
-    if (known !== undefined && isSame(known, { log, name, rule, record }))
+    if (known?.log === log && known.name === name && isSame(known, { log, name, rule, record }))
       return { schedule: describe(request.log, known), isNew: false };
-    await replica.formats.raise();
+    await this.#beforeChange();
     const afterMs = Math.max(replica.nowMs(), known?.last?.atMs ?? 0);
     const change = { log, name, rule, record, nextMs: this.#rules.next(rule, afterMs, afterMs) };
     const weight = 1 + Math.floor(record.length / 256);
@@ -122,9 +123,17 @@ export class Schedules {
     checkName(name, "schedule");
     const log = await this.#lead(request);
     const isKnown = replica.schedules.find(log, name) !== undefined;
+    if (isKnown) await this.#beforeChange();
     if (isKnown && (await replica.change("schedules", { type: "delete", log, name })).before)
       return;
     throw new ProglogError("unknown-schedule", "The log has no schedule with this name.");
+  }
+
+  /** @throws ProglogError `unsafe-change` if the change could destroy another schedule. */
+  async #beforeChange(): Promise<void> {
+    const { replica } = this.#parts;
+    await replica.formats.raise();
+    if (replica.schedules.needsRepair) replica.formats.require(formatWithUniqueSchedules);
   }
 
   /** Confirms that this node leads, and finds the log. @throws ProglogError */

@@ -10,13 +10,15 @@ import { noRows } from "./rows.js";
 import type { Rows } from "./rows.js";
 
 /** The newest disk format that this release knows. */
-export const formatVersionMax = 4;
+export const formatVersionMax = 5;
 /** The first disk format that has named logs and cursors. */
 export const formatWithLogs = 2;
 /** The disk format of release 0.3.0: queues, topics, offsets of groups, and `Floors`. */
 export const formatWithQueues = 3;
 /** The disk format of release 0.4.0. docs/reference/formats.md lists what it adds. */
 export const formatWithGroups = 4;
+/** The disk format of release 0.5.0, in which no schedule gets the number of another one. */
+export const formatWithUniqueSchedules = 5;
 
 /** A named log's description. Never changed in place. */
 export interface LogRow {

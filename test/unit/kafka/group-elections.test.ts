@@ -180,13 +180,13 @@ test("a group's rows come back from a snapshot or a backup", async () => {
   await startWithTopic();
   await node.pair();
   const stored = net.replica(leaderId).groups.all();
-  const table = new GroupTable(emptyCheckpoint, 0);
+  const table = new GroupTable(emptyCheckpoint);
   for (const { row, members } of stored) table.apply({ ...row, members: [...members.values()] });
   const floors = { epoch: 0, position: 0, queue: 0, generation: 3, lookedMs: 5 };
   const checkpoint = { ...emptyCheckpoint, ...table.capture(), floors, format: 4 };
   const decoded = decodeCheckpoint(encodeCheckpoint(checkpoint));
   expect(decoded).toEqual(checkpoint);
-  expect(new GroupTable(decoded ?? emptyCheckpoint, 0).all()).toEqual(stored);
+  expect(new GroupTable(decoded ?? emptyCheckpoint).all()).toEqual(stored);
 });
 
 describe("a static member", () => {

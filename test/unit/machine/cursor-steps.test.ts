@@ -10,7 +10,7 @@ const endOffset = 50;
  * Cursor 1 has no holder. Cursor 2 was claimed, released and claimed again. Both are at offset 20.
  */
 function tableOf(): CursorTable {
-  const table = new CursorTable([], 1, (log) => (log === 0 ? endOffset : undefined));
+  const table = new CursorTable({ cursors: [] }, (log) => (log === 0 ? endOffset : undefined));
   for (const name of ["free", "claimed"]) {
     table.apply({ type: "create", log: 0, name, offset: 20 }, 1);
   }

@@ -15,7 +15,7 @@ const ends = new Map([
 ]);
 
 function tableOf(): CursorTable {
-  return new CursorTable([], 1, (log) => ends.get(log));
+  return new CursorTable({ cursors: [] }, (log) => ends.get(log));
 }
 
 const change: fc.Arbitrary<CursorChange> = fc.oneof(
@@ -74,7 +74,7 @@ test("only the newest holder moves a claimed cursor, never back or beyond the en
       }
       const rows = table.rows();
       expect(new Set(rows.map(({ log, name }) => `${String(log)}/${name}`)).size).toBe(rows.length);
-      const again = new CursorTable(rows, table.nextCursor, (log) => ends.get(log));
+      const again = new CursorTable({ cursors: rows, named: table }, (log) => ends.get(log));
       expect(again.rows()).toEqual(rows);
     }),
     { numRuns: 100, seed: 7 },
@@ -147,14 +147,14 @@ test("a cursor isn't created beyond the end of its log, and the attempt takes no
 
 test("a cursor is found by its log and name, also after a restart", () => {
   const endOf = (): number => 0;
-  const table = new CursorTable([], 1, endOf);
+  const table = new CursorTable({ cursors: [] }, endOf);
   const places = [
     { log: 1, name: "1a" },
     { log: 11, name: "a" },
     { log: 1, name: "a" },
   ];
   for (const place of places) table.apply({ type: "create", ...place, offset: 0 }, 1);
-  for (const one of [table, new CursorTable(table.rows(), table.nextCursor, endOf)]) {
+  for (const one of [table, new CursorTable({ cursors: table.rows(), named: table }, endOf)]) {
     expect(places.map(({ log, name }) => one.find(log, name)?.cursor)).toEqual([1, 2, 3]);
   }
 });

@@ -71,7 +71,7 @@ describe("the offsets of groups in a new cluster", () => {
     const cursors = [{ ...cursor, cursor: 2, name: "g", epoch: 0, holder: "", usedMs: 7 }];
     const floors = { queue: 0, epoch: 0, position: 0, lookedMs: 9000 };
     const next = withNewNumbers({ ...old, cursors, floors }, always(0), 0);
-    const table = new CursorTable(next.cursors, 9, () => 3);
+    const table = new CursorTable(next, () => 3);
     table.lookedMs = next.floors?.lookedMs;
     table.apply({ type: "look", nowMs: 9500, gapMsMax: 1000 }, 9500);
     expect(table.rows()).toMatchObject([{ usedMs: 9500 }]);

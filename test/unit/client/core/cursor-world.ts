@@ -113,7 +113,7 @@ export class CursorWorld {
   /** Is called when a change has arrived, before it is made. */
   onChange: (request: CursorRequest) => void = () => undefined;
   readonly #web = new FakeWeb(1);
-  readonly #table = new CursorTable([], 1, () => this.#web.log.length);
+  readonly #table = new CursorTable({ cursors: [] }, () => this.#web.log.length);
   /** When each holder was last heard, by epoch. */
   readonly #heardMs = new Map<number, number>();
   readonly #wakes = new Set<() => void>();
