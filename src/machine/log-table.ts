@@ -115,8 +115,19 @@ export class LogTable {
     return this.find(topicOf(this.nameOf(log) ?? "")) ?? log;
   }
 
+  /** Applies all changes but the trims, which concern no row. @returns The numbers of the logs. */
+  apply(changes: LogChanges): Record<"created" | "changed" | "deleted", number[]> {
+    const created = [
+      ...(changes.create ?? []).flatMap((wanted) => this.#create(wanted)),
+      ...(changes.change ?? []).flatMap((change) => this.#change(change)),
+    ];
+    const changed = (changes.change ?? []).flatMap(({ log }) => this.partitionsOf(log));
+    const deleted = (changes.delete ?? []).flatMap((log) => this.#delete(log));
+    return { created, changed, deleted };
+  }
+
   /** @returns The numbers of the new logs; none if there already is one with this name. */
-  create(wanted: NewLog): number[] {
+  #create(wanted: NewLog): number[] {
     assert(wanted.name !== defaultLogName, "the default log always exists");
     return this.#numbers.has(wanted.name) ? [] : this.#add(wanted, 0);
   }
@@ -136,7 +147,7 @@ export class LogTable {
   }
 
   /** @returns The numbers of the new partitions. */
-  change({ log, partitions = 1, config, ...retention }: LogChange): number[] {
+  #change({ log, partitions = 1, config, ...retention }: LogChange): number[] {
     if (log === 0) this.#defaultRetention = { ...this.#defaultRetention, ...retention };
     const rows = this.partitionsOf(log).flatMap((part) => this.#rows.get(part) ?? []);
     for (const row of rows) this.#set({ ...row, ...retention });
@@ -152,7 +163,7 @@ export class LogTable {
   }
 
   /** Deletes the topic that starts with this log. @returns The numbers of the deleted logs. */
-  delete(log: number): number[] {
+  #delete(log: number): number[] {
     const rows = this.partitionsOf(log).flatMap((part) => this.#rows.get(part) ?? []);
     for (const row of rows) {
       this.#rows.delete(row.log);

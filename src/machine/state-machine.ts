@@ -224,7 +224,7 @@ export class StateMachine {
     return this.#timestampMs;
   }
 
-  get table(): Omit<LogTable, "create" | "change" | "delete"> {
+  get table(): Omit<LogTable, "apply"> {
     return this.#table;
   }
 
@@ -501,14 +501,11 @@ export class StateMachine {
 
   #changeLogs(changes: LogChanges): Applied {
     const changed: number[] = [];
-    const created = [
-      ...(changes.create ?? []).flatMap((wanted) => this.#table.create(wanted)),
-      ...(changes.change ?? []).flatMap((change) => this.#table.change(this.#allowed(change))),
-    ];
-    for (const log of created) this.#logs.create(log);
-    const touched = (changes.change ?? []).flatMap(({ log }) => this.#table.partitionsOf(log));
-    for (const log of [...created, ...touched]) this.#cleaning.onChange?.(log);
-    for (const log of (changes.delete ?? []).flatMap((first) => this.#table.delete(first))) {
+    const change = (changes.change ?? []).map((wanted) => this.#allowed(wanted));
+    const rows = this.#table.apply({ ...changes, change });
+    for (const log of rows.created) this.#logs.create(log);
+    for (const log of [...rows.created, ...rows.changed]) this.#cleaning.onChange?.(log);
+    for (const log of rows.deleted) {
       this.#logs.delete(log);
       for (const table of Object.values(this.#tables)) table.dropLog(log);
       changed.push(log);

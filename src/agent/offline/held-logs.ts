@@ -60,9 +60,7 @@ export class HeldLogs {
         this.#frameBytes += change.result.bytes + 2 * blockBytes;
       }
     } else if (header.kind === frameKinds.logs) {
-      const changes = decodeCommand(frame, header) as LogChanges;
-      for (const wanted of changes.create ?? []) this.#table.create(wanted);
-      for (const log of changes.delete ?? []) this.#table.delete(log);
+      this.#table.apply(decodeCommand(frame, header) as LogChanges);
     }
   }
 

@@ -23,17 +23,13 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import { StateMachine } from "../../machine/state-machine.js";
-import type { Configuration, Member } from "../../raft/index.js";
-import { inputOf } from "../../replica/applier.js";
+import type { Configuration, Entry, Member } from "../../raft/index.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
 import { keysDirectory } from "../../replica/indexes/key-indexes.js";
 import { withInheritedObjects } from "../../storage/bucket/bucket-state.js";
 import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
 import { allSegments, emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
 import { isEvicted } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
@@ -51,7 +47,8 @@ import { UsageError } from "../options/usage-error.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import { withNewNumbers } from "./new-numbers.js";
-import { Failing, createRaftLog, spareBytes, syncBytes } from "./offline-logs.js";
+import { createRaftLog, spareBytes } from "./offline-logs.js";
+import { Replay } from "./replay.js";
 
 export interface RecoverParts {
   /** The data directory. The caller must have locked it. */
@@ -109,7 +106,16 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     await checkRoom(disk, found, checkpoint);
     const clusterId = random.uuid();
     const term = Math.max(found.hardState.term, end.term);
-    const applied = await writeRecords(parts, { found, checkpoint, identity, clusterId, term });
+    const state = await replayed(parts, checkpoint, entriesAfter(disk, found, checkpoint));
+    const applied = {
+      ...withInheritedObjects(state, state.clusterId),
+      appliedIndex: end.index + 1,
+      appliedTerm: term,
+      configurationIndex: end.index + 1,
+      configuration: JSON.stringify(aloneIn(state, identity.nodeId)),
+      clusterId,
+      formerClusterId: clusterOf(state, identity),
+    };
     const next = withNewNumbers(applied, random, clock.wallNow());
     if (isDamaged) {
       // An index by key may have records that are lost now, and whose offsets other records get.
@@ -179,48 +185,26 @@ async function checkRoom(disk: Disk, found: FoundLog, checkpoint: Checkpoint): P
   throw new ProglogError("disk-full", `${detail}; free some space first. Nothing was changed.`);
 }
 
-interface RecordInputs {
-  readonly found: FoundLog;
-  readonly checkpoint: Checkpoint;
-  readonly identity: Identity;
-  readonly clusterId: string;
-  readonly term: number;
-}
-
 /**
  * Applies the entries after the checkpoint. The records are durable when this resolves, but a node
  * sees them only once the returned checkpoint has been saved.
  */
-async function writeRecords(parts: RecoverParts, inputs: RecordInputs): Promise<Checkpoint> {
-  const { disk, clock } = parts;
-  const { found, checkpoint, identity } = inputs;
-  const failing = new Failing();
-  const options = { ...commitLogDefaults, tailCacheBytes: 0 };
-  const log = await CommitLogs.open(disk, clock, checkpoint, options, failing.onFailed);
+async function replayed(
+  { disk, clock }: RecoverParts,
+  checkpoint: Checkpoint,
+  entries: AsyncIterable<Entry>,
+): Promise<Checkpoint> {
+  const replay = await Replay.open({ disk, clock }, checkpoint);
   try {
-    const machine = new StateMachine(log, checkpoint, clock);
-    let unsynced = 0;
-    for await (const entry of entriesAfter(disk, found, checkpoint)) {
-      machine.apply(inputOf(entry));
-      unsynced += entry.data.length;
-      if (unsynced < syncBytes) continue;
-      await failing.unless(log.sync());
-      unsynced = 0;
-    }
-    const formerClusterId = clusterOf(machine, identity);
-    const configuration = JSON.stringify(aloneIn(machine.capture(), identity.nodeId));
-    const index = machine.appliedIndex + 1;
-    machine.apply({ index, term: inputs.term, kind: "configuration", configuration });
-    await failing.unless(log.sync());
-    const state = withInheritedObjects(machine.capture(), machine.clusterId);
-    return { ...state, clusterId: inputs.clusterId, formerClusterId };
+    await replay.applyAll(entries);
+    return await replay.finish();
   } finally {
-    await log.close();
+    await replay.close();
   }
 }
 
 /** The cluster that the node belonged to. @throws UsageError if it never got data from one. */
-function clusterOf({ clusterId }: StateMachine, identity: Identity): string {
+function clusterOf({ clusterId }: Checkpoint, identity: Identity): string {
   if (clusterId !== "") return identity.clusterId ?? clusterId;
   const remedy = "Empty the directory and start the node with --join or --bootstrap.";
   throw new UsageError(`The node has no data of a cluster yet. ${remedy}`);

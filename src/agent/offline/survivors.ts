@@ -12,6 +12,8 @@ import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import type { Fault, Inspection } from "../../storage/inspect/inspect-report.js";
+import { salvageRaftLog } from "../../storage/raft-log/raft-log-recovery.js";
+import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import type { NamedReach, Reach } from "./held-logs.js";
@@ -51,8 +53,10 @@ export async function surveyOf(
   disk: Disk,
   { held, faults }: Inspection,
 ): Promise<Survey | undefined> {
-  const { identity, raft } = held;
+  const { identity } = held;
   if (identity === undefined) return undefined;
+  // A recovery that accepts damage keeps the entries before it.
+  const raft = held.raft ?? (await salvageRaftLog(disk, raftLogDefaults.directory)).found;
   const checkpoint = held.checkpoint ?? emptyCheckpoint;
   const { appliedIndex: commitIndex, appliedTerm } = checkpoint;
   let end = { index: commitIndex, term: appliedTerm };
@@ -60,12 +64,10 @@ export async function surveyOf(
   const damage = [...faults];
   let configuration = parseConfiguration(checkpoint.configuration);
   try {
-    if (raft !== undefined) {
-      end = logEnd(raft, checkpoint);
-      for await (const entry of entriesAfter(disk, raft, checkpoint)) {
-        logs.note(entry);
-        configuration = entry.configuration ?? configuration;
-      }
+    end = logEnd(raft, checkpoint);
+    for await (const entry of entriesAfter(disk, raft, checkpoint)) {
+      logs.note(entry);
+      configuration = entry.configuration ?? configuration;
     }
   } catch (error) {
     if (!(error instanceof DamageError)) throw error;
@@ -79,7 +81,7 @@ export async function surveyOf(
     nodeId: identity.nodeId,
     clusterId: identity.clusterId,
     ...placeIn({ voters, learners }, identity.nodeId),
-    term: Math.max(raft?.hardState.term ?? 0, appliedTerm),
+    term: Math.max(raft.hardState.term, appliedTerm),
     lastIndex: end.index,
     lastTerm: end.term,
     commitIndex,

@@ -16,7 +16,7 @@ import { addToRuns } from "./describe-cluster.js";
 import type { JournalRun } from "./describe-cluster.js";
 import { entriesIn, journalOf } from "./journal-reading.js";
 import type { JournalObject } from "./journal-reading.js";
-import { bucketChangesIn } from "./replay.js";
+import { bucketChangesIn } from "../replay.js";
 import { isStored, segmentStemOf } from "./segment-objects.js";
 import { workAhead } from "./work-ahead.js";
 

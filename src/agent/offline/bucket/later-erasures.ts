@@ -19,7 +19,7 @@ import type { Base, Bases } from "./backup-catalog.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls } from "./bucket-calls.js";
 import type { Hole, JournalPiece } from "./journal-reading.js";
-import type { LaterErasure, Replay } from "./replay.js";
+import type { LaterErasure, Replay } from "../replay.js";
 import { downloadSegment, isStored } from "./segment-objects.js";
 
 export interface RepeatedErasures {

@@ -31,7 +31,7 @@ import { journalFromEntry, stampOf } from "./journal-reading.js";
 import type { Hole } from "./journal-reading.js";
 import { LaterErasures } from "./later-erasures.js";
 import type { RepeatedErasures } from "./later-erasures.js";
-import { Replay } from "./replay.js";
+import { Replay } from "../replay.js";
 import { copySegments, downloadSegment, isStored } from "./segment-objects.js";
 import { workAhead } from "./work-ahead.js";
 

@@ -3,10 +3,11 @@ import { expect, test } from "vitest";
 
 import { surveyOf } from "../../../../src/agent/offline/survivors.js";
 import { encodeRecords } from "../../../../src/common/record.js";
-import { encodeAppends } from "../../../../src/machine/command.js";
+import { encodeAppends, encodeCommand, encodeParts } from "../../../../src/machine/command.js";
 import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
-import { stampSlot } from "../../../../src/storage/frame.js";
+import { writeAll } from "../../../../src/storage/disk/disk.js";
+import { frameKinds, stampSlot } from "../../../../src/storage/frame.js";
 import { noFormation } from "../../../../src/storage/identity.js";
 import { findRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.js";
 import { append, configurationEntry, openLog } from "../../storage/raft-log/raft-log-bench.js";
@@ -105,4 +106,36 @@ test("a survey reports missing entries between the checkpoint and the log only o
   const faults = [...(first?.damage ?? [])];
   const again = await surveyOf("/a", disk, { held, faults, lines: [] });
   expect(again?.damage).toEqual(first?.damage);
+});
+
+test("a survey counts the partitions that a topic has gained", async () => {
+  const disk = quickDisk();
+  const { log } = await openLog(disk);
+  const paid = { log: 3, records: encodeRecords([{ value: Buffer.from("x") }]), count: 1 };
+  const frames = [
+    encodeCommand(frameKinds.logs, { create: [{ name: "orders" }] }, 1000),
+    encodeCommand(frameKinds.logs, { change: [{ log: 1, partitions: 2 }] }, 1000),
+    encodeCommand(frameKinds.logs, { create: [{ name: "payments" }] }, 1000),
+    encodeParts([{ log: 3, appends: [paid] }], 1000),
+  ].map((frame, at) => ({ index: 3 + at, term: 1, frame }));
+  for (const { frame, index, term } of frames) stampSlot(frame, index, term);
+  await append(log, { hardState: { term: 1, vote: "" }, frames });
+  await log.close();
+  const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
+  const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  expect(survey?.logs).toMatchObject([{ id: 1 }, { id: 2 }, { name: "payments", endOffsetMax: 1 }]);
+});
+
+test("a survey counts the entries before the damage in a Raft log", async () => {
+  const disk = quickDisk();
+  const { log } = await openLog(disk, { fileBytes: 8192 });
+  const frames = Array.from({ length: 6 }, (_, nth) => records(3 + nth, 1, 300));
+  await append(log, { hardState: { term: 1, vote: "" }, frames });
+  await log.close();
+  const { files } = await findRaftLog(disk, "raft");
+  await writeAll(await disk.open(files.at(-1)?.path ?? ""), 0, Buffer.alloc(64, 0xaa));
+  const held = { identity, checkpoint, raft: undefined };
+  const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  const { lastIndex = 0 } = files.at(-2) ?? {};
+  expect(survey).toMatchObject({ lastIndex, endOffsetMax: 7 + (lastIndex - 2) * 300 });
 });

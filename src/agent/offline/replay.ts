@@ -1,28 +1,30 @@
 /**
- * Applies entries to the commit logs of a directory that is being restored, as a node would.
+ * Applies entries to the commit logs of a directory without a running node, as a node would.
  *
- * The directory has no checkpoint yet, and a restore that fails is thrown away. So the files of
- * trimmed and evicted segments can go at once, and the disk needs only about the local size.
+ * In a recovery, every file that the base names must stay until a new checkpoint is saved. A
+ * restore has no checkpoint yet, and is thrown away if it fails. So there the files of trimmed and
+ * evicted segments go at once, and the disk needs only about the local size.
  */
-import type { Clock } from "../../../common/clock.js";
-import type { BucketChange } from "../../../machine/bucket-table.js";
-import { decodeCommand, encodeParts } from "../../../machine/command.js";
-import { StateMachine } from "../../../machine/state-machine.js";
-import type { Entry } from "../../../raft/index.js";
-import { inputOf } from "../../../replica/applier.js";
-import type { Checkpoint } from "../../../storage/checkpoint/checkpoint.js";
-import { commitLogDefaults } from "../../../storage/commit-log/commit-log.js";
-import { CommitLogs } from "../../../storage/commit-log/commit-logs.js";
-import type { SegmentId } from "../../../storage/commit-log/segment.js";
-import type { Disk } from "../../../storage/disk/disk.js";
-import { frameKinds, readHeader } from "../../../storage/frame.js";
-import { Failing, syncBytes } from "../offline-logs.js";
-import type { RestoreRoom } from "../restore-room.js";
+import type { Clock } from "../../common/clock.js";
+import type { BucketChange } from "../../machine/bucket-table.js";
+import { decodeCommand, encodeParts } from "../../machine/command.js";
+import { StateMachine } from "../../machine/state-machine.js";
+import type { Entry } from "../../raft/index.js";
+import { inputOf } from "../../replica/applier.js";
+import type { Checkpoint } from "../../storage/checkpoint/checkpoint.js";
+import { commitLogDefaults } from "../../storage/commit-log/commit-log.js";
+import { CommitLogs } from "../../storage/commit-log/commit-logs.js";
+import type { SegmentId } from "../../storage/commit-log/segment.js";
+import type { Disk } from "../../storage/disk/disk.js";
+import { frameKinds, readHeader } from "../../storage/frame.js";
+import { Failing, syncBytes } from "./offline-logs.js";
+import type { RestoreRoom } from "./restore-room.js";
 
 export interface ReplayParts {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly room: RestoreRoom;
+  /** Only for a restore, which deletes files as early as it can to stay within this room. */
+  readonly room?: RestoreRoom;
 }
 
 /** The erasure of a key in the cluster that is restored. */
@@ -41,7 +43,7 @@ export function bucketChangesIn({ data }: Entry): readonly BucketChange[] {
 
 /** The methods throw a DamageError, a DiskError, or ProglogError `disk-full`. */
 export class Replay {
-  readonly #room: RestoreRoom;
+  readonly #room: RestoreRoom | undefined;
   readonly #logs: CommitLogs;
   readonly #failing: Failing;
   readonly #machine: StateMachine;
@@ -84,6 +86,10 @@ export class Replay {
     return this.#unsyncedBytes < syncBytes && !this.#logs.isBehind ? undefined : this.#settle();
   }
 
+  async applyAll(entries: AsyncIterable<Entry>): Promise<void> {
+    for await (const entry of entries) await this.apply(entry);
+  }
+
   /** Appends a tombstone as `erase` does. The first leader removes the key's records. */
   async erase({ log, tombstone: records, atMs }: LaterErasure): Promise<void> {
     const data = encodeParts([{ log, appends: [{ log, records, count: 1, erases: true }] }], atMs);
@@ -101,6 +107,7 @@ export class Replay {
     const logs = this.#logs;
     await this.#failing.unless(logs.sync());
     this.#unsyncedBytes = 0;
+    if (this.#room === undefined) return;
     for (const id of this.#evicted.splice(0)) {
       if (logs.has(id.log)) await logs.at(id.log).evicted.removeFiles(id);
     }
