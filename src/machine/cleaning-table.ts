@@ -191,7 +191,8 @@ export class CleaningTable {
   #rewrite(change: RewriteChange): boolean {
     const { logs, queues } = this.#parts;
     const { log, inputs, runs, settings, purgedOffset } = change;
-    if (!this.hasSettings(log, settings) || !logs.rewrite(log, change)) return false;
+    const rewrite = { ...change, index: this.#parts.index() };
+    if (!this.hasSettings(log, settings) || !logs.rewrite(log, rewrite)) return false;
     const baseOffset = inputs[0]?.[0] ?? 0;
     queues.removed(log, { baseOffset, runs, areJobs: purgedOffset === undefined });
     if (purgedOffset === undefined) return true;

@@ -23,6 +23,7 @@ import {
 import type { Checkpoint, Floors, LogState, NamedLogs } from "../storage/checkpoint/checkpoint.js";
 import { noRows } from "../storage/checkpoint/rows.js";
 import type { CommitLogs } from "../storage/commit-log/commit-logs.js";
+import { EntryError, kindNameOf } from "../storage/entry-error.js";
 import { frameKinds, readHeader } from "../storage/frame.js";
 import type { FrameHeader } from "../storage/frame.js";
 import { BucketTable } from "./bucket-table.js";
@@ -152,6 +153,8 @@ export class StateMachine {
   #timestampMs: number;
   #segmentBytes: number;
   #clusterId: string;
+  /** Set if an entry may be half applied. */
+  #failure: EntryError | undefined;
   readonly #producers: Producers;
   /** Only passed on to checkpoints and to the leader. It doesn't affect how entries apply. */
   readonly restored: Checkpoint["restored"];
@@ -326,8 +329,9 @@ export class StateMachine {
     return this.#clusterId;
   }
 
-  /** The state, as a checkpoint stores it. */
+  /** The state, as a checkpoint stores it. @throws EntryError once an entry has failed. */
   capture(): Checkpoint {
+    if (this.#failure !== undefined) throw this.#failure;
     const { segments, startOffset, endOffset } = this.#logs.default.state();
     const named = this.#captureNamed();
     const floors: Floors = { epoch: 0, position: this.#producers.floor, queue: 0 };
@@ -367,8 +371,9 @@ export class StateMachine {
     return { nextLog, position: this.#position, defaultRetention, logs, nextCursor };
   }
 
-  /** Applies the next entry. @throws InvariantError if it isn't the next one or is unknown */
+  /** Applies the next entry. @throws InvariantError if it isn't the next one; EntryError */
   apply(input: Input): Applied {
+    if (this.#failure !== undefined) throw this.#failure;
     assert(input.index === this.#appliedIndex + 1, "entries are applied in order");
     assert(input.term >= this.#appliedTerm, "terms never fall along the log");
     const applied = this.#applyKind(input);
@@ -386,7 +391,12 @@ export class StateMachine {
         this.#configuration = input.configuration;
         return nothingApplied;
       case "command":
-        return this.#applyCommand(input.frame, input.term);
+        try {
+          return this.#applyCommand(input.frame, input.term);
+        } catch (error) {
+          this.#failure = new EntryError(input.index, kindNameOf(input.frame), error);
+          throw this.#failure;
+        }
     }
   }
 

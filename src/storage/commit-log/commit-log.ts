@@ -428,7 +428,7 @@ export class CommitLog {
    *
    * @returns The new segment; undefined if the log doesn't have exactly these segments any more.
    */
-  rewrite({ inputs: ids, runs, result, stored }: Rewrite): SegmentRef | undefined {
+  rewrite({ inputs: ids, runs, result, stored, index }: Rewrite): SegmentRef | undefined {
     const [[baseOffset] = [0]] = ids;
     const inputs = sealedFrom(this.#segments, baseOffset, ids.length);
     const isSame = ([base, generation]: (typeof ids)[number], at: number): boolean =>
@@ -448,7 +448,7 @@ export class CommitLog {
     this.#generation = result.generation;
     this.#rewrittenOffset = Math.max(this.#rewrittenOffset, endOffset);
     this.#leave(inputs);
-    if (stored === undefined) this.#rewrites.add({ inputs, output, runs });
+    if (stored === undefined) this.#rewrites.add({ inputs, output, runs, index });
     else this.#tail.trim(endOffset);
     return ref;
   }

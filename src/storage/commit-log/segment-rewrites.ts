@@ -14,6 +14,7 @@ import { ProglogError } from "../../common/errors.js";
 import { DamageError } from "../damage.js";
 import { DiskError, removeIfThere, syncFile, writeAll } from "../disk/disk.js";
 import type { Disk, DiskFile } from "../disk/disk.js";
+import { EntryError } from "../entry-error.js";
 import type { StoredSegment } from "./segment-ref.js";
 import { batchesOfSegment } from "./segment-reader.js";
 import type { Segment, SegmentRef } from "./segment.js";
@@ -30,9 +31,11 @@ export interface Rewrite {
   readonly result: Required<Pick<SegmentRef, "generation" | "bytes" | "checksum">>;
   /** Only if the old segments are evicted: the object of the new one, which no node writes. */
   readonly stored?: StoredSegment | undefined;
+  /** The entry that is being applied, so that a failure in the background can name it. */
+  readonly index?: number | undefined;
 }
 
-interface Job {
+interface Job extends Pick<Rewrite, "index"> {
   readonly inputs: readonly Segment[];
   readonly output: Segment;
   readonly runs: readonly number[];
@@ -129,12 +132,17 @@ export class SegmentRewrites {
       await output.saveIndexAs(index);
     } catch (error) {
       await removeIfThere(disk, output.path);
-      if (!(error instanceof DamageError)) throw error;
+      if (this.#closing.signal.aborted && !(error instanceof DamageError)) throw error;
+      if (!(error instanceof DamageError)) throw withEntry(job, error);
       damage = error;
     }
     output.isSettled = true;
     output.whenWritten = undefined;
-    onEnd(output, damage);
+    try {
+      onEnd(output, damage);
+    } catch (error) {
+      throw withEntry(job, error);
+    }
   }
 
   async #writeFile(job: Job): Promise<SparseIndex> {
@@ -185,4 +193,11 @@ export class SegmentRewrites {
     await this.#running;
     this.#parts.load.rewriteCount -= this.#jobs.length;
   }
+}
+
+/** Blames the entry for a failure, unless the disk or an old segment has caused it. */
+function withEntry({ index, output }: Job, error: unknown): unknown {
+  const isOfInput = error instanceof DamageError && error.file !== output.path;
+  const isOutside = isOfInput || error instanceof DiskError || error instanceof ProglogError;
+  return index === undefined || isOutside ? error : new EntryError(index, "cleaning", error);
 }
