@@ -3,7 +3,9 @@
  *
  * Invariant: each try to write a base starts with an entry. So it has an index of its own, and a
  * late part of an earlier try can't get into it.
+ * Asserted in `takeBase`.
  */
+import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { RateLimit } from "../../replica/rate-limit.js";
 import { BackupWriter } from "../../storage/backup-file.js";
@@ -63,6 +65,7 @@ export async function sealLarge({ replica, limits, signal }: TermParts): Promise
 /** Writes a base of the state as it is now. @throws BucketError, DiskError, ProglogError */
 export async function takeBase(parts: BasesParts): Promise<void> {
   const { replica, term, logger } = parts;
+  const indexBefore = replica.appliedIndex;
   await change(parts, { type: "barrier" });
   const indexMin = replica.appliedIndex;
   const release = replica.logs.holdAll();
@@ -72,6 +75,7 @@ export async function takeBase(parts: BasesParts): Promise<void> {
       throw new Error("no checkpoint can be saved now");
     }
     const base = { index: checkpoint.appliedIndex, term, atMs: replica.nowMs() };
+    assert(base.index > indexBefore, "each try to write a base has an index of its own");
     const bytes = await writeBase(parts, base, checkpoint);
     await change(parts, { type: "based", base });
     logger.info({ index: base.index, bytes }, "backup-base-taken");

@@ -3,6 +3,8 @@
  * remembers which kinds of calls fail.
  *
  * Invariant: whatever is written or removed is below the cluster's own id.
+ * Asserted in `#keyOf`. Tested in `test/unit/service/bucket/bad-days-elsewhere.test.ts`: "a
+ * restored cluster, whose terms start again, expires only what is its own".
  */
 import { unlessAborted } from "../../common/abort.js";
 import { assert } from "../../common/assert.js";

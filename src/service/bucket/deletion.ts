@@ -3,7 +3,11 @@
  *
  * Invariant: an object is deleted only if a committed state shows that no later state, no kept base
  * and no journal after such a base can name it. So a deposed leader's late deletion does no harm.
+ * Tested in `test/unit/service/bucket/offloading.test.ts`: "a deposed leader's sweep doesn't take
+ * its successor's objects for orphans", "retention never reads the bucket, and objects stay while a
+ * base needs them".
  */
+import { present } from "../../common/assert.js";
 import { baseName, basePartOf, journalRangeOf } from "../../storage/bucket/objects.js";
 import type { BaseRow, BucketState } from "../../storage/checkpoint/checkpoint.js";
 import type { CommitLogs } from "../../storage/commit-log/commit-logs.js";
@@ -91,7 +95,8 @@ export class Deletion {
     if (!isOff && oldest === bases[0]) return;
     this.#isSweepDue = true;
     if (isOff) await change(this.#parts, { type: "journal", isKept: false });
-    else await change(this.#parts, { type: "expired", index: oldest?.index ?? 0 });
+    else
+      await change(this.#parts, { type: "expired", index: present(oldest, "a base stays").index });
   }
 
   async #deleteRetired(): Promise<void> {

@@ -3,6 +3,9 @@
  *
  * Invariant: a file goes only after a durable checkpoint says that its segment is evicted, and
  * after this node has itself read from that object. Until then, the node serves the file.
+ * Tested in `test/unit/service/bucket/offloading.test.ts`: "a node keeps and serves its files until
+ * it has itself read from the bucket", "old segments leave every disk, and are read from the
+ * bucket, after a crash too".
  */
 import type { Replica } from "../../replica/replica.js";
 import { isNotFound } from "../../storage/bucket/bucket.js";

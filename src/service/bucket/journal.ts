@@ -3,7 +3,10 @@
  *
  * Invariants: one object is under way at a time, so the journal never has a hole at its end. It has
  * only entries that were committed while this node led. Objects that overlap have the same entries.
+ * Asserted in `#upload`. Tested in `test/unit/service/bucket/bad-days.test.ts`: "a directory that
+ * was rolled back is noticed, even if it has outrun the journal".
  */
+import { assert } from "../../common/assert.js";
 import { sleep } from "../../common/clock.js";
 import type { Timer } from "../../common/clock.js";
 import { decodeEntries } from "../../replica/entry-frame.js";
@@ -220,6 +223,8 @@ export class Journal {
       await sleep(clock, 10, signal);
       return true;
     }
+    assert(first <= this.index + 1, "the journal has no hole at its end");
+    assert(last <= this.#appliedIndex, "the journal has only entries that this leader has applied");
     const name = journalName({ first, last, term }, random);
     const object = await replica.budget.lane("bucket").run(withChecksumInSteps(name, contents));
     await access.put(name, object, signal);

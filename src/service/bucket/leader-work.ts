@@ -4,6 +4,9 @@
  *
  * Invariant: nothing is uploaded or deleted before the state names this node's bucket, and the
  * journal there is known to be this cluster's.
+ * Tested in `test/unit/service/bucket/backup.test.ts`: "a leader that finds a journal beyond its
+ * log stops uploading and deleting", "an address is recorded only once it works, and a node with
+ * another says so".
  */
 import { setRoutineTimer, sleep } from "../../common/clock.js";
 import { SpareRateLimit } from "../../replica/rate-limit.js";

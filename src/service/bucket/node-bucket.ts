@@ -3,6 +3,8 @@
  * and does a leader's work while it leads. Without `--bucket`, it only tells the facts.
  *
  * Invariant: nothing that an append or an election needs waits for anything here.
+ * Tested in `test/e2e/bucket/faults.test.ts`: "with a dead endpoint, appends and elections go on,
+ * and the new leader catches up".
  */
 import { unlessAborted } from "../../common/abort.js";
 import { present } from "../../common/assert.js";

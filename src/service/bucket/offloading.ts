@@ -3,9 +3,12 @@
  *
  * Invariants: a segment is evicted only just after its object was read back and found intact. An
  * object counts as under way from before its upload until its entry has been proposed and answered.
+ * Tested in `test/unit/service/bucket/offloading.test.ts`: "an object is uploaded again after a
+ * %s", "a sweep leaves the object of a rewrite alone whose entry is still to come".
  */
 import { crc32 } from "node:zlib";
 
+import { present } from "../../common/assert.js";
 import type { RateLimit } from "../../replica/rate-limit.js";
 import { BucketError, isNotFound } from "../../storage/bucket/bucket.js";
 import { checksumBytes, ObjectChecksum, segmentObjectName } from "../../storage/bucket/objects.js";
@@ -128,7 +131,7 @@ export class Offloading {
 
   /** Has a segment uploaded again, because its object is missing or damaged. */
   async lose(ref: SegmentRef): Promise<void> {
-    const { name = "" } = ref.stored ?? {};
+    const { name } = present(ref.stored, "only an uploaded segment loses its object");
     if (!(await change(this.#parts, { type: "lost", id: idOf(ref), name }))) return;
     this.lostCount += 1;
     this.#parts.logger.warn({ object: name }, "bucket-object-lost");

@@ -3,7 +3,9 @@
  * work, there is no timer.
  *
  * Invariant: a log's chore never runs twice at once. If it's asked for meanwhile, it runs again.
+ * Asserted in `#wait`.
  */
+import { assert } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 
@@ -80,6 +82,7 @@ export class Chores {
     chore.timer?.cancel();
     if (signal.aborted) return;
     chore.timer = clock.setTimer(Math.max(0, Math.ceil(chore.dueMs - clock.now())), () => {
+      assert(!chore.isActive, "a chore never runs twice at once");
       [chore.isActive, chore.waitsSinceMs] = [true, clock.now()];
       void this.#places.run(undefined, async () => this.#run(log, chore));
     });

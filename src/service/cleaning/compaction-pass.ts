@@ -6,7 +6,11 @@
  * Invariants: a record is removed only if a later one has its key, or if it's a tombstone whose
  * key's earlier records were removed `tombstoneMs` ago. The log's last record, records without a
  * key, and the tombstones of erasures stay.
+ * Tested in `test/unit/service/cleaning/compaction.test.ts`: "keeps each key's newest record and
+ * those without a key, with offsets and times", "a tombstone goes `tombstoneMs` after its pass,
+ * even in a quiet log".
  */
+import { present } from "../../common/assert.js";
 import { nextRecordPosition, recordAttributes, valuePosition } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
 import type { RemovalSettings } from "../../machine/cleaning-table.js";
@@ -160,7 +164,7 @@ export class CompactionPass {
 
 /** True if the value is null. Unless only that counts, it may also be empty, or JSON's null. */
 function isTombstone(records: Buffer, position: number, isNullOnly: boolean): boolean {
-  const attributes = records[position + 4] ?? 0;
+  const attributes = present(records[position + 4], "a record has attributes");
   if ((attributes & recordAttributes.isNull) !== 0) return true;
   if (isNullOnly) return false;
   const end = nextRecordPosition(records, position);

@@ -4,6 +4,7 @@
  * A pass reads the whole log. So it starts only when half of the log is new, when a new record is a
  * day old, when tombstones have expired, or when somebody asks for it.
  */
+import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import type { Logger } from "../../observability/logger.js";
 import type { Replica } from "../../replica/replica.js";
@@ -202,7 +203,8 @@ export class Compactor {
     }
     const lagMs = Number(configOf(replica, log)["max.compaction.lag.ms"]);
     const withinMs = lagMs > 0 ? Math.min(lagMs, dayMs) : dayMs;
-    const oldestMs = dates.believed(this.#oldest.get(log)?.atMs ?? 0);
+    const { atMs } = present(this.#oldest.get(log), "the oldest new record has been read");
+    const oldestMs = dates.believed(atMs);
     // Counted from when the record became old enough. Otherwise, a pass would always be due.
     const dueMs = oldestMs + (withinMs > compactAfterMs ? withinMs : compactAfterMs + withinMs);
     return Math.min(agingMs, dueMs - dates.nowMs());

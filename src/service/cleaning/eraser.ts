@@ -3,7 +3,10 @@
  * leader. One pass serves all erasures of a log that wait.
  *
  * Invariant: only its own erasure removes a tombstone, because nothing else has the key.
+ * Tested in `test/unit/service/cleaning/erasure.test.ts`: "neither compaction nor a later erasure
+ * removes an erasure's tombstone".
  */
+import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import { eachKey, isHole, nextRecordPosition } from "../../common/record.js";
@@ -121,7 +124,7 @@ export class Eraser {
   async #placesOf(log: number, { offsets, rawKeys }: Wanted): Promise<Place[]> {
     const { replica } = this.#parts;
     const { logs } = replica;
-    const end = offsets.at(-1) ?? 0;
+    const end = present(offsets.at(-1), "a pass serves an erasure");
     if (!keepsKeys(replica, log)) return [{ from: 0, to: end }];
     const index = await replica.keys.open(log);
     await index.reach(end);

@@ -5,7 +5,9 @@
  * Invariants: a log has one plan under way at a time, so its generations rise. Records are removed
  * in the order of their offsets, so a pass that is cut short leaves no older record of a key
  * without the newer ones.
+ * Asserted in `rewriteAt` and `#plan`.
  */
+import { assert, present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
@@ -69,6 +71,7 @@ export class Rewriter {
   readonly #rateLimit: SpareRateLimit;
   /** The plans that are under way, by log. They never reject. */
   readonly #planning = new Map<number, Promise<unknown>>();
+  readonly #busyLogs = new Set<number>();
   /** A node stops applying entries while it has two rewrites to write. */
   readonly #writing = new ConcurrencyLimit({ placesMax: 1, waitingMax: Infinity });
   #owed = { bytes: 0, work: 0 };
@@ -117,9 +120,11 @@ export class Rewriter {
    * @throws ProglogError, DamageError, DiskError
    */
   async rewriteAt(log: number, offset: number, choice: Choice): Promise<number> {
-    const rewriting = Promise.resolve(this.#planning.get(log)).then(async () =>
-      this.#rewriteAt(log, offset, choice),
-    );
+    const rewriting = Promise.resolve(this.#planning.get(log)).then(async () => {
+      assert(!this.#busyLogs.has(log), "a log has one plan under way at a time");
+      this.#busyLogs.add(log);
+      return this.#rewriteAt(log, offset, choice).finally(() => this.#busyLogs.delete(log));
+    });
     const ending = rewriting.catch(() => undefined);
     this.#planning.set(log, ending);
     await ending;
@@ -167,7 +172,7 @@ export class Rewriter {
       position += frame.copy(plain, position);
       await this.#parts.replica.budget.lane("background").take(frame.length / 8192);
     }
-    const baseOffset = inputs[0]?.[0] ?? 0;
+    const [baseOffset] = present(inputs[0], "a rewrite has an input");
     const ref = { log, baseOffset, endOffset, ...result, isEvicted: true } as const;
     return this.#parts.withObject(ref, plain, async (stored) => this.change({ ...change, stored }));
   }
@@ -175,7 +180,7 @@ export class Rewriter {
   /** Reads the segments, and works out the new one without writing it. */
   async #plan(inputs: readonly SegmentRef[], { settings, judge }: Choice): Promise<Plan> {
     const { replica } = this.#parts;
-    const { log = 0, baseOffset = 0 } = inputs[0] ?? {};
+    const { log, baseOffset, isEvicted } = present(inputs[0], "a rewrite has an input");
     // Above every generation that was proposed before, even if its entry isn't applied yet.
     const generation = replica.status().lastIndex + 1;
     const firstJob = replica.queues.firstKept(log);
@@ -190,7 +195,9 @@ export class Rewriter {
         if (verdict === "keep") return false;
         isWhole &&= runs.length < runsMax && jobChanges < jobChangesMax;
         if (!isWhole) return false;
-        if (offset === runEnd && runs.length > 0) runs.push((runs.pop() ?? 0) + 1);
+        assert(offset >= runEnd, "records are removed in the order of their offsets");
+        if (offset === runEnd && runs.length > 0)
+          runs.push(present(runs.pop(), "a run has a length") + 1);
         else runs.push(offset - runEnd, 1);
         runEnd = offset + 1;
         if (offset >= firstJob) jobChanges += queueCount;
@@ -198,7 +205,7 @@ export class Rewriter {
         return true;
       },
     );
-    const kept: Buffer[] | undefined = inputs[0]?.isEvicted && [];
+    const kept: Buffer[] | undefined = isEvicted && [];
     const measure = (part: RecordBatch): void => {
       frames.add(part);
       const taken = frames.take();

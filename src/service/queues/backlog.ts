@@ -11,7 +11,10 @@
  *
  * Invariant: a job starts only after every open or due job with a lower offset has been added to
  * its line. So a key's jobs start in order, whoever has parked or counted them meanwhile.
+ * Tested in `test/unit/service/queues/busy-keys.test.ts`: "with any room, every job that may start
+ * is given out, and each key keeps its order".
  */
+import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { pageJobs, pageOf } from "../../machine/queues/job-pages.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -319,7 +322,7 @@ export class Backlog {
 
   #addOpen(block: Block, offset: number): void {
     const { from, keys, fewKeys, timed } = block;
-    const key = keys[offset - from] ?? noKey;
+    const key = present(keys[offset - from], "a job is in its block");
     const to = endOf(block);
     if (timed === undefined && fewKeys && this.lines.passOver(fewKeys, { from: offset, to })) {
       this.#next = to;

@@ -3,6 +3,8 @@
  *
  * Invariant: the leader confirms that it still leads after it has granted or renewed a lease, and
  * before it says so. Any later leader therefore starts after that, and waits for the whole lease.
+ * Tested in `test/unit/service/queues/bad-days.test.ts`: "a leader that is cut off neither grants
+ * nor renews a lease".
  *
  * A worker starts the jobs of an answer in order, and one of them may kill it. So a job may lose an
  * attempt without having run. Its last attempt then comes first in an answer. If the lost attempt
@@ -11,6 +13,7 @@
  */
 import { jobErrorBytesMax } from "../../common/api/job-error.js";
 import type * as api from "../../common/api/queues.js";
+import { present } from "../../common/assert.js";
 import type { Clock, Timer } from "../../common/clock.js";
 import { sleep } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
@@ -421,14 +424,14 @@ export class Dispatcher {
       for await (const records of reader.records(this.queue.log, offsets)) {
         for (const record of records) {
           if (bytesLeft < 0) return;
-          const { attempt = 0, text = "" } = byOffset.get(record.offset) ?? {};
+          const { attempt, text } = present(byOffset.get(record.offset), "a job has a lease");
           jobs.push({ record, attempt, lease: text });
           bytesLeft -= recordBytes(record);
         }
         if (bytesLeft < 0) return;
       }
     };
-    if (reader.isCold(this.queue.log, offsets[0] ?? Infinity)) {
+    if (reader.isCold(this.queue.log, present(offsets[0], "a lease has a job"))) {
       await waitFor(clock, read(), { timeoutMs: Math.min(coldWait.ms, coldWait.share * leaseMs) });
     } else await read();
     bytesLeft = -1;
@@ -516,7 +519,10 @@ export class Dispatcher {
     return this.#settle([...byLease.keys()], (leases) => ({
       type: "fail",
       queue: this.queue.queue,
-      jobs: leases.map((lease) => [lease.attempt, this.#failed(lease, byLease.get(lease) ?? {})]),
+      jobs: leases.map((lease) => [
+        lease.attempt,
+        this.#failed(lease, present(byLease.get(lease), "a failed lease has a failure")),
+      ]),
     }));
   }
 

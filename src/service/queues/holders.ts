@@ -8,7 +8,10 @@
  *
  * Invariants: a job has at most one lease. A lease that is being settled stays until its entry is
  * applied, so the next job of a key starts only after the one before it is durably settled.
+ * Asserted in `#begin`. Tested in `test/unit/service/queues/bad-days.test.ts`: "the next job of a
+ * key waits for the entry that settles the one before".
  */
+import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import { workerCountMax } from "../../machine/queues/queue-table.js";
 import type { BacklogParts } from "./backlog.js";
@@ -159,6 +162,7 @@ export class Holders {
     const text = leaseText(name);
     const over = key === undefined && this.#isFinished(offset) ? ("finished" as const) : undefined;
     const lease = { queue, offset, attempt, hash, key, term, serial, text, worker, untilMs, over };
+    assert(!this.leases.has(offset), "a job has at most one lease");
     this.leases.set(offset, lease);
     worker.leases.set(text, lease);
     onLease(lease, 1);

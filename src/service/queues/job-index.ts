@@ -4,6 +4,7 @@
  *
  * Invariant: the cache has a limit for the whole node. A block may vanish between two turns of the
  * event loop, so nobody keeps one.
+ * Asserted in `#load`.
  */
 import { delayHeaders } from "../../common/api/queues.js";
 import {
@@ -13,6 +14,7 @@ import {
   isStub,
   removedHeader,
 } from "../../common/api/removal.js";
+import { assert, present } from "../../common/assert.js";
 import type { RecordBatch } from "../../common/record.js";
 import { cutOut, decodeBatch, eachKeyPlace, isHole } from "../../common/record.js";
 import type { Replica } from "../../replica/replica.js";
@@ -131,6 +133,7 @@ export class JobIndex {
       if (this.#size <= sizes.max) break;
       this.#remove(itsLog, block);
     }
+    assert(this.#size <= sizes.max, "the cache of jobs is within its limit");
   }
 
   /** Adds records of one block. @returns True if it had to decode them. */
@@ -147,7 +150,7 @@ export class JobIndex {
       keys[first + ordinal] = keyIdAt(records, start, end);
     });
     for (let at = first; at < keys.length && block.fewKeys !== undefined; at += 1) {
-      const key = keys[at] ?? noKey;
+      const key = present(keys[at], "a block has a key for each record");
       if (block.fewKeys.includes(key)) continue;
       if (block.fewKeys.push(key) > fewKeysMax) block.fewKeys = undefined;
     }

@@ -6,6 +6,7 @@
  * at once, and their batches are kept for a moment: the next job is often in the same one.
  * Reads of evicted records have places of their own, so that a slow bucket delays no other job.
  */
+import { present } from "../../common/assert.js";
 import type { Clock } from "../../common/clock.js";
 import { ConcurrencyLimit } from "../../common/concurrency-limit.js";
 import { ProglogError } from "../../common/errors.js";
@@ -109,8 +110,10 @@ export class JobReader {
   #keep(version: Version, batch: RecordBatch): void {
     this.#kept.push({ ...version, batch });
     this.#keptBytes += batch.records.buffer.byteLength;
-    while (this.#kept.length > kept.countMax || this.#keptBytes > kept.bytesMax)
-      this.#keptBytes -= this.#kept.shift()?.batch.records.buffer.byteLength ?? 0;
+    while (this.#kept.length > kept.countMax || this.#keptBytes > kept.bytesMax) {
+      const oldest = present(this.#kept.shift(), "kept bytes belong to a batch");
+      this.#keptBytes -= oldest.batch.records.buffer.byteLength;
+    }
   }
 
   /**

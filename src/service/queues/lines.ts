@@ -9,6 +9,7 @@
  *
  * Nobody tells a line that one of its jobs is finished. It drops such jobs when they come first.
  */
+import { present } from "../../common/assert.js";
 import { Heap } from "../heap.js";
 import type { KeyId } from "./job-keys.js";
 import { hashOf, noKey } from "./job-keys.js";
@@ -112,7 +113,7 @@ export class Lines {
     if (place === offsets.length) offsets.push(offset);
     else offsets.splice(place, 0, offset);
     if (offsets.length === 1 || (offsets.length <= lineJobsMax && room.jobs > 0)) room.jobs -= 1;
-    else line.from = offsets.pop() ?? offset;
+    else line.from = present(offsets.pop(), "a full line has a job");
     return offset < line.from;
   }
 

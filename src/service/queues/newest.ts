@@ -4,6 +4,8 @@
  *
  * Invariant: the log's index by key decides, with the whole key. So a key's newest job is never
  * dropped, and neither is a job that a worker holds or has tried.
+ * Tested in `test/unit/service/queues/job-states.test.ts`: "runs, and so does one that arrives
+ * during a run or a retry".
  */
 import { ProglogError } from "../../common/errors.js";
 import { rawKeyOf } from "../../common/record.js";

@@ -4,9 +4,12 @@
  *
  * Invariant: while this node leads and has applied an entry of its term, each queue has or
  * soon gets a dispatcher of that term. Otherwise, no queue has one.
+ * Asserted in `constructor`. Tested in `test/unit/service/queues/watching.test.ts`: "a new leader
+ * starts many queues in several turns, and lists them all".
  */
 import type * as api from "../../common/api/queues.js";
 import { checkRange, newerQueueDefaults, queueDefaults } from "../../common/api/queues.js";
+import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { JobStep, Queue } from "../../machine/queues/queue-table.js";
 import { queueCountMax } from "../../machine/queues/queue-table.js";
@@ -68,6 +71,7 @@ export class Queues {
     const confirmLead = async (): Promise<void> => logs.confirmLead();
     this.#parts = parts;
     this.#unsubscribe = replica.whileLeading((term, signal) => {
+      assert(this.#dispatchers.size === 0, "no dispatcher outlasts its term");
       const reader = new JobReader(parts);
       const [index, room] = [new JobIndex(replica, reader), { jobs: limits.aheadMax }];
       this.#shared = { ...parts, limits, confirmLead, reader, index, room };

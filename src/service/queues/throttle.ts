@@ -8,8 +8,10 @@
  * would never get old if each leader dated them anew.
  *
  * Invariant: the table never has fewer starts than the last period has had.
+ * Asserted in `started`.
  */
 import { newerQueueDefaults } from "../../common/api/queues.js";
+import { assert, present } from "../../common/assert.js";
 import type { EarlierStarts } from "../../storage/checkpoint/rows.js";
 import type { BacklogParts } from "./backlog.js";
 import type { Holders } from "./holders.js";
@@ -99,9 +101,11 @@ export class Throttle {
     return 0;
   }
 
-  /** Notes that jobs have started. */
+  /** Notes that jobs have started, in the same turn in which `allow` has allowed them. */
   started(count: number): void {
-    if (this.#limits.startsMax > 0) this.#add(count);
+    if (count === 0 || this.#limits.startsMax === 0) return;
+    this.#add(count);
+    assert(this.#ownCount <= (this.#parts.queue.reserved ?? 0), "only reserved starts are used");
   }
 
   /** Takes back starts of this moment whose jobs were never sent to a worker. */
@@ -116,7 +120,6 @@ export class Throttle {
   }
 
   #add(count: number): void {
-    if (count === 0) return;
     const nowMs = this.#parts.clock.now();
     const last = this.#bursts.at(-1);
     this.#count += count;
@@ -130,7 +133,7 @@ export class Throttle {
     const { startsMax, startsPerMs } = this.#limits;
     const oldMs = startsMax === 0 ? Infinity : this.#parts.clock.now() - startsPerMs;
     while ((this.#bursts[0]?.lastMs ?? Infinity) < oldMs) {
-      const { count = 0, atMs } = this.#bursts.shift() ?? {};
+      const { count, atMs } = present(this.#bursts.shift(), "an old burst is in the list");
       this.#count -= count;
       if (atMs !== undefined) this.#earlierCount -= count;
     }

@@ -6,7 +6,10 @@
  *
  * Invariant: every parked job that was due at the last `wake` has been fetched, or is in a due
  * page. So jobs that are due together start in the order of their offsets.
+ * Tested in `test/unit/testing/queues.test.ts`: "keeps the order of a key when very many jobs are
+ * due at once".
  */
+import { present } from "../../common/assert.js";
 import { pageOf } from "../../machine/queues/job-pages.js";
 import type { Queue } from "../../machine/queues/queue-table.js";
 import type { ParkedJob } from "../../storage/checkpoint/rows.js";
@@ -129,7 +132,7 @@ export class Timetable {
    */
   fetch(): number[] {
     const page = this.firstDuePage;
-    const sinceMs = this.#dueSinceMs.get(page) ?? 0;
+    const sinceMs = present(this.#dueSinceMs.get(page), "only a due page is fetched");
     const offsets: number[] = [];
     this.#duePages.pop();
     this.#dueSinceMs.delete(page);
@@ -145,7 +148,7 @@ export class Timetable {
   takeExpired(nowMs: number, countMax: number): number[] {
     const offsets: number[] = [];
     while (offsets.length < countMax && this.#dropAtMs <= nowMs) {
-      offsets.push(this.#dead.peek()?.offset ?? 0);
+      offsets.push(present(this.#dead.peek(), "an expired job is dead").offset);
       this.#dead.pop();
     }
     return offsets;

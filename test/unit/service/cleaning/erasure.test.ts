@@ -192,3 +192,14 @@ test("the key's jobs are skipped, and no queue gives out a hole or a tombstone",
     skipped: 0,
   });
 });
+
+test("neither compaction nor a later erasure removes an erasure's tombstone", async () => {
+  const world = await start({ keys: true, compact: true, tombstoneMs: hourMs }, { nodes: 1 });
+  await world.add("a=1");
+  await world.erase("a");
+  await world.erase("a");
+  await world.add("a=2", "b=1");
+  await world.compact();
+  await world.cluster.advance(1000);
+  expect(await world.read()).toEqual(["1:a=", "2:a=", "3:a=2", "4:b=1"]);
+});

@@ -93,3 +93,26 @@ test("a job's only attempt doesn't go to a worker that has lost its network", as
   await cluster.advance(1000);
   expect(runs).toBe(1);
 });
+
+test("a leader that is cut off neither grants nor renews a lease", async () => {
+  const { cluster, queues, run, add, take, lease } = await start({}, 3);
+  await add(null, null);
+  await take("a", { max: 1 });
+  cluster.partition([cluster.leader() ?? expect.unreachable()], cluster.followers());
+  const calls = Promise.allSettled([
+    queues().take({ ...named, worker: "a", max: 1 }),
+    queues().settle({ ...named, worker: "a", renew: [lease(0)] }),
+  ]);
+  expect(await run(calls)).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
+});
+
+test("the next job of a key waits for the entry that settles the one before", async () => {
+  const { cluster, queues, run, add, take, lease } = await start();
+  await add("k", "k");
+  await take();
+  cluster.leader()?.slowDisk({ ms: 200 });
+  const settling = queues().settle({ ...named, worker: "a", done: [lease(0)] });
+  expect(await take("a", { holding: [] })).toEqual([]);
+  await run(settling);
+  expect(await take()).toEqual(["1/1"]);
+});
