@@ -56,3 +56,16 @@ export async function queuesOf(httpAddr: string): Promise<Record<string, QueueAn
   }
   return all;
 }
+
+/** The schedules or the erasures of each log, by its name. */
+export async function listsOf(
+  httpAddr: string,
+  kind: "schedules" | "erasures",
+): Promise<Record<string, Answer[]>> {
+  const all: Record<string, Answer[]> = {};
+  for (const log of (await ask(httpAddr, "GET /logs"))["logs"] as Answer[]) {
+    const name = String(log["name"]);
+    all[name] = (await ask(httpAddr, `GET /logs/${name}/${kind}`))[kind] as Answer[];
+  }
+  return all;
+}

@@ -1,0 +1,191 @@
+/** This version goes on with all that release 0.4.0 has written or restored (write-tables.ts). */
+import { execFile } from "node:child_process";
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+
+import { startNode } from "../../src/index.js";
+import { allSegments } from "../../src/storage/checkpoint/checkpoint.js";
+import { LevelCheckpointStore } from "../../src/storage/checkpoint/level-checkpoint.js";
+import { inspectDirectory } from "../../src/storage/inspect/inspect.js";
+import { freePort } from "../support/cluster/ports.js";
+import { ask, everything, listsOf, queuesOf } from "./answers.js";
+import type { Answer, LogAnswers, QueueAnswers } from "./answers.js";
+import { serveBucket } from "./memory-store.js";
+import { unpackFormat } from "./packed.js";
+import { sendPair } from "./sequenced.js";
+
+let directory: string;
+let answers: {
+  readonly writtenMs: number;
+  readonly logs: Record<string, LogAnswers>;
+  readonly queues: Record<string, QueueAnswers>;
+  readonly schedules: Record<string, Answer[]>;
+  readonly erasures: Record<string, Answer[]>;
+  readonly groups: Answer;
+};
+
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), "proglog-format-"));
+  unpackFormat("4-tables", directory);
+  answers = JSON.parse(await readFile(join(directory, "answers.json"), "utf8")) as typeof answers;
+  // The node runs a minute after the data was written, so nothing has become due or has expired.
+  const realNow = Date.now.bind(Date);
+  const shiftMs = answers.writtenMs + 60_000 - realNow();
+  vi.spyOn(Date, "now").mockImplementation(() => realNow() + shiftMs);
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(directory, { recursive: true, force: true });
+});
+
+interface Addresses {
+  readonly httpAddr: string;
+  readonly kafkaAddr: string;
+}
+
+async function withNode<T>(name: string, work: (node: Addresses) => Promise<T>, options = {}) {
+  const kafkaAddr = `127.0.0.1:${await freePort()}`;
+  const addresses = { httpAddr: "127.0.0.1:0", rpcAddr: "127.0.0.1:0", kafkaAddr };
+  const files = { dataDir: join(directory, name), raftLogFileBytes: 2 ** 21 };
+  const node = await startNode({ ...addresses, ...files, ...options });
+  try {
+    // This call waits until a leader has confirmed the end of the log.
+    await node.client.endOffset();
+    return await work({ httpAddr: node.httpAddr, kafkaAddr });
+  } finally {
+    await node.close();
+  }
+}
+
+async function restore(...source: string[]): Promise<void> {
+  const command = [join(import.meta.dirname, "../../bin/proglog.js"), "restore", ...source];
+  await promisify(execFile)(process.execPath, [...command, "--data-dir", join(directory, "new")]);
+}
+
+async function checkpointOf(name: string) {
+  const store = await LevelCheckpointStore.open(join(directory, name, "checkpoint"));
+  return (await store.load().finally(async () => store.close())) ?? expect.unreachable();
+}
+
+function without(answer: Answer, ...fields: string[]): Answer {
+  return Object.fromEntries(Object.entries(answer).filter(([field]) => !fields.includes(field)));
+}
+
+async function expectAllButSchedules({ httpAddr, kafkaAddr }: Addresses): Promise<void> {
+  const logs = await everything(httpAddr);
+  const erasures = await listsOf(httpAddr, "erasures");
+  expect(Object.keys(logs)).toEqual(Object.keys(answers.logs));
+  for (const [name, { log, records, cursors }] of Object.entries(answers.logs)) {
+    // These describe a node's files and its work in the background.
+    const stored = without(log, "indexedOffset", "localBytesUsed", "localOffset", "erasing");
+    expect(logs[name]).toMatchObject({ log: stored, records, cursors });
+    const started = answers.erasures[name]?.map((one) => without(one, "state", "waitsFor"));
+    expect(erasures[name]).toMatchObject(started ?? []);
+  }
+  const { messages } = await ask(httpAddr, "GET /logs/cold/data?key=ada");
+  expect(messages).toMatchObject([{ offset: 0 }, { offset: 2 }]);
+  const queues = await queuesOf(httpAddr);
+  for (const [path, { queue }] of Object.entries(answers.queues)) {
+    expect(queues[path]?.queue).toMatchObject({
+      ...without(queue, "oldestMs", "workers"),
+      waiting: 1,
+    });
+    // The only start of the day is used up.
+    const taken = await ask(httpAddr, `POST ${path}/take`, { worker: "w", max: 1, holding: [] });
+    expect(taken).toMatchObject({ jobs: [] });
+  }
+  for (const topic of ["topic-before", "topic-after"]) {
+    const repeat = await sendPair(kafkaAddr, topic, { epoch: 1, sequence: 0 });
+    expect(repeat).toMatchObject({ code: 0, offset: 0 });
+  }
+}
+
+async function expectEverything(node: Addresses): Promise<void> {
+  await expectAllButSchedules(node);
+  expect(await listsOf(node.httpAddr, "schedules")).toMatchObject(answers.schedules);
+}
+
+/** Creates more schedules than the old cluster has numbered. @returns Those of all logs. */
+async function addSchedules({ httpAddr }: Addresses): Promise<Record<string, Answer[]>> {
+  await ask(httpAddr, "PUT /logs/added", {});
+  for (const { name } of added) {
+    await ask(httpAddr, `PUT /logs/added/schedules/${name}`, { cron: "0 0 1 7 *", message: name });
+  }
+  return listsOf(httpAddr, "schedules");
+}
+
+const added = Array.from({ length: 8 }, (_, at) => ({ name: `s${at}` }));
+
+async function expectWholeHeir(node: Addresses): Promise<void> {
+  await expectEverything(node);
+  expect(await addSchedules(node)).toMatchObject({ ...answers.schedules, added });
+}
+
+test("the directories are sound, and have what format 4 has added", async () => {
+  for (const name of ["data", "restored", "reused"]) {
+    expect((await inspectDirectory(join(directory, name))).faults).toEqual([]);
+  }
+  const saved = await checkpointOf("data");
+  expect(saved).toMatchObject({ format: 4, wipes: {}, bucket: {} });
+  const tables = ["schedules", "groupMembers", "compactions", "erasures", "retired"] as const;
+  expect(tables.filter((table) => saved[table].length === 0)).toEqual([]);
+  expect(saved.named?.logs.filter(({ row }) => row.name.includes("after"))).toEqual([]);
+  expect(allSegments(saved).some(({ isEvicted }) => isEvicted)).toBe(true);
+  const logs = await readdir(join(directory, "data/logs"), {
+    recursive: true,
+    withFileTypes: true,
+  });
+  const files = logs.filter((one) => one.isFile()).map((one) => join(one.parentPath, one.name));
+  const contents = await Promise.all(files.map(async (path) => readFile(path, "latin1")));
+  expect(contents.some((text) => text.startsWith("PLBROTLI"))).toBe(true);
+  // The restore has lost the counter, and only an entry has the schedule that reuses number 1.
+  const { floors, schedules } = await checkpointOf("reused");
+  expect(floors?.schedule ?? 0).toBe(0);
+  expect(schedules[0]).toMatchObject({ schedule: 1, name: "yearly" });
+});
+
+test("the directory has everything, and goes on with its bucket", async () => {
+  const bucket = await serveBucket(join(directory, "bucket"));
+  const check = async (node: Addresses): Promise<void> => {
+    await expectEverything(node);
+    expect(await ask(node.httpAddr, "GET /groups")).toMatchObject(answers.groups);
+  };
+  await withNode("data", check, bucket);
+  // The second start reads the checkpoint that this version has saved.
+  await withNode("data", check, bucket);
+});
+
+test("the backup has everything, and needs no bucket", async () => {
+  await restore(join(directory, "all.backup"));
+  await withNode("new", expectWholeHeir);
+});
+
+test("the bucket has everything", async () => {
+  const options = await serveBucket(join(directory, "bucket"));
+  await restore(options.bucket, "--bucket-endpoint", options.bucketEndpoint);
+  await withNode("new", expectWholeHeir, options);
+});
+
+test("in a directory that 0.4.0 has restored, new schedules leave the old ones alone", async () => {
+  await withNode("restored", expectWholeHeir);
+  const after = await withNode("restored", async ({ httpAddr }) => listsOf(httpAddr, "schedules"));
+  expect(after).toMatchObject({ ...answers.schedules, added });
+});
+
+test("an entry that has reused a number applies as in 0.4.0, and is the last to do so", async () => {
+  const left = answers.schedules["clock-before"]?.filter(({ name }) => name !== "yearly");
+  const all = { ...answers.schedules, "clock-before": left, default: [{ name: "newer" }], added };
+  await withNode("reused", async (node) => {
+    await expectAllButSchedules(node);
+    expect(await addSchedules(node)).toMatchObject(all);
+    // The name of the overwritten schedule must not lead to the one that has its number.
+    await ask(node.httpAddr, "DELETE /logs/clock-before/schedules/yearly");
+  });
+  const after = await withNode("reused", async ({ httpAddr }) => listsOf(httpAddr, "schedules"));
+  expect(after).toMatchObject(all);
+});
