@@ -68,6 +68,14 @@ groups:
           summary: "Segments of {{ $labels.instance }} that differ from other members: {{ $value }}"
           description: This is a bug, or memory is failing. Keep the data, and report it.
           runbook_url: docs/troubleshooting.md#data-is-damaged
+      - alert: ProglogStateDiffers
+        expr: max by (namespace, job) (proglog_members_differ) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: Members have different tables, or different ends of logs.
+          description: Delete nothing. proglog status --explain names the members.
+          runbook_url: docs/troubleshooting.md#members-differ
       - alert: ProglogCertificateExpires
         expr: 0 < proglog_certificate_expiry_timestamp_seconds < time() + 7 * 86400
         for: 1h

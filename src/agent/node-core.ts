@@ -43,6 +43,9 @@ import { MembershipHistory } from "../service/cluster/membership-history.js";
 import { MembershipWatch, nodeView } from "../service/cluster/membership-watch.js";
 import { RoundTrips } from "../service/cluster/round-trips.js";
 import { VoteNotes } from "../service/cluster/vote-notes.js";
+import { Comparing } from "../service/comparing/comparing.js";
+import type { Difference } from "../service/comparing/difference.js";
+import { loadOutvoted } from "../service/comparing/outvoted-file.js";
 import { Cursors } from "../service/cursors/cursors.js";
 import { GroupResets } from "../service/cursors/group-resets.js";
 import { Groups } from "../service/cursors/groups.js";
@@ -84,6 +87,8 @@ const spareFilesMax = 16;
 const autopilotIntervalMs = 200;
 /** How often a leader checks whether it can delete the oldest segments. */
 const retentionLookMs = 1000;
+/** How often the members compare their state while it changes. */
+const compareMs = 2 * 60_000;
 /**
  * How often a node or a gateway checks the state of the members. Simulated nodes can use another
  * interval.
@@ -153,6 +158,8 @@ export interface NodeLimits {
   readonly claimMs?: number;
   /** How often a leader looks for records to trim. */
   readonly retentionLookMs?: number;
+  /** How often the members compare their state. */
+  readonly compareMs?: number;
   /** Maximum number of cursors. */
   readonly cursorsMax?: number;
   readonly queues?: QueueLimits;
@@ -175,6 +182,12 @@ export function appendBytesMax(options: Pick<NodeOptions, "maxRecordBytes">): nu
  * entry would reach that follower.
  */
 export const peerMessageBytesMax = appendBytesMax({ maxRecordBytes: recordBytesLimit }) + mebibyte;
+
+/** What `NodeCore.open` has made or read beside the replica. */
+interface Opened extends Pick<NodeCore, "roundTrips" | "bucket"> {
+  readonly votes: VoteNotes;
+  readonly outvoted: Difference | undefined;
+}
 
 export class NodeCore {
   /**
@@ -200,6 +213,7 @@ export class NodeCore {
   readonly bucket: NodeBucket;
   readonly tickets: Tickets;
   readonly catchUp: CatchUp;
+  readonly comparing: Comparing;
   readonly cluster: Cluster;
   /** Runs an operation here, or relays it to the leader. */
   readonly call: Call<Context>;
@@ -214,6 +228,7 @@ export class NodeCore {
   readonly #autopilot: Autopilot;
   readonly #watch: MembershipWatch;
   #repair: SegmentRepair | undefined;
+  #scrub: Scrub | undefined;
   #trims: LogTrims | undefined;
   #compression: Compression | undefined;
   readonly #stopping = new AbortController();
@@ -236,17 +251,18 @@ export class NodeCore {
     try {
       checkCluster(replica, parts.directory.identity.clusterId);
       await parts.directory.noteLog();
+      const outvoted = await loadOutvoted(parts.directory);
+      return new NodeCore(parts, replica, { votes, roundTrips, bucket, outvoted });
     } catch (error) {
       await replica.close();
       throw error;
     }
-    return new NodeCore(parts, replica, { votes, roundTrips, bucket });
   }
 
   private constructor(
     parts: NodeCoreParts,
     replica: Replica,
-    { votes, roundTrips, bucket }: Pick<NodeCore, "roundTrips" | "bucket"> & { votes: VoteNotes },
+    { votes, roundTrips, bucket, outvoted }: Opened,
   ) {
     this.bucket = bucket;
     this.#parts = parts;
@@ -273,10 +289,12 @@ export class NodeCore {
     this.history = new MembershipHistory(parts.clock.wallNow());
     const confirm = async (): Promise<void> => this.logs.confirm();
     this.catchUp = new CatchUp({ ...parts.options, replica, clock: parts.clock, confirm });
+    this.comparing = this.#openComparing(outvoted);
     this.cluster = this.#openCluster(votes);
     const otherLeader = (): LeaderHint | undefined =>
       replica.isLeader ? undefined : leaderHint(replica);
-    this.call = nodeCall(this, { otherLeader, peers: parts.peers });
+    const isOutvoted = (): boolean => replica.isOutvoted;
+    this.call = nodeCall(this, { otherLeader, isOutvoted, peers: parts.peers });
     this.#membership = new OwnMembership({
       ...parts,
       replica,
@@ -335,6 +353,7 @@ export class NodeCore {
     this.replica.start(this.#snapshotReceiving());
     this.#autopilot.start();
     this.#watch.start();
+    this.comparing.start();
     this.#startRepair();
     this.#startRetention();
     this.bucket.start();
@@ -387,6 +406,13 @@ export class NodeCore {
     return new Cleaning({ ...this.#parts, replica, logs, bytesPerSecond, memoryBytes, withObject });
   }
 
+  #openComparing(outvoted: Difference | undefined): Comparing {
+    const { replica, catchUp } = this;
+    const { signal } = this.#stopping;
+    const intervalMs = this.#parts.limits?.compareMs ?? compareMs;
+    return new Comparing({ ...this.#parts, replica, catchUp, signal, intervalMs, outvoted });
+  }
+
   #openCluster(votes: VoteNotes): Cluster {
     const { peers, transport, clock, self, options, resolve } = this.#parts;
     const { replica } = this;
@@ -419,6 +445,7 @@ export class NodeCore {
           }),
         cleaning: () => this.cleaning.facts(),
         bucket: () => this.bucket.facts(),
+        differences: () => ({ state: this.comparing.difference, segment: this.#scrub?.mismatch }),
         promotionBlock: (id) => promotionBlock(replica.status(), id, options.voters),
       },
     });
@@ -510,7 +537,7 @@ export class NodeCore {
     logs.onDamage((segment, damage) => {
       repair.request(segment, damage);
     });
-    const scrub = new Scrub({
+    this.#scrub = new Scrub({
       ...common,
       name: self.name,
       bytesPerSecond: options.scrubBytesPerSecond,
@@ -518,11 +545,12 @@ export class NodeCore {
       onOutvoted: (segment, damage) => {
         repair.request(segment, damage, { isOutvoted: true });
       },
+      mayReplace: () => this.comparing.isUndisputed,
       onMismatch: () => {
         observer.segmentsDiffer();
       },
     });
-    scrub.start();
+    this.#scrub.start();
   }
 
   #startCompression(): void {

@@ -477,12 +477,13 @@ class Node implements RunningNode {
     const { KafkaListener } = await import("../kafka/listener.js");
     const { replica, history } = core;
     const options = this.#options;
+    const isLeader = (): boolean => replica.isLeader && !replica.isOutvoted;
     const listener = new KafkaListener({
       ...this.#ports,
       services: core,
       members: {
         cluster: core.cluster,
-        isLeader: () => replica.isLeader,
+        isLeader,
         term: () => replica.leaderEpoch,
         format: () => replica.formats.applied,
         kafkaAddrOf: (id) => (id === this.id ? this : replica.addresses.heard(id))?.kafkaAddr,
@@ -492,7 +493,7 @@ class Node implements RunningNode {
       tls: this.#security.tls,
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
       connectionsMax: options.kafkaConnectionsMax,
-      isInTouch: () => replica.isLeader || core.cluster.readiness().ready,
+      isInTouch: () => isLeader() || core.cluster.readiness().ready,
       electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,
       tracer: this.#tracer,

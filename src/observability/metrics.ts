@@ -43,6 +43,9 @@ export interface NodeReading extends CleaningReading {
   readonly aliveMemberCount: number;
   /** Damaged segments that aren't repaired yet. */
   readonly damagedCount: number;
+  readonly membersDiffer: boolean;
+  readonly isOutvoted: boolean;
+  readonly comparedIndex: number;
   readonly uncompressedBytes: number;
   readonly unindexedCount: number;
   /** How long this node has been behind the commits that its leader has reported. */
@@ -244,6 +247,18 @@ export const gaugeTable: GaugeTable<NodeReading> = {
   proglog_segments_unrepaired: {
     help: "Damaged segments that are not repaired yet.",
     read: (node) => node.damagedCount,
+  },
+  proglog_members_differ: {
+    help: "1 if this node knows of members whose tables or ends of logs differ.",
+    read: (node) => Number(node.membersDiffer),
+  },
+  proglog_outvoted: {
+    help: "1 if this node has stopped serving, because a majority has another state.",
+    read: (node) => Number(node.isOutvoted),
+  },
+  proglog_compared_index: {
+    help: "The last entry at which this node's state was compared with other members.",
+    read: (node) => node.comparedIndex,
   },
 };
 

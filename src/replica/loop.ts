@@ -36,6 +36,7 @@ import { Checkpointer } from "./checkpointer.js";
 import { CopyWaits, memberDisksOf } from "./copy-waits.js";
 import { DurableWaits } from "./durable-waits.js";
 import { decodeEntry, frameOf, numberCommand } from "./entry-frame.js";
+import { KeptStates } from "./kept-states.js";
 import type { ReplicaOptions } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Proposals } from "./proposals.js";
@@ -80,6 +81,9 @@ export class ReplicaLoop {
   readonly checkpointer: Checkpointer;
   readonly journal: JournalHold;
   readonly installing: SnapshotInstalling;
+  readonly keptStates: KeptStates;
+  /** The number of snapshots that this process has installed. */
+  snapshotCount = 0;
   readonly diskWatch: DiskWatch;
   readonly clockWatch: ClockWatch;
   /** Appends that wait for more durable copies than their commit needed. */
@@ -154,6 +158,11 @@ export class ReplicaLoop {
       },
     });
     this.installing = this.#makeInstalling();
+    this.keptStates = new KeptStates({
+      clock: parts.clock,
+      lane: parts.budget.lane("background"),
+      machine: () => (this.#isStopped || this.installing.isBusy ? undefined : this.applier.machine),
+    });
     this.failed = new Promise((resolve) => {
       this.#reportFailure = resolve;
     });
@@ -193,6 +202,7 @@ export class ReplicaLoop {
         this.#persisted(token);
       },
       onInstalled: (index) => {
+        this.snapshotCount += 1;
         this.proposals.overtaken(index);
         this.changes.overtaken(index);
         for (const log of this.logListeners.keys()) this.#changedLogs.add(log);
@@ -225,6 +235,7 @@ export class ReplicaLoop {
       this.proposals.expire();
       this.changes.expire();
       this.copies.expire();
+      this.keptStates.expire();
       if (this.addresses.isOutdated) this.followConfiguration();
     };
     this.#timer = setRoutineTimer(clock, options.tickMs, tick);
@@ -392,6 +403,7 @@ export class ReplicaLoop {
   }
 
   #entryApplied(entry: Entry, applied: Applied): void {
+    this.keptStates.applied(entry.index);
     const times = this.proposals.applied(entry.index, entry.term, applied);
     if (times !== undefined) this.#parts.observer?.entryApplied(times, this.#parts.clock.now());
     this.changes.applied(entry.index, entry.term, applied);

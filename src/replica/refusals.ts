@@ -98,3 +98,12 @@ const changeRefusals = {
   "transfer-aborted": "The member didn't take over in time. The leader stays the same.",
   superseded: "A later request named another member.",
 } as const satisfies Partial<Record<Refusal, string>>;
+
+/** The answer of a node that has stopped serving (service/comparing). */
+export function outvoted(): ProglogError {
+  const what = "This node has stopped serving, because its state differs from that of most members";
+  return new ProglogError(
+    "unavailable",
+    `${what}. Ask another node, and see proglog status --explain.`,
+  );
+}

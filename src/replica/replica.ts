@@ -32,7 +32,7 @@ import { ReplicaLoop } from "./loop.js";
 import type { ReplicaParts } from "./loop.js";
 import type { AppendDone } from "./proposals.js";
 import { cannotConfirm } from "./reads.js";
-import { refusalError, stopping } from "./refusals.js";
+import { outvoted, refusalError, stopping } from "./refusals.js";
 import { answerSegment } from "./repair/segment-exchange.js";
 import type { SegmentAnswer, SegmentRequest } from "./repair/segment-exchange.js";
 import { SegmentTimes } from "./indexes/segment-times.js";
@@ -93,6 +93,9 @@ export class Replica {
   #logChangeCount = 0;
   /** Changes of logs whose outcome was unknown in this term are at or below this index. */
   #unsure = { term: 0, index: 0 };
+  #isOutvoted = false;
+  /** The other members that have stopped serving, and so shouldn't lead. */
+  readonly #outvotedIds = new Set<NodeId>();
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
@@ -114,7 +117,7 @@ export class Replica {
     this.times = new SegmentTimes(parts);
     this.#wiping = new Wiping(parts, this.#loop, this.keys);
     this.#leading = new Leading(() =>
-      this.isLeader && this.hasAppliedInTerm ? this.term : undefined,
+      this.isLeader && this.hasAppliedInTerm && !this.#isOutvoted ? this.term : undefined,
     );
     // These are the first listeners, so all others find a leader's work started or ended.
     this.onChange(() => this.#leading.follow());
@@ -129,6 +132,44 @@ export class Replica {
     this.#wiping.follow();
   }
 
+  /** True if a majority has another state than this node, which has therefore stopped serving. */
+  get isOutvoted(): boolean {
+    return this.#isOutvoted;
+  }
+
+  /**
+   * From now on, this node proposes nothing but changes of the members, and gives its data to
+   * nobody. It still stores and applies entries, and votes.
+   */
+  stopServing(): void {
+    this.#isOutvoted = true;
+    this.#loop.installing.refuse();
+    this.#leading.follow();
+    for (const waiting of [...this.#loop.logListeners.values()])
+      for (const tell of [...waiting]) tell();
+  }
+
+  /** @throws ProglogError `unavailable` if this node has stopped serving. */
+  checkServing(): void {
+    if (this.#isOutvoted) throw outvoted();
+  }
+
+  /** Notes whether another member has stopped serving. */
+  noteOutvoted(id: NodeId, isOutvoted: boolean): void {
+    if (isOutvoted) this.#outvotedIds.add(id);
+    else this.#outvotedIds.delete(id);
+  }
+
+  /** The states that members want to compare. */
+  get keptStates(): ReplicaLoop["keptStates"] {
+    return this.#loop.keptStates;
+  }
+
+  /** The number of snapshots that this process has installed. */
+  get snapshotCount(): number {
+    return this.#loop.snapshotCount;
+  }
+
   /** A member reported its address: dial it there from now on. */
   hearAddress(member: Introduction): void {
     if (this.addresses.hear(member)) this.#loop.followConfiguration();
@@ -136,6 +177,7 @@ export class Replica {
 
   /** Streams a snapshot to a peer, from the newest checkpoint. @throws ProglogError */
   async *snapshot(request: SnapshotRequest): AsyncGenerator<SnapshotPart, void, undefined> {
+    this.checkServing();
     // A node that hasn't applied `indexMin` has no checkpoint that helps the peer.
     const canServe = this.appliedIndex >= request.indexMin;
     const checkpoint = canServe
@@ -151,6 +193,7 @@ export class Replica {
 
   /** Reads a part of a sealed segment for a peer. @throws DamageError, ProglogError */
   async segment(request: SegmentRequest): Promise<SegmentAnswer> {
+    this.checkServing();
     return answerSegment(this.#parts.logs, request);
   }
 
@@ -384,6 +427,8 @@ export class Replica {
   propose(append: Append, timeoutMs: number, done: AppendDone, onDurable?: () => void): void {
     if (this.#loop.isStopped) {
       done(stopping());
+    } else if (this.#isOutvoted) {
+      done(outvoted());
     } else if (!this.isLeader) {
       done(refusalError("not-leader"));
     } else if (this.isDiskLow) {
@@ -455,12 +500,29 @@ export class Replica {
    *
    * @throws ProglogError
    */
-  async transfer(target?: NodeId): Promise<void> {
+  async transfer(target = this.#servingVoter()): Promise<void> {
+    if (target !== undefined && this.#outvotedIds.has(target)) {
+      const detail = "That member can't lead, because its state differs from that of most members.";
+      throw new ProglogError("unsafe-change", detail, { retryable: false });
+    }
     await this.#request((id) => ({
       type: "transfer",
       id,
       ...(target === undefined ? {} : { target }),
     }));
+  }
+
+  /** The best successor that isn't outvoted; undefined if the core can choose any. */
+  #servingVoter(): NodeId | undefined {
+    if (this.#outvotedIds.size === 0) return undefined;
+    const { configuration, followers } = this.status();
+    const fit = followers.filter(
+      ({ id }) =>
+        !this.#outvotedIds.has(id) &&
+        this.isHeard(id) &&
+        configuration.voters.some((voter) => voter.id === id),
+    );
+    return fit.sort((one, other) => other.matchIndex - one.matchIndex)[0]?.id;
   }
 
   /**
@@ -544,6 +606,7 @@ export class Replica {
   }
 
   async #command(kind: FrameKind, value: object): Promise<Applied | undefined> {
+    this.checkServing();
     const data = encodeCommand(kind, value, this.nowMs());
     return this.#request((id) => ({ type: "propose", proposals: [{ id, data }] }));
   }

@@ -11,6 +11,7 @@ import { operations } from "../common/api/operations.js";
 import type { Call, In, Listing, Name, Out } from "../common/api/operations.js";
 import { ProglogError } from "../common/errors.js";
 import type { LeaderHint } from "../common/errors.js";
+import { outvoted } from "../replica/refusals.js";
 import { fits } from "../security/log-scope.js";
 import type { LogScope } from "../security/log-scope.js";
 import type {
@@ -22,6 +23,7 @@ import type {
 } from "./api.js";
 import type { Cleaning } from "./cleaning/cleaning.js";
 import type { CatchUp } from "./cluster/catch-up.js";
+import type { Comparing } from "./comparing/comparing.js";
 import type { GroupResets } from "./cursors/group-resets.js";
 import type { Groups, Sight } from "./cursors/groups.js";
 import { notLeaderError } from "./leader.js";
@@ -62,6 +64,7 @@ export interface NodeServices extends LogSources {
   readonly queues: Queues;
   readonly schedules: Schedules;
   readonly cleaning: Cleaning;
+  readonly comparing: Pick<Comparing, "answer">;
   readonly tickets: Tickets;
   readonly catchUp: Pick<CatchUp, "beforeLookup" | "beforeList">;
   readonly cluster: ClusterService & ClusterChanges;
@@ -112,6 +115,7 @@ const handlers: Handlers<NodeServices> = {
   erase: async ({ cleaning }, request) => cleaning.erase(request),
   listErasures: async ({ cleaning }, request, { signal }) => cleaning.erasures(request, signal),
   wipeState: async ({ cleaning }) => cleaning.wipeState(),
+  compareState: async ({ comparing }, request) => comparing.answer(request),
   async changeTopic({ topics }, { log, before, isTrial, ...settings }) {
     let isChanged = false;
     const edit = (topic: Topic): TopicSettings =>
@@ -202,21 +206,41 @@ export function passedOn<N extends Name>(name: N, request: In<N>, scope: LogScop
   return isListing && !scope.isWhole ? { ...request, within: scope.patterns } : request;
 }
 
+/** What an outvoted node still answers: calls about the members, which use none of its tables. */
+const aboutMembers: ReadonlySet<Name> = new Set<Name>([
+  "status",
+  "explain",
+  "compareState",
+  "wipeState",
+  "takeTicket",
+  "addMember",
+  "removeMember",
+  "promoteMember",
+  "demoteMember",
+  "leave",
+  "transferLeader",
+]);
+
 /** How a node reaches the leader. */
 export interface Relay {
   /** The leader, if it is known and isn't this node. */
   readonly otherLeader: () => LeaderHint | undefined;
   readonly peers: Pick<PeerCalls, "call">;
+  readonly isOutvoted?: () => boolean;
 }
 
 /**
  * Returns the `Call` of a node. Without a known leader, the service itself gets the call: it checks
  * the request, and then says why there is no leader.
  */
-export function nodeCall(services: NodeServices, { otherLeader, peers }: Relay): Call<Context> {
+export function nodeCall(
+  services: NodeServices,
+  { otherLeader, peers, isOutvoted }: Relay,
+): Call<Context> {
   const run: Call<Context> = async (name, request, context) => {
     const { scope, signal, isForwarded } = context;
     checkScope(request, scope);
+    if (isOutvoted?.() === true && !aboutMembers.has(name)) throw outvoted();
     const leader = operations[name].at === "leader" ? otherLeader() : undefined;
     if (leader === undefined) {
       const handle = async () => handlers[name](services, request, context);

@@ -206,6 +206,7 @@ export const bindings: { readonly [N in Name]: Binding<In<N>, Out<N>> } = {
     [removal.pageToWire, removal.pageFromWire],
   ),
   wipeState: bind(cluster.getWipeState, [same, same], [same, same]),
+  compareState: bind(cluster.compareState, [same, same], [same, same]),
   changeTopic: bind(cluster.changeTopic, [topicToWire, topicFromWire], [same, same]),
   createTopic: bind(cluster.createTopic, [topicToWire, topicFromWire], [same, same]),
   growTopic: bind(

@@ -33,7 +33,13 @@ export interface CallOptions {
 /** The operations that clients call. */
 export type ClientName = Exclude<
   Name,
-  "leave" | "wipeState" | "changeTopic" | "createTopic" | "growTopic" | "trimPartition"
+  | "leave"
+  | "wipeState"
+  | "compareState"
+  | "changeTopic"
+  | "createTopic"
+  | "growTopic"
+  | "trimPartition"
 >;
 
 /** Carries the unary calls of a client: over gRPC, or through `fetch`. */

@@ -7,6 +7,7 @@
  */
 import type { AddedMember } from "./cluster-change.js";
 import type { ClusterStatus, Explanation } from "./cluster-status.js";
+import type { StateAnswer, StateRequest } from "./comparison.js";
 import type {
   AppendOutcome,
   CursorDescription,
@@ -88,6 +89,7 @@ interface Shapes {
   erase: [removal.EraseRequest & Ticketed, removal.Erasure];
   listErasures: [removal.ErasuresRequest, removal.ErasuresPage];
   wipeState: [object, removal.WipeState];
+  compareState: [StateRequest, StateAnswer];
   /** Replaces a topic's settings, if they are still those that `before` stands for. */
   changeTopic: [TopicRequest & { readonly before: string }, { readonly isChanged: boolean }];
   createTopic: [
@@ -192,6 +194,7 @@ export const operations: { readonly [N in Name]: Operation<N> } = {
   erase: { ...admin, repeat: "safe", isSlow: true, isNewer: true, subject: theKey },
   listErasures: { ...leaderRead, right: "admin", isNewer: true, waitMs: askedWaitMs },
   wipeState: { ...read, right: "node", isNewer: true },
+  compareState: { ...read, right: "node", isSlow: true, isNewer: true },
   changeTopic: forKafka,
   createTopic: forKafka,
   growTopic: forKafka,

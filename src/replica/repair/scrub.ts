@@ -38,7 +38,23 @@ export interface ScrubParts {
   readonly restMs: number;
   /** Replaces a segment with the one that a majority has. */
   readonly onOutvoted: (segment: SegmentId, damage: DamageError) => void;
+  /** False while this node must keep what it has, because an operator may need it. */
+  readonly mayReplace?: () => boolean;
   readonly onMismatch: () => void;
+}
+
+/** An intact segment that other members have another version of. */
+export interface SegmentMismatch {
+  readonly segment: string;
+  /** Their names. */
+  readonly others: readonly string[];
+  /** True once a later pass has found that they agree, or that the segment is gone. */
+  readonly hasEnded: boolean;
+}
+
+interface Found {
+  readonly own: SegmentRef;
+  readonly others: readonly Member[];
 }
 
 const readBytes = 256 * 1024;
@@ -49,10 +65,19 @@ export class Scrub {
   readonly #rateLimit: RateLimit;
   /** The member to ask next. All are asked in turn. */
   #turn = 0;
+  /** The last mismatch since the start. */
+  #last: Found | undefined;
+  #hasEnded = false;
 
   constructor(parts: ScrubParts) {
     this.#parts = parts;
     this.#rateLimit = new RateLimit(parts);
+  }
+
+  get mismatch(): SegmentMismatch | undefined {
+    if (this.#last === undefined) return undefined;
+    const others = this.#last.others.map(({ name }) => name);
+    return { segment: segmentName(this.#last.own), others, hasEnded: this.#hasEnded };
   }
 
   start(): void {
@@ -77,10 +102,21 @@ export class Scrub {
   async #pass(): Promise<void> {
     const { logs, clock, logger } = this.#parts;
     const startMs = clock.now();
+    if (this.#last !== undefined && !this.#hasEnded) await this.#checkAgain(this.#last);
     let count = 0;
     for (const log of logs.all()) count += await this.#readLog(log);
     const seconds = Math.round((clock.now() - startMs) / 1000);
     logger.debug({ segments: count, seconds }, "scrubbed");
+  }
+
+  /** A mismatch ends only if the members that differed agree now, or have been removed. */
+  async #checkAgain({ own, others }: Found): Promise<void> {
+    const { logs, members } = this.#parts;
+    const left = members().filter((member) => others.some(({ id }) => id === member.id));
+    const votes = await askMembers(this.#parts, left, own);
+    const now = logs.holds(own) ? logs.at(own.log).sealedSegment(own.baseOffset) : undefined;
+    const agreeing = votes.filter(({ ref }) => now !== undefined && isSameSegment(ref, now));
+    this.#hasEnded = now === undefined || agreeing.length === left.length;
   }
 
   /** @returns The number of segments. */
@@ -171,12 +207,14 @@ export class Scrub {
     const votes = await askMembers(this.#parts, all, own);
     if (!logs.holds(own)) return;
     const now = logs.at(own.log).sealedSegment(own.baseOffset);
-    const differs = votes.some(({ ref }) => !isSameSegment(ref, own));
+    const others = votes.filter(({ ref }) => !isSameSegment(ref, own)).map(({ member }) => member);
     // The segment may have been repaired in the meantime, on this node or on another one.
-    if (now === undefined || !isSameSegment(now, own) || !differs) return;
+    if (now === undefined || !isSameSegment(now, own) || others.length === 0) return;
+    this.#last = { own, others };
+    this.#hasEnded = false;
     onMismatch();
     const agreeing = majorityAgainst(own, votes, all.length + 1);
-    const isOutvoted = agreeing.length > 0;
+    const isOutvoted = agreeing.length > 0 && this.#parts.mayReplace?.() !== false;
     this.#tell(own, votes, isOutvoted);
     if (!isOutvoted) return;
     const what = "a majority of the members has a different segment";

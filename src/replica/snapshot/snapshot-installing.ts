@@ -62,6 +62,7 @@ export class SnapshotInstalling {
   #discarding: Promise<void> | undefined;
   /** The chain of persists that wait for their turn. The first of them has a snapshot. */
   #installing: Promise<void> | undefined;
+  #isRefused = false;
 
   constructor(parts: SnapshotInstallingParts) {
     this.#parts = parts;
@@ -70,6 +71,11 @@ export class SnapshotInstalling {
   /** Sets where snapshots come from. Without this, none can be fetched. */
   start(snapshots: SnapshotPort | undefined): void {
     this.#snapshots = snapshots;
+  }
+
+  /** From now on, no snapshot replaces this node's state, because an operator may need it. */
+  refuse(): void {
+    this.#isRefused = true;
   }
 
   /** True while a snapshot is being put in force. Persists must then go through `persist`. */
@@ -81,7 +87,7 @@ export class SnapshotInstalling {
   fetch(from: NodeId, index: number): void {
     // A transfer writes to the files of the previous transfer. That must not happen while those
     // files are being installed.
-    if (this.#installing !== undefined) {
+    if (this.#installing !== undefined || this.#isRefused) {
       this.#parts.dispatch({ type: "snapshotFailed" });
       return;
     }
@@ -97,7 +103,7 @@ export class SnapshotInstalling {
       await this.#discarding;
       const fetched = await this.#snapshots?.fetch(from, index);
       const configuration = parseConfiguration(fetched?.configuration ?? "");
-      if (fetched !== undefined && configuration !== undefined) {
+      if (fetched !== undefined && configuration !== undefined && !this.#isRefused) {
         this.#fetched = fetched;
         const { index: at, term } = fetched;
         dispatch({ type: "snapshotFetched", index: at, term, configuration });

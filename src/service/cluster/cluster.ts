@@ -186,6 +186,8 @@ export class Cluster implements ClusterService, ClusterChanges {
       { name: "leader", ok: leaderId !== null, detail: leader },
       { name: "caught-up", ok: isCaughtUp, detail: lag },
     ];
+    const detail = "its state differs from that of most members";
+    if (replica.isOutvoted) checks.push({ name: "same-state", ok: false, detail });
     return { ready: checks.every((check) => check.ok), checks };
   }
 

@@ -14,6 +14,8 @@ import type { MemberAddress } from "./addresses.js";
 import { bucketStatusOf, explainBucket } from "./bucket-findings.js";
 import type { BucketView } from "./bucket-findings.js";
 import { explainCleaning } from "./cleaning-findings.js";
+import { explainDifferences } from "./difference-findings.js";
+import type { DifferenceFacts } from "./difference-findings.js";
 import { explainLoad } from "./load-findings.js";
 import type { LoadFacts } from "./load-findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
@@ -59,6 +61,7 @@ export interface ExplainFacts {
   readonly readers?: ReaderFacts | undefined;
   /** Only given on the leader. */
   readonly cleaning?: CleaningFacts | undefined;
+  readonly differences?: DifferenceFacts | undefined;
   readonly bucket?: BucketView | undefined;
   /** The entries that this node must apply before it's ready. */
   readonly catchUpCount?: number;
@@ -80,6 +83,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
   const { status, refusals } = facts;
   const { clusterId, node, term, leader, source } = status;
   const found = [
+    ...(facts.differences ? explainDifferences(facts.differences, node) : []),
     ...explainSelf(facts),
     ...explainClock(facts),
     ...explainOwnClock(facts),

@@ -21,6 +21,7 @@ import type { VoteNotes } from "../cluster/vote-notes.js";
 import type { PeerCalls } from "../peer-calls.js";
 import type { MemberAddress } from "./addresses.js";
 import type { BucketView } from "./bucket-findings.js";
+import type { DifferenceFacts } from "./difference-findings.js";
 import { explainLocally, summaryOf } from "./findings.js";
 import type { ExpiringCertificate, PromotionBlock } from "./findings.js";
 import type { ReaderFacts } from "./reader-facts.js";
@@ -43,6 +44,7 @@ export interface ExplainingParts {
   readonly busyShare: () => number;
   readonly readers?: () => Promise<ReaderFacts | undefined>;
   readonly cleaning?: () => CleaningFacts;
+  readonly differences?: () => DifferenceFacts;
   readonly bucket?: () => BucketFacts;
   readonly promotionBlock: (learnerId: string) => PromotionBlock;
   /** This node's certificate, if it expires soon or has expired. */
@@ -116,6 +118,7 @@ export class Explaining {
       readers,
       cleaning: replica.isLeader ? this.#parts.cleaning?.() : undefined,
       bucket: this.#bucket(),
+      differences: this.#parts.differences?.(),
       unindexed: replica.keys
         .building()
         .map(({ log, lag }) => ({ lag, log: replica.logTable.nameOf(log) ?? "" })),
@@ -207,6 +210,7 @@ const ownCodes: ReadonlySet<string> = new Set([
   "not-a-member",
   "disk-low",
   "data-damaged",
+  "scrub-mismatch",
   "clock-behind",
   "clock-ignored",
   "certificate-expires",
@@ -240,6 +244,7 @@ export function combineExplanations(own: Explanation, answers: readonly Answer[]
       return !(code === "member-silent" && isThere && !hasLeader);
     }),
     ...all.filter((one) => one !== base).flatMap((one) => ownFindings(one)),
+    ...furtherDifferences(base, all),
     ...(hasLeader ? all.filter((one) => isCutOff(one, base)).map(cutOff) : []),
     ...strangers.map(addressTaken),
     ...heard.filter((answer) => isUnexpectedlyQuiet(answer, base)).map(unreachable),
@@ -272,6 +277,16 @@ function resummarized(base: Explanation, findings: readonly Finding[]): string {
 
 function ownFindings({ findings, node }: Explanation): Finding[] {
   return findings.filter(({ code, member }) => ownCodes.has(code) && member?.id === node.id);
+}
+
+/** Any member may have found a difference that the leader doesn't know of. */
+function furtherDifferences(base: Explanation, all: readonly Explanation[]): Finding[] {
+  const found = [base, ...all]
+    .flatMap(({ findings }) => findings)
+    .filter(({ code }) => code === "members-differ");
+  const isFirst = (one: Finding): boolean =>
+    found.find(({ member }) => member?.id === one.member?.id) === one;
+  return found.filter((one) => isFirst(one) && !base.findings.includes(one));
 }
 
 function isCutOff(one: Explanation, base: Explanation): boolean {

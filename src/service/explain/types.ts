@@ -22,6 +22,8 @@ export const findingTable = {
   "keys-forgotten": "idempotency keys are forgotten after less than two minutes",
   "disk-low": "a node's disk is nearly full; if it is the leader, writes are refused",
   "data-damaged": "a node has damaged segments and is repairing them from other members",
+  "members-differ": "members have different tables, or ends of logs, after the same entry",
+  "scrub-mismatch": "members have different copies of a sealed segment, and each is intact",
   "clock-behind": "the leader's clock is behind the newest record, so timestamps stand still",
   "clock-ignored": "a node's clock is far from the cluster's time, so it isn't used",
   "certificate-expires": "a node's certificate expires soon, or has expired",

@@ -89,13 +89,18 @@ export class LogHandle {
    */
   async find({ signal, span }: ReadOptions): Promise<void> {
     span?.set(readAttributes(this.name));
+    this.#replica.checkServing();
     if (!this.isGone) return;
     await this.confirm(signal, span);
     this.refuseUnknown();
   }
 
-  /** @throws ProglogError `unknown-log`; `cannot-confirm` while a snapshot is being installed. */
+  /**
+   * @throws ProglogError `unknown-log`; `cannot-confirm` while a snapshot is being installed;
+   *   `unavailable` if this node has stopped serving.
+   */
   refuseUnknown(): void {
+    this.#replica.checkServing();
     if (!this.isGone) return;
     // A snapshot replaces the records of all logs first, and then the table of logs.
     const isInstalling = this.name !== undefined && !this.isOther;
@@ -111,6 +116,7 @@ export class LogHandle {
 
   /** Waits until this node has everything that was acknowledged before the call. */
   async confirm(signal?: AbortSignal, span?: Span): Promise<void> {
+    this.#replica.checkServing();
     const confirming = span?.start("confirmed");
     if (signal?.aborted !== true) {
       const timeoutMs = this.#parts.options.requestTimeoutMs;

@@ -86,7 +86,7 @@ export class LogReads {
     // them only a comparison.
     const subscribe = (listener: () => void): (() => void) =>
       this.#replica.onApplied(() => {
-        if (this.#log.isGone || offset < this.#log.end) listener();
+        if (this.#replica.isOutvoted || this.#log.isGone || offset < this.#log.end) listener();
       }, this.#log.id);
     await waitForCall(this.#parts.clock, subscribe, { timeoutMs: waitMs, signal });
   }
@@ -408,12 +408,11 @@ export class LogReads {
 
   bounds(): { readonly startOffset: number; readonly endOffset: number } {
     if (this.#log.isGone) return { startOffset: 0, endOffset: 0 };
-    const { startOffset, endOffset } = this.#log.records;
-    return { startOffset, endOffset };
+    return this.#replica.logs.boundsOf(this.#log.id);
   }
 
   position(): { readonly nodeName: string; readonly term: number; readonly endOffset: number } {
-    const endOffset = this.#log.isGone ? 0 : this.#log.end;
+    const { endOffset } = this.bounds();
     return { nodeName: this.#parts.nodeName, term: this.#replica.term, endOffset };
   }
 }

@@ -140,6 +140,10 @@ const situations: Readonly<
     differs: { proglog_scrub_mismatches_total: ["0+0", "0+0", "1+0"] },
     fires: { ProglogMembersDiffer: 1 },
   },
+  "members have different tables": {
+    differs: { proglog_members_differ: ["0+0", "1+0", "1+0"] },
+    fires: { ProglogStateDiffers: 1 },
+  },
   "certificates expire within a week": {
     differs: { proglog_certificate_expiry_timestamp_seconds: everywhere("500000+0") },
     fires: { ProglogCertificateExpires: 3 },

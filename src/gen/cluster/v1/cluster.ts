@@ -27,6 +27,43 @@ export const protobufFileName = "cluster/v1/cluster.proto";
 
 /** Membership and status of a cluster, for nodes and tools. */
 
+export interface CompareStateRequest {
+  /** The member keeps its state as of this entry, which it may not have applied yet. */
+  index: number;
+  wantsTables: boolean;
+  wantsLogs: boolean;
+  /** The caller has found a difference. The member then makes a comparison of its own. */
+  isAlarm: boolean;
+}
+
+export interface CompareStateResponse {
+  /** The member that answers. */
+  id: string;
+  clusterId: string;
+  /** The newest disk format of its release. Checksums of different releases mean nothing. */
+  format: number;
+  appliedIndex: number;
+  /** It had applied a later entry before it was asked. */
+  hasPassed: boolean;
+  /** It knows of a difference. */
+  isAlarmed: boolean;
+  /** It has stopped serving. */
+  isOutvoted: boolean;
+  /** Checksums by the name of a table, and by the number of a log. Empty until they are ready. */
+  tables: { [key: string]: number };
+  logs: { [key: string]: number };
+}
+
+export interface CompareStateResponse_TablesEntry {
+  key: string;
+  value: number;
+}
+
+export interface CompareStateResponse_LogsEntry {
+  key: string;
+  value: number;
+}
+
 export interface GetWipeStateRequest {
 }
 
@@ -279,6 +316,355 @@ export interface TrimPartitionRequest {
 export interface TrimPartitionResponse {
   startOffset: bigint;
 }
+
+function createBaseCompareStateRequest(): CompareStateRequest {
+  return { index: 0, wantsTables: false, wantsLogs: false, isAlarm: false };
+}
+
+export const CompareStateRequest: MessageFns<CompareStateRequest> = {
+  encode(message: CompareStateRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.index !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.index)) !== BigInt(message.index)) {
+        throw new globalThis.Error("value provided for field BigInt(message.index) of type uint64 too large");
+      }
+      writer.uint32(8).uint64(BigInt(message.index));
+    }
+    if (message.wantsTables !== false) {
+      writer.uint32(16).bool(message.wantsTables);
+    }
+    if (message.wantsLogs !== false) {
+      writer.uint32(24).bool(message.wantsLogs);
+    }
+    if (message.isAlarm !== false) {
+      writer.uint32(32).bool(message.isAlarm);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompareStateRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompareStateRequest();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 8) {
+              break;
+            }
+
+            message.index = longToNumber(reader.uint64());
+            continue;
+          }
+          case 2: {
+            if (tag !== 16) {
+              break;
+            }
+
+            message.wantsTables = reader.bool();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.wantsLogs = reader.bool();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.isAlarm = reader.bool();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCompareStateResponse(): CompareStateResponse {
+  return {
+    id: "",
+    clusterId: "",
+    format: 0,
+    appliedIndex: 0,
+    hasPassed: false,
+    isAlarmed: false,
+    isOutvoted: false,
+    tables: {},
+    logs: {},
+  };
+}
+
+export const CompareStateResponse: MessageFns<CompareStateResponse> = {
+  encode(message: CompareStateResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.id !== "") {
+      writer.uint32(10).string(message.id);
+    }
+    if (message.clusterId !== "") {
+      writer.uint32(18).string(message.clusterId);
+    }
+    if (message.format !== 0) {
+      writer.uint32(24).uint32(message.format);
+    }
+    if (message.appliedIndex !== 0) {
+      if (BigInt.asUintN(64, BigInt(message.appliedIndex)) !== BigInt(message.appliedIndex)) {
+        throw new globalThis.Error("value provided for field BigInt(message.appliedIndex) of type uint64 too large");
+      }
+      writer.uint32(32).uint64(BigInt(message.appliedIndex));
+    }
+    if (message.hasPassed !== false) {
+      writer.uint32(40).bool(message.hasPassed);
+    }
+    if (message.isAlarmed !== false) {
+      writer.uint32(48).bool(message.isAlarmed);
+    }
+    if (message.isOutvoted !== false) {
+      writer.uint32(56).bool(message.isOutvoted);
+    }
+    globalThis.Object.entries(message.tables).forEach(([key, value]: [string, number]) => {
+      CompareStateResponse_TablesEntry.encode({ key: key as any, value }, writer.uint32(66).fork()).join();
+    });
+    globalThis.Object.entries(message.logs).forEach(([key, value]: [string, number]) => {
+      CompareStateResponse_LogsEntry.encode({ key: key as any, value }, writer.uint32(74).fork()).join();
+    });
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompareStateResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompareStateResponse();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.id = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 18) {
+              break;
+            }
+
+            message.clusterId = reader.string();
+            continue;
+          }
+          case 3: {
+            if (tag !== 24) {
+              break;
+            }
+
+            message.format = reader.uint32();
+            continue;
+          }
+          case 4: {
+            if (tag !== 32) {
+              break;
+            }
+
+            message.appliedIndex = longToNumber(reader.uint64());
+            continue;
+          }
+          case 5: {
+            if (tag !== 40) {
+              break;
+            }
+
+            message.hasPassed = reader.bool();
+            continue;
+          }
+          case 6: {
+            if (tag !== 48) {
+              break;
+            }
+
+            message.isAlarmed = reader.bool();
+            continue;
+          }
+          case 7: {
+            if (tag !== 56) {
+              break;
+            }
+
+            message.isOutvoted = reader.bool();
+            continue;
+          }
+          case 8: {
+            if (tag !== 66) {
+              break;
+            }
+
+            const entry8 = CompareStateResponse_TablesEntry.decode(reader, reader.uint32());
+            if (entry8.value !== undefined) {
+              message.tables[entry8.key] = entry8.value;
+            }
+            continue;
+          }
+          case 9: {
+            if (tag !== 74) {
+              break;
+            }
+
+            const entry9 = CompareStateResponse_LogsEntry.decode(reader, reader.uint32());
+            if (entry9.value !== undefined) {
+              message.logs[entry9.key] = entry9.value;
+            }
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCompareStateResponse_TablesEntry(): CompareStateResponse_TablesEntry {
+  return { key: "", value: 0 };
+}
+
+export const CompareStateResponse_TablesEntry: MessageFns<CompareStateResponse_TablesEntry> = {
+  encode(message: CompareStateResponse_TablesEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== 0) {
+      writer.uint32(21).fixed32(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompareStateResponse_TablesEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompareStateResponse_TablesEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 21) {
+              break;
+            }
+
+            message.value = reader.fixed32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
+
+function createBaseCompareStateResponse_LogsEntry(): CompareStateResponse_LogsEntry {
+  return { key: "", value: 0 };
+}
+
+export const CompareStateResponse_LogsEntry: MessageFns<CompareStateResponse_LogsEntry> = {
+  encode(message: CompareStateResponse_LogsEntry, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key !== "") {
+      writer.uint32(10).string(message.key);
+    }
+    if (message.value !== 0) {
+      writer.uint32(21).fixed32(message.value);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): CompareStateResponse_LogsEntry {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const previousRecursionDepth = (reader as any).__tsProtoDecodeDepth ?? 0;
+    if (previousRecursionDepth >= 100) {
+      throw new globalThis.Error("protobuf decode recursion limit exceeded");
+    }
+    (reader as any).__tsProtoDecodeDepth = previousRecursionDepth + 1;
+    try {
+      const end = length === undefined ? reader.len : reader.pos + length;
+      const message = createBaseCompareStateResponse_LogsEntry();
+      while (reader.pos < end) {
+        const tag = reader.uint32();
+        switch (tag >>> 3) {
+          case 1: {
+            if (tag !== 10) {
+              break;
+            }
+
+            message.key = reader.string();
+            continue;
+          }
+          case 2: {
+            if (tag !== 21) {
+              break;
+            }
+
+            message.value = reader.fixed32();
+            continue;
+          }
+        }
+        if ((tag & 7) === 4 || tag === 0) {
+          break;
+        }
+        reader.skip(tag & 7);
+      }
+      return message;
+    } finally {
+      (reader as any).__tsProtoDecodeDepth = previousRecursionDepth;
+    }
+  },
+};
 
 function createBaseGetWipeStateRequest(): GetWipeStateRequest {
   return {};
@@ -2798,6 +3184,17 @@ export const ClusterServiceService = {
       Buffer.from(GetWipeStateResponse.encode(value).finish()),
     responseDeserialize: (value: Buffer): GetWipeStateResponse => GetWipeStateResponse.decode(value),
   },
+  /** Used by members to compare their state as of one entry. */
+  compareState: {
+    path: "/cluster.v1.ClusterService/CompareState" as const,
+    requestStream: false as const,
+    responseStream: false as const,
+    requestSerialize: (value: CompareStateRequest): Buffer => Buffer.from(CompareStateRequest.encode(value).finish()),
+    requestDeserialize: (value: Buffer): CompareStateRequest => CompareStateRequest.decode(value),
+    responseSerialize: (value: CompareStateResponse): Buffer =>
+      Buffer.from(CompareStateResponse.encode(value).finish()),
+    responseDeserialize: (value: Buffer): CompareStateResponse => CompareStateResponse.decode(value),
+  },
 } as const;
 
 export interface ClusterServiceServer extends UntypedServiceImplementation {
@@ -2840,6 +3237,8 @@ export interface ClusterServiceServer extends UntypedServiceImplementation {
   trimPartition: handleUnaryCall<TrimPartitionRequest, TrimPartitionResponse>;
   /** Used by the leader to ask how far a member has cleared its disk of removed records. */
   getWipeState: handleUnaryCall<GetWipeStateRequest, GetWipeStateResponse>;
+  /** Used by members to compare their state as of one entry. */
+  compareState: handleUnaryCall<CompareStateRequest, CompareStateResponse>;
 }
 
 export interface ClusterServiceClient extends Client {
@@ -3104,6 +3503,22 @@ export interface ClusterServiceClient extends Client {
     metadata: Metadata,
     options: Partial<CallOptions>,
     callback: (error: ServiceError | null, response: GetWipeStateResponse) => void,
+  ): ClientUnaryCall;
+  /** Used by members to compare their state as of one entry. */
+  compareState(
+    request: CompareStateRequest,
+    callback: (error: ServiceError | null, response: CompareStateResponse) => void,
+  ): ClientUnaryCall;
+  compareState(
+    request: CompareStateRequest,
+    metadata: Metadata,
+    callback: (error: ServiceError | null, response: CompareStateResponse) => void,
+  ): ClientUnaryCall;
+  compareState(
+    request: CompareStateRequest,
+    metadata: Metadata,
+    options: Partial<CallOptions>,
+    callback: (error: ServiceError | null, response: CompareStateResponse) => void,
   ): ClientUnaryCall;
 }
 

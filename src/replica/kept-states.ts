@@ -1,0 +1,77 @@
+/**
+ * Keeps this node's state as of certain entries, so that members can compare it at the same entry
+ * while they go on applying (ADR-0056). A kept state shares its rows with the tables.
+ *
+ * Invariant: a state is taken right after its entry, never while a snapshot is being installed.
+ */
+import type { Clock } from "../common/clock.js";
+import type { Lane } from "../common/work-budget.js";
+import { digestOf } from "../machine/state-digest.js";
+import type { StateDigest } from "../machine/state-digest.js";
+import type { StateMachine } from "../machine/state-machine.js";
+import type { Checkpoint } from "../storage/checkpoint/checkpoint.js";
+
+export interface KeptStatesParts {
+  /** undefined while the state isn't whole: during an install, and after a failure. */
+  readonly machine: () => Pick<StateMachine, "appliedIndex" | "capture"> | undefined;
+  readonly clock: Pick<Clock, "now">;
+  readonly lane: Lane;
+}
+
+interface Kept {
+  askedMs: number;
+  /** From its entry on, until somebody wants the digest. */
+  state?: Checkpoint | undefined;
+  digest?: Promise<StateDigest>;
+}
+
+/** Beyond this, the oldest is dropped, and whoever wanted it starts again. */
+const keptMax = 16;
+const keptMs = 15_000;
+
+export class KeptStates {
+  readonly #parts: KeptStatesParts;
+  /** By index. */
+  readonly #kept = new Map<number, Kept>();
+
+  constructor(parts: KeptStatesParts) {
+    this.#parts = parts;
+  }
+
+  /** Keeps the state as of an entry, now or once it's applied. @returns False if it's too late. */
+  keep(index: number): boolean {
+    const askedMs = this.#parts.clock.now();
+    const kept = this.#kept.get(index) ?? { askedMs };
+    kept.askedMs = askedMs;
+    if ((kept.state ?? kept.digest) !== undefined) return true;
+    const { appliedIndex = 0 } = this.#parts.machine() ?? {};
+    if (appliedIndex > index) return false;
+    const [oldest = 0] = this.#kept.set(index, kept).keys();
+    if (this.#kept.size > keptMax) this.#kept.delete(oldest);
+    if (appliedIndex === index) this.applied(index);
+    return true;
+  }
+
+  /** Call this right after each entry. */
+  applied(index: number): void {
+    const kept = this.#kept.get(index);
+    if (kept !== undefined) kept.state = this.#parts.machine()?.capture();
+  }
+
+  /** Works out the checksums, in short steps. @returns undefined if the state isn't here. */
+  async digestAt(index: number, signal: AbortSignal): Promise<StateDigest | undefined> {
+    const kept = this.#kept.get(index);
+    if (kept?.state !== undefined) {
+      kept.digest = this.#parts.lane.run(digestOf(kept.state), signal);
+      kept.state = undefined;
+    }
+    return kept?.digest;
+  }
+
+  /** Drops the states that nobody asks for any more. */
+  expire(): void {
+    for (const [index, { askedMs }] of this.#kept) {
+      if (this.#parts.clock.now() - askedMs > keptMs) this.#kept.delete(index);
+    }
+  }
+}

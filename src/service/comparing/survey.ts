@@ -1,0 +1,88 @@
+/**
+ * Gets the members' checksums as of one entry. It writes nothing, and holds nobody up.
+ *
+ * It names an entry that nobody has gone beyond, and each member keeps its state when it gets there.
+ * The first try is the end of this node's log. Under load, the others have passed that already, so
+ * the next try aims further ahead. If the load ends before that entry, the survey starts again.
+ */
+import type { StateAnswer, StateRequest } from "../../common/api/comparison.js";
+import { sleep } from "../../common/clock.js";
+import type { Clock } from "../../common/clock.js";
+import type { Member } from "../../raft/index.js";
+
+export interface Answered extends StateAnswer {
+  readonly member: Member;
+}
+
+export interface SurveyParts {
+  /** Leaves out the members that don't answer. */
+  readonly ask: (members: readonly Member[], request: Partial<StateRequest>) => Promise<Answered[]>;
+  readonly lastIndex: () => number;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+export interface Survey {
+  readonly index: number;
+  /** Each has the checksums of its tables. */
+  readonly answers: readonly Answered[];
+}
+
+const triesMax = 8;
+const pauseMs = 200;
+/** The load has ended if nobody applies an entry for this long. */
+const quietMs = 1000;
+/** A member that needs longer to reach the entry and work out its checksums is left out. */
+const timeoutMs = 30_000;
+
+/** @returns undefined if fewer than two members have given their checksums. */
+export async function survey(
+  parts: SurveyParts,
+  all: readonly Member[],
+): Promise<Survey | undefined> {
+  let members = all;
+  let lead = 0;
+  for (let tries = 0; tries < triesMax; tries += 1) {
+    const lastIndex = parts.lastIndex();
+    const index = lastIndex + lead;
+    const first = await parts.ask(members, { index });
+    members = membersOf(first);
+    if (members.length < 2) return undefined;
+    if (first.some(({ hasPassed }) => hasPassed)) {
+      lead = 2 * (furthestOf(first) - lastIndex);
+      continue;
+    }
+    const answers = await collect(parts, members, index);
+    if (answers.length > 1) return { index, answers };
+    lead = 0;
+  }
+  return undefined;
+}
+
+async function collect(
+  { ask, clock, signal }: SurveyParts,
+  all: readonly Member[],
+  index: number,
+): Promise<Answered[]> {
+  const startMs = clock.now();
+  let progress = { index: 0, atMs: startMs };
+  for (let members = all; ; await sleep(clock, pauseMs, signal)) {
+    const answers = await ask(members, { index, wantsTables: true });
+    const ready = answers.filter(({ tables }) => "logs" in tables);
+    members = membersOf(answers.filter(({ hasPassed }) => !hasPassed));
+    const nowMs = clock.now();
+    if (furthestOf(answers) > progress.index)
+      progress = { index: furthestOf(answers), atMs: nowMs };
+    const isOutOfReach = progress.index < index && nowMs - progress.atMs > quietMs;
+    if (ready.length === members.length || isOutOfReach || nowMs - startMs > timeoutMs)
+      return ready;
+  }
+}
+
+export function membersOf(answers: readonly Answered[]): Member[] {
+  return answers.map(({ member }) => member);
+}
+
+function furthestOf(answers: readonly Answered[]): number {
+  return Math.max(0, ...answers.map(({ appliedIndex }) => appliedIndex));
+}

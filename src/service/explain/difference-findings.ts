@@ -1,0 +1,64 @@
+/**
+ * The findings about members that have different data after the same entries: in their tables and
+ * the ends of their logs (service/comparing), or in sealed segments (replica/repair/scrub.ts).
+ */
+import type { SegmentMismatch } from "../../replica/repair/scrub.js";
+import { outvotedIn } from "../comparing/difference.js";
+import type { Difference } from "../comparing/difference.js";
+import { joined } from "./types.js";
+import type { Finding, NamedMember } from "./types.js";
+
+export interface DifferenceFacts {
+  readonly state: Difference | undefined;
+  readonly segment: SegmentMismatch | undefined;
+}
+
+const page = "docs/operate/damage.md#members-differ";
+
+export function explainDifferences(
+  { state, segment }: DifferenceFacts,
+  self: NamedMember,
+): Finding[] {
+  return [
+    ...(state ? explainState(state) : []),
+    ...(segment ? [explainSegment(segment, self)] : []),
+  ];
+}
+
+function explainState(difference: Difference): Finding[] {
+  const { index, parts, sides, verdict } = difference;
+  const who = sides
+    .map((side) => joined(side.map(({ name }) => name)))
+    .filter((names) => names !== "");
+  const what = `The members differ in ${joined(parts)}, as of entry ${index}: ${who.join(" against ")}.`;
+  const finding = (member: NamedMember | null, effect: string): Finding => ({
+    code: "members-differ",
+    severity: "error",
+    member,
+    detail: `${what} ${effect}`,
+    action: `Delete nothing yet, because either side may be right. Follow the steps in ${page}.`,
+  });
+  if (verdict === "outvoted") {
+    return outvotedIn(difference).map((one) =>
+      finding(one, `${one.name} is outvoted, so it stops serving. It still votes.`),
+    );
+  }
+  const why = verdict === "no-majority" ? "No side has a majority" : "Their releases differ";
+  return [finding(null, `${why}, so nobody is stopped, and answers depend on the node.`)];
+}
+
+function explainSegment(
+  { segment, others, hasEnded }: SegmentMismatch,
+  member: NamedMember,
+): Finding {
+  const what = `The segment ${segment} of ${member.name}`;
+  return {
+    code: "scrub-mismatch",
+    severity: hasEnded ? "warning" : "error",
+    member,
+    detail: hasEnded
+      ? `${what} differed from that of ${joined(others)}. They no longer differ in it.`
+      : `${what} is intact, but differs from that of ${joined(others)}.`,
+    action: `This is a bug, or memory is failing. Report it, and see ${page}.`,
+  };
+}
