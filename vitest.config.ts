@@ -4,7 +4,8 @@
  * `npm test` runs `unit` and `simulation`. `npm run test:all` goes on with `lengthy` (their
  * slowest files), `core` (real processes under load and kills), `e2e` (each feature on real
  * processes), `timed` (files that measure, one at a time), `soak` (a minute of faults), `seeds`
- * (more runs of the simulator) and, as root, `hosts`, `compose`, `k8s` and `windows` (under Wine).
+ * (more runs of the simulator), `random` (random calls to real processes) and, as root, `hosts`,
+ * `compose`, `k8s` and `windows` (under Wine).
  */
 import { join } from "node:path";
 
@@ -38,6 +39,7 @@ const longTests = [
   "compose/compose",
   "simulation/seeds",
   "windows/windows",
+  "random-user/random-user",
   "k8s/documents",
   "k8s/upgrade",
   "hosts/disk-space",
@@ -143,6 +145,14 @@ const suites: Readonly<Record<string, Suite>> = {
   timed: { group: 3, files: ["**/*.timed"], timeoutMs: 180_000, workers: 1 },
   // It needs one processor and no clock, so it runs while containers wait.
   seeds: { group: 5, files: ["simulation/seeds"], timeoutMs: 1_200_000, workers: 3 },
+  // It measures no time, so it also runs while containers wait.
+  random: {
+    group: 5,
+    files: ["e2e/random-user/*"],
+    timeoutMs: 180_000,
+    workers: 3,
+    env: { ...inMemory, ...allVersions },
+  },
   lengthy: { group: 0, files: lengthyTests, timeoutMs: 900_000, workers: 3, sharesProcesses: true },
   simulation: { group: 0, files: ["simulation/*"], timeoutMs: 900_000, workers: 3 },
   soak: { group: 4, files: ["e2e/core/soak"], timeoutMs: 180_000, env: clusterVariables },
