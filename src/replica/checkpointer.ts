@@ -162,23 +162,25 @@ export class Checkpointer {
    * that entry or can't save a checkpoint now.
    */
   async atLeast(index: number): Promise<Checkpoint | undefined> {
-    await this.#idle();
+    await this.#ended();
     // A checkpoint can't be sent if it names segments of the default log that have been trimmed
     // since. Trimmed segments of named logs can still be sent (`CommitLogs.hold`).
     const { startOffset } = this.#parts.logs.default;
     const saved = this.#saved;
     if (saved === undefined || saved.appliedIndex < index || saved.startOffset < startOffset) {
       if (this.#isPaused) return undefined;
+      // If one runs already, it began after this call.
       this.#start();
-      await this.#idle();
+      await this.#ended();
     }
     return this.#saved;
   }
 
-  /** Like `trimmed`, but resolves when the attempt has ended. */
+  /** Like `trimmed`, but resolves when an attempt has ended that began after the call. */
   async tidy(): Promise<void> {
-    this.trimmed();
-    await this.#idle();
+    await this.#ended();
+    if (this.#running === undefined) this.trimmed();
+    await this.#ended();
   }
 
   /** The newest checkpoint that this process has saved. */
@@ -186,14 +188,15 @@ export class Checkpointer {
     return this.#saved;
   }
 
-  async #idle(): Promise<void> {
-    while (this.#running !== undefined) await this.#running.catch(() => undefined);
+  /** Waits for the checkpoint in progress, but not for the next one: they may never stop. */
+  async #ended(): Promise<void> {
+    await this.#running?.catch(() => undefined);
   }
 
   /** Waits for the checkpoint in progress, and takes no more until `resume`. */
   async pause(): Promise<void> {
     this.#isPaused = true;
-    await this.#idle();
+    await this.#ended();
   }
 
   resume(): void {

@@ -89,8 +89,8 @@ export class Replica {
   #mayHurry = false;
   /** The changes of each table that wait for the end of this turn. */
   readonly #batches = new Map<TableName, Batch>();
-  /** The number of changes of logs that wait for their answer. */
-  #logChangeCount = 0;
+  /** The changes of logs that wait for their answer. */
+  readonly #logChanges = new Set<LogChanges>();
   /** Changes of logs whose outcome was unknown in this term are at or below this index. */
   #unsure = { term: 0, index: 0 };
   #isOutvoted = false;
@@ -207,11 +207,15 @@ export class Replica {
     return this.#loop.applier.machine.table;
   }
 
-  /** True if no entry in this leader's log will still change the names or settings of logs. */
-  get isLogTableSettled(): boolean {
+  /** True if no entry in this leader's log will still change the settings of a log. */
+  isSettled(log: number): boolean {
     const { term, index } = this.#unsure;
     const isSure = term !== this.term || this.appliedIndex >= index;
-    return this.#logChangeCount === 0 && isSure && this.hasAppliedInTerm;
+    const first = this.logTable.firstPartitionOf(log);
+    const isChanging = [...this.#logChanges].some(({ change }) =>
+      change?.some((one) => one.log === first),
+    );
+    return !isChanging && isSure && this.hasAppliedInTerm;
   }
 
   /** True if messages from this member have arrived in the last two election timeouts. */
@@ -546,14 +550,14 @@ export class Replica {
    */
   async changeLogs(changes: LogChanges): Promise<void> {
     this.formats.require(formatWithLogs);
-    this.#logChangeCount += 1;
+    this.#logChanges.add(changes);
     try {
       await this.#command(frameKinds.logs, changes);
     } catch (error) {
       this.#unsure = { term: this.term, index: this.status().lastIndex };
       throw error;
     } finally {
-      this.#logChangeCount -= 1;
+      this.#logChanges.delete(changes);
     }
   }
 

@@ -15,7 +15,7 @@ import type { Kept, LogTrims } from "./log-trims.js";
 const entryLogsMax = 500;
 
 export interface RetentionParts {
-  readonly replica: Pick<Replica, "isLeader" | "isLogTableSettled" | "trim" | "retryRemoval"> & {
+  readonly replica: Pick<Replica, "isLeader" | "isSettled" | "trim" | "retryRemoval"> & {
     readonly logTable: Pick<Replica["logTable"], "all" | "settingsOf">;
   };
   readonly trims: Pick<LogTrims, "wanted">;
@@ -87,14 +87,15 @@ export class Retention {
       // A trim must not follow an entry that tells the cluster to keep the records.
       const trim = wanted
         .slice(at, at + entryLogsMax)
-        .filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log));
+        .filter(([log]) => replica.logTable.settingsOf(log) === settings.get(log))
+        .filter(([log]) => replica.isSettled(log));
       await this.#trim(trim);
     }
   }
 
   async #trim(trim: readonly LogTrim[]): Promise<void> {
     const { replica, logger } = this.#parts;
-    if (trim.length === 0 || !replica.isLeader || !replica.isLogTableSettled) return;
+    if (trim.length === 0 || !replica.isLeader) return;
     await replica.trim(trim);
     const [[log, startOffset] = []] = trim;
     if (log === 0) logger.info({ startOffset }, "log-trimmed");

@@ -97,7 +97,8 @@ export class Newest {
   async #dropReplaced(offsets: readonly number[]): Promise<number[]> {
     const { replica, reader, queue, backlog, isHeld } = this.#parts;
     const index = await replica.keys.open(queue.log);
-    if (index.to < replica.logs.boundsOf(queue.log).endOffset) await index.follow();
+    const { endOffset } = replica.logs.boundsOf(queue.log);
+    if (index.to < endOffset) await index.reach(endOffset);
     const replaced: number[] = [];
     for await (const records of reader.records(queue.log, offsets)) {
       for (const { offset, key, keyBytes } of records) {

@@ -10,7 +10,7 @@ export const retentionMutants: readonly Mutant[] = [
     why: "one node still serves records that another has trimmed, and their checkpoints differ",
     file: "src/replica/retention/retention.ts",
     find:
-      "    if (trim.length === 0 || !replica.isLeader || !replica.isLogTableSettled) return;\n" +
+      "    if (trim.length === 0 || !replica.isLeader) return;\n" +
       "    await replica.trim(trim);\n",
     replace: "    for (const [log, startOffset] of trim) replica.logs.trim(log, startOffset);\n",
     also: [

@@ -317,3 +317,19 @@ test("a trim starts no checkpoint during a pause, and gets its checkpoint afterw
   await settled();
   expect(steps).toEqual([...whole(7), ...whole(8), "remove 40"]);
 });
+
+test.each(["atLeast", "tidy"] as const)("%s ends although checkpoints never stop", async (call) => {
+  held.set("save", () => undefined);
+  appliedIndex = 1;
+  checkpointer.trimmed();
+  appliedIndex = 2;
+  let savedIndex: number | undefined;
+  void checkpointer[call](2).then(() => (savedIndex = checkpointer.saved?.appliedIndex));
+  for (let count = 0; count < 4; count += 1) {
+    await settled();
+    appliedIndex += 1;
+    checkpointer.trimmed();
+    held.get("save")?.();
+  }
+  expect(savedIndex).toBe(3);
+});

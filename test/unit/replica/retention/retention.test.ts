@@ -78,7 +78,7 @@ async function bench(
       get isLeader() {
         return leader.isLeader;
       },
-      get isLogTableSettled() {
+      isSettled() {
         return leader.isSettled;
       },
       trim: async (wanted) => {
