@@ -56,7 +56,7 @@ command again to renew a certificate. Its key stays the same.`;
 
 const recoverNote = `Use this if a cluster has permanently lost most of its voters. Start with
 --dry-run, which changes nothing. It says which node to recover, and what is
-lost.`;
+lost. If an entry stops every node, add --before-entry with its index.`;
 
 /**
  * Arguments that make yargs print the help: `--help`, `help`, and `-h`, alone or grouped with other

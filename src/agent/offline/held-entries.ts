@@ -38,15 +38,16 @@ export function logEnd({ places, coveredIndex }: FoundLog, checkpoint: Checkpoin
   return { index: places.lastIndex, term: places.at(places.lastIndex)?.term ?? 0 };
 }
 
-/** The entries after the checkpoint, in order. @throws DamageError, DiskError */
+/** The entries after the checkpoint and before an index, in order. @throws DamageError, DiskError */
 export async function* entriesAfter(
   disk: Disk,
   found: FoundLog,
   checkpoint: Checkpoint,
+  beforeIndex = Infinity,
 ): AsyncGenerator<Entry, void, undefined> {
-  const end = logEnd(found, checkpoint);
+  const last = Math.min(logEnd(found, checkpoint).index, beforeIndex - 1);
   let open: { readonly path: string; readonly bytes: Buffer } | undefined;
-  for (let index = checkpoint.appliedIndex + 1; index <= end.index; index += 1) {
+  for (let index = checkpoint.appliedIndex + 1; index <= last; index += 1) {
     const place = found.places.at(index);
     const file = found.files.find(({ sequence }) => sequence === place?.sequence);
     if (place === undefined || file === undefined) {

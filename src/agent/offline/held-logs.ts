@@ -11,6 +11,7 @@ import type { LogChanges } from "../../machine/log-table.js";
 import type { Entry } from "../../raft/index.js";
 import type { Checkpoint, LogState } from "../../storage/checkpoint/checkpoint.js";
 import { blockBytes } from "../../storage/disk/disk-space.js";
+import { EntryError, kindNameOf } from "../../storage/entry-error.js";
 import { frameBytes, frameKinds, readHeader } from "../../storage/frame.js";
 
 /** How far a log reaches on one node. */
@@ -38,6 +39,7 @@ export class HeldLogs {
   readonly #states: Map<number, LogState>;
   /** Records after the checkpoint, by the number of their log. */
   readonly #added = new Map<number, number>();
+  readonly #starts = new Map<number, number>();
   #frameBytes = 0;
 
   constructor(checkpoint: Checkpoint) {
@@ -46,8 +48,22 @@ export class HeldLogs {
     this.#states.set(0, checkpoint);
   }
 
-  /** Counts the next entry after the checkpoint. */
-  note({ data: frame }: Entry): void {
+  /** Counts the next entry after the checkpoint. @throws EntryError */
+  note({ index, data }: Entry): void {
+    try {
+      this.#note(data);
+    } catch (error) {
+      throw new EntryError(index, kindNameOf(data), error);
+    }
+  }
+
+  /** Takes the starts from the state after the entries. How far a trim goes depends on queues. */
+  trimAs(state: Checkpoint): void {
+    this.#starts.set(0, state.startOffset);
+    for (const log of state.named?.logs ?? []) this.#starts.set(log.row.log, log.state.startOffset);
+  }
+
+  #note(frame: Buffer): void {
     const header = readHeader(frame, 0);
     if (header === undefined) return;
     if (header.kind === frameKinds.records || header.kind === frameKinds.logRecords) {
@@ -83,8 +99,10 @@ export class HeldLogs {
   }
 
   #reachOf(log: number): Reach {
-    const { startOffset, endOffset } = this.#states.get(log) ?? newLog;
-    return { startOffset, endOffset, endOffsetMax: endOffset + (this.#added.get(log) ?? 0) };
+    const saved = this.#states.get(log) ?? newLog;
+    const startOffset = this.#starts.get(log) ?? saved.startOffset;
+    const endOffsetMax = saved.endOffset + (this.#added.get(log) ?? 0);
+    return { startOffset, endOffset: Math.max(saved.endOffset, startOffset), endOffsetMax };
   }
 
   /** The disk space that applying the entries takes. Each log may need a directory and a file. */

@@ -7,10 +7,13 @@
  * never gives out a number or an epoch that the lost entries may have used (new-numbers.ts). That
  * needs the newest disk format, which is safe because this node is the only member.
  *
+ * It's also the way out if an entry stops every node. Then it drops that entry and all later ones.
+ *
  * A crash at any point leaves the old state or the new one:
  * 1. The entries after the checkpoint are applied to the commit logs, past the ends that the
  *    checkpoint names. After a crash here, a starting node truncates the commit logs to those ends
- *    and applies the entries again, as after any crash.
+ *    and applies the entries again, as after any crash. If entries are dropped, the Raft files are
+ *    copied aside.
  * 2. A new checkpoint is saved in one atomic step, and the directory belongs to the new cluster.
  *    The checkpoint covers one entry more than the Raft log has, which makes the Raft log obsolete.
  *    The checkpoint also names the former cluster, so that a starting node corrects its identity
@@ -23,15 +26,16 @@
 import type { Clock } from "../../common/clock.js";
 import { ProglogError } from "../../common/errors.js";
 import type { Random } from "../../common/random.js";
-import type { Configuration, Entry, Member } from "../../raft/index.js";
+import type { Configuration, Member } from "../../raft/index.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
 import { keysDirectory } from "../../replica/indexes/key-indexes.js";
 import { withInheritedObjects } from "../../storage/bucket/bucket-state.js";
 import { checkTerm } from "../../storage/checkpoint/checkpoint-check.js";
 import { allSegments, emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import type { Checkpoint, CheckpointStore } from "../../storage/checkpoint/checkpoint.js";
-import { isEvicted } from "../../storage/commit-log/segment.js";
+import { isEvicted, logDirectory, namedDirectory } from "../../storage/commit-log/segment.js";
 import { DamageError } from "../../storage/damage.js";
+import { spaceOf } from "../../storage/disk/disk-space.js";
 import type { Disk } from "../../storage/disk/disk.js";
 import { readIdentity, writeIdentity } from "../../storage/identity.js";
 import type { Identity } from "../../storage/identity.js";
@@ -44,11 +48,12 @@ import {
 import type { FoundLog } from "../../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
 import { UsageError } from "../options/usage-error.js";
+import { keepRaftFiles, keptDirectoryOf, whyNotBefore } from "./dropped-entries.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import { withNewNumbers } from "./new-numbers.js";
 import { createRaftLog, spareBytes } from "./offline-logs.js";
-import { Replay } from "./replay.js";
+import { replayed } from "./replay.js";
 
 export interface RecoverParts {
   /** The data directory. The caller must have locked it. */
@@ -59,6 +64,8 @@ export interface RecoverParts {
   readonly raftLogFileBytes: number;
   /** True to continue despite a damaged Raft log, and lose the entries after the damage. */
   readonly acceptsDamage: boolean;
+  /** The index of the first entry to drop. By default, all entries are applied. */
+  readonly beforeEntry?: number | undefined;
 }
 
 export interface RecoveredLog {
@@ -82,16 +89,18 @@ export interface Recovered {
   readonly queueCount: number;
   /** Only if there are any: the segments that are still under the former cluster's id. */
   readonly evictedCount?: number;
+  /** Only if entries were dropped: where the old Raft files are, within the data directory. */
+  readonly keptDirectory?: string;
 }
 
 /**
  * Recovers the directory. The comment at the top of this file says what a crash leaves behind.
  *
- * @throws UsageError if the directory doesn't belong to a cluster; DamageError if a necessary file
- *   is damaged; ProglogError `disk-full`; DiskError.
+ * @throws UsageError if the directory doesn't belong to a cluster, or `beforeEntry` doesn't fit;
+ *   EntryError; DamageError if a necessary file is damaged; ProglogError `disk-full`; DiskError.
  */
 export async function recover(parts: RecoverParts): Promise<Recovered> {
-  const { disk, random, clock } = parts;
+  const { disk, random, clock, beforeEntry } = parts;
   const identity = await readIdentity(disk);
   if (identity === undefined) throw new UsageError("The directory isn't a node's data directory.");
   const checkpoints = await parts.openCheckpoints();
@@ -103,10 +112,16 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
     const checkpoint = saved ?? emptyCheckpoint;
     const { found, isDamaged } = await readRaftLog(parts, identity, checkpoint);
     const end = logEnd(found, checkpoint);
-    await checkRoom(disk, found, checkpoint);
+    const isCut = beforeEntry !== undefined;
+    const held = { commitIndex: checkpoint.appliedIndex, lastIndex: end.index };
+    const refusal = isCut ? whyNotBefore(beforeEntry, held) : undefined;
+    if (refusal !== undefined) throw new UsageError(refusal);
+    await checkRoom(parts, found, checkpoint);
+    if (isDamaged || isCut) await removeTraces(disk, checkpoint);
     const clusterId = random.uuid();
     const term = Math.max(found.hardState.term, end.term);
-    const state = await replayed(parts, checkpoint, entriesAfter(disk, found, checkpoint));
+    const entries = entriesAfter(disk, found, checkpoint, beforeEntry);
+    const state = await replayed(parts, checkpoint, entries);
     const applied = {
       ...withInheritedObjects(state, state.clusterId),
       appliedIndex: end.index + 1,
@@ -117,11 +132,8 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
       formerClusterId: clusterOf(state, identity),
     };
     const next = withNewNumbers(applied, random, clock.wallNow());
-    if (isDamaged) {
-      // An index by key may have records that are lost now, and whose offsets other records get.
-      await disk.removeTree(keysDirectory);
-      await disk.syncDirectory("");
-    }
+    const keptDirectory = keptDirectoryOf(state.clusterId);
+    if (isCut) await keepRaftFiles(disk, keptDirectory);
     await checkpoints.save(next);
     // Clear `hasLeft`: even if the node left the former cluster, it's a member of the new one.
     const whole = { isFounding: false, hasLog: true, hasCheckpoint: true, hasLeft: false };
@@ -131,7 +143,7 @@ export async function recover(parts: RecoverParts): Promise<Recovered> {
       await disk.syncDirectory("");
       await createRaftLog(parts, term);
     }
-    return { nodeId: identity.nodeId, ...summaryOf(next) };
+    return { nodeId: identity.nodeId, ...summaryOf(next), ...(isCut && { keptDirectory }) };
   } finally {
     await checkpoints.close();
   }
@@ -175,10 +187,15 @@ async function readRaftLog(
 }
 
 /** Checks the free space. On a full disk, a log waits for space, so the recovery would hang. */
-async function checkRoom(disk: Disk, found: FoundLog, checkpoint: Checkpoint): Promise<void> {
+async function checkRoom(
+  { disk, beforeEntry }: RecoverParts,
+  found: FoundLog,
+  checkpoint: Checkpoint,
+): Promise<void> {
   const logs = new HeldLogs(checkpoint);
-  for await (const entry of entriesAfter(disk, found, checkpoint)) logs.note(entry);
-  const needed = spareBytes + logs.neededBytes;
+  for await (const entry of entriesAfter(disk, found, checkpoint, beforeEntry)) logs.note(entry);
+  const copyBytes = beforeEntry === undefined ? 0 : await spaceOf(disk, raftLogDefaults.directory);
+  const needed = spareBytes + logs.neededBytes + copyBytes;
   const free = await disk.freeBytes();
   if (free >= needed) return;
   const detail = `Recovery needs ${String(needed)} free bytes, and the disk has ${String(free)}`;
@@ -186,21 +203,18 @@ async function checkRoom(disk: Disk, found: FoundLog, checkpoint: Checkpoint): P
 }
 
 /**
- * Applies the entries after the checkpoint. The records are durable when this resolves, but a node
- * sees them only once the returned checkpoint has been saved.
+ * Removes what a node may have made of entries that are lost now. Other records get their offsets.
+ * The old checkpoint needs none of these files.
  */
-async function replayed(
-  { disk, clock }: RecoverParts,
-  checkpoint: Checkpoint,
-  entries: AsyncIterable<Entry>,
-): Promise<Checkpoint> {
-  const replay = await Replay.open({ disk, clock }, checkpoint);
-  try {
-    await replay.applyAll(entries);
-    return await replay.finish();
-  } finally {
-    await replay.close();
+async function removeTraces(disk: Disk, { named }: Checkpoint): Promise<void> {
+  await disk.removeTree(keysDirectory);
+  await disk.syncDirectory("");
+  if ((await disk.list(namedDirectory)).length === 0) return;
+  // A log with segments removes such files by itself, before its next write.
+  for (const { row, state } of named?.logs ?? []) {
+    if (state.segments.length === 0) await disk.removeTree(logDirectory(row.log));
   }
+  await disk.syncDirectory(namedDirectory);
 }
 
 /** The cluster that the node belonged to. @throws UsageError if it never got data from one. */

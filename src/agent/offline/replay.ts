@@ -41,7 +41,25 @@ export function bucketChangesIn({ data }: Entry): readonly BucketChange[] {
   return header?.kind === frameKinds.bucket ? (decodeCommand(data, header) as BucketChange[]) : [];
 }
 
-/** The methods throw a DamageError, a DiskError, or ProglogError `disk-full`. */
+/**
+ * Applies entries, and keeps all files of the base. The records are durable when this resolves, but
+ * a node sees them only once the returned state has been saved.
+ */
+export async function replayed(
+  { disk, clock }: Pick<ReplayParts, "disk" | "clock">,
+  base: Checkpoint,
+  entries: AsyncIterable<Entry>,
+): Promise<Checkpoint> {
+  const replay = await Replay.open({ disk, clock }, base);
+  try {
+    for await (const entry of entries) await replay.apply(entry);
+    return await replay.finish();
+  } finally {
+    await replay.close();
+  }
+}
+
+/** The methods throw an EntryError, a DamageError, a DiskError, or ProglogError `disk-full`. */
 export class Replay {
   readonly #room: RestoreRoom | undefined;
   readonly #logs: CommitLogs;
@@ -84,10 +102,6 @@ export class Replay {
     }
     this.#unsyncedBytes += entry.data.length;
     return this.#unsyncedBytes < syncBytes && !this.#logs.isBehind ? undefined : this.#settle();
-  }
-
-  async applyAll(entries: AsyncIterable<Entry>): Promise<void> {
-    for await (const entry of entries) await this.apply(entry);
   }
 
   /** Appends a tombstone as `erase` does. The first leader removes the key's records. */

@@ -5,18 +5,24 @@
  * last entry, then by the length of the log. The first survivor in this order has every committed
  * entry that any of the others has. Voters that weren't surveyed may have had more.
  */
+import type { Clock } from "../../common/clock.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { Configuration, Member } from "../../raft/index.js";
 import { parseConfiguration } from "../../replica/entry-frame.js";
 import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../storage/damage.js";
 import type { Disk } from "../../storage/disk/disk.js";
+import { EntryError } from "../../storage/entry-error.js";
+import type { BadEntry } from "../../storage/entry-error.js";
 import type { Fault, Inspection } from "../../storage/inspect/inspect-report.js";
 import { salvageRaftLog } from "../../storage/raft-log/raft-log-recovery.js";
 import { raftLogDefaults } from "../../storage/raft-log/raft-log.js";
+import { noteDropped } from "./dropped-entries.js";
+import type { DroppedEntries } from "./dropped-entries.js";
 import { entriesAfter, logEnd } from "./held-entries.js";
 import { HeldLogs } from "./held-logs.js";
 import type { NamedReach, Reach } from "./held-logs.js";
+import { tryEntries } from "./trial.js";
 
 /**
  * The content of one data directory, as in the JSON of `recover --dry-run`. Its own offsets are
@@ -41,6 +47,17 @@ export interface Survey extends Reach {
   readonly voters: readonly Member[];
   readonly learners: readonly Member[];
   readonly damage: readonly Fault[];
+  /** An entry that the recovery would fail to apply. The offsets are those before it. */
+  readonly badEntry?: BadEntry | undefined;
+  /** Only with `--before-entry`, if the node has that entry. The offsets are those before it. */
+  readonly dropped?: DroppedEntries | undefined;
+}
+
+export interface SurveyParts {
+  readonly disk: Disk;
+  readonly clock: Clock;
+  /** As for a recovery. */
+  readonly beforeEntry?: number | undefined;
 }
 
 /**
@@ -50,7 +67,7 @@ export interface Survey extends Reach {
  */
 export async function surveyOf(
   directory: string,
-  disk: Disk,
+  { disk, clock, beforeEntry = Infinity }: SurveyParts,
   { held, faults }: Inspection,
 ): Promise<Survey | undefined> {
   const { identity } = held;
@@ -63,17 +80,34 @@ export async function surveyOf(
   const logs = new HeldLogs(checkpoint);
   const damage = [...faults];
   let configuration = parseConfiguration(checkpoint.configuration);
+  const kept = entriesAfter(disk, raft, checkpoint, beforeEntry);
+  const trial = await tryEntries({ disk, clock }, checkpoint, kept);
+  if (trial.kind === "applied") logs.trimAs(trial.state);
+  let badEntry = trial.kind === "bad-entry" ? trial.entry : undefined;
+  let dropped: DroppedEntries | undefined;
   try {
     end = logEnd(raft, checkpoint);
     for await (const entry of entriesAfter(disk, raft, checkpoint)) {
-      logs.note(entry);
+      if (entry.index === beforeEntry) {
+        dropped = {
+          firstIndex: beforeEntry,
+          kinds: {},
+          records: {},
+          erasureCount: 0,
+          unreadableCount: 0,
+        };
+      }
+      if (dropped !== undefined) noteDropped(dropped, entry);
+      else if (entry.index < (badEntry?.index ?? beforeEntry)) logs.note(entry);
       configuration = entry.configuration ?? configuration;
     }
   } catch (error) {
-    if (!(error instanceof DamageError)) throw error;
-    const { file, position, what } = error;
-    const isKnown = damage.some((fault) => fault.file === file && fault.position === position);
-    if (!isKnown) damage.push({ file, position, what });
+    if (error instanceof EntryError) badEntry = error.entry;
+    else if (error instanceof DamageError) {
+      const { file, position, what } = error;
+      const isKnown = damage.some((fault) => fault.file === file && fault.position === position);
+      if (!isKnown) damage.push({ file, position, what });
+    } else throw error;
   }
   const { voters = [], learners = [] } = configuration ?? {};
   return {
@@ -90,6 +124,8 @@ export async function surveyOf(
     voters,
     learners,
     damage,
+    badEntry,
+    dropped,
   };
 }
 

@@ -1,15 +1,21 @@
 /**
  * `proglog-node inspect DIR`: verifies every checksum in the data directory of a stopped node. It
  * changes nothing. If something is damaged, the command prints the file and the position and exits
- * with 1.
+ * with 1. It also exits with 1 if an entry after the checkpoint can't be applied.
  */
 import { join } from "node:path";
 
+import { entriesAfter } from "../../agent/offline/held-entries.js";
+import { tryEntries } from "../../agent/offline/trial.js";
+import { emptyCheckpoint } from "../../storage/checkpoint/checkpoint.js";
 import { DiskError } from "../../storage/disk/disk.js";
+import { NodeDisk } from "../../storage/disk/node-disk.js";
+import type { HeldState } from "../../storage/inspect/inspect-report.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
+import { badEntryLines } from "./recover-lines.js";
 
 /** Prints a summary of the directory, and the damage on standard error. */
 export async function inspect(directory: string, surroundings: Surroundings): Promise<number> {
@@ -29,5 +35,28 @@ export async function inspect(directory: string, surroundings: Surroundings): Pr
     complain(`${directory} isn't the data directory of a node. Check the path.`);
     return exitCodes.couldNotRun;
   }
-  return faults.length === 0 ? exitCodes.asAsked : exitCodes.couldNotRun;
+  const hasBadEntry = await inspectEntries(directory, held, surroundings);
+  return faults.length === 0 && !hasBadEntry ? exitCodes.asAsked : exitCodes.couldNotRun;
+}
+
+/** @returns True if an entry can't be applied. */
+async function inspectEntries(
+  directory: string,
+  { raft, checkpoint = emptyCheckpoint }: HeldState,
+  { clock, print, complain }: Surroundings,
+): Promise<boolean> {
+  if (raft === undefined || raft.places.lastIndex <= checkpoint.appliedIndex) return false;
+  const disk = new NodeDisk(directory, "read");
+  const trial = await tryEntries({ disk, clock }, checkpoint, entriesAfter(disk, raft, checkpoint));
+  switch (trial.kind) {
+    case "applied":
+      print("Raft log: all entries after the checkpoint can be applied");
+      return false;
+    case "unfinished":
+      print(`Raft log: not all entries after the checkpoint were tried: ${trial.why}`);
+      return false;
+    case "bad-entry":
+      for (const line of badEntryLines(trial.entry)) complain(line);
+      return true;
+  }
 }

@@ -2,10 +2,14 @@
  * What `proglog-node recover` prints for people. Scripts use `--json` instead, so these lines may
  * change between releases.
  */
+import { join } from "node:path";
+
 import type { NamedReach, Reach } from "../../agent/offline/held-logs.js";
 import type { Recovered } from "../../agent/offline/recover.js";
 import type { Comparison, Survey } from "../../agent/offline/survivors.js";
 import { counted } from "../../service/explain/types.js";
+import { badEntryPage, badEntryText } from "../../storage/entry-error.js";
+import type { BadEntry } from "../../storage/entry-error.js";
 
 /** Maximum number of named logs that get a line of their own. */
 const shownLogsMax = 20;
@@ -30,7 +34,38 @@ export function surveyLines(survey: Survey): string[] {
     ...damage.map(
       ({ file, position, what }) => `  damage    ${file} at ${String(position)}: ${what}`,
     ),
+    ...(survey.badEntry
+      ? [`  bad entry ${survey.badEntry.index}, of kind ${survey.badEntry.kind}`]
+      : []),
+    ...droppedLines(survey).map((line, at) => `  ${at === 0 ? "drops" : "     "}     ${line}`),
     "",
+  ];
+}
+
+/** Names an entry that can't be applied, and the way out. */
+export function badEntryLines(entry: BadEntry): string[] {
+  return [
+    badEntryText(entry),
+    `If it stops every node, use proglog-node recover with --before-entry ${entry.index}.`,
+    `See ${badEntryPage}`,
+  ];
+}
+
+function droppedLines({ dropped, lastIndex, logs = [] }: Survey): string[] {
+  if (dropped === undefined) return [];
+  const { firstIndex, erasureCount, unreadableCount } = dropped;
+  const kinds = Object.entries(dropped.kinds).map(([kind, count]) => `${count} of kind ${kind}`);
+  const names = new Map(logs.map(({ id, name }) => [id, name])).set(0, "default");
+  const records = Object.entries(dropped.records).map(
+    ([id, count]) => `${names.get(Number(id)) ?? `log ${id}`}: up to ${counted(count, "record")}`,
+  );
+  return [
+    `entries ${firstIndex} to ${lastIndex}: ${kinds.join(", ")}`,
+    ...firstLogs(records),
+    ...(erasureCount > 0 ? [`${counted(erasureCount, "erasure")}; erase those keys again`] : []),
+    ...(unreadableCount > 0
+      ? [`${unreadableCount} of the entries can't be read, and may hold more`]
+      : []),
   ];
 }
 
@@ -43,8 +78,13 @@ function reachText({ startOffset, endOffset, endOffsetMax }: Reach): string {
 }
 
 function logLines(logs: readonly NamedReach[]): string[] {
-  const lines = logs.slice(0, shownLogsMax).map((log) => `${log.name}: ${reachText(log)}`);
-  const left = logs.length - lines.length;
+  return firstLogs(logs.map((log) => `${log.name}: ${reachText(log)}`));
+}
+
+/** Shortens a list with one line for each log. */
+function firstLogs(all: readonly string[]): string[] {
+  const lines = all.slice(0, shownLogsMax);
+  const left = all.length - lines.length;
   return left === 0 ? lines : [...lines, `and ${counted(left, "more log")}; --json lists all`];
 }
 
@@ -54,7 +94,9 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
   const lines = [
     `Recover ${best.name ?? best.nodeId}. It has the most complete log of these nodes.`,
   ];
-  if (isComplete) {
+  if (best.badEntry !== undefined) return [...lines, ...badEntryLines(best.badEntry)];
+  const { dropped } = best;
+  if (isComplete && dropped === undefined) {
     // Fewer than half of the voters are missing, so the others are a quorum.
     const count = `${String(best.voters.length - missing.length)} of ${String(best.voters.length)}`;
     lines.unshift(
@@ -64,12 +106,16 @@ export function verdictLines({ best, missing, isComplete }: Comparison): string[
     lines.push(
       "It has every acknowledged record, because fewer than half of the voters are missing.",
     );
-  } else {
+  } else if (!isComplete) {
     const names = missing.map(({ name }) => name).join(", ");
     const who = names === "" ? "damaged files" : names;
     lines.push(`Acknowledged records that only ${who} had are lost.`, ...lossLines(best));
   }
-  lines.push("It keeps all its records, even those that were never acknowledged.");
+  lines.push(
+    dropped === undefined
+      ? "It keeps all its records, even those that were never acknowledged."
+      : `It keeps its entries before ${dropped.firstIndex}, and loses the rest, as listed above.`,
+  );
   if (best.damage.length > 0) lines.push("Some of its files are damaged. Add --accept-damage.");
   return lines;
 }
@@ -85,10 +131,18 @@ function lossLines({ endOffset, logs }: Survey): string[] {
 }
 
 function bucketLines({ evictedCount }: Recovered): string[] {
-  if (evictedCount === undefined) return ["All its nodes need release 0.3.0 or later."];
+  if (evictedCount === undefined) return [];
   return [
     `It has ${counted(evictedCount, "evicted segment")}, so all its nodes need the same --bucket.`,
     "The leader copies their objects to the new id. Forget the former cluster only after that.",
+  ];
+}
+
+function keptLines(dataDir: string, { keptDirectory }: Recovered): string[] {
+  if (keptDirectory === undefined) return [];
+  return [
+    `The old Raft files are in ${join(dataDir, keptDirectory)}.`,
+    "Move that directory away or delete it. Erasures wait until it's gone.",
   ];
 }
 
@@ -108,8 +162,10 @@ export function doneLines(dataDir: string, recovered: Recovered): string[] {
     `It has ${counted(count, "record")}${held}.`,
     ...(cursorCount === 0 ? [] : [cursors]),
     ...(queueCount === 0 ? [] : [`It has ${counted(queueCount, "queue")}.`]),
+    "Releases that don't know its disk format can't join it.",
     ...bucketLines(recovered),
-    "Start the node as before. Then empty the directories of the other nodes, and start them",
-    "with --join. Restart all gateways, because they still look for the old cluster.",
+    ...keptLines(dataDir, recovered),
+    "Start the node, with the other nodes in --join. Then empty their directories, and start them",
+    "with --join too. Restart all gateways, because they still look for the old cluster.",
   ];
 }

@@ -1,6 +1,7 @@
 /**
  * `proglog-node recover`: compares the nodes that survive the loss of a majority, and makes a new
- * cluster from one of them.
+ * cluster from one of them. With `--before-entry`, that cluster lacks an entry that stops every
+ * node.
  *
  * With `--dry-run`, the command only reads. Otherwise it changes a single directory, and only after
  * someone has typed the id of the cluster. The command locks that directory, so its node must be
@@ -11,6 +12,7 @@ import { join, resolve } from "node:path";
 
 import type { Argv } from "yargs";
 
+import { whyNotBefore } from "../../agent/offline/dropped-entries.js";
 import { recover } from "../../agent/offline/recover.js";
 import type { Recovered } from "../../agent/offline/recover.js";
 import { compare, isFurther, parseSurveys, surveyOf } from "../../agent/offline/survivors.js";
@@ -23,12 +25,12 @@ import { LevelCheckpointStore } from "../../storage/checkpoint/level-checkpoint.
 import { DiskError } from "../../storage/disk/disk.js";
 import { NodeDisk } from "../../storage/disk/node-disk.js";
 import { inspectDirectory } from "../../storage/inspect/inspect.js";
-import { textsOf } from "../proglog/flags.js";
+import { integerOf, textsOf } from "../proglog/flags.js";
 import { exitCodes } from "../surroundings.js";
 import type { Surroundings } from "../surroundings.js";
 import { warnIfRunning } from "./lock-holder.js";
 import type { SplitArguments } from "./node-flags.js";
-import { doneLines, surveyLines, verdictLines } from "./recover-lines.js";
+import { badEntryLines, doneLines, surveyLines, verdictLines } from "./recover-lines.js";
 
 export interface RecoverOptions {
   readonly dataDirs: readonly string[];
@@ -36,6 +38,7 @@ export interface RecoverOptions {
   readonly isDryRun: boolean;
   readonly isJsonPrinted: boolean;
   readonly acceptsDamage: boolean;
+  readonly beforeEntry: number | undefined;
   /**
    * The cluster's id from `--yes-i-lose-data`, which confirms the recovery. Without that flag, the
    * command asks the user to type the id.
@@ -67,6 +70,11 @@ export function addRecoverFlags(command: Argv): Argv {
       boolean: true,
       describe: "Recover a damaged directory, and give up what can't be read.",
     })
+    .option("before-entry", {
+      string: true,
+      nargs: 1,
+      describe: "Index of an entry that stops every node. Drop it and all later ones.",
+    })
     .option("json", { boolean: true, describe: "Print one JSON object." });
 }
 
@@ -85,7 +93,11 @@ export function recoverOptions(split: SplitArguments): RecoverOptions {
   if (more.length > 0) throw new UsageError("Use --yes-i-lose-data only once.");
   const isJsonPrinted = split["json"] === true;
   const acceptsDamage = split["accept-damage"] === true;
-  return { dataDirs, peerReports, isDryRun, isJsonPrinted, acceptsDamage, confirmed };
+  const beforeEntry = integerOf(split, "before-entry", { min: 1, max: Number.MAX_SAFE_INTEGER });
+  if (beforeEntry !== undefined && dataDirs.length === 0) {
+    throw new UsageError("--before-entry needs --data-dir.");
+  }
+  return { dataDirs, peerReports, isDryRun, isJsonPrinted, acceptsDamage, beforeEntry, confirmed };
 }
 
 /** Runs the command. @throws UsageError, StartError, DamageError, ProglogError */
@@ -99,7 +111,8 @@ export async function runRecover(
   const disk = await diskOf(dataDir);
   const lock = await disk.lock().catch(cannotLock);
   try {
-    const survey = await surveyAt(dataDir);
+    const survey = await surveyAt(dataDir, options, surroundings);
+    checkEntries(survey, options);
     checkFit(survey, reported, options);
     await confirm(survey, reported, options, surroundings);
     const recovered = await recoverAt(disk, options, surroundings);
@@ -114,7 +127,7 @@ export async function runRecover(
 
 async function recoverAt(
   disk: NodeDisk,
-  { acceptsDamage }: RecoverOptions,
+  { acceptsDamage, beforeEntry }: RecoverOptions,
   { clock, hostname }: Surroundings,
 ): Promise<Recovered> {
   const { raftLogFileBytes } = nodeOptions({}, hostname);
@@ -125,24 +138,28 @@ async function recoverAt(
     random: systemRandom,
     raftLogFileBytes,
     acceptsDamage,
+    beforeEntry,
     openCheckpoints: async () => LevelCheckpointStore.open(path),
   });
 }
 
 async function dryRun(
-  { dataDirs, isJsonPrinted }: RecoverOptions,
+  options: RecoverOptions,
   reported: readonly Survey[],
   surroundings: Surroundings,
 ): Promise<number> {
   const { print } = surroundings;
+  const { dataDirs, isJsonPrinted, beforeEntry } = options;
   const here: Survey[] = [];
   for (const dataDir of dataDirs) {
     await diskOf(dataDir);
     warnIfRunning(dataDir, surroundings);
-    here.push(await surveyAt(dataDir));
+    here.push(await surveyAt(dataDir, options, surroundings));
   }
   const all = distinct([...here, ...reported]);
   const comparison = compare(all);
+  const { best: bestHere } = compare(here);
+  if (beforeEntry !== undefined && bestHere !== undefined) checkEntries(bestHere, options);
   if (isJsonPrinted) {
     const { best, missing, isComplete } = comparison;
     const verdict = { recover: best?.nodeId ?? null, missing, isComplete };
@@ -161,7 +178,8 @@ function distinct(surveys: readonly Survey[]): Survey[] {
     const ids = [...clusters].map(String).join(", ");
     throw new UsageError(`The directories belong to different clusters: ${ids}.`);
   }
-  return [...new Map(surveys.map((survey) => [survey.nodeId, survey])).values()];
+  // The first survey of a node counts, because a report may be older than a directory.
+  return surveys.filter((one) => one === surveys.find(({ nodeId }) => nodeId === one.nodeId));
 }
 
 /** Opens a directory. @throws UsageError if it isn't the data directory of a node. */
@@ -180,9 +198,14 @@ function cannotLock(error: unknown): never {
 }
 
 /** @throws StartError if the identity of the node can't be read. */
-async function surveyAt(dataDir: string): Promise<Survey> {
+async function surveyAt(
+  dataDir: string,
+  { beforeEntry }: RecoverOptions,
+  { clock }: Surroundings,
+): Promise<Survey> {
   const inspection = await inspectDirectory(dataDir);
-  const survey = await surveyOf(resolve(dataDir), new NodeDisk(dataDir, "read"), inspection);
+  const disk = new NodeDisk(dataDir, "read");
+  const survey = await surveyOf(resolve(dataDir), { disk, clock, beforeEntry }, inspection);
   if (survey !== undefined) return survey;
   const [first] = inspection.faults;
   const why = first === undefined ? "It has no identity" : `${first.file}: ${first.what}`;
@@ -200,6 +223,14 @@ function readReport(path: string, { readFile }: Surroundings): Survey[] {
   if (surveys !== undefined) return surveys;
   const wanted = "the output of proglog-node recover --dry-run --json";
   throw new UsageError(`${path} isn't a report. Use ${wanted}.`);
+}
+
+/** @throws UsageError if `--before-entry` doesn't fit; StartError if a kept entry would fail. */
+function checkEntries(survey: Survey, { beforeEntry }: RecoverOptions): void {
+  const refusal = beforeEntry === undefined ? undefined : whyNotBefore(beforeEntry, survey);
+  if (refusal !== undefined) throw new UsageError(refusal);
+  if (survey.badEntry === undefined) return;
+  throw new StartError(["Nothing was changed.", ...badEntryLines(survey.badEntry)].join(" "));
 }
 
 /** @throws StartError if another node is a better choice, or if this one is damaged. */
@@ -245,9 +276,11 @@ async function confirm(
     for (const line of [...surveyLines(survey), ...verdictLines(compare([survey, ...reported]))])
       print(line);
   }
-  const answer = await ask(
-    "Records that only the lost nodes had will be gone. To go on, type the cluster's id: ",
-  );
+  const lost =
+    survey.dropped === undefined
+      ? "Records that only the lost nodes had"
+      : `The entries from ${survey.dropped.firstIndex} on`;
+  const answer = await ask(`${lost} will be gone. To go on, type the cluster's id: `);
   if (answer.trim() === clusterId) return;
   throw new UsageError("That isn't the cluster's id. Nothing was changed.");
 }

@@ -1,5 +1,13 @@
 /** `proglog-node recover` with the directory of a real node. */
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -10,7 +18,7 @@ import type { Surroundings } from "../../../src/cli/surroundings.js";
 import { systemClock } from "../../../src/common/system.js";
 import { startNode } from "../../../src/index.js";
 import { NodeDisk } from "../../../src/storage/disk/node-disk.js";
-import { readFileSync } from "node:fs";
+import { badFrame, plant, recordFrame } from "../../support/bad-entry.js";
 
 let scratch: string;
 let clusterId: string;
@@ -38,7 +46,7 @@ function copy(): string {
   return directory;
 }
 
-async function run(args: readonly string[], answer?: string) {
+async function run(args: readonly string[], answer?: string, command = "recover") {
   const printed: string[] = [];
   const complained: string[] = [];
   const asked: string[] = [];
@@ -60,7 +68,7 @@ async function run(args: readonly string[], answer?: string) {
           },
         }),
   } as unknown as Surroundings;
-  const code = await runCommandLine(["recover", ...args], surroundings);
+  const code = await runCommandLine([command, ...args], surroundings);
   return { code, printed, text: printed.join("\n"), complaint: complained.join("\n"), asked };
 }
 
@@ -174,4 +182,32 @@ describe("a recovery", () => {
     const { code, complaint } = await run(args);
     expect({ code, complaint }).toEqual({ code: 2, complaint: expect.stringContaining(message) });
   });
+});
+
+test("every command names a bad entry and changes nothing, until --before-entry drops it", async () => {
+  const directory = copy();
+  const frames = [recordFrame("kept"), badFrame(), recordFrame("lost")];
+  const index = (await plant(new NodeDisk(directory), frames)) + 1;
+  const files = () =>
+    readdirSync(directory, { recursive: true, encoding: "utf8" })
+      .filter((path) => !path.startsWith("lock"))
+      .map((path) => [path, statSync(join(directory, path)).mtimeMs]);
+  const before = files();
+  const named = expect.stringMatching(`Entry ${index} of kind logs[^]*--before-entry ${index}`);
+  const dry = ["--data-dir", directory, "--dry-run"];
+  const real = ["--data-dir", directory, "--yes-i-lose-data", clusterId];
+  expect(await run([directory], undefined, "inspect")).toMatchObject({ code: 1, complaint: named });
+  expect(await run(dry)).toMatchObject({ code: 0, text: named });
+  expect(await run(real)).toMatchObject({ code: 1, complaint: named });
+  expect(await run([...dry, "--before-entry", "x"])).toMatchObject({ code: 2 });
+  expect(await run([...dry, "--before-entry", "3"])).toMatchObject({ code: 2 });
+  const { text } = await run([...dry, "--before-entry", `${index}`]);
+  expect(text).toContain("default: up to 1 record");
+  expect(text).not.toContain("Start them");
+  expect(files()).toEqual(before);
+
+  const done = await run([...real, "--before-entry", `${index}`]);
+  expect(done.text).toContain("It has 6 records");
+  expect(done.text).toContain(join(directory, "damaged", clusterId));
+  expect(await run([directory], undefined, "inspect")).toMatchObject({ code: 0 });
 });

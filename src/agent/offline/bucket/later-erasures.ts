@@ -26,7 +26,7 @@ export interface RepeatedErasures {
   readonly repeatedCount: number;
   /** Erasures that are known to have happened, but whose keys the backup no longer has. */
   readonly unknownCount: number;
-  /** True if later entries are missing, so that there may be erasures that nothing tells of. */
+  /** True if later entries are missing or unusable, so that there may be further erasures. */
   readonly hasGap: boolean;
 }
 
@@ -35,6 +35,8 @@ export interface LaterErasuresParts {
   readonly clusterId: string;
   readonly bases: Bases;
   readonly replay: Replay;
+  /** An entry that can't be applied. Its erasure may be the reason, so it isn't repeated. */
+  readonly beforeEntry?: number | undefined;
 }
 
 export class LaterErasures {
@@ -44,6 +46,7 @@ export class LaterErasures {
   readonly #inHoles = new Map<string, boolean>();
   #index: number;
   #count = 0;
+  #hasSkipped = false;
 
   /** Call this when the replay has reached its time. */
   constructor(parts: LaterErasuresParts) {
@@ -58,7 +61,9 @@ export class LaterErasures {
       this.#index = piece.last;
       return;
     }
-    for (const erasure of piece.entries.flatMap(erasuresIn)) await this.#repeat(erasure);
+    for (const entry of piece.entries) {
+      for (const erasure of this.#repeatableIn(entry)) await this.#repeat(erasure);
+    }
     this.#index = piece.entries.at(-1)?.index ?? this.#index;
   }
 
@@ -72,7 +77,22 @@ export class LaterErasures {
       if (base.index >= (this.#holes[0]?.first ?? Infinity)) await this.#look(base).catch(asDamage);
     }
     const unknownCount = [...this.#inHoles.values()].filter((isRepeated) => !isRepeated).length;
-    return { repeatedCount: this.#count, unknownCount, hasGap: this.#holes.length > 0 };
+    return {
+      repeatedCount: this.#count,
+      unknownCount,
+      hasGap: this.#holes.length > 0 || this.#hasSkipped,
+    };
+  }
+
+  #repeatableIn(entry: Entry): LaterErasure[] {
+    try {
+      const erasures = erasuresIn(entry);
+      if (erasures.length === 0 || entry.index !== this.#parts.beforeEntry) return erasures;
+    } catch {
+      // A malformed entry must not prevent a restore that leaves it out. It counts as a gap.
+    }
+    this.#hasSkipped = true;
+    return [];
   }
 
   async #repeat(erasure: LaterErasure): Promise<void> {

@@ -18,6 +18,7 @@ import { bytesIn, isEvicted, logDirectory } from "../../../storage/commit-log/se
 import { namedDirectory } from "../../../storage/commit-log/segment.js";
 import type { SegmentRef } from "../../../storage/commit-log/segment.js";
 import { DamageError } from "../../../storage/damage.js";
+import { badEntryPage, badEntryText, EntryError } from "../../../storage/entry-error.js";
 import { foundCluster, founded, whileLocked } from "../founding.js";
 import type { FoundingParts, RestoredIds } from "../founding.js";
 import type { RestoreRoom } from "../restore-room.js";
@@ -46,6 +47,8 @@ export interface BucketRestoreParts extends FoundingParts, BucketCallsParts {
   readonly clusterId?: string | undefined;
   /** The restore stops before the first entry that is stamped later. */
   readonly untilMs?: number | undefined;
+  /** The restore stops before the entry with this index at the latest. */
+  readonly beforeEntry?: number | undefined;
   /** The segment size of the new cluster. Default: that of the original. */
   readonly segmentBytes?: number | undefined;
   /** True to restore even if objects of evicted segments are lost. */
@@ -87,7 +90,7 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
   const calls = new BucketCalls(parts);
   const clusterId = await chooseCluster(calls, parts.clusterId);
   const bases = await basesOf(calls, clusterId);
-  const usable = basesBefore(bases, parts.untilMs ?? Infinity);
+  const usable = basesWithout(basesBefore(bases, parts.untilMs ?? Infinity), parts);
   const ids = { nodeId: random.uuid(), clusterId: random.uuid() };
   const copies = { hasBegun: false };
   const write = async (room: RestoreRoom) => {
@@ -118,8 +121,24 @@ export async function restoreFromBucket(parts: BucketRestoreParts): Promise<Rest
     const cleaning = new BucketCalls({ bucket, clock, random, patienceMs: 10_000 });
     // Why the restore failed matters more. `bucket list` shows what is left.
     if (copies.hasBegun) await forgetCluster(cleaning, ids.clusterId).catch(() => undefined);
-    throw error;
+    if (!(error instanceof EntryError)) throw error;
+    const remedy = `To restore the state before it, add --before-entry ${error.entry.index}.`;
+    throw new UnreachableTime(`${badEntryText(error.entry)} ${remedy} See ${badEntryPage}`, {
+      cause: error,
+    });
   }
+}
+
+/** The bases that don't include the entry to leave out. @throws UnreachableTime without any. */
+function basesWithout(
+  bases: readonly Base[],
+  { beforeEntry = Infinity }: BucketRestoreParts,
+): Base[] {
+  const usable = bases.filter(({ index }) => index < beforeEntry);
+  if (usable.length > 0) return usable;
+  const first = Math.min(...bases.map(({ index }) => index));
+  const fact = `the oldest base includes the entries up to ${first}`;
+  throw new UnreachableTime(`--before-entry can't be ${beforeEntry}, because ${fact}.`);
 }
 
 /** The bases from which a time can be reached, best first. @throws Without any. */
@@ -223,12 +242,15 @@ async function writeBase(source: Source, base: Base): Promise<Checkpoint> {
 
 /** Applies the journal up to the time, and then the erasures in the rest of it. */
 async function replayJournal(source: Source, replay: Replay, base: Base) {
-  const { calls, clusterId, untilMs = Infinity, signal, onProgress } = source;
+  const { calls, clusterId, untilMs = Infinity, beforeEntry, signal, onProgress } = source;
   let [index, atMs, bytes] = [replay.index, base.atMs, 0];
   let later: LaterErasures | undefined;
   let hasEarlierStamps = false;
   const isEarlier = (entry: Entry): boolean =>
-    stampOf(entry) > 0 && stampOf(entry) < untilMs - clocksApartMsMax;
+    untilMs < Infinity &&
+    entry.index < (beforeEntry ?? Infinity) &&
+    stampOf(entry) > 0 &&
+    stampOf(entry) < untilMs - clocksApartMsMax;
   for await (const piece of journalFromEntry(calls, clusterId, index + 1)) {
     signal?.throwIfAborted();
     if (piece.kind === "hole") {
@@ -239,7 +261,7 @@ async function replayJournal(source: Source, replay: Replay, base: Base) {
     }
     for (const entry of later === undefined ? piece.entries : []) {
       const stampMs = stampOf(entry);
-      if (stampMs > untilMs) {
+      if (stampMs > untilMs || entry.index === beforeEntry) {
         later = new LaterErasures({ ...source, replay });
         break;
       }
@@ -257,6 +279,11 @@ async function replayJournal(source: Source, replay: Replay, base: Base) {
   const { whole, broken } = source.bases;
   const last = Math.max(whole.at(-1)?.index ?? 0, broken.at(-1)?.index ?? 0);
   const isNewest = later === undefined && last <= index;
+  // An entry that has stopped the leader was never uploaded, so the backup may end just before it.
+  if (isNewest && beforeEntry !== undefined && beforeEntry > index + 1) {
+    const fact = `the backup's last entry is ${index}`;
+    throw new UnreachableTime(`--before-entry can't be ${beforeEntry}, because ${fact}.`);
+  }
   if (later === undefined && !isNewest) {
     const { damage } = broken.find((one) => one.index === last) ?? {};
     checkReached(source, { index, atMs }, { kind: "hole", first: index + 1, last, damage });
@@ -267,14 +294,14 @@ async function replayJournal(source: Source, replay: Replay, base: Base) {
 
 /** @throws UnreachableTime unless the entries before a hole reach the wanted time. */
 function checkReached(
-  { bases, untilMs = Infinity }: Source,
+  { bases, untilMs = Infinity, beforeEntry }: Source,
   { index, atMs }: Pick<Replayed, "index" | "atMs">,
   { first, last, damage }: Hole,
 ): void {
   // A base shows that nothing happened between its last entry and its own time.
   const times = bases.whole.filter((base) => base.index <= index).map((base) => base.atMs);
   const reachedMs = Math.max(atMs, ...times);
-  if (untilMs <= reachedMs) return;
+  if (untilMs <= reachedMs || first === beforeEntry) return;
   const why = damage === undefined ? "" : ` (${damage.file}: ${damage.what})`;
   const next = bases.whole.find((base) => base.index > index && base.atMs > untilMs);
   const then = next === undefined ? "" : `, and the next one is ${timeText(next.atMs)}`;

@@ -40,6 +40,7 @@ const restoreFlags = {
   "advertise-rpc-addr": { ...text, describe: "gRPC address of the node, if you know it" },
   "advertise-http-addr": { ...text, describe: "HTTP address of the node, if you know it" },
   until: { ...text, describe: "From a bucket: the time to go back to, such as -1h" },
+  "before-entry": { ...text, describe: "From a bucket: the first entry to leave out" },
   "accept-damage": { boolean: true, describe: "From a bucket: go on without lost old segments" },
   "skip-check": { boolean: true, describe: "From a bucket: copy old segments unread" },
   ...bucketFlags,
@@ -95,7 +96,13 @@ export const restoreCommand: ProglogCommand = {
       await restoreBucket(all, surroundings, session.timeoutMs);
       return exitCodes.done;
     }
-    const forBuckets = ["until", "accept-damage", "skip-check", ...Object.keys(bucketFlags)];
+    const forBuckets = [
+      "until",
+      "before-entry",
+      "accept-damage",
+      "skip-check",
+      ...Object.keys(bucketFlags),
+    ];
     const stray = forBuckets.find((flag) => flag in split);
     if (stray !== undefined)
       throw new UsageError(`--${stray} is only for a restore from a bucket.`);

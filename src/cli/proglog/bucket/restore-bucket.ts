@@ -21,7 +21,7 @@ import { quoted } from "../../shell-words.js";
 import { countsText } from "../backup/backup.js";
 import { intoDirectory, retentionNote, settingsIn, startLine } from "../backup/restore.js";
 import type { RestoreOptions, RestoreSurroundings } from "../backup/restore.js";
-import { textOf } from "../flags.js";
+import { integerOf, textOf } from "../flags.js";
 import type { ProglogSurroundings } from "../surroundings.js";
 import { parseTime, timeForms } from "../time-flag.js";
 import { placeOfBucket } from "./bucket-options.js";
@@ -37,6 +37,7 @@ export interface BucketRestoreOptions extends RestoreOptions {
   readonly place: BucketPlace;
   readonly clusterId: string | undefined;
   readonly untilMs: number | undefined;
+  readonly beforeEntry: number | undefined;
   readonly acceptsDamage: boolean;
   readonly skipsCheck: boolean;
 }
@@ -59,7 +60,8 @@ export function bucketRestoreOptions(
   const acceptsDamage = split["accept-damage"] === true;
   const skipsCheck = split["skip-check"] === true;
   const clusterId = textOf(split, "cluster");
-  return { ...options, place, clusterId, untilMs, acceptsDamage, skipsCheck };
+  const beforeEntry = integerOf(split, "before-entry", { min: 1, max: Number.MAX_SAFE_INTEGER });
+  return { ...options, place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck };
 }
 
 /**
@@ -74,7 +76,7 @@ export async function restoreBucket(
   timeoutMs: number,
 ): Promise<void> {
   const { print, note } = surroundings;
-  const { place, clusterId, untilMs, acceptsDamage, skipsCheck, ...plain } = options;
+  const { place, clusterId, untilMs, beforeEntry, acceptsDamage, skipsCheck, ...plain } = options;
   const bucket = await openBucket(place);
   const restored = await intoDirectory(plain, surroundings, async (parts, progress) =>
     restoreFromBucket({
@@ -82,6 +84,7 @@ export async function restoreBucket(
       bucket,
       clusterId,
       untilMs,
+      beforeEntry,
       acceptsDamage,
       skipsCheck,
       firstPatienceMs: timeoutMs,

@@ -8,12 +8,21 @@ import { describe, expect, test } from "vitest";
 import { NodeDirectory } from "../../../../src/agent/node-directory.js";
 import { recover } from "../../../../src/agent/offline/recover.js";
 import type { Recovered, RecoverParts } from "../../../../src/agent/offline/recover.js";
-import { compare, isFurther, parseSurveys } from "../../../../src/agent/offline/survivors.js";
+import { Replay } from "../../../../src/agent/offline/replay.js";
+import {
+  compare,
+  isFurther,
+  parseSurveys,
+  surveyOf,
+} from "../../../../src/agent/offline/survivors.js";
 import type { Survey } from "../../../../src/agent/offline/survivors.js";
 import { nodeOptions } from "../../../../src/agent/options/options.js";
 import { decodeBatch, encodeRecords } from "../../../../src/common/record.js";
+import { encodeCommand } from "../../../../src/machine/command.js";
+import { emptyCheckpoint } from "../../../../src/storage/checkpoint/checkpoint.js";
 import { DamageError } from "../../../../src/storage/damage.js";
 import { DiskError, readWholeFile, writeAll } from "../../../../src/storage/disk/disk.js";
+import { controlFrame, frameKinds } from "../../../../src/storage/frame.js";
 import { readIdentity, writeIdentity } from "../../../../src/storage/identity.js";
 import { SeededRandom } from "../../../../src/testing/seeded-random.js";
 import {
@@ -24,6 +33,7 @@ import type { SimulatedDisk } from "../../../../src/testing/simulated/disk.js";
 import { SimulatedNetwork } from "../../../../src/testing/simulated/network.js";
 import { SimulatedNode } from "../../../../src/testing/simulated/node.js";
 import { Simulation } from "../../../../src/testing/simulation.js";
+import { badFrame, plant, recordFrame } from "../../../support/bad-entry.js";
 import { manualClock, quickDisk } from "../../storage/simulated.js";
 
 const mebibyte = 1024 * 1024;
@@ -34,7 +44,11 @@ interface World {
 }
 
 /** Creates a node for each disk. The first one founds a cluster unless its disk has one. */
-function worldOf(disks: readonly SimulatedDisk[], checkpointBytes = mebibyte): World {
+function worldOf(
+  disks: readonly SimulatedDisk[],
+  checkpointBytes = mebibyte,
+  failures?: Error[],
+): World {
   const simulation = new Simulation(setImmediate);
   const network = new SimulatedNetwork(simulation, new SeededRandom(3));
   const nodes = disks.map((disk, at) => {
@@ -54,7 +68,8 @@ function worldOf(disks: readonly SimulatedDisk[], checkpointBytes = mebibyte): W
       options,
       random: new SeededRandom(4 + at),
       onFailed: (_node, error) => {
-        throw error;
+        if (failures === undefined) throw error;
+        failures.push(error);
       },
     });
   });
@@ -273,6 +288,132 @@ test("recovery refuses an empty directory and a full disk", async () => {
   const disk = await survivor();
   disk.capacityBytes = disk.fileSystem.usedBytes();
   await expect(recovered(disk)).rejects.toMatchObject({ code: "disk-full" });
+});
+
+describe("an entry that can't be applied", () => {
+  const trimTo = (startOffset: number) => encodeCommand(frameKinds.trim, { startOffset }, 1000);
+  const rewriteWith = (runs: unknown) => {
+    const result = { generation: 1, bytes: 100, checksum: 1 };
+    const change = { type: "rewrite", log: 0, inputs: [[0, 0]], runs, result, settings: {} };
+    return encodeCommand(frameKinds.cleaning, [change], 1000);
+  };
+  const garbage = () => controlFrame(frameKinds.logRecords, { key: 0, term: 0 }, Buffer.from("?"));
+
+  /** The disk of a cluster of one node. */
+  async function single(): Promise<SimulatedDisk> {
+    const disk = await survivor();
+    await recovered(disk, { random: new SeededRandom(8) });
+    const { simulation, nodes } = worldOf([disk]);
+    nodes[0]?.start();
+    await simulation.run(() => simulation.nowMs > 2000);
+    return disk.fork("kill");
+  }
+
+  /** Runs a node until it fails. */
+  async function failureOn(disk: SimulatedDisk): Promise<string | undefined> {
+    const failures: Error[] = [];
+    const { simulation, nodes } = worldOf([disk], mebibyte, failures);
+    nodes[0]?.start();
+    await simulation.run(() => failures.length > 0 || simulation.nowMs > 5000);
+    return failures[0]?.message;
+  }
+
+  async function surveyed(disk: SimulatedDisk, beforeEntry?: number) {
+    const checkpoint = await new SimulatedCheckpoints(disk).load();
+    const held = { identity: await readIdentity(disk), checkpoint, raft: undefined };
+    return surveyOf(
+      "/a",
+      { disk, clock: manualClock(), beforeEntry },
+      { held, faults: [], lines: [] },
+    );
+  }
+
+  test.each([
+    ["fails halfway", "logs", badFrame],
+    ["can't be decoded", "logRecords", garbage],
+    ["fails in the background", "cleaning", () => rewriteWith(null)],
+    ["writes other bytes than it says", "cleaning", () => rewriteWith([1, 1])],
+  ])("is named and can be dropped if it %s", async (_, kind, frame) => {
+    const first = await single();
+    const index = await plant(first, [frame(), recordFrame("lost"), recordFrame("", 0, true)]);
+    const named = `Entry ${index} of kind ${kind} can't be applied`;
+    expect(await failureOn(first)).toMatch(new RegExp(`^${named}.*damage.md`));
+    const disk = first.fork("kill");
+    expect(await surveyed(disk)).toMatchObject({ badEntry: { index, kind } });
+    expect(await surveyed(disk, index)).toMatchObject({
+      badEntry: undefined,
+      endOffsetMax: values.length,
+      dropped: { kinds: { [kind]: 1, records: 2 }, records: { 0: 2 }, erasureCount: 1 },
+    });
+    await expect(recovered(disk)).rejects.toThrow(named);
+    await expect(recovered(disk, { beforeEntry: index + 1 })).rejects.toThrow(named);
+    expect(await recovered(disk, { beforeEntry: index })).toMatchObject({ logs: [] });
+    expect((await started(disk, true)).found).toEqual(values);
+  });
+
+  test("leaves no state that a checkpoint could save", async () => {
+    const replay = await Replay.open({ disk: quickDisk(), clock: manualClock() }, emptyCheckpoint);
+    const entry = { index: 1, term: 1, kind: "command", data: badFrame() } as const;
+    await expect(async () => replay.apply(entry)).rejects.toThrow("Entry 1 of kind logs");
+    expect(replay.has(1)).toBe(true);
+    await expect(replay.finish()).rejects.toThrow("Entry 1 of kind logs");
+  });
+
+  test("doesn't hide the trims before it from a survey", async () => {
+    const disk = await survivor();
+    const index = await plant(disk, [trimTo(20), badFrame()]);
+    expect(await surveyed(disk, index + 1)).toMatchObject({ startOffset: 20, endOffset: 20 });
+  });
+
+  test("is dropped with its files kept, even after a crash at any disk call", async () => {
+    const disk = await survivor(4096);
+    const beforeEntry = await plant(disk, [badFrame(), recordFrame("lost")]);
+    const names = (await disk.list("raft")).filter((name) => name.endsWith(".raft"));
+    const bytesIn = async (from: SimulatedDisk, directory: string) =>
+      Buffer.concat(
+        await Promise.all(names.map(async (name) => readWholeFile(from, `${directory}/${name}`))),
+      );
+    const old = await bytesIn(disk, "raft");
+    const forks: SimulatedDisk[] = [];
+    disk.onCall = ({ ordinal }) => {
+      forks.push(disk.fork(ordinal % 2 === 0 ? "lose-unsynced" : "keep-some"));
+      return "ok";
+    };
+    const { clusterId, formerClusterId } = await recovered(disk, { beforeEntry });
+    for (const fork of forks) {
+      fork.onCall = undefined;
+      const isDone = (await new SimulatedCheckpoints(fork).load())?.clusterId === clusterId;
+      const again = recovered(fork, { beforeEntry });
+      await (isDone ? expect(again).rejects.toThrow("recovered already") : again);
+      expect(old.equals(await bytesIn(fork, `damaged/${formerClusterId}/raft`))).toBe(true);
+      expect(await started(fork, true)).toMatchObject({ clusterId, found: values });
+    }
+  }, 120_000);
+
+  test("leaves files that erasures wait for, and that a second recovery keeps", async () => {
+    const first = await survivor();
+    await recovered(first, { beforeEntry: await plant(first, [badFrame()]) });
+    const { simulation, nodes } = worldOf([first]);
+    nodes[0]?.start();
+    await simulation.run(() => simulation.nowMs > 2000);
+    expect(await nodes[0]?.life?.core.replica.wipeState()).toMatchObject({ obstacle: "damaged" });
+    const disk = first.fork("kill");
+    const beforeEntry = await plant(disk, [badFrame()]);
+    await recovered(disk, { beforeEntry, random: new SeededRandom(10) });
+    expect(await disk.list("damaged")).toHaveLength(2);
+  });
+
+  test("stays if the index is wrong, or the disk has no room for the copy", async () => {
+    const disk = await survivor();
+    const beforeEntry = await plant(disk, [badFrame()]);
+    await expect(recovered(disk, { beforeEntry: 9999 })).rejects.toThrow(
+      `last entry is ${beforeEntry}`,
+    );
+    await expect(recovered(disk, { beforeEntry: 2 })).rejects.toThrow("can't be 2");
+    disk.capacityBytes = disk.fileSystem.usedBytes() + 4 * mebibyte + 60_000;
+    await expect(recovered(disk, { beforeEntry })).rejects.toMatchObject({ code: "disk-full" });
+    expect(await disk.list("damaged")).toEqual([]);
+  });
 });
 
 describe("a survey", () => {

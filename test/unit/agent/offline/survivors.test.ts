@@ -11,7 +11,7 @@ import { frameKinds, stampSlot } from "../../../../src/storage/frame.js";
 import { noFormation } from "../../../../src/storage/identity.js";
 import { findRaftLog } from "../../../../src/storage/raft-log/raft-log-recovery.js";
 import { append, configurationEntry, openLog } from "../../storage/raft-log/raft-log-bench.js";
-import { quickDisk } from "../../storage/simulated.js";
+import { manualClock, quickDisk } from "../../storage/simulated.js";
 
 const identity = {
   nodeId: "a",
@@ -62,7 +62,11 @@ test("a survey counts everything after the checkpoint, in entries and in records
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
   expect(held.raft.files.length).toBeGreaterThan(1);
-  const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  const survey = await surveyOf(
+    "/a",
+    { disk, clock: manualClock() },
+    { held, faults: [], lines: [] },
+  );
   expect(survey).toEqual({
     directory: "/a",
     nodeId: "a",
@@ -90,7 +94,11 @@ test("a survey relies on the checkpoint if a snapshot has replaced the log, or t
   const whole = { commitIndex: 2, lastIndex: 2, lastTerm: 1, endOffsetMax: 7, term: 1, ...older };
   for (const raft of [await findRaftLog(disk, "raft"), undefined]) {
     const held = { identity, checkpoint, raft };
-    const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+    const survey = await surveyOf(
+      "/a",
+      { disk, clock: manualClock() },
+      { held, faults: [], lines: [] },
+    );
     expect(survey).toMatchObject({ ...whole, role: "voter", damage: [] });
   }
 });
@@ -101,10 +109,14 @@ test("a survey reports missing entries between the checkpoint and the log only o
   await append(log, { hardState: { term: 1, vote: "" }, frames: [records(5, 1, 50)] });
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
-  const first = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  const first = await surveyOf(
+    "/a",
+    { disk, clock: manualClock() },
+    { held, faults: [], lines: [] },
+  );
   expect(first?.damage).toHaveLength(1);
   const faults = [...(first?.damage ?? [])];
-  const again = await surveyOf("/a", disk, { held, faults, lines: [] });
+  const again = await surveyOf("/a", { disk, clock: manualClock() }, { held, faults, lines: [] });
   expect(again?.damage).toEqual(first?.damage);
 });
 
@@ -122,7 +134,11 @@ test("a survey counts the partitions that a topic has gained", async () => {
   await append(log, { hardState: { term: 1, vote: "" }, frames });
   await log.close();
   const held = { identity, checkpoint, raft: await findRaftLog(disk, "raft") };
-  const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  const survey = await surveyOf(
+    "/a",
+    { disk, clock: manualClock() },
+    { held, faults: [], lines: [] },
+  );
   expect(survey?.logs).toMatchObject([{ id: 1 }, { id: 2 }, { name: "payments", endOffsetMax: 1 }]);
 });
 
@@ -135,7 +151,11 @@ test("a survey counts the entries before the damage in a Raft log", async () => 
   const { files } = await findRaftLog(disk, "raft");
   await writeAll(await disk.open(files.at(-1)?.path ?? ""), 0, Buffer.alloc(64, 0xaa));
   const held = { identity, checkpoint, raft: undefined };
-  const survey = await surveyOf("/a", disk, { held, faults: [], lines: [] });
+  const survey = await surveyOf(
+    "/a",
+    { disk, clock: manualClock() },
+    { held, faults: [], lines: [] },
+  );
   const { lastIndex = 0 } = files.at(-2) ?? {};
   expect(survey).toMatchObject({ lastIndex, endOffsetMax: 7 + (lastIndex - 2) * 300 });
 });

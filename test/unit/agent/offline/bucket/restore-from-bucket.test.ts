@@ -9,14 +9,20 @@ import { recover } from "../../../../../src/agent/offline/recover.js";
 import { restore } from "../../../../../src/agent/offline/restore.js";
 import { ClusterBackups } from "../../../../../src/service/logs/cluster-backups.js";
 import { BackupReader } from "../../../../../src/storage/backup-file.js";
-import { contentsOf, withChecksum } from "../../../../../src/storage/bucket/objects.js";
+import {
+  contentsOf,
+  journalName,
+  withChecksum,
+} from "../../../../../src/storage/bucket/objects.js";
 import { allSegments, isLocal } from "../../../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../../../src/storage/checkpoint/checkpoint.js";
 import { replaceFile } from "../../../../../src/storage/disk/disk.js";
+import { controlFrame, frameKinds, stampSlot } from "../../../../../src/storage/frame.js";
 import { inspectLogs } from "../../../../../src/storage/inspect/inspect-logs.js";
 import { Report } from "../../../../../src/storage/inspect/inspect-report.js";
 import { SeededRandom } from "../../../../../src/testing/seeded-random.js";
 import { checkpointFile } from "../../../../../src/testing/simulated/checkpoints.js";
+import { badFrame, recordFrame } from "../../../../support/bad-entry.js";
 import { quickDisk } from "../../../storage/simulated.js";
 import { startSource, startWith } from "./source.js";
 import type { Source } from "./source.js";
@@ -70,6 +76,44 @@ describe("a restore", () => {
     expect([endOf(late), late.isNewest, late.atMs <= lastMs]).toEqual([undefined, true, true]);
     const first = timeText(source.bases()[0]?.atMs ?? 0);
     await expect(source.restore({ untilMs: 5 })).rejects.toThrow(`can be restored is ${first}`);
+  });
+
+  test.each([
+    ["logs", badFrame(), false],
+    [
+      "logRecords",
+      controlFrame(frameKinds.logRecords, { key: 0, term: 0 }, Buffer.from("?")),
+      true,
+    ],
+  ])("names a bad entry of kind %s, and can end before it", async (kind, bad, hasGap) => {
+    const source = await startSource();
+    await source.fill(4, "kept");
+    const { appliedIndex, term } = source.core().replica;
+    const first = appliedIndex + 1;
+    const frames = [bad, recordFrame("lost", 1), recordFrame("", 1, true)];
+    for (const [at, frame] of frames.entries()) stampSlot(frame, first + at, term);
+    const name = journalName({ first, last: first + 2, term }, new SeededRandom(1));
+    source.store.plant(`${source.clusterId}/${name}`, Buffer.concat(withChecksum(name, frames)));
+
+    await expect(source.restore({ beforeEntry: 1 })).rejects.toThrow("the oldest base includes");
+    const named = new RegExp(`Entry ${first} of kind ${kind}.*--before-entry ${first}`);
+    await expect(source.restore()).rejects.toThrow(named);
+    const { restored, texts } = await source.revive({ beforeEntry: first });
+    expect(await texts()).toEqual(source.texts);
+    expect(restored).toMatchObject({
+      hasEarlierStamps: false,
+      erasures: { repeatedCount: 1, hasGap },
+    });
+  });
+
+  test("takes a base before the entry to leave out, and refuses an entry beyond the end", async () => {
+    const source = await startSource({}, withBases);
+    await source.fill(4);
+    const beforeEntry = source.core().replica.appliedIndex + 1;
+    await source.fill(4);
+    await source.nextBase();
+    expect(endOf(await source.restore({ beforeEntry }))).toBe(4);
+    await expect(source.restore({ beforeEntry: 9999 })).rejects.toThrow("backup's last entry is");
   });
 
   test("refuses a time in a gap, and names the times around it", async () => {
