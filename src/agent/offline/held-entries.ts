@@ -38,7 +38,7 @@ export function logEnd({ places, coveredIndex }: FoundLog, checkpoint: Checkpoin
   return { index: places.lastIndex, term: places.at(places.lastIndex)?.term ?? 0 };
 }
 
-/** The entries after the checkpoint and before an index, in order. @throws DamageError, DiskError */
+/** The entries after the checkpoint and before an index. @throws DamageError, DiskError */
 export async function* entriesAfter(
   disk: Disk,
   found: FoundLog,
