@@ -76,7 +76,7 @@ export function pageDataOf(report: RunReport, countMax: number): PageData {
   const states = keptStates(recording?.states ?? [], fromStep, countMax);
   const roles = [...new Set(states.map((state) => state.role))];
   return {
-    seed: plan.seed,
+    seed: report.run.seed,
     failingStep: violation === undefined ? null : steps,
     failure: violation === undefined ? "" : `${violation.invariant}: ${violation.message}`,
     names,

@@ -10,7 +10,7 @@ import { StartError } from "../../src/agent/start-error.js";
 import type { Configuration, Member } from "../../src/raft/index.js";
 import { DiskError } from "../../src/storage/disk/disk.js";
 import { raftFileHeaderBytes } from "../../src/storage/raft-log/raft-file.js";
-import { SeededRandom } from "../../src/testing/seeded-random.js";
+import type { SeededRandom } from "../../src/testing/seeded-random.js";
 import type { CrashMode, DiskCall, DiskVerdict } from "../../src/testing/simulated/disk.js";
 import { SimulatedDirectory } from "../../src/testing/simulated/file-system.js";
 import type { SimulatedProcess } from "../../src/testing/simulated/process.js";
@@ -41,9 +41,9 @@ export class Faults {
   constructor(world: World, isOver: () => boolean) {
     this.#world = world;
     this.#isOver = isOver;
-    this.#random = new SeededRandom(world.plan.seed, "faults");
+    this.#random = world.randomOfCluster("faults");
     this.#victim = this.#random.pick(world.nodes);
-    this.#flipRandom = new SeededRandom(world.plan.seed, "flips");
+    this.#flipRandom = world.randomOfCluster("flips");
     this.#silences = new Silences(world, this.#random, (delayMs, run) => this.#later(delayMs, run));
   }
 
@@ -808,6 +808,11 @@ export class Faults {
     leader.life.core.cluster
       .change({ type: "transfer", id: node.life?.self.id })
       .catch(() => undefined);
+  }
+
+  /** Stops a node cleanly, and starts it again later. */
+  restartAny(): void {
+    this.#stop(this.#random.pick(this.#world.nodes), false);
   }
 
   #stop(node: SimulatedNode, leaves: boolean): void {

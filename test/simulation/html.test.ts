@@ -25,6 +25,7 @@ let failed: RunReport;
 async function eventfulRun(): Promise<RunReport> {
   for (let seed = 1; seed < 100; seed += 1) {
     const run = await runSeed({
+      family: "core",
       seed,
       steps,
       until: steps,
@@ -51,7 +52,7 @@ function withoutData(page: string): string {
 }
 
 test("a recording doesn't change the run", async () => {
-  const plain = await runSeed({ seed: good.plan.seed, steps, until: steps, keepEvents: 60 });
+  const plain = await runSeed({ ...good.run, until: steps, keepEvents: 60 });
   expect(plain.hash).toBe(good.hash);
 });
 

@@ -1,14 +1,20 @@
 /**
- * The invariants of named logs and cursors. Nodes that have applied the same entries have the same
- * logs, with the same settings, bounds and segments, and the same cursors and queues.
+ * The invariants of the state machine. Nodes that have applied the same entries have the same logs,
+ * with the same settings, bounds and segments, and the same rows in every table.
  */
+import { isDeepStrictEqual } from "node:util";
+
+import { tableEntries } from "../../src/machine/table.js";
+import type { Table, TableName } from "../../src/machine/table.js";
 import type { NodeLife, SimulatedNode } from "../../src/testing/simulated/node.js";
 import type { World } from "./world.js";
 
+const tableNames = Object.keys(tableEntries) as readonly TableName[];
+
 export class LogInvariants {
   readonly #world: World;
-  /** The logs and cursors as text, by applied index. */
-  readonly #states = new Map<number, string>();
+  /** The logs and each table as text, by name and applied index. */
+  readonly #states = new Map<string, string>();
   readonly #seen = new WeakMap<NodeLife, number>();
 
   constructor(world: World) {
@@ -19,7 +25,8 @@ export class LogInvariants {
   check({ name, life }: SimulatedNode): void {
     const { namedLogs, hasNamedLogs } = this.#world;
     if (life === undefined || !hasNamedLogs) return;
-    const { appliedIndex, logs, logTable, cursors, queues } = life.core.replica;
+    const { replica } = life.core;
+    const { appliedIndex, logs, logTable } = replica;
     for (const log of namedLogs.values()) {
       if (!logs.has(log.id)) continue;
       const { startOffset, endOffset } = logs.stateOf(log.id);
@@ -34,25 +41,31 @@ export class LogInvariants {
       const files = hasRemoval ? segments.map((ref) => [ref.generation, ref.checksum]) : [];
       return { ...row, startOffset, endOffset, files };
     });
-    const jobs = queues.all().map(({ queue, settings, done, skipped, jobs: pages, workers }) => {
-      const parked = [...pages.parkedFrom(0)]
-        .flat()
-        .map((job) => [job.offset, job.state, job.atMs]);
-      return [
-        queue,
-        Object.values(settings),
-        done,
-        skipped,
+    const compare = (part: string, state: unknown): void =>
+      this.#compare(name, `${part} after entry ${appliedIndex}`, JSON.stringify(state));
+    compare("logs", rows);
+    for (const tableName of tableNames) {
+      // The replica's types hide these methods from the services.
+      const table = replica[tableName] as unknown as Table<never, unknown>;
+      compare(tableName, [table.capture(), table.floors?.()]);
+    }
+    // These come from indexes, which a node that loads a checkpoint builds again.
+    const names = rows.map(({ log }) => replica.schedules.namesOf(log));
+    compare("names of schedules", names);
+    const jobs = replica.queues
+      .all()
+      .map(({ jobs: pages }) => [
         pages,
-        parked,
-        [...workers.keys()].sort(),
-      ];
-    });
-    const state = JSON.stringify([rows, cursors.rows(), jobs]);
-    const known = this.#states.get(appliedIndex) ?? state;
-    this.#states.set(appliedIndex, known);
-    if (known === state) return;
-    const what = `with entry ${appliedIndex} applied, its logs, cursors and queues are ${state}`;
-    this.#world.violate("R-L1", `${name}: ${what}, but elsewhere ${known}`);
+        [...pages.parkedFrom(0)].flat().map((job) => [job.offset, job.state, job.atMs]),
+      ]);
+    compare("jobs", jobs);
+  }
+
+  #compare(name: string, part: string, state: string): void {
+    const known = this.#states.get(part) ?? state;
+    this.#states.set(part, known);
+    // The fields of a loaded row may have another order.
+    if (known === state || isDeepStrictEqual(JSON.parse(known), JSON.parse(state))) return;
+    this.#world.violate("R-L1", `${name} has the ${part} ${state}, but others have ${known}`);
   }
 }

@@ -10,49 +10,10 @@ import type { NodeLimits } from "../../src/agent/node-core.js";
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { LinkFaults } from "../../src/testing/simulated/network.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
-import { withBadDay } from "./bad-day.js";
 import type { BadDay } from "./bad-day.js";
-import { withBucket } from "./bucket/plan.js";
 import type { BucketPlan } from "./bucket/plan.js";
-import { modelPlan } from "./model/plan.js";
 import type { ModelPlan } from "./model/plan.js";
-import { withKafka } from "./model/kafka/plan.js";
-import { withControls, withQueues } from "./model/queues/plan.js";
-import { withRemoval } from "./model/removal/plan.js";
-import { withSchedules } from "./model/schedules/plan.js";
-
-/** From this seed on, runs damage disks (see damages.ts). */
-export const firstDamageSeed = 1_000_000;
-
-/** From this seed on, runs use named logs and cursors. Some of them also damage disks. */
-export const firstLogSeed = 2_000_000;
-
-/** From this seed on, programs mix all features, and one model checks them (see model/). */
-export const firstModelSeed = 3_000_000;
-
-/** From this seed on, the model includes work queues. */
-export const firstQueueSeed = 4_000_000;
-
-/** From this seed on, it includes Kafka's topics, producers and groups instead. */
-export const firstKafkaSeed = 5_000_000;
-
-/** From this seed on, the model has work queues again, on a bad day (see bad-day.ts). */
-export const firstBadDaySeed = 6_000_000;
-
-/** From this seed on, it has Kafka's clients on a bad day. */
-export const firstBadKafkaSeed = 7_000_000;
-
-/** From this seed on, a bad day has queues again, with their limits and with schedules. */
-export const firstScheduleSeed = 8_000_000;
-
-/** From this seed on, the model has compaction and erasure. */
-export const firstRemovalSeed = 9_000_000;
-
-/** From this seed on, the cluster has a bucket, together with any of these features. */
-export const firstBucketSeed = 9_010_000;
-
-/** Steps with faults that are enough for a seed of the model. */
-export const modelSteps = 7000;
+import type { Way } from "./succession/plan.js";
 
 /** The classes of faults, as reports name them. */
 export const faultClasses = [
@@ -79,7 +40,7 @@ const diskClasses = ["lost-writes", "misdirected-writes", "swaps"] as const;
  * More membership faults: members that leave permanently but are started again, and operators who
  * change the size of the cluster.
  */
-const departureClasses = ["leaves", "resizes"] as const;
+export const departureClasses = ["leaves", "resizes"] as const;
 
 /**
  * Faults that target changes of leaders and the installation of snapshots. Only storms have them.
@@ -94,7 +55,8 @@ export type FaultClass =
   | "silent-connections"
   | "stale-leaders";
 
-const spoilingClasses = ["rot", ...diskClasses] as const;
+/** The faults that damage what one disk has stored. */
+export const spoilingClasses = ["rot", ...diskClasses] as const;
 
 /** Share of the seeds that are storms. */
 const stormRate = 0.3;
@@ -109,6 +71,7 @@ const tightSeedRate = 0.4;
 const copiesSeedRate = 0.25;
 
 export interface Plan {
+  /** Of all random streams. It includes the salt of the family. */
   readonly seed: number;
   readonly nodeCount: number;
   readonly faults: ReadonlySet<FaultClass>;
@@ -145,12 +108,12 @@ export interface Plan {
   readonly damagesFiles: boolean;
   /** What each program with the package's own client does. */
   readonly programs: readonly ProgramKind[];
-  /** Undefined in seeds below `firstModelSeed`. */
+  /** Only some families have these (families.ts). */
   readonly model?: ModelPlan;
-  /** Undefined in seeds below `firstBadDaySeed`. */
   readonly badDay?: BadDay;
-  /** Undefined in seeds below `firstBucketSeed`. */
   readonly bucket?: BucketPlan;
+  /** How each cluster after the first one is founded. */
+  readonly successions?: readonly Way[];
 }
 
 /** How a run uses named logs and cursors. */
@@ -175,94 +138,11 @@ export type PlannedOptions = Omit<
 
 const kibibyte = 1024;
 
-export function planOf(seed: number, nodeCount?: number): Plan {
-  const plan = planOfKind(seed, nodeCount);
-  // With the real delay, few faults would meet a write of the commit log. A node that may hold
-  // almost no unwritten bytes would also wait that long for each entry.
-  if (seed % 8 === 0 && plan.limits.commitLog?.unwrittenBytesMax === undefined) return plan;
-  const commitLog = { ...plan.limits.commitLog, writeDelayMs: 10 };
-  return { ...plan, limits: { ...plan.limits, commitLog } };
-}
-
-function planOfKind(seed: number, nodeCount?: number): Plan {
-  const random = new SeededRandom(seed, "storm");
+/** The plan that each family starts from (families.ts). */
+export function basePlan(seed: number, random: SeededRandom, nodeCount?: number): Plan {
   const plan = withDepartures(withScrub(withCopies(withMore(swarmPlan(seed, nodeCount)))));
   const stormy = random.chance(stormRate) ? stormPlan(plan, random, nodeCount) : plan;
-  const whole = withTightLimits(withRetention(stormy));
-  if (seed < firstDamageSeed) return whole;
-  if (seed < firstLogSeed) return damagePlan(whole);
-  if (seed < firstModelSeed) return logPlan(whole);
-  const usual = modelPlan(whole, nodeCount);
-  if (seed >= firstBucketSeed) return withBucket(anyFeatures(usual, random));
-  if (seed >= firstRemovalSeed) return removalPlan(usual, random);
-  const model = seed < firstBadDaySeed ? usual : withBadDay(usual);
-  const hasKafka =
-    seed < firstScheduleSeed &&
-    seed >= (seed < firstBadDaySeed ? firstKafkaSeed : firstBadKafkaSeed);
-  const extend = hasKafka ? withKafka : withQueues;
-  const mixed = seed < firstQueueSeed ? model : extend(model);
-  const full = seed < firstScheduleSeed ? mixed : schedulePlan(mixed, usual);
-  return random.chance(0.1) ? damagePlan(full) : full;
-}
-
-function anyFeatures(usual: Plan, random: SeededRandom): Plan {
-  if (random.chance(0.55)) return removalPlan(usual, random);
-  const model = random.chance(0.25) ? withBadDay(usual) : usual;
-  const queues = withQueues(model);
-  const plan = random.pick([model, queues, withKafka(model), schedulePlan(queues, usual)]);
-  return random.chance(0.15) ? damagePlan(plan) : plan;
-}
-
-/** Some of these seeds are bad days, because tombstones expire by the clock. */
-function removalPlan(usual: Plan, random: SeededRandom): Plan {
-  const plan = withRemoval(random.chance(0.15) ? withBadDay(usual) : usual);
-  return random.chance(0.25) ? damagePlan(plan) : plan;
-}
-
-/** Limits and schedules are most at risk when the leader changes, so that happens more often. */
-function schedulePlan(plan: Plan, usual: Plan): Plan {
-  const random = new SeededRandom(plan.seed, "changes of leaders");
-  // Some of their promises hold even if clocks run at the wrong speed.
-  const { faults: given } = random.chance(0.4) ? usual : plan;
-  const more = (["transfers", "kills"] as const).filter(() => random.chance(0.7));
-  const faults = new Set([...given, ...more]);
-  return withSchedules(withControls({ ...plan, faults, faultMeanMs: random.pick([250, 500]) }));
-}
-
-function logPlan(plan: Plan): Plan {
-  const random = new SeededRandom(plan.seed, "named logs");
-  const logs = {
-    keepers: random.integer(1, 3),
-    pipeWorkers: random.pick([0, 1, 2, 3]),
-    isPipeExclusive: random.chance(0.5),
-  };
-  const keyed = new SeededRandom(plan.seed, "keys");
-  const clerks = keyed.pick([0, 2, 4]);
-  const replica = { ...plan.limits.replica, recentKeysMax: keyed.pick([3, 30, 1000]) };
-  const limits = { ...plan.limits, replica, claimMs: random.pick([500, 3000]) };
-  const whole = { ...plan, logs: { ...logs, clerks }, limits };
-  return random.chance(0.3) ? damagePlan(whole) : whole;
-}
-
-/**
- * Leaves out other faults that cost a node its disk. They could take away the last good copy of
- * damaged data.
- */
-function damagePlan(plan: Plan): Plan {
-  const others = new Set<FaultClass>([
-    ...spoilingClasses,
-    ...departureClasses,
-    "membership",
-    "wipes",
-  ]);
-  return {
-    ...plan,
-    damagesFiles: true,
-    faults: new Set([...plan.faults].filter((kind) => !others.has(kind))),
-    flipsBits: false,
-    healsQuorumFirst: false,
-    options: { ...plan.options, deadServerAfter: 0 },
-  };
+  return withTightLimits(withRetention(stormy));
 }
 
 /**
@@ -376,10 +256,7 @@ function withScrub(plan: Plan): Plan {
   return { ...plan, options, flipsBits: random.chance(0.3) };
 }
 
-/**
- * Adds copies of appends, from a random stream of their own. The stream's number was chosen so that
- * the kept seeds, and those that kill mutants, have no copies, so those runs stay as they were.
- */
+/** Adds copies of appends, from a random stream of their own. */
 function withCopies(plan: Plan): Plan {
   const random = new SeededRandom(plan.seed, "copies 658");
   const copiesRate = random.chance(copiesSeedRate) ? random.pick([0.3, 1]) : 0;
@@ -406,8 +283,8 @@ function withDepartures(plan: Plan): Plan {
 }
 
 /**
- * Adds retention, from a random stream that was chosen like that of the copies. Segments are small,
- * and the log keeps a few of them, or a few seconds of records.
+ * Adds retention, from a random stream of its own. Segments are small, and the log keeps a few of
+ * them, or a few seconds of records.
  */
 function withRetention(plan: Plan): Plan {
   const random = new SeededRandom(plan.seed, "retention 1601");

@@ -1,6 +1,7 @@
 /**
  * One run of a seed. A cluster forms, clients work while faults happen, and then everything heals.
- * The cluster must then come to rest, serve requests, and hold exactly what it acknowledged.
+ * The cluster must then come to rest, serve requests, and hold exactly what it acknowledged. In
+ * some runs, a restored or recovered cluster takes over before that, and gets faults of its own.
  */
 import { decodeBatch } from "../../src/common/record.js";
 import type { Message } from "../../src/raft/index.js";
@@ -22,19 +23,18 @@ import { valueOf } from "./model/removal/names.js";
 import { ObservedLog } from "./observed-log.js";
 import { SimulatedPipe } from "./programs/pipe.js";
 import { SimulatedShop } from "./programs/shop.js";
-import { planOf } from "./plan.js";
+import { planOf } from "./families.js";
+import type { SeedRun } from "./families.js";
 import type { Plan } from "./plan.js";
 import { SimulatedProgram } from "./programs/programs.js";
 import { Recording } from "./recording.js";
+import type { Way } from "./succession/plan.js";
+import { Succession } from "./succession/succession.js";
 import type { TraceEvent } from "./trace.js";
 import { Trace } from "./trace.js";
 import { Violation, World } from "./world.js";
 
-export interface RunOptions {
-  readonly seed: number;
-  /** Number of steps with faults. Healing and the checks take some more. */
-  readonly steps: number;
-  readonly nodeCount?: number | undefined;
+export interface RunOptions extends SeedRun {
   /** Ends the run after this step, before anything is healed. */
   readonly until?: number;
   /** Number of the last events to keep for the report. */
@@ -44,6 +44,7 @@ export interface RunOptions {
 }
 
 export interface RunReport {
+  readonly run: SeedRun;
   readonly plan: Plan;
   readonly steps: number;
   readonly virtualMs: number;
@@ -85,9 +86,11 @@ export async function runSeed(options: RunOptions): Promise<RunReport> {
 class Run {
   readonly #options: RunOptions;
   readonly #world: World;
-  readonly #invariants: Invariants;
-  readonly #logInvariants: LogInvariants;
-  readonly #faults: Faults;
+  /** Each cluster of the run has its own invariants and faults. */
+  #invariants: Invariants;
+  #logInvariants: LogInvariants;
+  #faults: Faults;
+  #lastFaultyStep: number;
   readonly #damages: Damages;
   readonly #recording: Recording | undefined;
   readonly #writers: SimulatedClient[] = [];
@@ -103,7 +106,8 @@ class Run {
 
   constructor(options: RunOptions) {
     this.#options = options;
-    const plan = planOf(options.seed, options.nodeCount);
+    this.#lastFaultyStep = options.steps;
+    const plan = planOf(options);
     this.#world = new World(plan, new Trace(options.keepEvents ?? 300));
     this.#invariants = new Invariants(this.#world);
     this.#logInvariants = new LogInvariants(this.#world);
@@ -164,7 +168,7 @@ class Run {
   }
 
   get #isFaultyPhaseOver(): boolean {
-    return this.#world.simulation.stepCount >= this.#options.steps;
+    return this.#world.simulation.stepCount >= this.#lastFaultyStep;
   }
 
   async run(): Promise<RunReport> {
@@ -183,6 +187,7 @@ class Run {
       if (this.#model === undefined) this.#startFaults();
       else this.#startModel(this.#model);
       await this.#advance(() => this.#isFaultyPhaseOver);
+      for (const way of this.#world.plan.successions ?? []) await this.#succeed(way);
       if (this.#options.until === undefined) await this.#finish();
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
@@ -226,6 +231,37 @@ class Run {
       };
       this.#watch(model.work());
     });
+  }
+
+  /** Replaces the cluster while the programs go on, and runs the new one under faults. */
+  async #succeed(way: Way): Promise<void> {
+    const world = this.#world;
+    const { steps, until = Infinity } = this.#options;
+    const isStopped = (): boolean => world.simulation.stepCount >= until;
+    const model = this.#model;
+    if (model === undefined || isStopped()) return;
+    // Otherwise, most steps would go into retries, and into a leader that outruns its learners.
+    model.isSlow = true;
+    this.#heal();
+    if (way !== "recovery") this.#restartAll();
+    const succession = new Succession(world, model.ledger, () => (this.#whole = []));
+    await this.#await(succession.run(way), () => `No new cluster comes from a ${way}.`);
+    if (isStopped()) return;
+    this.#invariants = new Invariants(world);
+    this.#logInvariants = new LogInvariants(world);
+    this.#faults = new Faults(world, () => this.#isFaultyPhaseOver);
+    this.#lastFaultyStep = Infinity;
+    this.#startNodes();
+    this.#faults.onceFormed(() => {
+      this.#lastFaultyStep = world.simulation.stepCount + steps;
+      world.network.faults = world.plan.link;
+      model.isSlow = false;
+      this.#startFaults();
+    });
+    // A node that loads a checkpoint shows what the others have only in memory.
+    await this.#advance(() => world.simulation.stepCount >= this.#lastFaultyStep - steps / 2);
+    this.#faults.restartAny();
+    await this.#advance(() => this.#isFaultyPhaseOver);
   }
 
   #startClients(): void {
@@ -310,13 +346,17 @@ class Run {
     });
   }
 
-  async #finish(): Promise<void> {
+  #heal(): void {
     this.#world.note("", "heal", "everything");
-    this.#whole = this.#world.nodes;
+    this.#whole = [...this.#world.nodes];
     this.#faults.heal();
     this.#damages.heal();
     this.#world.network.faults = { ...this.#world.plan.link, lossRate: 0, longDelayRate: 0 };
     this.#world.network.renewStreams();
+  }
+
+  async #finish(): Promise<void> {
+    this.#heal();
     const users = [...this.#writers, ...this.#readers, ...this.#programs, ...this.#keepers];
     for (const user of users) user.stop();
     this.#pipe?.stop();
@@ -341,6 +381,11 @@ class Run {
   }
 
   async #awaitBucket(bucket: BucketRun, work: Promise<void>): Promise<void> {
+    await this.#await(work, () => `The bucket is healthy, but ${bucket.awaited}.`);
+  }
+
+  /** @param lack Describes the failure if the work doesn't end in time. */
+  async #await(work: Promise<void>, lack: () => string): Promise<void> {
     const { simulation } = this.#world;
     const deadlineMs = simulation.nowMs + restMs;
     let isDone = false;
@@ -351,7 +396,7 @@ class Run {
     );
     await this.#advance(() => {
       if (simulation.nowMs <= deadlineMs) return isDone;
-      return this.#world.violate("F4", `The bucket is healthy, but ${bucket.awaited}.`);
+      return this.#world.violate("F4", lack());
     });
   }
 
@@ -671,8 +716,10 @@ class Run {
   }
 
   #report(): RunReport {
+    const { family, seed, steps, nodeCount } = this.#options;
     const { plan, simulation, trace, injected, counts, violation } = this.#world;
     return {
+      run: { family, seed, steps, nodeCount },
       plan,
       steps: simulation.stepCount,
       virtualMs: simulation.nowMs,

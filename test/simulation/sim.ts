@@ -1,5 +1,5 @@
 /**
- * `npm run sim`: runs seeds of the simulator, either one in detail or many at a time.
+ * `npm run sim`: runs seeds of the simulator, one in detail, many at a time, or as a search.
  *
  * Child processes run many seeds in parallel, each process one seed at a time. For a failure, `npm
  * run sim` prints what broke, the last events before it, and the command that repeats the run. The
@@ -9,30 +9,39 @@ import { writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 
-import type { RunReport } from "./run.js";
+import { familyNames, runOf } from "./families.js";
+import type { FamilyName, SeedRun } from "./families.js";
 import { runSeed } from "./run.js";
 import { htmlOf } from "../../scripts/viewer/html.js";
 import { failureText, replayCommand } from "./processes/failure.js";
-import type { SeedRun } from "./processes/failure.js";
 import { runMany } from "./processes/many.js";
+import { commitHash, firstSeedOf, searchMs, searchRuns } from "./processes/search.js";
 import { Summary, resultOf } from "./processes/summary.js";
 
 const help = `npm run sim -- [options]
   --seed N         run one seed
   --seeds A..B     run all seeds from A to B
-  --steps K        number of steps with faults (default 5000)
+  --search TIME    run seeds from the commit's hash for a time, such as 30s, 10m or 2h
+  --salt TEXT      search other seeds at the same commit
+  --family NAME    the kind of run (default: core; a search takes all in turn)
+  --steps K        number of steps with faults (default: the family decides)
   --nodes N        number of nodes: 3, 5 or 7 (default: the seed decides)
   --until STEP     stop after this step, before anything is healed
   --events N       print the last N events (default: 60 if the run fails)
   --html FILE      write the run of --seed to an HTML page
   --jobs N         number of processes (default: one per processor)
+
+Families: ${familyNames.join(", ")}
 `;
 
 const { values: options } = parseArgs({
   options: {
     seed: { type: "string" },
     seeds: { type: "string" },
-    steps: { type: "string", default: "5000" },
+    search: { type: "string" },
+    salt: { type: "string", default: "" },
+    family: { type: "string" },
+    steps: { type: "string" },
     nodes: { type: "string" },
     until: { type: "string" },
     events: { type: "string" },
@@ -42,40 +51,41 @@ const { values: options } = parseArgs({
   },
 });
 
-const steps = wholeNumber("steps", options.steps);
-const nodeCount = options.nodes === undefined ? undefined : wholeNumber("nodes", options.nodes);
-
-function wholeNumber(name: string, text: string): number {
+function wholeNumber(name: string, text: string, min = 0): number {
   const value = Number(text);
-  if (!Number.isSafeInteger(value) || value < 0)
-    throw new Error(`--${name} must be a whole number`);
-  return value;
+  if (Number.isSafeInteger(value) && value >= min) return value;
+  throw new Error(`--${name} must be a whole number of at least ${min}`);
 }
 
-function runOf(seed: number): SeedRun {
-  return { seed, steps, nodeCount };
+function familyOf(text = "core"): FamilyName {
+  const family = familyNames.find((name) => name === text);
+  if (family === undefined) throw new Error(`--family must be one of ${familyNames.join(", ")}`);
+  return family;
 }
 
-async function run({ seed, steps, nodeCount }: SeedRun, keepEvents: number): Promise<RunReport> {
-  return runSeed({
-    seed,
-    steps,
-    keepEvents,
+function withOptions(run: SeedRun): SeedRun {
+  const { steps, nodes } = options;
+  return {
+    ...run,
+    ...(steps !== undefined && { steps: wholeNumber("steps", steps) }),
+    ...(nodes !== undefined && { nodeCount: wholeNumber("nodes", nodes, 1) }),
+  };
+}
+
+async function runOne(run: SeedRun): Promise<boolean> {
+  const eventCount = wholeNumber("events", options.events ?? "60");
+  const report = await runSeed({
+    ...run,
+    keepEvents: options.html === undefined ? eventCount : Infinity,
     isRecorded: options.html !== undefined,
-    nodeCount,
     ...(options.until === undefined ? {} : { until: wholeNumber("until", options.until) }),
   });
-}
-
-async function runOne(seed: number): Promise<boolean> {
-  const eventCount = wholeNumber("events", options.events ?? "60");
-  const report = await run(runOf(seed), options.html === undefined ? eventCount : Infinity);
   const hasFailed = report.violation !== undefined;
   if (hasFailed || options.events !== undefined) {
-    process.stdout.write(`${failureText(runOf(seed), report, eventCount)}\n`);
+    process.stdout.write(`${failureText(run, report, eventCount)}\n`);
   }
   if (options.html !== undefined) {
-    writeFileSync(options.html, htmlOf(report, { replay: replayCommand(runOf(seed)) }));
+    writeFileSync(options.html, htmlOf(report, { replay: replayCommand(run) }));
   }
   const summary = new Summary();
   summary.add(resultOf(report));
@@ -83,9 +93,8 @@ async function runOne(seed: number): Promise<boolean> {
   return !hasFailed;
 }
 
-async function runRange(from: number, to: number): Promise<boolean> {
-  const jobs = options.jobs === undefined ? availableParallelism() : Number(options.jobs);
-  const runs = Array.from({ length: to - from + 1 }, (_, at) => runOf(from + at));
+async function runAll(runs: Iterable<SeedRun>): Promise<boolean> {
+  const jobs = wholeNumber("jobs", options.jobs ?? String(availableParallelism()), 1);
   const startMs = performance.now();
   const summary = await runMany(runs, { jobs }, ({ failure }) => {
     if (failure !== undefined) process.stdout.write(`\n${failure}\n`);
@@ -97,14 +106,31 @@ async function runRange(from: number, to: number): Promise<boolean> {
   return summary.failureCount === 0;
 }
 
+function* search(forMs: number): Generator<SeedRun, void, undefined> {
+  const families = options.family === undefined ? familyNames : [familyOf(options.family)];
+  const commit = commitHash();
+  const firstSeed = firstSeedOf({ commit, salt: options.salt });
+  const endMs = performance.now() + forMs;
+  process.stdout.write(`Searching commit ${commit.slice(0, 8)} from seed ${firstSeed}.\n`);
+  for (const run of searchRuns(families, firstSeed, () => performance.now() >= endMs)) {
+    yield withOptions(run);
+  }
+}
+
 async function main(): Promise<boolean> {
-  if (options.help || (options.seed === undefined && options.seeds === undefined)) {
+  const modes = [options.seed, options.seeds, options.search].filter((mode) => mode !== undefined);
+  if (options.help || modes.length === 0) {
     process.stdout.write(help);
     return true;
   }
-  if (options.seed !== undefined) return runOne(wholeNumber("seed", options.seed));
+  if (modes.length > 1) throw new Error("Give only one of --seed, --seeds and --search");
+  if (options.search !== undefined) return runAll(search(searchMs(options.search)));
+  const chosen = (seed: number): SeedRun => withOptions(runOf(familyOf(options.family), seed));
+  if (options.seed !== undefined) return runOne(chosen(wholeNumber("seed", options.seed)));
   const [from = "", to = from] = (options.seeds ?? "").split("..");
-  return runRange(wholeNumber("seeds", from), wholeNumber("seeds", to));
+  const first = wholeNumber("seeds", from);
+  const length = wholeNumber("seeds", to, first) - first + 1;
+  return runAll(Array.from({ length }, (_, at) => chosen(first + at)));
 }
 
 process.exitCode = (await main()) ? 0 : 1;

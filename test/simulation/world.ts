@@ -7,6 +7,7 @@ import { crc32 } from "node:zlib";
 import type { NodeOptions } from "../../src/agent/options/options.js";
 import type { Logger } from "../../src/observability/logger.js";
 import { encodeCheckpoint } from "../../src/storage/checkpoint/checkpoint-text.js";
+import type { Checkpoint } from "../../src/storage/checkpoint/checkpoint.js";
 import { SeededRandom } from "../../src/testing/seeded-random.js";
 import { SimulatedDisk } from "../../src/testing/simulated/disk.js";
 import { SimulatedNetwork } from "../../src/testing/simulated/network.js";
@@ -20,6 +21,8 @@ import type { Plan } from "./plan.js";
 import { compresses } from "./plan.js";
 import type { Trace } from "./trace.js";
 import { WallClocks } from "./wall-clocks.js";
+
+const divergenceEvents = new Set(["scrub-mismatch", "members-differ", "state-outvoted"]);
 
 /** A broken promise, which is what a run looks for. */
 export class Violation extends Error {
@@ -92,6 +95,8 @@ export class World {
   readonly flipped = new Set<string>();
   /** Only in seeds with a bucket. It is set before any node starts. */
   bucket: BucketRun | undefined;
+  /** True while a recovery applies entries that count as the cluster's own. */
+  isRecovering = false;
   repairedCount = 0;
   compressedCount = 0;
   violation: Violation | undefined;
@@ -101,6 +106,7 @@ export class World {
   readonly namedLogs = new Map<number, ObservedLog>();
   readonly #diskOwners = new Map<EventOwner, SimulatedNode>();
   #incarnation = 0;
+  #lostCount = 0;
 
   constructor(plan: Plan, trace: Trace) {
     this.plan = plan;
@@ -113,6 +119,18 @@ export class World {
 
   get hasNamedLogs(): boolean {
     return this.namedLogs.size > 0 || this.plan.model !== undefined;
+  }
+
+  /** A random stream that differs for each cluster of the run. */
+  randomOfCluster(stream: string): SeededRandom {
+    return new SeededRandom(this.plan.seed, stream + " again".repeat(this.#lostCount));
+  }
+
+  /** Call this when the nodes have the disks of a restored or recovered cluster. */
+  noteNewCluster(state: Checkpoint): void {
+    this.#lostCount += 1;
+    this.#checkpoints.clear();
+    this.bucket?.noteNewCluster(state);
   }
 
   #addNode(name: string): void {
@@ -220,7 +238,7 @@ export class World {
             `${name} reports damage that no fault caused: ${text}`,
           );
         }
-        if (event === "scrub-mismatch") this.fail("divergence", `${name} reports ${text}`);
+        this.checkEvent(name, event, text);
         if (event === "damaged-not-wiped") this.unwiped.add(name);
         if (event === "segment-repaired") this.repairedCount += 1;
       };
@@ -233,6 +251,11 @@ export class World {
       warn: say("warn"),
       error: say("error"),
     };
+  }
+
+  /** No fault makes members differ, so such a report is either a bug or a false alarm. */
+  checkEvent(name: string, event: string, text: string): void {
+    if (divergenceEvents.has(event)) this.fail("divergence", `${name} reports ${text}`);
   }
 
   /** Returns true if a fault has damaged this node's log. */

@@ -6,6 +6,7 @@
 import { sleep } from "../../../src/common/clock.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
 import type { Input } from "../../../src/machine/state-machine.js";
+import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { readHeader } from "../../../src/storage/frame.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
@@ -27,7 +28,8 @@ const lookMs = 100;
 export class BucketRun {
   readonly site: Site;
   readonly faults: BucketFaults;
-  readonly objects: ClusterObjects;
+  /** Of the cluster that the programs use. */
+  objects: ClusterObjects;
   /** Describes what the run is waiting for. */
   awaited = "";
   readonly #world: World;
@@ -68,6 +70,7 @@ export class BucketRun {
     const machines = StateMachine.prototype;
     const watched = Reflect.get(machines, "apply");
     const apply = (machine: StateMachine, input: Input): ReturnType<typeof watched> => {
+      if (this.#world.isRecovering) return watched.call(machine, input);
       const cluster = this.#clusters.find(({ nodes }) =>
         nodes.some(({ life }) => life?.core.replica.bucket === machine.bucket),
       );
@@ -95,6 +98,16 @@ export class BucketRun {
     if (this.#random.chance(1 / this.#remainsCount)) {
       this.#remains = { site: this.site.copy(), state };
     }
+  }
+
+  /** Follows the cluster that has replaced the lost one on its hosts. */
+  noteNewCluster(state: Checkpoint): void {
+    this.objects.nodes = [];
+    this.objects = new ClusterObjects(this.#world, this.site, this.#world.nodes, state);
+    this.#clusters.push(this.objects);
+    this.#restores.history.length = 0;
+    this.#remains = undefined;
+    this.#remainsCount = 0;
   }
 
   /** Notes an event that a node of the original has logged. */

@@ -12,7 +12,8 @@ import { baseFolderOf, journalEntriesOf, reachOf } from "./contents.js";
 import type { Site } from "./site.js";
 
 export class ClusterObjects {
-  readonly nodes: readonly SimulatedNode[];
+  /** Empty once the cluster is lost. */
+  nodes: readonly SimulatedNode[];
   /** After the newest entry that any node has applied. */
   state: Checkpoint;
   /** The last entry that a leader has reported as uploaded. */
@@ -33,6 +34,12 @@ export class ClusterObjects {
 
   get clusterId(): string {
     return this.state.clusterId;
+  }
+
+  /** The last entry that the backup has, or 0 without a base. */
+  get restorableIndex(): number {
+    const base = this.state.bucket?.bases.at(-1);
+    return base === undefined ? 0 : reachOf(this.#names(), base.index);
   }
 
   /** The names of the objects that the cluster has. */
@@ -139,8 +146,7 @@ export class ClusterObjects {
     const logs = [segments, ...(named?.logs ?? []).map(({ state }) => state.segments)];
     const fresh = logs.flatMap((refs) => refs.slice(0, -1)).find((ref) => !ref.stored);
     if (fresh !== undefined) return `${segmentPath(fresh)} has no object`;
-    const base = bucket.bases.at(-1);
-    const reach = base === undefined ? 0 : reachOf(this.#names(), base.index);
+    const reach = this.restorableIndex;
     if (this.#world.plan.options.backupKeepMs > 0 && reach < index) {
       return `the backup reaches entry ${reach}, not ${index}`;
     }

@@ -35,8 +35,11 @@ export class Heir {
     const { simulation, plan } = world;
     const { name, site, disk } = parts;
     const random = new SeededRandom(plan.seed, name);
-    const say = (fields: object, event: string): void =>
-      world.note(name, "heir", `${event} ${JSON.stringify(fields)}`);
+    const say = (fields: object, event: string): void => {
+      const text = `${event} ${JSON.stringify(fields)}`;
+      world.note(name, "heir", text);
+      world.checkEvent(name, event, text);
+    };
     this.#world = world;
     this.#parts = parts;
     this.#node = new SimulatedNode({

@@ -1,6 +1,7 @@
 /**
  * Restores from a bucket, and recoveries. A restore ends at the right entry, and equals the
- * original there. It may fail only for a time that the backup doesn't have, or a spoiled object.
+ * original there. It may fail only for a time that the backup doesn't have, or with an error
+ * about an object that was spoiled, or deleted meanwhile.
  */
 import { UnreachableTime } from "../../../src/agent/offline/bucket/backup-catalog.js";
 import { restoreFromBucket } from "../../../src/agent/offline/bucket/restore-from-bucket.js";
@@ -12,13 +13,13 @@ import { baseName } from "../../../src/storage/bucket/objects.js";
 import type { BaseId } from "../../../src/storage/bucket/objects.js";
 import { SeededRandom } from "../../../src/testing/seeded-random.js";
 import { SimulatedCheckpoints } from "../../../src/testing/simulated/checkpoints.js";
-import type { SimulatedDisk } from "../../../src/testing/simulated/disk.js";
 import type { SimulatedNode } from "../../../src/testing/simulated/node.js";
-import { SimulatedProcess } from "../../../src/testing/simulated/process.js";
 import { wholeBytes } from "../durable-image.js";
 import type { Ledger } from "../model/ledger.js";
+import { toolOn } from "../succession/offline-tool.js";
 import type { World } from "../world.js";
 import { journalEntriesOf, reachOf, storedBytes } from "./contents.js";
+import { concerns } from "./excuses.js";
 import type { HeirParts } from "./heir.js";
 import { differenceOf, heldRecords, logsOf } from "./restored.js";
 import type { Site } from "./site.js";
@@ -75,9 +76,9 @@ export class Restores {
     const goal = this.#goalOf(source, untilMs);
     const what = `a restore until ${untilMs ?? "the end"} after entry ${state.appliedIndex}`;
     world.note("", "restore", `${what}: ${JSON.stringify([goal, state.bucket])}`);
-    const { removalCount } = site;
+    const removedCount = site.removed.length;
     const disk = world.newDisk();
-    const tool = this.#toolOn(disk);
+    const tool = toolOn(world, disk, this.#random);
     const result = await restoreFromBucket({
       ...tool,
       bucket: site.view("restore", tool.clock),
@@ -87,13 +88,14 @@ export class Restores {
       keepsRetention: true,
     }).catch((error: unknown) => error as Error);
     // A living original may delete what the restore has chosen.
-    const isStill = site.removalCount === removalCount;
+    const isStill = site.removed.length === removedCount;
     if (result instanceof Error) {
       const isUnreachable = result instanceof UnreachableTime;
       world.note("", "restore", result.message);
       world.count(isUnreachable ? "restores out of reach" : "restores that failed");
-      const isExcused = !isStill || site.spoiled.size > 0 || (goal === undefined && isUnreachable);
-      if (isExcused && !/^(Invariant|Type|Range)Error$/.test(result.name)) return undefined;
+      const gone = [...site.spoiled, ...site.removed.slice(removedCount)];
+      const isExcused = gone.some((key) => concerns(result, key, state.clusterId));
+      if (isExcused || (goal === undefined && isUnreachable)) return undefined;
       return world.violate("restore", `${what} fails: ${result.stack ?? ""}`);
     }
     const fault = this.#faultOfEnd(source, result.index, untilMs, goal);
@@ -159,23 +161,16 @@ export class Restores {
   /** Recovers from a node that is down, and whose entries are all committed. */
   async recover(site: Site, node: SimulatedNode): Promise<Founded> {
     const { disk } = node;
-    const { formerClusterId } = await recover({ ...this.#toolOn(disk), acceptsDamage: false });
+    const { formerClusterId } = await recover({
+      ...toolOn(this.#world, disk, this.#random),
+      acceptsDamage: false,
+    });
     const state = await new SimulatedCheckpoints(disk).load();
     if (state === undefined) return this.#world.violate("restore", "a recovery has no checkpoint");
     this.#world.count("recoveries");
     // The recovery adds an entry of its own.
     const at = { index: state.appliedIndex - 1, erasedIndex: 0, holder: formerClusterId };
     return this.#compared(`a recovery of ${node.name}`, { site, disk, state }, at);
-  }
-
-  #toolOn(disk: SimulatedDisk): Omit<Parameters<typeof recover>[0], "acceptsDamage"> {
-    return {
-      disk,
-      openCheckpoints: async () => Promise.resolve(new SimulatedCheckpoints(disk)),
-      clock: new SimulatedProcess(this.#world.simulation),
-      random: this.#random,
-      raftLogFileBytes: this.#world.plan.options.raftLogFileBytes,
-    };
   }
 
   /** @param at `holder` is the cluster that has the objects, if it isn't the new one. */

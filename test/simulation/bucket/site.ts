@@ -19,8 +19,8 @@ export class Site {
   readonly clusters: ClusterObjects[] = [];
   /** The objects that the simulator has damaged or removed. */
   readonly spoiled = new Set<string>();
-  /** How many requests have removed objects. */
-  removalCount = 0;
+  /** The objects that requests have removed, oldest first. */
+  readonly removed: string[] = [];
   readonly #world: World;
   readonly #clock: Clock;
   readonly #foreign = new Set<string>();
@@ -72,7 +72,7 @@ export class Site {
       this.#world.fail("foreign-object", `${caller} makes a ${operation} of ${key}`);
     }
     if (operation !== "remove") return;
-    this.removalCount += 1;
+    this.removed.push(...keys);
     own?.noteRemoval(caller, keys);
   }
 }

@@ -11,6 +11,7 @@ import type { LogRecord, RecordBatch } from "../../../src/common/record.js";
 import { CursorTable } from "../../../src/machine/cursor-table.js";
 import type { CursorAnswer, CursorChange } from "../../../src/machine/cursor-table.js";
 import { StateMachine } from "../../../src/machine/state-machine.js";
+import { emptyCheckpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import type { CursorRow } from "../../../src/storage/checkpoint/rows.js";
 import { CommitLogs } from "../../../src/storage/commit-log/commit-logs.js";
@@ -165,11 +166,17 @@ export class Ledger {
   /** Includes claims that no state shows, because the same entry has deleted the cursor. */
   readonly claims: Claim[] = [];
   readonly cursorWatchers: CursorWatcher[] = [];
+  /** Called when a restored or recovered cluster takes over. */
+  readonly clusterWatchers: (() => void)[] = [];
+  /** After the newest entry that any node has applied. */
+  state = emptyCheckpoint;
   /** Of the entry that a node is applying. */
   term = 0;
   readonly #parts: QueueLedgerParts = {
     moment: () =>
-      this.#isFirst ? { index: this.#index + 1, at: this.now, wallMs: this.wallMs } : undefined,
+      this.#isFirst
+        ? { index: this.state.appliedIndex + 1, at: this.now, wallMs: this.wallMs }
+        : undefined,
     logOf: (id) => this.#logOf(id),
   };
   readonly queues = new QueueLedger(this.#parts);
@@ -186,7 +193,6 @@ export class Ledger {
   trimCount = 0;
   readonly #simulation: Simulation;
   readonly #clock: SimulatedProcess;
-  #index = 0;
   /** The newest term with an applied entry, and when its first one was applied. */
   #newest = { term: 0, sinceMs: 0 };
   /** True while a node is the first to apply an entry. */
@@ -249,7 +255,7 @@ export class Ledger {
     const begin = ({ index, term }: { index: number; term: number }): void => {
       this.term = term;
       if (term > this.#newest.term) this.#newest = { term, sinceMs: this.wallMs };
-      this.#isFirst = index > this.#index;
+      this.#isFirst = index > this.state.appliedIndex;
       added = this.#isFirst ? [] : undefined;
     };
     const note = (machine: StateMachine): void => {
@@ -293,9 +299,16 @@ export class Ledger {
     return () => void (tables.apply = apply);
   }
 
+  /** Goes on with the state that a restore or a recovery has made. Terms may start again. */
+  noteNewCluster(state: Checkpoint): void {
+    this.#newest = { term: 0, sinceMs: this.wallMs };
+    this.#note({ ...state, configurationIndex: state.appliedIndex }, []);
+    for (const watch of this.clusterWatchers) watch();
+  }
+
   #note(state: Checkpoint, added: readonly Added[]): void {
-    this.#index = state.appliedIndex;
-    const moment = { index: this.#index, at: this.now };
+    this.state = state;
+    const moment = { index: state.appliedIndex, at: this.now };
     if (state.floors !== undefined) this.raisedAt = Math.min(this.raisedAt, this.now);
     this.#noteLogs(state);
     for (const [id, content, bytes] of added) {

@@ -51,6 +51,8 @@ export class Model {
   readonly ledger: Ledger;
   /** The feature whose probe hasn't succeeded yet. */
   probing = "";
+  /** While this is true, programs skip most waves. */
+  isSlow = false;
   readonly #scene: Scene;
   readonly #features: readonly (readonly [string, Feature])[];
   readonly #actions: readonly Action[];
@@ -129,7 +131,8 @@ export class Model {
       underWay.set(work, action);
     };
     while (!program.isStopped) {
-      const count = underWay.size < actionsMax ? random.integer(0, waveActionsMax) : 0;
+      const skips = underWay.size >= actionsMax || (this.isSlow && random.chance(0.9));
+      const count = skips ? 0 : random.integer(0, waveActionsMax);
       for (let nth = 0; nth < count; nth += 1) startAny();
       await program.pause(waveMs - (simulation.nowMs % waveMs) + 0.01);
     }

@@ -33,12 +33,10 @@ export interface ModelPlan {
   /** Whether all nodes restart before only a quorum heals. */
   readonly restartsQuorum: boolean;
   readonly limits: Pick<NodeLimits, "producers" | "cursorsMax" | "format">;
-  /** From `firstQueueSeed` on, a seed has either queues or Kafka. */
+  /** The family decides which of these a run has. None has both queues and Kafka. */
   readonly queues?: QueuePlan;
   readonly kafka?: KafkaPlan;
-  /** Undefined in seeds below `firstScheduleSeed`. */
   readonly schedules?: SchedulePlan;
-  /** Undefined in seeds below `firstRemovalSeed`. */
   readonly removal?: RemovalPlan;
 }
 
@@ -111,7 +109,7 @@ function planPrograms(random: SeededRandom): ModelPlan {
     limits: {
       ...(random.chance(0.6) ? { producers } : {}),
       ...(random.chance(0.25) ? { cursorsMax: random.integer(1, 2) } : {}),
-      ...(random.chance(0.2) ? { format: 2 } : {}),
+      ...(random.chance(0.2) ? { format: 2 } : random.chance(0.25) && { format: 4 }),
     },
   };
 }

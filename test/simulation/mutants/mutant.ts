@@ -4,6 +4,7 @@
  * `find` must occur exactly once in its file, so that an edit never lands in the wrong place.
  * mutants.test.ts checks this.
  */
+import type { FamilyName } from "../families.js";
 
 /** A place in the code, and its replacement. */
 export interface Edit {
@@ -21,6 +22,8 @@ export interface Mutant extends Edit {
   readonly rule: string;
   /** The effect on a cluster. */
   readonly why: string;
+  /** The runs that have the bug's feature. The default is `core`. */
+  readonly family?: FamilyName;
   /** More edits, if one alone would have no effect or would trip an assertion. */
   readonly also?: readonly Edit[];
   /**

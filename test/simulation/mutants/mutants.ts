@@ -5,6 +5,7 @@
  * could notice isn't worth planting, and neither is one that only a unit test finds. Bugs are never
  * planted in the project itself, only in a bundle (see workshop.ts).
  */
+import type { FamilyName } from "../families.js";
 import { badDayMutants } from "./bad-day-mutants.js";
 import { bucketMutants } from "./bucket-mutants.js";
 import { coreMutants } from "./core-mutants.js";
@@ -14,20 +15,26 @@ import { modelMutants } from "./model-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { queueMutants } from "./queue-mutants.js";
 import { removalMutants } from "./removal-mutants.js";
+import { restoreMutants } from "./restore-mutants.js";
 import { retentionMutants } from "./retention-mutants.js";
 import { scheduleMutants } from "./schedule-mutants.js";
 import { storageMutants } from "./storage-mutants.js";
+
+function inFamily(family: FamilyName, some: readonly Mutant[]): Mutant[] {
+  return some.map((mutant) => ({ family, ...mutant }));
+}
 
 export const mutants: readonly Mutant[] = [
   ...coreMutants,
   ...hostMutants,
   ...storageMutants,
   ...retentionMutants,
-  ...modelMutants,
-  ...queueMutants,
-  ...kafkaMutants,
-  ...badDayMutants,
-  ...scheduleMutants,
-  ...removalMutants,
-  ...bucketMutants,
+  ...inFamily("model", modelMutants),
+  ...inFamily("queues", queueMutants),
+  ...inFamily("kafka", kafkaMutants),
+  ...inFamily("bad-day", badDayMutants),
+  ...inFamily("schedules", scheduleMutants),
+  ...inFamily("removal", removalMutants),
+  ...inFamily("bucket", bucketMutants),
+  ...inFamily("restore", restoreMutants),
 ];

@@ -2,33 +2,16 @@
  * `npm run test:mutants`: plants one mutant after another, and runs the simulator until a seed
  * fails. Then the unchanged code must pass the same seeds.
  *
- * A mutant first gets the seed that found it last time (kills.json), and then seeds from 1 on until
+ * A mutant first gets the seed that found it last time (kill-cache.ts), and then seeds from 1 on until
  * its time is up. The exit code is 1 if a mutant survives or the unchanged code fails.
  */
-import { readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
 
-import {
-  firstBadDaySeed,
-  firstBucketSeed,
-  firstKafkaSeed,
-  firstModelSeed,
-  firstQueueSeed,
-  firstRemovalSeed,
-  firstScheduleSeed,
-  modelSteps,
-  planOf,
-} from "../plan.js";
-import { badDayMutants } from "./bad-day-mutants.js";
-import { bucketMutants } from "./bucket-mutants.js";
-import { kafkaMutants } from "./kafka-mutants.js";
-import { modelMutants } from "./model-mutants.js";
+import { planOf, runOf } from "../families.js";
+import type { FamilyName } from "../families.js";
+import { cachedKills, cacheKill } from "./kill-cache.js";
 import { mutants } from "./mutants.js";
-import { queueMutants } from "./queue-mutants.js";
-import { removalMutants } from "./removal-mutants.js";
-import { scheduleMutants } from "./schedule-mutants.js";
 import { editsOf } from "./mutant.js";
 import type { Edit, Mutant } from "./mutant.js";
 import { Workshop } from "./workshop.js";
@@ -38,11 +21,10 @@ const help = `Usage: npm run test:mutants -- [options]
 
   --only A,B       only mutants whose names contain A or B
   --seeds A..B     seeds to try after the one that worked last time (default 1..500)
-  --steps K        steps of a run (default 20000)
+  --steps K        steps of a run of the family core (default 20000)
   --seconds S      time limit for each mutant (default 60)
   --jobs N         number of processes (default: one per processor)
   --cold           don't try the seeds that worked last time first
-  --write          save the seeds in kills.json
 `;
 
 const { values: options } = parseArgs({
@@ -53,12 +35,10 @@ const { values: options } = parseArgs({
     seconds: { type: "string", default: "60" },
     jobs: { type: "string", default: String(availableParallelism()) },
     cold: { type: "boolean", default: false },
-    write: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
   },
 });
 
-const killsPath = join(import.meta.dirname, "kills.json");
 const steps = Number(options.steps);
 const [seedFrom = 1, seedTo = 500] = options.seeds.split("..").map(Number);
 
@@ -73,12 +53,6 @@ interface Kill {
   /** The step at which the run failed. */
   readonly stepCount?: number;
   readonly message?: string;
-}
-
-type Known = Readonly<Record<string, Trial>>;
-
-function knownKills(): Known {
-  return JSON.parse(readFileSync(killsPath, "utf8")) as Known;
 }
 
 /**
@@ -105,12 +79,13 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
   const arena = (["cores", "raft-log"] as const).find((name) => arenas[name].isOf(file));
   let arenaSeed = seedFrom;
   const all = Array.from({ length: seedTo - seedFrom + 1 }, (_, at) => seedFrom + at);
-  const isStorm = (seed: number): boolean => planOf(seed).faults.has("usurpers");
+  const isStorm = (seed: number): boolean =>
+    planOf({ family: "core", seed }).faults.has("usurpers");
   const storms = all.filter(isStorm);
   const others = all.filter((seed) => !isStorm(seed));
   for (let at = 0; at < others.length; at += 1) {
     for (const seed of [storms[at], others[at]]) {
-      if (seed !== undefined) yield { arena: "nodes", seed, steps };
+      if (seed !== undefined) yield { arena: "core", seed, steps };
     }
     if (arena === undefined) continue;
     const { runsAtATime, steps: arenaSteps } = arenas[arena];
@@ -121,22 +96,14 @@ function* trialsFor(hint: Trial | undefined, file = ""): Generator<Trial, void, 
   }
 }
 
-/** The bugs that only the model can find, and the first seed that has their feature. */
-const modelSeeds = [
-  [modelMutants, firstModelSeed],
-  [queueMutants, firstQueueSeed],
-  [kafkaMutants, firstKafkaSeed],
-  [badDayMutants, firstBadDaySeed],
-  [scheduleMutants, firstScheduleSeed],
-  [removalMutants, firstRemovalSeed],
-  [bucketMutants, firstBucketSeed],
-] as const;
-
-/** Returns the runs to try for a bug that only the model can find. */
-function* modelTrials(hint: Trial | undefined, first: number): Generator<Trial, void, undefined> {
+/** Returns the runs to try for a bug that only one family can find. */
+function* familyTrials(
+  hint: Trial | undefined,
+  family: FamilyName,
+): Generator<Trial, void, undefined> {
   if (hint !== undefined && !options.cold) yield hint;
   for (let seed = seedFrom; seed <= seedTo; seed += 1) {
-    yield { arena: "nodes", seed: first + seed, steps: modelSteps };
+    yield { arena: family, seed, steps: runOf(family, seed).steps };
   }
 }
 
@@ -151,8 +118,8 @@ async function hunt(workshop: Workshop, mutant: Mutant, hint: Trial | undefined)
   const startMs = performance.now();
   const secondsSoFar = (): number => (performance.now() - startMs) / 1000;
   let runs = 0;
-  const [, first] = modelSeeds.find(([some]) => some.includes(mutant)) ?? [];
-  const trials = first === undefined ? trialsFor(hint, mutant.file) : modelTrials(hint, first);
+  const { family, file } = mutant;
+  const trials = family === undefined ? trialsFor(hint, file) : familyTrials(hint, family);
   for (const trial of trials) {
     if (secondsSoFar() > Number(options.seconds)) break;
     const result = await workshop.run(trial);
@@ -198,7 +165,7 @@ function short(message: string | undefined): string {
 
 /** Tries all mutants, each in the next free workshop. */
 async function huntAll(workshops: readonly Workshop[]): Promise<Kill[]> {
-  const known = knownKills();
+  const known = cachedKills();
   const wanted = options.only.split(",");
   const chosen = mutants.filter(({ name }) => wanted.some((part) => name.includes(part)));
   const kills = new Map<Mutant, Kill>();
@@ -208,7 +175,7 @@ async function huntAll(workshops: readonly Workshop[]): Promise<Kill[]> {
       const kill = await hunt(workshop, next, known[next.name]);
       kills.set(next, kill);
       say(kill);
-      if (options.write) keepSeeds([kill]);
+      if (kill.trial !== undefined) cacheKill(next.name, kill.trial);
     }
   };
   await Promise.all(workshops.map(work));
@@ -238,17 +205,6 @@ async function tryUnmutated(
   process.stdout.write(`unchanged code: ${runs} runs, ${failures.length} failed\n`);
   for (const failure of failures) process.stdout.write(`  ${failure}\n`);
   return failures;
-}
-
-/** Saves the seeds for next time, without those of mutants that don't exist any more. */
-function keepSeeds(kills: readonly Kill[]): void {
-  const known: Record<string, Trial> = { ...knownKills() };
-  for (const { mutant, trial } of kills) if (trial !== undefined) known[mutant.name] = trial;
-  const current = mutants.flatMap(({ name }) => {
-    const trial = known[name];
-    return trial === undefined ? [] : [[name, trial] as const];
-  });
-  writeFileSync(killsPath, `${JSON.stringify(Object.fromEntries(current), null, 2)}\n`);
 }
 
 async function main(): Promise<number> {

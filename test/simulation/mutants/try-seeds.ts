@@ -45,9 +45,9 @@ async function attemptRaftLog({ seed, steps }: Trial): Promise<TrialResult> {
 async function attempt(trial: Trial): Promise<TrialResult> {
   if (trial.arena === "cores") return attemptCores(trial);
   if (trial.arena === "raft-log") return attemptRaftLog(trial);
-  const { seed, steps } = trial;
+  const { arena: family, seed, steps } = trial;
   try {
-    const report = await runSeed({ seed, steps, keepEvents: 0 });
+    const report = await runSeed({ family, seed, steps, keepEvents: 0 });
     const { invariant, message } = report.violation ?? {};
     return { steps: report.steps, invariant, message };
   } catch (error) {

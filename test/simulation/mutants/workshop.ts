@@ -2,6 +2,7 @@
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 
+import type { FamilyName } from "../families.js";
 import { Bundle } from "../processes/bundle.js";
 import type { Edit } from "./mutant.js";
 
@@ -9,10 +10,10 @@ import type { Edit } from "./mutant.js";
 const seedSecondsMax = 60;
 
 /**
- * Where a seed runs: on whole nodes (test/simulation), on cores alone (test/unit/raft/simulation.ts), or
+ * Where a seed runs: in a family of the simulator, on cores alone (test/unit/raft/simulation.ts), or
  * on a Raft log and its disk (test/unit/storage/raft-log/raft-log-schedule.ts).
  */
-export type Arena = "nodes" | "cores" | "raft-log";
+export type Arena = FamilyName | "cores" | "raft-log";
 
 export interface Trial {
   readonly arena: Arena;

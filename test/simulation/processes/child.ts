@@ -1,6 +1,6 @@
 /** A child process: runs the seeds that it receives, one at a time, and reports each result. */
-import { failureText } from "./failure.js";
-import type { SeedRun } from "./failure.js";
+import { failureText, replayCommand } from "./failure.js";
+import type { SeedRun } from "../families.js";
 import { runSeed } from "../run.js";
 import { resultOf } from "./summary.js";
 import type { SeedResult } from "./summary.js";
@@ -16,7 +16,7 @@ async function attempt(run: SeedRun): Promise<SeedResult> {
   const again = await runSeed({ ...run, keepEvents: eventCount });
   const failure =
     again.violation === undefined
-      ? `seed ${run.seed} failed, but not when it was repeated: ${report?.violation?.message ?? ""}`
+      ? `${replayCommand(run)} failed, but not when it was repeated: ${report?.violation?.message ?? ""}`
       : failureText(run, again, eventCount);
   return { ...resultOf(again), failure };
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { Bundle } from "./bundle.js";
 import { replayCommand } from "./failure.js";
-import type { SeedRun } from "./failure.js";
+import type { SeedRun } from "../families.js";
 import type { SeedResult } from "./summary.js";
 import { Summary, unfinished } from "./summary.js";
 
@@ -15,22 +15,26 @@ const runMsMax = 300_000;
 
 /** Does all runs. Calls `onResult` after each one. */
 export async function runMany(
-  runs: readonly SeedRun[],
+  runs: Iterable<SeedRun>,
   { jobs, ...options }: { readonly jobs: number; readonly env?: NodeJS.ProcessEnv },
   onResult: (result: SeedResult) => void = () => undefined,
 ): Promise<Summary> {
   const summary = new Summary();
-  const waiting = [...runs];
+  const waiting = runs[Symbol.iterator]();
   const bundle = new Bundle();
   const work = async (): Promise<void> => {
     let child: ChildProcess | undefined;
     try {
-      for (let run = waiting.shift(); run !== undefined; run = waiting.shift()) {
+      for (let next = waiting.next(); next.done !== true; next = waiting.next()) {
+        const run = next.value;
         child ??= bundle.start(options);
         const result = await answerOf(child, run);
-        // The process spins, so it must be killed. The next run gets another one.
-        if (result === undefined) child = void child.kill("SIGKILL");
-        const counted = result ?? unfinished(run.seed, stuck(run));
+        const isOver = typeof result === "string";
+        // The process may spin, so it must be killed. The next run gets another one.
+        if (isOver) child = void child.kill("SIGKILL");
+        const counted = isOver
+          ? unfinished(run, `${result}; repeat it with ${replayCommand(run)}`)
+          : result;
         summary.add(counted);
         onResult(counted);
       }
@@ -40,32 +44,24 @@ export async function runMany(
   };
   try {
     await bundle.build(program);
-    await Promise.all(Array.from({ length: Math.min(jobs, runs.length) }, work));
+    await Promise.all(Array.from({ length: jobs }, work));
   } finally {
     bundle.remove();
   }
   return summary;
 }
 
-function stuck(run: SeedRun): string {
-  const seconds = String(runMsMax / 1000);
-  return `seed ${run.seed} didn't end within ${seconds} s; repeat it with ${replayCommand(run)}`;
-}
-
-/** Returns the result, or undefined if the run doesn't end. */
-async function answerOf(child: ChildProcess, run: SeedRun): Promise<SeedResult | undefined> {
-  return new Promise((resolve, reject) => {
-    const finish = (result: SeedResult | undefined): void => {
+/** Returns the result, or says why there is none. */
+async function answerOf(child: ChildProcess, run: SeedRun): Promise<SeedResult | string> {
+  return new Promise((resolve) => {
+    const finish = (result: SeedResult | string): void => {
       clearTimeout(timer);
       child.removeListener("exit", ended);
       child.removeListener("message", finish);
       resolve(result);
     };
-    const ended = (): void => {
-      clearTimeout(timer);
-      reject(new Error(`the process ended during a run; repeat it with ${replayCommand(run)}`));
-    };
-    const timer = setTimeout(finish, runMsMax, undefined);
+    const ended = (): void => finish("the process ended during a run");
+    const timer = setTimeout(finish, runMsMax, `a run didn't end within ${runMsMax / 1000} s`);
     child.once("exit", ended);
     child.once("message", finish);
     child.send(run);

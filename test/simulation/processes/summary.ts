@@ -1,11 +1,13 @@
 /**
  * Summarizes runs: steps, virtual time, results of clients, and the number of faults of each kind.
  */
+import type { SeedRun } from "../families.js";
 import type { RunReport } from "../run.js";
+import { replayCommand } from "./failure.js";
 
 /** The result of one run, in a form that can be sent between processes. */
 export interface SeedResult {
-  readonly seed: number;
+  readonly run: SeedRun;
   readonly steps: number;
   readonly nodeHours: number;
   readonly acknowledged: number;
@@ -29,7 +31,7 @@ export function resultOf(report: RunReport): SeedResult {
   const { plan, steps, virtualMs, injected, violation, hash } = report;
   const { acknowledged, unknown, rejected, reads, leaders, repaired, compressed, trims } = report;
   return {
-    seed: plan.seed,
+    run: report.run,
     steps,
     nodeHours: (virtualMs * plan.nodeCount) / msPerHour,
     acknowledged,
@@ -48,10 +50,10 @@ export function resultOf(report: RunReport): SeedResult {
 }
 
 /** The result of a run that didn't end. */
-export function unfinished(seed: number, failure: string): SeedResult {
+export function unfinished(run: SeedRun, failure: string): SeedResult {
   const nothing = { steps: 0, nodeHours: 0, acknowledged: 0, unknown: 0, rejected: 0, reads: 0 };
   const none = { leaders: 0, repaired: 0, compressed: 0, trims: 0, injected: [], counts: [] };
-  return { seed, ...nothing, ...none, hash: "", failure };
+  return { run, ...nothing, ...none, hash: "", failure };
 }
 
 export class Summary {
@@ -75,9 +77,9 @@ export class Summary {
 
   text(): string {
     const counts = totals(this.#runs.flatMap((run) => run.counts));
-    const failed = this.#runs.filter((run) => run.failure !== undefined).map((run) => run.seed);
+    const failed = this.#runs.filter((run) => run.failure !== undefined);
     return [
-      `${this.#runs.length} seeds, ${failed.length} failed${failed.length > 0 ? `: ${failed.join(", ")}` : ""}`,
+      `${this.#runs.length} seeds: ${totals(this.#runs.map(({ run }) => [run.family, 1]))}`,
       `${this.steps} steps, ${this.#sum((run) => run.nodeHours).toFixed(2)} node-hours of virtual time`,
       `${this.#sum((run) => run.acknowledged)} appends acknowledged, ` +
         `${this.#sum((run) => run.unknown)} unknown, ${this.#sum((run) => run.rejected)} rejected; ` +
@@ -87,6 +89,8 @@ export class Summary {
         `logs trimmed ${this.#sum((run) => run.trims)} times`,
       ...(counts === "" ? [] : [counts]),
       `faults: ${totals(this.#runs.flatMap((run) => run.injected))}`,
+      `${failed.length} failed`,
+      ...failed.map(({ run }) => `  ${replayCommand(run)}`),
     ].join("\n");
   }
 }

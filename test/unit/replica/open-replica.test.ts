@@ -12,6 +12,7 @@ import type { Checkpoint } from "../../../src/storage/checkpoint/checkpoint.js";
 import { storeName } from "../../../src/storage/commit-log/segment.js";
 import { DamageError } from "../../../src/storage/damage.js";
 import type { Disk } from "../../../src/storage/disk/disk.js";
+import { controlFrame, frameKinds } from "../../../src/storage/frame.js";
 import { raftLogDefaults } from "../../../src/storage/raft-log/raft-log.js";
 import { add, openCommitLog, smallLog } from "../storage/commit-log/commit-log-bench.js";
 import { append, openLog } from "../storage/raft-log/raft-log-bench.js";
@@ -49,7 +50,12 @@ function checkpointAt(appliedIndex: number, appliedTerm = termOf(appliedIndex)):
   return { ...emptyCheckpoint, appliedIndex, appliedTerm, configurationIndex: 1, configuration };
 }
 
-async function open(disk: Disk, checkpoint: Checkpoint, acceptsDamage = false): Promise<Replica> {
+async function open(
+  disk: Disk,
+  checkpoint: Checkpoint,
+  acceptsDamage = false,
+  clock = manualClock(),
+): Promise<Replica> {
   const nothing = (): void => undefined;
   const later = async (): Promise<void> => Promise.resolve();
   return openReplica({
@@ -65,7 +71,7 @@ async function open(disk: Disk, checkpoint: Checkpoint, acceptsDamage = false): 
       lastContact: () => undefined,
       close: later,
     },
-    clock: manualClock(),
+    clock,
     budget: new WorkBudget(manualClock()),
     random: randomFrom(2),
     logger: { debug: nothing, info: nothing, warn: nothing, error: nothing },
@@ -164,4 +170,42 @@ test("a replica doesn't take a Raft log that has lost its newest file for one th
   const disk = quickDisk();
   await writeLog(disk, 1, 10);
   await expect(open(disk, { ...checkpointAt(20), raftFile: 9 })).rejects.toThrow(DamageError);
+});
+
+test("a replica starts if a power cut has kept applied records, but none of their entries", async () => {
+  const disk = quickDisk();
+  const { log } = await openCommitLog(disk);
+  add(log, 20);
+  await log.sync();
+  await log.close();
+  const replica = await open(disk, emptyCheckpoint);
+  expect(replica.logs.default.endOffset).toBe(0);
+  await replica.close();
+});
+
+test("a replica judges clocks by its last stored entry, although no record has that time", async () => {
+  const disk = quickDisk();
+  const { log } = await openLog(disk, raftLogOptions);
+  const clock = manualClock();
+  const aheadMs = 3_600_000;
+  const slot = { key: 2, term: 1, timestampMs: clock.wallNow() + aheadMs };
+  const frames = [
+    { index: 2, term: 1, frame: controlFrame(frameKinds.noop, slot, Buffer.alloc(0)) },
+  ];
+  await append(log, { hardState: { term: 1, vote: "" }, frames });
+  await log.close();
+  const configuration = JSON.stringify(configurationOf("a"));
+  const replica = await open(disk, { ...checkpointAt(1), configuration }, false, clock);
+  replica.start();
+  await expect
+    .poll(
+      () => {
+        clock.advance(testReplicaOptions.tickMs);
+        return replica.isLeader;
+      },
+      { interval: 1, timeout: 20_000 },
+    )
+    .toBe(true);
+  expect(replica.timestampsAheadMs).toBe(aheadMs - clock.now());
+  await replica.close();
 });

@@ -53,6 +53,8 @@ export class Owners {
     this.#group = group;
     // A wrong clock runs at most twice as fast as a right one.
     this.#leaseMs = plan.sessionMs / (scene.world.plan.faults.has("clocks") ? 2 : 1) - 1;
+    // A restore or a recovery ends all sessions. Generations must still rise.
+    scene.ledger.clusterWatchers.push(() => this.#tenures.clear());
   }
 
   get #nowMs(): number {

@@ -108,15 +108,19 @@ export class Producers {
   /** Sends all open batches at once. The network doesn't keep their order. */
   async #send(program: Program, connection: Connection, producer: Producer): Promise<void> {
     const { id, log, open } = producer;
-    const sending = open.map(async (batch) => {
+    const sending = open.map(async (batch, place) => {
       const { epoch, sequence, values } = batch;
       const records = encodeRecords(values.map((value) => ({ value: Buffer.from(value) })));
       const named = gaplessProducer(id, epoch, sequence);
       const request = { log: log.id, records, count: values.length, producer: named, timeoutMs };
       const what = `append of ${values.join(" ")} as ${epoch}/${sequence} to ${log.name}`;
-      const producing = connection.run(async ({ gapless, replica }) =>
-        replica.isLeader ? gapless.append(await gapless.compare(request)) : undefined,
-      );
+      const producing = connection.run(async ({ gapless, replica }) => {
+        // A producer's first batch in a new cluster may skip sequences. Only the order of a real
+        // connection keeps it from overtaking, and this network has no such order.
+        const mayOvertake = place > 0 && replica.standingOf(named, log.id).mayBeLost;
+        if (!replica.isLeader || mayOvertake) return undefined;
+        return gapless.append(await gapless.compare(request));
+      });
       const { answer } = await program.call(what, producing);
       const offset = answer?.value?.offset;
       if (answer !== undefined && offset === undefined) connection.close();

@@ -10,6 +10,8 @@ import type { Lease } from "../../../../src/service/queues/leases.js";
 import type { Simulation } from "../../../../src/testing/simulation.js";
 
 export interface Grant extends Pick<Lease, "queue" | "offset" | "term"> {
+  /** Terms start again in a restored cluster. */
+  readonly clusterId: string;
   /** Its place among all grants of the run. */
   readonly nth: number;
   readonly at: number;
@@ -71,6 +73,7 @@ export class GrantLedger {
       queue: queue.queue,
       offset,
       term,
+      clusterId: parts.replica.clusterId,
       nth: this.all.size,
       at: this.#simulation.stepCount,
       leaderMs: parts.clock.now(),

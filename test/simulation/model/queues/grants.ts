@@ -35,7 +35,8 @@ function isInPeriod({ world }: Scene, queue: TrueQueue, first: Grant, last: Gran
     (limits) => (limits.startsMax ?? 0) > 0 && (limits.startsPerMs ?? 0) >= startsPerMs,
   );
   if (!wasCounted) return false;
-  if (first.term === last.term) return last.leaderMs - first.leaderMs < startsPerMs;
+  const isOneLeader = first.clusterId === last.clusterId && first.term === last.term;
+  if (isOneLeader) return last.leaderMs - first.leaderMs < startsPerMs;
   return world.wallClocks.haveRightSpeed && last.trueMs - first.trueMs < startsPerMs;
 }
 

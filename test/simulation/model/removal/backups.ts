@@ -41,11 +41,16 @@ export async function backUp({ world }: Scene, program: Program): Promise<void> 
   });
 }
 
-async function check(pieces: readonly Buffer[]): Promise<void> {
+/** Opens the backup that a node has sent. */
+export async function readerOf(pieces: readonly Buffer[]): Promise<BackupReader> {
   async function* source(): AsyncGenerator<Buffer> {
     for (const piece of pieces) yield await Promise.resolve(piece);
   }
-  const reader = await BackupReader.open("backup", source());
+  return BackupReader.open("backup", source());
+}
+
+async function check(pieces: readonly Buffer[]): Promise<void> {
+  const reader = await readerOf(pieces);
   for (const ref of allSegments(checkpointIn(reader))) {
     const chunks = reader.segment(ref);
     while ((await chunks.next()).done !== true);

@@ -16,8 +16,6 @@ export interface RemovalPlan {
   readonly hasBackups: boolean;
 }
 
-const firstBackupSeed = 9_002_000;
-
 /** Adds compaction and erasure to a plan of the model. Some of these plans have queues too. */
 export function withRemoval(given: Plan): Plan {
   const random = new SeededRandom(given.seed, "removal");
@@ -33,7 +31,7 @@ export function withRemoval(given: Plan): Plan {
     delays: [anyDelays(), anyDelays()],
     tombstoneRate: random.pick([0.1, 0.3]),
     strikeRate: random.pick([0, 0.1, 0.3]),
-    hasBackups: given.seed >= firstBackupSeed,
+    hasBackups: new SeededRandom(given.seed, "backups").chance(0.5),
   };
   const { limits: usual } = plan.model;
   const limits = { ...usual, ...(random.chance(0.1) && { format: 3 }) };

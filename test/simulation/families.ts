@@ -1,0 +1,150 @@
+/** The families of runs. A family says which features a run has, and its seed decides the rest. */
+import { SeededRandom } from "../../src/testing/seeded-random.js";
+import { withBadDay } from "./bad-day.js";
+import { withBucket } from "./bucket/plan.js";
+import { withKafka } from "./model/kafka/plan.js";
+import { modelPlan } from "./model/plan.js";
+import { withControls, withQueues } from "./model/queues/plan.js";
+import { withRemoval } from "./model/removal/plan.js";
+import { withSchedules } from "./model/schedules/plan.js";
+import { basePlan, departureClasses, spoilingClasses } from "./plan.js";
+import type { FaultClass, Plan } from "./plan.js";
+import { withSuccessions } from "./succession/plan.js";
+
+interface Family {
+  /** Added to each seed, so that the same seed has other faults in another family. */
+  readonly salt: number;
+  /** The default number of steps with faults. */
+  readonly steps: number;
+  readonly extend: (plan: Plan, random: SeededRandom, nodeCount?: number) => Plan;
+}
+
+function ofModel(salt: number, extend: Family["extend"], steps = 7000): Family {
+  return { salt, steps, extend: (plan, random, count) => extend(modelPlan(plan, count), random) };
+}
+
+function seldomDamaged(extend: (plan: Plan) => Plan): Family["extend"] {
+  return (plan, random) => (random.chance(0.1) ? damagePlan(extend(plan)) : extend(plan));
+}
+
+const badQueues = (plan: Plan): Plan => withQueues(withBadDay(plan));
+const badKafka = (plan: Plan): Plan => withKafka(withBadDay(plan));
+const badSchedules = (plan: Plan): Plan => schedulePlan(badQueues(plan), plan);
+const unchanged = (plan: Plan): Plan => plan;
+
+const families = {
+  core: { salt: 0, steps: 14_000, extend: unchanged },
+  damage: { salt: 1_000_000, steps: 14_000, extend: damagePlan },
+  logs: { salt: 2_000_000, steps: 14_000, extend: logPlan },
+  model: ofModel(3_000_000, seldomDamaged(unchanged)),
+  queues: ofModel(4_000_000, seldomDamaged(withQueues)),
+  kafka: ofModel(5_000_000, seldomDamaged(withKafka)),
+  "bad-day": ofModel(6_000_000, seldomDamaged(badQueues)),
+  "bad-kafka": ofModel(7_000_000, seldomDamaged(badKafka)),
+  schedules: ofModel(8_000_000, seldomDamaged(badSchedules)),
+  removal: ofModel(9_000_000, removalPlan),
+  bucket: ofModel(9_010_000, (plan, random) => withBucket(anyFeatures(plan, random))),
+  restore: ofModel(10_000_000, restorePlan, 4000),
+} satisfies Record<string, Family>;
+
+export type FamilyName = keyof typeof families;
+export const familyNames = Object.keys(families) as readonly FamilyName[];
+
+/** Everything that is needed to repeat a run. */
+export interface SeedRun {
+  readonly family: FamilyName;
+  readonly seed: number;
+  /** Number of steps with faults, in each cluster. Healing and the checks take some more. */
+  readonly steps: number;
+  readonly nodeCount?: number | undefined;
+}
+
+/** A run of the family's usual length. */
+export function runOf(family: FamilyName, seed: number): SeedRun {
+  return { family, seed, steps: families[family].steps };
+}
+
+export function planOf({ family, seed, nodeCount }: Omit<SeedRun, "steps">): Plan {
+  const { salt, extend }: Family = families[family];
+  const random = new SeededRandom(salt + seed, "storm");
+  return withQuickWrites(extend(basePlan(salt + seed, random, nodeCount), random, nodeCount));
+}
+
+/**
+ * With the real delay, few faults would meet a write of the commit log. A node that may hold almost
+ * no unwritten bytes would also wait that long for each entry.
+ */
+function withQuickWrites(plan: Plan): Plan {
+  if (plan.seed % 8 === 0 && plan.limits.commitLog?.unwrittenBytesMax === undefined) return plan;
+  const commitLog = { ...plan.limits.commitLog, writeDelayMs: 10 };
+  return { ...plan, limits: { ...plan.limits, commitLog } };
+}
+
+/** Between them, these seeds have rows in every table. */
+function restorePlan(usual: Plan, random: SeededRandom): Plan {
+  const model = random.chance(0.2) ? withBadDay(usual) : usual;
+  const schedules = schedulePlan(withQueues(model), usual);
+  const others = [model, withQueues(model), withKafka(model), withRemoval(model)];
+  const plan = random.chance(0.3) ? schedules : random.pick(others);
+  return withSuccessions(random.chance(0.4) ? withBucket(plan) : plan);
+}
+
+function anyFeatures(usual: Plan, random: SeededRandom): Plan {
+  if (random.chance(0.55)) return removalPlan(usual, random);
+  const model = random.chance(0.25) ? withBadDay(usual) : usual;
+  const queues = withQueues(model);
+  const plan = random.pick([model, queues, withKafka(model), schedulePlan(queues, usual)]);
+  return random.chance(0.15) ? damagePlan(plan) : plan;
+}
+
+/** Some of these seeds are bad days, because tombstones expire by the clock. */
+function removalPlan(usual: Plan, random: SeededRandom): Plan {
+  const plan = withRemoval(random.chance(0.15) ? withBadDay(usual) : usual);
+  return random.chance(0.25) ? damagePlan(plan) : plan;
+}
+
+/** Limits and schedules are most at risk when the leader changes, so that happens more often. */
+function schedulePlan(plan: Plan, usual: Plan): Plan {
+  const random = new SeededRandom(plan.seed, "changes of leaders");
+  // Some of their promises hold even if clocks run at the wrong speed.
+  const { faults: given } = random.chance(0.4) ? usual : plan;
+  const more = (["transfers", "kills"] as const).filter(() => random.chance(0.7));
+  const faults = new Set([...given, ...more]);
+  return withSchedules(withControls({ ...plan, faults, faultMeanMs: random.pick([250, 500]) }));
+}
+
+function logPlan(plan: Plan): Plan {
+  const random = new SeededRandom(plan.seed, "named logs");
+  const logs = {
+    keepers: random.integer(1, 3),
+    pipeWorkers: random.pick([0, 1, 2, 3]),
+    isPipeExclusive: random.chance(0.5),
+  };
+  const keyed = new SeededRandom(plan.seed, "keys");
+  const clerks = keyed.pick([0, 2, 4]);
+  const replica = { ...plan.limits.replica, recentKeysMax: keyed.pick([3, 30, 1000]) };
+  const limits = { ...plan.limits, replica, claimMs: random.pick([500, 3000]) };
+  const whole = { ...plan, logs: { ...logs, clerks }, limits };
+  return random.chance(0.3) ? damagePlan(whole) : whole;
+}
+
+/**
+ * Leaves out other faults that cost a node its disk. They could take away the last good copy of
+ * damaged data.
+ */
+function damagePlan(plan: Plan): Plan {
+  const others = new Set<FaultClass>([
+    ...spoilingClasses,
+    ...departureClasses,
+    "membership",
+    "wipes",
+  ]);
+  return {
+    ...plan,
+    damagesFiles: true,
+    faults: new Set([...plan.faults].filter((kind) => !others.has(kind))),
+    flipsBits: false,
+    healsQuorumFirst: false,
+    options: { ...plan.options, deadServerAfter: 0 },
+  };
+}

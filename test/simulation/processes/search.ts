@@ -1,0 +1,40 @@
+/** The runs of a search. Each commit has seeds of its own, so a search is new but repeatable. */
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+
+import { runOf } from "../families.js";
+import type { FamilyName, SeedRun } from "../families.js";
+
+const unitsMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
+
+/** Reads a time such as `10m`. */
+export function searchMs(text: string): number {
+  const [, count, unit = ""] = /^([1-9]\d*)([smh])$/.exec(text) ?? [];
+  const unitMs = unitsMs[unit];
+  if (unitMs === undefined) throw new Error("--search needs a time such as 30s, 10m or 2h");
+  return Number(count) * unitMs;
+}
+
+/** The hash of the commit that is checked out. */
+export function commitHash(): string {
+  const options = { cwd: import.meta.dirname, encoding: "utf8" } as const;
+  return execFileSync("git", ["rev-parse", "HEAD"], options).trim();
+}
+
+export function firstSeedOf({ commit, salt }: { commit: string; salt: string }): number {
+  return createHash("sha256").update(`${commit} ${salt}`).digest().readUInt32BE();
+}
+
+/** Gives each family one seed after the other, until `isOver` returns true. */
+export function* searchRuns(
+  families: readonly FamilyName[],
+  firstSeed: number,
+  isOver: () => boolean,
+): Generator<SeedRun, void, undefined> {
+  for (let seed = firstSeed; ; seed += 1) {
+    for (const family of families) {
+      if (isOver()) return;
+      yield runOf(family, seed);
+    }
+  }
+}
