@@ -7,7 +7,15 @@
 import { execFile, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
@@ -28,6 +36,9 @@ export const s3Environment = {
   AWS_REGION: "us-east-1",
   AWS_CONFIG_FILE: join(import.meta.dirname, "no-such-file"),
   AWS_SHARED_CREDENTIALS_FILE: join(import.meta.dirname, "no-such-file"),
+  AWS_CA_BUNDLE: "",
+  HTTPS_PROXY: "",
+  https_proxy: "",
   AWS_EC2_METADATA_DISABLED: "true",
 } as const;
 
@@ -163,6 +174,24 @@ export class S3Server {
   /** The flags of a node or a command. Its process also needs `s3Environment`. */
   flags(prefix: string): string[] {
     return ["--bucket", this.address(prefix), "--bucket-endpoint", this.endpoint];
+  }
+
+  /** Flips a bit in each of the server's own files that has this text. @returns Their number. */
+  damageFilesWith(text: string): number {
+    const all = readdirSync(join(this.#directory, "data"), {
+      recursive: true,
+      withFileTypes: true,
+    });
+    let count = 0;
+    for (const { parentPath, name } of all.filter((entry) => entry.isFile())) {
+      const bytes = readFileSync(join(parentPath, name));
+      const at = bytes.indexOf(text);
+      if (at < 0) continue;
+      bytes.writeUInt8(bytes.readUInt8(at) ^ 1, at);
+      writeFileSync(join(parentPath, name), bytes);
+      count += 1;
+    }
+    return count;
   }
 
   async close(): Promise<void> {

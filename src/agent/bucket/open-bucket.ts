@@ -28,14 +28,19 @@ export interface OpenBucket extends Bucket {
 /**
  * Makes no request, and doesn't look for credentials yet: the first call does.
  *
+ * @param copiesFrom Another address in the same store, at which `copy` finds its objects.
  * @throws UsageError for a bad address or endpoint.
  */
-export async function openBucket({ address, endpoint, region }: BucketPlace): Promise<OpenBucket> {
-  const parsed = parseBucketAddress(address);
-  if (parsed === undefined) {
+export async function openBucket(
+  place: BucketPlace,
+  copiesFrom = place.address,
+): Promise<OpenBucket> {
+  const { endpoint, region } = place;
+  const [address, source] = [parseBucketAddress(place.address), parseBucketAddress(copiesFrom)];
+  if (address === undefined || source === undefined) {
     throw new UsageError(`That isn't the address of a bucket. Use ${bucketAddressRule}.`);
   }
   if (endpoint !== undefined) checkBucketEndpoint(endpoint);
   const { S3Bucket } = await import("./s3-bucket.js");
-  return new S3Bucket({ address: parsed, endpoint, region, lane: systemBudget.lane("bucket") });
+  return new S3Bucket({ address, source, endpoint, region, lane: systemBudget.lane("bucket") });
 }

@@ -8,7 +8,6 @@
 import { createHash } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { Agent as HttpAgent } from "node:http";
-import { Agent as HttpsAgent } from "node:https";
 
 import {
   CopyObjectCommand,
@@ -33,10 +32,18 @@ import type {
 } from "../../storage/bucket/bucket.js";
 import type { BucketAddress } from "../options/bucket-address.js";
 import { md5Of, receive, streamOf } from "./bodies.js";
-import { bucketErrorOf, mayNeedNewCredentials, oddAnswer } from "./s3-errors.js";
+import { StoreAgent } from "./https-agent.js";
+import {
+  bucketErrorOf,
+  credentialsErrorOf,
+  mayNeedNewCredentials,
+  oddAnswer,
+} from "./s3-errors.js";
 
 export interface S3BucketParts {
   readonly address: BucketAddress;
+  /** Where `copy` finds its objects. */
+  readonly source: BucketAddress;
   readonly endpoint: string | undefined;
   readonly region: string | undefined;
   /** Gives time for hashing and sending. */
@@ -80,7 +87,7 @@ function configOf(parts: S3BucketParts): S3ClientConfig & { ignoreCache: true } 
     logger: silent,
     requestHandler: {
       httpAgent: new HttpAgent(pool),
-      httpsAgent: new HttpsAgent(pool),
+      httpsAgent: new StoreAgent(pool, process.env),
       socketTimeout: silenceMsMax,
     },
   };
@@ -125,17 +132,22 @@ function listedIn(page: ListObjectsV2Output): ListedObject[] {
   ];
 }
 
+interface S3Object {
+  readonly Bucket: string;
+  readonly Key: string;
+}
+
 export class S3Bucket implements Bucket {
   readonly address: string;
-  readonly #name: string;
-  readonly #root: string;
+  readonly #own: BucketAddress;
+  readonly #source: BucketAddress;
   readonly #lane: Lane;
   readonly #client: S3Client;
 
   constructor(parts: S3BucketParts) {
     this.address = parts.address.text;
-    this.#name = parts.address.name;
-    this.#root = parts.address.root;
+    this.#own = parts.address;
+    this.#source = parts.source;
     this.#lane = parts.lane;
     this.#client = quietClient(configOf(parts));
   }
@@ -154,10 +166,14 @@ export class S3Bucket implements Bucket {
   }
 
   async get(key: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer> {
+    return this.#get(this.#object(key), range, signal);
+  }
+
+  async #get(object: S3Object, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer> {
     return this.#call(signal, async (abortSignal) => {
       const Range =
         range && `bytes=${String(range.position)}-${String(range.position + range.bytes - 1)}`;
-      const command = new GetObjectCommand({ ...this.#object(key), Range });
+      const command = new GetObjectCommand({ ...object, Range });
       const answer = await this.#client.send(command, { abortSignal });
       const body = answer.Body as AsyncIterable<Buffer>;
       const { ContentLength: contentLength, ContentRange: contentRange } = answer;
@@ -177,7 +193,7 @@ export class S3Bucket implements Bucket {
         Prefix,
         EncodingType: "url",
         Delimiter: isShallow === true ? "/" : undefined,
-        StartAfter: after === "" || page !== undefined ? undefined : this.#root + after,
+        StartAfter: after === "" || page !== undefined ? undefined : this.#own.root + after,
         ContinuationToken: page,
       });
       const answer = await this.#client.send(command, { abortSignal });
@@ -189,7 +205,7 @@ export class S3Bucket implements Bucket {
       }
       const objects = listedIn(answer)
         .filter(({ key }) => key.startsWith(Prefix))
-        .map(({ key, bytes }) => ({ key: key.slice(this.#root.length), bytes }))
+        .map(({ key, bytes }) => ({ key: key.slice(this.#own.root.length), bytes }))
         .filter(({ key }) => key > after)
         .sort((one, other) => (one.key < other.key ? -1 : 1));
       return { objects, next };
@@ -198,14 +214,17 @@ export class S3Bucket implements Bucket {
 
   async copy(from: string, to: string, signal: AbortSignal): Promise<void> {
     await this.#call(signal, async (abortSignal) => {
-      const source = `${this.#name}/${this.#object(from).Key}`;
-      const CopySource = source.split("/").map(encodeURIComponent).join("/");
+      const source = this.#object(from, this.#source);
+      const CopySource = `${source.Bucket}/${source.Key}`
+        .split("/")
+        .map(encodeURIComponent)
+        .join("/");
       const command = new CopyObjectCommand({ ...this.#object(to), CopySource });
       const sent = this.#client.send(command, { abortSignal });
       const { CopyObjectResult } = await sent.catch(async (error: unknown) => {
         // SeaweedFS answers like this if the source is missing. A read tells whether it is.
         const isUnclear = (error as Error).name === "InvalidArgument";
-        if (isUnclear) await this.get(from, { position: 0, bytes: 1 }, abortSignal);
+        if (isUnclear) await this.#get(source, { position: 0, bytes: 1 }, abortSignal);
         throw error;
       });
       if (CopyObjectResult?.ETag === undefined) throw oddAnswer("doesn't confirm the copy");
@@ -218,7 +237,7 @@ export class S3Bucket implements Bucket {
     await this.#call(signal, async (abortSignal) => {
       const Objects = keys.map((key) => ({ Key: this.#object(key).Key }));
       const command = withMd5(
-        new DeleteObjectsCommand({ Bucket: this.#name, Delete: { Objects } }),
+        new DeleteObjectsCommand({ Bucket: this.#own.name, Delete: { Objects } }),
       );
       const { Deleted = [], Errors = [] } = await this.#client.send(command, { abortSignal });
       const failed = Errors.find(({ Code }) => Code !== "NoSuchKey");
@@ -233,12 +252,21 @@ export class S3Bucket implements Bucket {
     this.#client.destroy();
   }
 
-  #object(key: string): { Bucket: string; Key: string } {
+  #object(key: string, { name, root } = this.#own): S3Object {
     // Some servers resolve such a key, and would reach beyond the prefix.
     if (key.split("/").includes("..")) {
       throw new BucketError("refused", "A key can't have a folder with the name of two dots.");
     }
-    return { Bucket: this.#name, Key: this.#root + key };
+    return { Bucket: name, Key: root + key };
+  }
+
+  /** A step of its own, because an error of STS looks like one of the store. */
+  async #loadCredentials(): Promise<void> {
+    try {
+      await this.#client.config.credentials();
+    } catch (error) {
+      throw credentialsErrorOf(error);
+    }
   }
 
   /** Makes a call. If it fails or is aborted, its connection ends, even in the middle of a body. */
@@ -252,6 +280,7 @@ export class S3Bucket implements Bucket {
     const request = new AbortController();
     try {
       // The library doesn't look at its signal while it waits for credentials.
+      await unlessAborted(this.#loadCredentials(), signal);
       return await unlessAborted(run(request.signal), signal);
     } catch (error) {
       request.abort();

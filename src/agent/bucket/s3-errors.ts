@@ -4,7 +4,7 @@
  * The message never quotes the server or the library. Their texts can have an access key, a
  * session token or the output of a program that provides credentials. Only codes are shown.
  */
-import { BucketError } from "../../storage/bucket/bucket.js";
+import { BucketError, BusyStore, StaleCredentials } from "../../storage/bucket/bucket.js";
 import type { BucketFault } from "../../storage/bucket/bucket.js";
 
 /** The members that an error of the library, or of Node.js, may have. */
@@ -12,14 +12,16 @@ interface S3Failure {
   readonly name?: string | undefined;
   readonly message?: string;
   readonly code?: unknown;
+  readonly syscall?: unknown;
   readonly Region?: unknown;
   readonly $metadata?: { readonly httpStatusCode?: number };
   readonly $response?: { readonly headers?: Readonly<Record<string, string>> };
 }
 
-type Verdict = readonly [fault: BucketFault, advice: string];
+type Verdict = readonly [fault: BucketFault | "busy" | "stale", advice: string];
 
 const credentialNames = "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+const untrusted = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
 const noObject: Verdict = ["not-found", "The bucket has no such object."];
 const noRange: Verdict = ["not-found", "The object ends before the range."];
 const noRoom: Verdict = ["full", "The store is full, or its quota is used up."];
@@ -27,7 +29,11 @@ const noRight: Verdict = [
   "refused",
   "Check the credentials, and their rights to put, get, list and delete objects.",
 ];
-const throttled: Verdict = ["unavailable", "The store asks for fewer requests."];
+const noKeyRight: Verdict = [
+  "refused",
+  "The bucket is encrypted with KMS. Allow kms:GenerateDataKey and kms:Decrypt on its key.",
+];
+const throttled: Verdict = ["busy", "The store asks for fewer requests."];
 const passing: Verdict = ["unavailable", "The store or the network has a fault."];
 const wrongRegion: Verdict = ["refused", "Check --bucket-region and --bucket-endpoint."];
 const notS3: Verdict = ["refused", "Check that --bucket-endpoint is the address of an S3 API."];
@@ -46,9 +52,8 @@ const byCode: readonly (readonly [RegExp, Verdict])[] = [
   ],
   [
     /^(?:ExpiredToken|TokenRefreshRequired)/,
-    ["refused", "The credentials have expired. Renew them."],
+    ["stale", "The credentials have expired. Renew them."],
   ],
-  [/^InvalidIdentityToken/, ["refused", "The token of the service account isn't accepted."]],
   [/^RequestTimeTooSkewed$/, ["refused", "This machine's clock is wrong. Set it."]],
   [/^(?:AuthorizationHeaderMalformed|PermanentRedirect|IllegalLocation)/, wrongRegion],
   [
@@ -58,15 +63,34 @@ const byCode: readonly (readonly [RegExp, Verdict])[] = [
   [/^AccessDenied$/, noRight],
   [/Quota|StorageFull|InsufficientStorage|CapacityExceeded/, noRoom],
   [/^(?:SlowDown|Throttl|TooManyRequests|RequestLimitExceeded|KMS\.Throttl)/, throttled],
+  [/^KMS\.(?:KMSInternal|DependencyTimeout|KeyUnavailable)/, ["busy", "KMS has a fault."]],
+  [/^KMS\.AccessDenied/, noKeyRight],
+  [/^KMS\./, ["refused", "Check that the bucket's key in KMS exists and is enabled."]],
   // These have a status below 500, but another try may succeed.
   [/^(?:RequestTimeout|BadDigest|IncompleteBody|OperationAborted|ConditionalRequest)/, passing],
-  [/^(?:TemporaryRedirect|IDPCommunicationError)/, passing],
+  [/^TemporaryRedirect/, passing],
+];
+
+/** By the code of STS's error. */
+const byStsCode: readonly (readonly [RegExp, Verdict])[] = [
+  [/^(?:Throttl|IDPCommunicationError|RequestLimitExceeded)/, ["busy", "That may pass by itself."]],
+  [/^ExpiredToken/, ["stale", "The token that asks for the role has expired. Renew it."]],
+  [
+    /^(?:InvalidIdentityToken|IDPRejectedClaim)/,
+    ["stale", "The token of the service account isn't accepted. Check its issuer and audience."],
+  ],
+  [/^RegionDisabled/, ["refused", "Enable STS in this region."]],
+  [
+    /^(?:InvalidClientTokenId|SignatureDoesNotMatch)/,
+    ["stale", "The credentials that ask for the role are wrong."],
+  ],
 ];
 
 function byStatus(status: number): Verdict {
   if (status === 416) return noRange;
   if (status === 507) return noRoom;
   if (status === 429) return throttled;
+  if (status === 503 || status === 504) return ["busy", passing[1]];
   if (status === 401 || status === 403) return noRight;
   if (status < 300 || status === 408 || (status >= 500 && status !== 501)) return passing;
   // A 404 without S3's code comes from another server, and doesn't show that an object is gone.
@@ -78,13 +102,26 @@ function plain(word: unknown, pattern: RegExp): string | undefined {
   return typeof word === "string" && pattern.test(word) ? word : undefined;
 }
 
-function answered(failure: S3Failure, status: number): Verdict {
+function codeOf(failure: S3Failure): string {
   const name = plain(failure.name, /^[A-Z][A-Za-z.]{2,39}$/) ?? "";
   // The library gives these names if the answer has no code.
-  const code = /^(?:Unknown|Error|TypeError|NotFound)/.test(name) ? "" : name;
-  // Garage has no code of its own for a quota.
-  const isQuota = status === 403 && /\bquota\b/i.test(failure.message ?? "");
-  const verdict = isQuota ? noRoom : byCode.find(([pattern]) => pattern.test(code))?.[1];
+  return /^(?:Unknown|Error|TypeError|NotFound)/.test(name) ? "" : name;
+}
+
+function causeOf({ code, name }: S3Failure): string {
+  return plain(code, /^[A-Z][A-Z\d_]{2,59}$/) ?? plain(name, /^[A-Za-z]{1,40}$/) ?? "error";
+}
+
+/** Garage has no code of its own for a quota, and AWS has none for the rights to a key. */
+function byMessage({ message = "" }: S3Failure): Verdict | undefined {
+  if (/\bkms:[A-Z]/.test(message)) return noKeyRight;
+  return /\bquota\b/i.test(message) ? noRoom : undefined;
+}
+
+function answered(failure: S3Failure, status: number): Verdict {
+  const code = codeOf(failure);
+  const told = status === 403 ? byMessage(failure) : undefined;
+  const verdict = told ?? byCode.find(([pattern]) => pattern.test(code))?.[1];
   const [fault, advice] = verdict ?? byStatus(status);
   const answer = `The store answered ${`${String(status)} ${code}`.trim()}.`;
   const named = failure.$response?.headers?.["x-amz-bucket-region"] ?? failure.Region;
@@ -94,17 +131,18 @@ function answered(failure: S3Failure, status: number): Verdict {
 
 function unanswered({ name = "", message = "", code }: S3Failure): Verdict {
   if (name.endsWith("ProviderError")) {
-    return ["refused", `No credentials were found. Set ${credentialNames}, or use a role.`];
+    return ["stale", `No credentials were found. Set ${credentialNames}, or use a role.`];
   }
   if (message.startsWith("Region ")) {
     return ["refused", "The region is missing or invalid. Set --bucket-region."];
   }
-  const cause = plain(code, /^[A-Z][A-Z\d_]{2,59}$/) ?? plain(name, /^[A-Za-z]{1,40}$/) ?? "error";
+  const cause = causeOf({ code, name });
   if (cause === "ERR_INVALID_CHAR") {
     return ["refused", "The credentials have a line break or another wrong character."];
   }
-  if (/CERT|SELF_SIGNED|UNABLE_TO_VERIFY/.test(cause)) {
-    const advice = "Check --bucket-endpoint, or name its authority in NODE_EXTRA_CA_CERTS.";
+  if (untrusted.test(cause)) {
+    const advice =
+      "Check --bucket-endpoint, or name its authority in AWS_CA_BUNDLE or NODE_EXTRA_CA_CERTS.";
     return ["refused", `The store's certificate isn't trusted (${cause}). ${advice}`];
   }
   const advice = "Check --bucket-endpoint, the store and the network.";
@@ -116,9 +154,44 @@ export function bucketErrorOf(thrown: unknown): BucketError {
   if (thrown instanceof BucketError) return thrown;
   const failure = (thrown ?? {}) as S3Failure;
   const status = failure.$metadata?.httpStatusCode;
-  return new BucketError(
-    ...(status === undefined ? unanswered(failure) : answered(failure, status)),
-  );
+  return errorOf(status === undefined ? unanswered(failure) : answered(failure, status));
+}
+
+function errorOf([fault, message]: Verdict): BucketError {
+  if (fault === "busy") return new BusyStore(message);
+  return fault === "stale" ? new StaleCredentials(message) : new BucketError(fault, message);
+}
+
+/** Says why no credentials could be loaded. The store wasn't asked, so it isn't the cause. */
+export function credentialsErrorOf(thrown: unknown): BucketError {
+  if (thrown instanceof BucketError) return thrown;
+  const failure = (thrown ?? {}) as S3Failure;
+  const status = failure.$metadata?.httpStatusCode;
+  if (status === undefined) return errorOf(unloaded(failure));
+  const code = codeOf(failure);
+  const usual: Verdict =
+    status >= 500 || status === 429
+      ? ["busy", "That may pass by itself."]
+      : ["refused", "Check the role in AWS_ROLE_ARN or in the profile, and its trust policy."];
+  const [fault, advice] = byStsCode.find(([pattern]) => pattern.test(code))?.[1] ?? usual;
+  const answer = `${status} ${code}`.trim();
+  return errorOf([fault, `STS answered ${answer} to the request for credentials. ${advice}`]);
+}
+
+function unloaded(failure: S3Failure): Verdict {
+  const { name = "", message = "", syscall } = failure;
+  const cause = causeOf(failure);
+  if (syscall === "open" || cause === "EISDIR") {
+    const names = "AWS_WEB_IDENTITY_TOKEN_FILE or AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE";
+    return ["stale", `The token file can't be read (${cause}). Check ${names}.`];
+  }
+  if (name.endsWith("ProviderError") || message.startsWith("Region ")) return unanswered(failure);
+  if (untrusted.test(cause)) {
+    const advice = "Name its authority in AWS_CA_BUNDLE.";
+    return ["refused", `The certificate of STS isn't trusted (${cause}). ${advice}`];
+  }
+  const advice = "Check that this machine can reach STS, or set HTTPS_PROXY.";
+  return ["busy", `The request for credentials failed (${cause}). ${advice}`];
 }
 
 /** True if the store may have refused the credentials themselves. Garage says `AccessDenied`. */

@@ -27,6 +27,20 @@ export class BucketError extends Error {
   }
 }
 
+/** The store is slow or overloaded, which says nothing about the object that was asked for. */
+export class BusyStore extends BucketError {
+  constructor(message: string) {
+    super("unavailable", message);
+  }
+}
+
+/** The credentials have expired or can't be loaded. Something may be about to renew them. */
+export class StaleCredentials extends BucketError {
+  constructor(message: string) {
+    super("refused", message);
+  }
+}
+
 export function isNotFound(error: unknown): boolean {
   return error instanceof BucketError && error.fault === "not-found";
 }

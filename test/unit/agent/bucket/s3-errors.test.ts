@@ -27,6 +27,8 @@ test.each([
   [400, "ExpiredToken", "refused", "expired"],
   [403, "RequestTimeTooSkewed", "refused", "clock"],
   [403, "InvalidObjectState", "refused", "archived"],
+  [400, "KMS.DisabledException", "refused", "key in KMS"],
+  [400, "KMS.ThrottlingException", "unavailable", "fewer requests"],
   [501, "NotImplemented", "refused", "--bucket-endpoint"],
   [403, "QuotaExceeded", "full", "quota"],
   [507, "XMinioStorageFull", "full", "full"],
@@ -55,6 +57,12 @@ test("Garage's quota is full, and not a missing right", async () => {
   const message = "<Message>Forbidden: Bucket size quota is reached</Message>";
   const [bucket] = await mockBucket(reply(403, errorXml("AccessDenied", message)));
   await expect(bucket.put("a", bytes, signal)).rejects.toMatchObject({ fault: "full" });
+});
+
+test("a missing right to the bucket's key names the rights of KMS", async () => {
+  const message = "<Message>not authorized to perform: kms:GenerateDataKey</Message>";
+  const [bucket] = await mockBucket(reply(403, errorXml("AccessDenied", message)));
+  await expect(bucket.put("a", bytes, signal)).rejects.toThrow("Allow kms:GenerateDataKey");
 });
 
 test("a wrong region is refused with the right one, and no redirect is followed", async () => {

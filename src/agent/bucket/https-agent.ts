@@ -1,0 +1,132 @@
+/**
+ * Makes the connections to S3 and STS over HTTPS. Unlike AWS's other tools, its library for
+ * JavaScript ignores `AWS_CA_BUNDLE`, `HTTPS_PROXY` and `NO_PROXY`.
+ *
+ * No error shows the proxy's address, because it may have a password.
+ */
+import { readFileSync } from "node:fs";
+import { request as httpRequest } from "node:http";
+import { Agent, request as httpsRequest } from "node:https";
+import type { AgentOptions, RequestOptions } from "node:https";
+import { isIP, isIPv6 } from "node:net";
+import { unescape } from "node:querystring";
+import type { Duplex } from "node:stream";
+import { createSecureContext, rootCertificates } from "node:tls";
+
+import { BucketError } from "../../storage/bucket/bucket.js";
+
+const tunnelMsMax = 15_000;
+const proxyAdvice = "Check HTTPS_PROXY, or add the store's host to NO_PROXY.";
+
+type Env = Readonly<Record<string, string | undefined>>;
+
+/** A wrong variable fails the requests, and doesn't keep a node from starting. */
+export class StoreAgent extends Agent {
+  readonly #env: Env;
+  /** Ends the tunnels that are being opened. */
+  readonly #opening = new Set<() => void>();
+  #trust: Pick<AgentOptions, "secureContext"> | undefined;
+
+  constructor(options: AgentOptions, env: Env) {
+    super(options);
+    this.#env = env;
+  }
+
+  override createConnection(
+    options: RequestOptions,
+    done?: (error: Error | null, socket: Duplex) => void,
+  ): undefined {
+    const connect = async (): Promise<Duplex | null | undefined> => {
+      this.#trust ??= trustOf(this.#env);
+      const host = options.host ?? "";
+      const target = `${isIPv6(host) ? `[${host}]` : host}:${options.port ?? 443}`;
+      const proxy = proxyFor([host, target], this.#env);
+      const tunnel = proxy && { socket: await this.#tunnel(proxy, target) };
+      return super.createConnection({ ...options, ...this.#trust, ...tunnel });
+    };
+    // Node.js takes an error without a socket, which its types don't say.
+    const end = done as (error: unknown, socket?: Duplex | null) => void;
+    connect().then((socket) => end(null, socket), end);
+  }
+
+  override destroy(): void {
+    for (const end of this.#opening) end();
+    super.destroy();
+  }
+
+  async #tunnel(proxy: URL, target: string): Promise<Duplex> {
+    const { origin, protocol, hostname, username, password } = proxy;
+    const user = Buffer.from(unescape(`${username}:${password}`)).toString("base64");
+    const login = username !== "" && { "proxy-authorization": `Basic ${user}` };
+    const request = (protocol === "https:" ? httpsRequest : httpRequest)(origin, {
+      ...this.#trust,
+      method: "CONNECT",
+      path: target,
+      headers: { host: target, ...login },
+      // Otherwise, the proxy's certificate would need the store's name.
+      servername: isIP(hostname.replace(/[[\]]/g, "")) === 0 ? hostname : "",
+      agent: false,
+      timeout: tunnelMsMax,
+    });
+    const end = (): void => void request.destroy();
+    this.#opening.add(end);
+    return new Promise<Duplex>((resolve, reject) => {
+      request.once("timeout", end);
+      request.on("error", ({ code = "error" }: NodeJS.ErrnoException) => {
+        const fact = `The connection to the proxy failed (${code}).`;
+        reject(new BucketError("unavailable", `${fact} ${proxyAdvice}`));
+      });
+      request.once("connect", ({ statusCode = 0 }, socket) => {
+        if (statusCode === 200) {
+          resolve(socket.setTimeout(0));
+          return;
+        }
+        socket.destroy();
+        const fault = statusCode >= 500 ? "unavailable" : "refused";
+        reject(new BucketError(fault, `The proxy answered ${statusCode}. ${proxyAdvice}`));
+      });
+      request.end();
+    }).finally(() => this.#opening.delete(end));
+  }
+}
+
+/** The bundle adds to the usual authorities, so that a store that was trusted stays so. */
+function trustOf(env: Env): Pick<AgentOptions, "secureContext"> {
+  const { AWS_CA_BUNDLE: path = "", NODE_EXTRA_CA_CERTS: extraPath = "" } = env;
+  if (path === "") return {};
+  const bundle = textIn(path);
+  if (!bundle.includes("CERTIFICATE-----")) {
+    throw new BucketError("refused", "AWS_CA_BUNDLE must name a readable file of certificates.");
+  }
+  const ca = [...rootCertificates, bundle, textIn(extraPath)].filter(Boolean);
+  return { secureContext: createSecureContext({ ca }) };
+}
+
+/** Empty if the file can't be read. */
+function textIn(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+/** @param names The host, with and without its port. */
+function proxyFor(names: readonly string[], env: Env): URL | undefined {
+  const given = [env["https_proxy"], env["HTTPS_PROXY"]].find(Boolean);
+  const direct = [env["no_proxy"], env["NO_PROXY"]].find(Boolean) ?? "";
+  const matches = (entry: string): boolean =>
+    entry === "*" || names.some((name) => `.${name}`.endsWith(`.${entry.replace(/^\*?\./, "")}`));
+  if (
+    given === undefined ||
+    direct
+      .toLowerCase()
+      .match(/[^\s,]+/g)
+      ?.some(matches) === true
+  ) {
+    return undefined;
+  }
+  const text = given.includes("://") ? given : `http://${given}`;
+  if (/^https?:/i.test(text) && URL.canParse(text)) return new URL(text);
+  throw new BucketError("refused", "HTTPS_PROXY must be an address such as http://proxy:3128.");
+}

@@ -1,0 +1,140 @@
+/** Roles, proxies, authorities and profiles, with mocks of S3, STS and a proxy on 127.0.0.1. */
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { IncomingMessage, Server } from "node:http";
+import { createServer as createSecureServer } from "node:https";
+import { connect } from "node:net";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pipeline } from "node:stream";
+
+import { expect, onTestFinished, test, vi } from "vitest";
+
+import { openBucket } from "../../../../src/agent/bucket/open-bucket.js";
+import { freePort } from "../../../support/cluster/ports.js";
+import { TestAuthority } from "../../../support/security/certificates.js";
+import { errorXml, mockStore, reply } from "./mock-store.js";
+
+const { signal } = new AbortController();
+const role =
+  "<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>" +
+  "<AccessKeyId>role</AccessKeyId><SecretAccessKey>x</SecretAccessKey>" +
+  "</Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>";
+
+function fileWith(text: string): string {
+  const directory = mkdtempSync(join(tmpdir(), "proglog-aws-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, "file"), text);
+  return join(directory, "file");
+}
+
+function useRole(stsEndpoint: string): void {
+  vi.stubEnv("AWS_ACCESS_KEY_ID", "");
+  vi.stubEnv("AWS_ENDPOINT_URL_STS", stsEndpoint);
+  vi.stubEnv("AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/test");
+  vi.stubEnv("AWS_WEB_IDENTITY_TOKEN_FILE", fileWith("token"));
+}
+
+/** Reads an object twice with a new client. @returns Its text, or the error's. */
+async function read(endpoint?: string): Promise<string> {
+  const bucket = await openBucket({ address: "s3://name", endpoint });
+  const get = async (): Promise<Buffer> => bucket.get("a", undefined, signal);
+  return get()
+    .then(get)
+    .then(String, String)
+    .finally(() => bucket.close());
+}
+
+async function portOf(server: Server): Promise<number> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  return (server.address() as AddressInfo).port;
+}
+
+/** S3 and STS behind a private authority, and a proxy that leads only there. */
+async function secureStore() {
+  await mockStore(reply(200));
+  for (const name of ["NO_PROXY", "no_proxy"]) vi.stubEnv(name, "");
+  const tls = await (await TestAuthority.make()).node();
+  const store = createSecureServer(tls, (request, response) => {
+    reply(200, request.method === "POST" ? role : "object")(response, request);
+  });
+  const port = await portOf(store);
+  const tunnels: IncomingMessage[] = [];
+  const proxy = createServer().on("connect", (request, socket) => {
+    if (request.headers["proxy-authorization"] !== `Basic ${btoa("ada:p@ss")}`) {
+      socket.end("HTTP/1.1 407 No\r\n\r\n");
+      return;
+    }
+    tunnels.push(request);
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    pipeline(socket, connect(port, "127.0.0.1"), socket, () => undefined);
+  });
+  vi.stubEnv("AWS_CA_BUNDLE", fileWith(tls.ca));
+  const proxyHost = `127.0.0.1:${await portOf(proxy)}`;
+  return { endpoint: `https://127.0.0.1:${port}`, port, proxyHost, tunnels };
+}
+
+test.each([
+  [403, "AccessDenied", "trust policy"],
+  [400, "InvalidIdentityToken", "issuer and audience"],
+  [400, "ExpiredTokenException", "has expired"],
+])("%i %s from STS isn't blamed on the store", async (status, code, advice) => {
+  const error = errorXml(code, "<Message>hidden</Message>").replace(/^.*\n/, "");
+  const { endpoint } = await mockStore(reply(status, `<ErrorResponse>${error}</ErrorResponse>`));
+  useRole(endpoint);
+  const text = await read(endpoint);
+  expect(text).toMatch(new RegExp(`STS answered ${status} ${code}.*${advice}`));
+  expect(text).not.toContain("hidden");
+});
+
+test("an STS that can't be reached, and a missing token file, are named", async () => {
+  const { endpoint } = await mockStore(reply(200));
+  useRole(`http://127.0.0.1:${await freePort()}`);
+  expect(await read(endpoint)).toMatch(/ECONNREFUSED.*reach STS/);
+  vi.stubEnv("AWS_WEB_IDENTITY_TOKEN_FILE", `${fileWith("")}-not`);
+  expect(await read(endpoint)).toContain("The token file can't be read (ENOENT)");
+});
+
+test("AWS_CA_BUNDLE names a private authority", async () => {
+  const { endpoint } = await secureStore();
+  expect(await read(endpoint)).toBe("object");
+  vi.stubEnv("AWS_CA_BUNDLE", "");
+  expect(await read(endpoint)).toContain("isn't trusted");
+  vi.stubEnv("AWS_CA_BUNDLE", fileWith("nothing"));
+  expect(await read(endpoint)).toContain("AWS_CA_BUNDLE must name");
+});
+
+test("requests to S3 and STS go through HTTPS_PROXY, unless NO_PROXY has the host", async () => {
+  const { endpoint, port, proxyHost, tunnels } = await secureStore();
+  useRole(`https://localhost:${port}`);
+  vi.stubEnv("HTTPS_PROXY", `http://ada:p%40ss@${proxyHost}`);
+  expect(await read(endpoint)).toBe("object");
+  const targets = new Set(tunnels.splice(0).map(({ url }) => url));
+  expect([...targets]).toEqual([`localhost:${port}`, `127.0.0.1:${port}`]);
+
+  vi.stubEnv("NO_PROXY", "host, 127.0.0.1");
+  expect(await read(endpoint)).toBe("object");
+  expect(tunnels.map(({ url }) => url)).toEqual([`localhost:${port}`]);
+  vi.stubEnv("AWS_CA_BUNDLE", "");
+  expect(await read(endpoint)).toContain("isn't trusted");
+});
+
+test("a proxy's refusal is named, without its password", async () => {
+  const { endpoint, proxyHost } = await secureStore();
+  vi.stubEnv("HTTPS_PROXY", `ada:hidden@${proxyHost}`);
+  expect(await read(endpoint)).toMatch(/^BucketError: The proxy answered 407\. Check [^@]*$/);
+});
+
+test("a profile's region counts, unless --bucket-endpoint is given", async () => {
+  const { endpoint, requests } = await mockStore(reply(200, "object"));
+  for (const name of ["AWS_REGION", "AWS_DEFAULT_REGION"]) vi.stubEnv(name, undefined);
+  vi.stubEnv("AWS_CONFIG_FILE", fileWith("[default]\nregion=eu-north-1\n"));
+  vi.stubEnv("AWS_ENDPOINT_URL_S3", endpoint);
+  await read();
+  expect(requests.at(-1)?.headers.authorization).toContain("/eu-north-1/");
+  await read(endpoint);
+  expect(requests.at(-1)?.headers.authorization).toContain("/us-east-1/");
+});
