@@ -92,7 +92,8 @@ const changeRefusals = {
   "not-voter": "That member doesn't vote.",
   "no-other-voter": "There is no other voter to hand leadership over to.",
   "no-voter-left": "No voter would be left.",
-  "no-live-quorum": "The voters that answer now wouldn't be a quorum after this change.",
+  "no-live-quorum":
+    "The voters that answer and store entries now wouldn't be a quorum after this change.",
   lagging: "The learner hasn't caught up yet. Retry.",
   "is-leader": "That member is already the leader.",
   "transfer-aborted": "The member didn't take over in time. The leader stays the same.",

@@ -147,7 +147,8 @@ export class Cluster implements ClusterService, ClusterChanges {
     const isSelf = id === self.id;
     const heard = transport.lastContact(id);
     const lastContactMs = isSelf ? 0 : heard === undefined ? null : clock.now() - heard;
-    const follower = raft.followers.find((candidate) => candidate.id === id);
+    // The leader doesn't know how much a member that has lost entries still holds.
+    const follower = raft.followers.find((one) => one.id === id && !one.hasForgotten);
     const matchIndex = isSelf ? raft.durableIndex : (follower?.matchIndex ?? null);
     const isLeader = raft.leaderId === id;
     const since = history.since(id);
@@ -416,7 +417,10 @@ export class Cluster implements ClusterService, ClusterChanges {
       case "add":
         return this.#add(change.rpcAddr);
       case "remove":
+        await this.#configure(change);
+        return undefined;
       case "promote":
+        this.#refuseForgetful(change.id);
         await this.#configure(change);
         return undefined;
       case "demote":
@@ -426,11 +430,26 @@ export class Cluster implements ClusterService, ClusterChanges {
         await this.#letLeave(change.id);
         return undefined;
       case "transfer":
+        this.#refuseForgetful(change.id);
         await this.#parts.replica.transfer(change.id);
         return undefined;
       default:
         return assertNever(change, "the change of the cluster");
     }
+  }
+
+  /** True if the member lacks entries that it had confirmed to this leader. */
+  #hasForgotten(id: string | undefined): boolean {
+    return this.#parts.replica.status().followers.some((one) => one.id === id && one.hasForgotten);
+  }
+
+  /** @throws ProglogError unsafe-change */
+  #refuseForgetful(id: string | undefined): void {
+    if (!this.#hasForgotten(id)) return;
+    const detail =
+      "That member lacks entries that it had confirmed. Stop it, remove it, and start it with an " +
+      "empty data directory and --join.";
+    throw new ProglogError("unsafe-change", detail, { retryable: false });
   }
 
   async #add(rpcAddr: string): Promise<Member> {
@@ -482,7 +501,8 @@ export class Cluster implements ClusterService, ClusterChanges {
 
   /** If all voters are stopping, promotes a learner that stays. */
   async #keepVoter(): Promise<void> {
-    const stayers = this.#departures.stayers(this.#members());
+    const sound = this.#members().filter(({ id }) => !this.#hasForgotten(id));
+    const stayers = this.#departures.stayers(sound);
     if (stayers.some(({ voter }) => voter)) return;
     const { learners } = this.#parts.replica.status().configuration;
     const isStandby = ({ id }: MemberStatus): boolean =>

@@ -112,7 +112,7 @@ export function explainLocally(facts: ExplainFacts): Explanation {
     summary: summaryOf({ leader, term, findings, members: status.members }),
     ifStopped: status.members
       .filter(({ alive }) => alive)
-      .map((member) => ifStopped(status, member)),
+      .map((member) => ifStopped(facts, member)),
     asked: [],
     ...(bucket && { bucket }),
   };
@@ -190,9 +190,10 @@ function explainSelf(facts: ExplainFacts): Finding[] {
       severity: isLeader ? "error" : "warning",
       member,
       detail: `The disk of ${member.name} is nearly full: ${effect}.`,
-      action: isLeader
-        ? "Free some space on it, or transfer leadership to a member that has space."
-        : "Free some space on it. The node notices by itself.",
+      action:
+        (isLeader ? "If another member has space, transfer leadership to it. " : "") +
+        "Free some space outside of the data directory, or keep fewer records: find the largest " +
+        "log with proglog logs, and run proglog logs set NAME --retention-bytes SIZE.",
     });
   }
   if (damagedCount > 0) {
@@ -457,24 +458,37 @@ function explainLearner(facts: ExplainFacts, { id, name, lag }: MemberStatus): F
   };
 }
 
+/** The voters that are in contact, but store no new entries (`member-forgot`). */
+function forgetfulVoters({ status, raft }: ExplainFacts): MemberStatus[] {
+  const ids = raft.followers.filter(({ hasForgotten }) => hasForgotten).map(({ id }) => id);
+  return status.members.filter(({ id, voter, alive }) => voter && alive && ids.includes(id));
+}
+
 /** How many more voters may stop. */
-function explainVoters({ status }: ExplainFacts): Finding[] {
+function explainVoters(facts: ExplainFacts): Finding[] {
+  const { status } = facts;
   const voters = status.members.filter(({ voter }) => voter);
   if (status.leader === null || status.source !== "leader" || voters.length < 2) return [];
   const findings: Finding[] = [];
-  const live = voters.filter(({ alive }) => alive).length;
+  const forgetful = forgetfulVoters(facts).map(({ name }) => name);
+  const live = voters.filter(({ alive }) => alive).length - forgetful.length;
   if (live <= quorumCount(voters.length)) {
     const of = counted(voters.length, "voter");
+    const state = forgetful.length > 0 ? "store new entries" : "are in contact";
+    const remedy =
+      forgetful.length > 0
+        ? `Replace ${joined(forgetful)} as member-forgot says, before you stop another voter.`
+        : "Start the silent voters, replace them, or add members.";
     findings.push({
       code: "no-spare-voter",
       severity: "warning",
       member: null,
       detail:
-        `${String(live)} of ${of} are in contact, and all of them are needed: writes ` +
+        `${live} of ${of} ${state}, and all of them are needed: writes ` +
         "stop if one more stops.",
       action:
         live < voters.length
-          ? "Start the silent voters, replace them, or add members."
+          ? remedy
           : "Add a member, or promote a learner. With three voters, one may stop.",
     });
   }
@@ -493,7 +507,8 @@ function explainVoters({ status }: ExplainFacts): Finding[] {
 }
 
 /** What would happen if a member stopped now, as far as this node knows who is in contact. */
-function ifStopped(status: ClusterStatus, { id, name }: MemberStatus): IfStopped {
+function ifStopped(facts: ExplainFacts, { id, name }: MemberStatus): IfStopped {
+  const { status } = facts;
   const member = { id, name };
   const voters = status.members.filter(({ voter }) => voter);
   const needed = quorumCount(voters.length);
@@ -505,11 +520,20 @@ function ifStopped(status: ClusterStatus, { id, name }: MemberStatus): IfStopped
     const detail = `${what}: ${have}, ${String(needed)} ${needed === 1 ? "is" : "are"} needed.`;
     return { member, writes: "stop", detail };
   }
+  const forgetful = forgetfulVoters(facts).filter((voter) => voter.id !== id);
+  const spare = left - forgetful.length - needed;
+  if (spare < 0) {
+    // A new leader doesn't know what the voter had confirmed, and counts on it again.
+    const who = joined(forgetful.map((voter) => voter.name));
+    const detail =
+      `Writes would stop until an election that depends on the outdated disk of ${who}, which ` +
+      `can lose acknowledged records. Replace ${who} first, as member-forgot says.`;
+    return { member, writes: "stop", detail };
+  }
   if (status.leader?.id === id) {
     const detail = "Another voter would take over. Writes would pause for about a second.";
     return { member, writes: "pause", detail };
   }
-  const spare = left - needed;
   const detail = `Writes would go on. After that, ${counted(spare, "more voter")} could stop.`;
   return { member, writes: "go-on", detail };
 }

@@ -93,6 +93,8 @@ export class ClusterWorld {
   format = 1;
   readonly lag = { entries: 0, ms: 0 };
   readonly matched = new Map<string, number>();
+  /** The members that lack entries which they had confirmed. */
+  readonly forgetful = new Set<string>();
   /** The members as they last introduced themselves, by id. */
   readonly heard = new Map<string, Introduction>();
   /** When each node was last in contact. */
@@ -181,7 +183,11 @@ export class ClusterWorld {
 
   #raftStatus(): object {
     const { voters, learners, leaderId, configurationIndex, commitIndex } = this;
-    const followers = [...this.matched].map(([id, matchIndex]) => ({ id, matchIndex }));
+    const followers = [...this.matched].map(([id, matchIndex]) => ({
+      id,
+      matchIndex,
+      hasForgotten: this.forgetful.has(id),
+    }));
     const configuration = { voters, learners };
     const place = { commitIndex, configurationIndex, durableIndex: commitIndex };
     const isLeader = leaderId === this.self.id;

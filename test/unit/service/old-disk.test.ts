@@ -1,0 +1,41 @@
+/** The leader doesn't count on a member whose disk was put back from an older snapshot. */
+import { expect, test } from "vitest";
+
+import { settled } from "../storage/simulated.js";
+import { ClusterWorld } from "./cluster-world.js";
+
+function withOldDisk(): ClusterWorld {
+  const world = new ClusterWorld();
+  for (const id of ["b", "c"]) {
+    world.matched.set(id, world.commitIndex);
+    world.contacts.set(id, world.clock.now());
+  }
+  world.forgetful.add("b");
+  return world;
+}
+
+test("explain says that only this voter may stop, and its lag is unknown", async () => {
+  const { cluster, clock } = withOldDisk();
+  const explaining = cluster.localExplanation();
+  clock.advance(1000);
+  const { findings, ifStopped } = await explaining;
+  expect(findings.map(({ code }) => code)).toEqual(["member-forgot", "no-spare-voter"]);
+  expect(ifStopped.map(({ writes }) => writes)).toEqual(["stop", "go-on", "stop"]);
+  expect(cluster.localStatus().members.map(({ lag }) => lag)).toEqual([0, null, 0]);
+});
+
+test.each(["transfer", "promote"] as const)("%s is refused, with the way out", async (type) => {
+  const changing = withOldDisk().cluster.change({ type, id: "b" });
+  await expect(changing).rejects.toThrow("empty data directory");
+});
+
+test("the other members don't leave the cluster to it", async () => {
+  const { cluster, clock, changes } = withOldDisk();
+  const leaving = Promise.allSettled(
+    ["c", "a"].map(async (id) => cluster.change({ type: "leave", id })),
+  );
+  await settled();
+  clock.advance(1000);
+  expect((await leaving).map(({ status }) => status)).toEqual(["rejected", "rejected"]);
+  expect(changes).toEqual([]);
+});
