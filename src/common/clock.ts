@@ -19,6 +19,11 @@ export interface Clock {
   now(): number;
   /** Milliseconds since 1970, as an integer. May jump forwards or backwards. */
   wallNow(): number;
+  /**
+   * Milliseconds since the machine started. Unlike `now`, it counts the time that the machine has
+   * slept. Setting the wall clock doesn't change it. It's slow, and may be a second off.
+   */
+  uptimeMs?(): number | undefined;
   /** Calls `fire` once, after at least `delayMs`. The timer doesn't keep the process alive. */
   setTimer(delayMs: number, fire: () => void): Timer;
   /** See `setRoutineTimer`. Only a simulated clock has this. */

@@ -3,6 +3,7 @@
  * that tests and the simulator can replace them everywhere else.
  */
 import { randomUUID } from "node:crypto";
+import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
 import { nextTick } from "node:process";
 import { clearTimeout as clearReal, setTimeout as setReal } from "node:timers";
@@ -14,6 +15,14 @@ import { WorkBudget } from "./work-budget.js";
 export const systemClock: Clock = {
   now: () => performance.now(),
   wallNow: () => Date.now(),
+  uptimeMs() {
+    try {
+      return uptime() * 1000;
+    } catch {
+      // Some sandboxes hide it. A sleep then looks like any other jump of the wall clock.
+      return undefined;
+    }
+  },
   setTimer(delayMs, fire) {
     const timer = setTimeout(fire, delayMs);
     timer.unref();

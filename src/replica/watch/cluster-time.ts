@@ -9,10 +9,12 @@
  *    that is before the newest record.
  * 3. Other nodes take the leader's time.
  *
- * Times are kept as offsets: the wall time minus this node's monotonic time.
+ * Times are kept as offsets: the wall time minus this node's monotonic time. That time includes
+ * the machine's sleep (elapsed-time.ts), so a sleep isn't a jump, and changes no offset.
  */
 import type { Clock } from "../../common/clock.js";
 import type { NodeId } from "../../raft/index.js";
+import { ElapsedTime } from "./elapsed-time.js";
 
 /** Times that are this close count as the same, because messages take time to arrive. */
 const toleranceMs = 1000;
@@ -32,6 +34,7 @@ export interface ClusterTimeParts {
 
 export class ClusterTime {
   readonly #parts: ClusterTimeParts;
+  readonly #elapsed: ElapsedTime;
   readonly #own: SteadyOffset;
   /**
    * The times of the members that have answered this node since it last followed a leader. That of
@@ -45,13 +48,14 @@ export class ClusterTime {
 
   constructor(parts: ClusterTimeParts) {
     this.#parts = parts;
-    const now = parts.clock.now();
+    this.#elapsed = new ElapsedTime(parts.clock);
+    const now = this.#elapsed.now();
     this.#own = new SteadyOffset(parts.clock.wallNow() - now, now);
   }
 
   /** The cluster's time, in whole milliseconds since 1970. It falls only if it has been wrong. */
   nowMs(): number {
-    const now = this.#parts.clock.now();
+    const now = this.#elapsed.now();
     const own = this.#ownOffset(now);
     const common =
       (this.#parts.isLeader() ? this.#median(own, now) : this.#agreed?.offsetMs) ?? own;
@@ -61,13 +65,13 @@ export class ClusterTime {
 
   /** The time by this node's clock alone, which it tells a leader or a candidate. */
   ownMs(): number {
-    const now = this.#parts.clock.now();
+    const now = this.#elapsed.now();
     return Math.round(now + this.#ownOffset(now));
   }
 
   /** The cluster's time so far, which this node tells a candidate; undefined if it knows none. */
   agreedMs(): number | undefined {
-    return this.#agreed && Math.round(this.#parts.clock.now() + this.#agreed.offsetMs);
+    return this.#agreed && Math.round(this.#elapsed.now() + this.#agreed.offsetMs);
   }
 
   /** Notes the `agreedMs` of a voter. A candidate that has just started has none of its own. */
@@ -95,7 +99,7 @@ export class ClusterTime {
   }
 
   #heard(known: SteadyOffset | undefined, wallMs: number): SteadyOffset {
-    const now = this.#parts.clock.now();
+    const now = this.#elapsed.now();
     const offsetMs = wallMs - now;
     if (known === undefined) return new SteadyOffset(offsetMs, now);
     const mayBeLate = offsetMs < known.offsetMs && wallMs > known.believedMs - overtakenMsMax;

@@ -9,10 +9,10 @@ const hourMs = 3_600_000;
 /** A node with the voters b and c. `offMs` says how wrong its result is. */
 function node(startsAheadMs = 0) {
   const real = manualClock();
-  const state = { aheadMs: startsAheadMs, isLeader: true, timestampMs: 0 };
+  const state = { aheadMs: startsAheadMs, isLeader: true, timestampMs: 0, sleptMs: 0 };
   const clock = { ...real, now: () => real.now(), wallNow: () => real.wallNow() + state.aheadMs };
   const time = new ClusterTime({
-    clock,
+    clock: { ...clock, uptimeMs: () => real.now() + state.sleptMs },
     isLeader: () => state.isLeader,
     timestampMs: () => state.timestampMs,
     patienceMs: 65_000,
@@ -145,4 +145,34 @@ test("a follower has the leader's time, and believes a correction to that time a
   expect([offMs(), time.ownMs() - real.wallNow()]).toEqual([0, hourMs]);
   state.aheadMs = 0;
   expect(time.ownMs()).toBe(real.wallNow());
+});
+
+test.each(["alone", "leader", "follower"])("a sleep counts at once (%s)", (role) => {
+  const { real, state, time, offMs, hear } = node();
+  state.isLeader = role !== "follower";
+  const hearOthers = (): void => {
+    if (role === "leader") for (const id of ["b", "c"]) hear(id, 0);
+    if (role === "follower") time.hearLeader(real.wallNow());
+  };
+  hearOthers();
+  expect(offMs()).toBe(0);
+  Object.assign(state, { aheadMs: hourMs, sleptMs: hourMs });
+  expect(offMs()).toBe(hourMs);
+  // These messages were sent before the sleep.
+  hearOthers();
+  expect(offMs(100)).toBe(hourMs);
+});
+
+test("a clock that is wrong after a sleep counts only as far as the machine has slept", () => {
+  const { state, offMs } = node();
+  Object.assign(state, { aheadMs: 100 * hourMs, sleptMs: hourMs });
+  expect([offMs(), offMs(60_000)]).toEqual([hourMs, hourMs]);
+});
+
+test("a jump of the uptime alone changes nothing, and excuses no later jump", () => {
+  const { state, offMs } = node();
+  state.sleptMs = hourMs;
+  expect(offMs(60_000)).toBe(0);
+  state.aheadMs = hourMs;
+  expect(offMs()).toBe(0);
 });
