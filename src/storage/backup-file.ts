@@ -56,7 +56,7 @@ import { ByteQueue } from "./byte-queue.js";
 import { formatVersionMax, formatWithQueues } from "./checkpoint/checkpoint.js";
 import type { LogRow } from "./checkpoint/checkpoint.js";
 import type { SegmentRef } from "./commit-log/segment.js";
-import { DamageError } from "./damage.js";
+import { DamageError, NewerFormatError } from "./damage.js";
 import { writeAll } from "./disk/disk.js";
 import type { DiskFile } from "./disk/disk.js";
 import {
@@ -396,8 +396,8 @@ export class BackupReader {
       const header = readHeader(start, 0);
       const frame = header === undefined ? start : await input.take(frameBytesOf(header));
       if (header === undefined || !this.#isOurs(header, frame)) {
-        const what = isOfNewerVersion(start, 0) ? "was written by a newer version" : "is damaged";
-        throw new DamageError(path, position, `a frame ${what}`);
+        if (isOfNewerVersion(start, 0)) throw new NewerFormatError(path, position, "a frame");
+        throw new DamageError(path, position, "a frame is damaged");
       }
       if (header.key !== this.#endOffset || header.timestampMs < timestampMs) {
         throw new DamageError(path, position, `offset ${String(this.#endOffset)} is missing`);
@@ -513,7 +513,7 @@ function versionOf(path: string, magic: Buffer): number {
 }
 
 function tooNew(path: string): DamageError {
-  return new DamageError(path, 0, "it was written by a newer version of proglog");
+  return new NewerFormatError(path, 0, "the backup");
 }
 
 function decodeOrigin(header: Buffer): BackupOrigin | undefined {

@@ -31,6 +31,23 @@ export class DamageError extends Error {
  */
 export class IntactDataError extends DamageError {}
 
+/** A newer version wrote the data. Code that skips, salvages or reports damage must rethrow this. */
+export class NewerFormatError extends IntactDataError {
+  /** What was found, such as "the checkpoint". */
+  readonly subject: string;
+
+  constructor(file: string, position: number, subject: string) {
+    super(file, position, `${subject} was written by a newer version of proglog`);
+    this.subject = subject;
+    this.message = `${file}: ${this.what}. Keep the data, and run that version or a later one.`;
+  }
+}
+
+/** True for a DamageError, unless the data is merely too new. */
+export function isDamage(error: unknown): error is DamageError {
+  return error instanceof DamageError && !(error instanceof NewerFormatError);
+}
+
 /**
  * True if data is damaged or missing, so that the data of other members may replace it. False if
  * the disk merely fails to read the data, because a later read may succeed.

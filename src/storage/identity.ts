@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 import { parseJson } from "../common/text/parse-json.js";
 import { commitLogDefaults } from "./commit-log/commit-log.js";
 import { namedDirectory } from "./commit-log/segment.js";
-import { DamageError, IntactDataError } from "./damage.js";
+import { DamageError, NewerFormatError } from "./damage.js";
 import { DiskError, readWholeFile, replaceFile } from "./disk/disk.js";
 import type { Disk } from "./disk/disk.js";
 import { raftLogDefaults } from "./raft-log/raft-log.js";
@@ -147,7 +147,7 @@ function encode(identity: Identity): string {
   return `${JSON.stringify({ ...body, crc }, null, 2)}\n`;
 }
 
-/** @throws IntactDataError for an identity of a newer version */
+/** @throws NewerFormatError for an identity of a newer version */
 function decode(text: string | undefined): Identity | undefined {
   if (text === undefined) return undefined;
   let value: unknown;
@@ -161,11 +161,7 @@ function decode(text: string | undefined): Identity | undefined {
   if (crc !== crc32(JSON.stringify(body))) return undefined;
   const { format, nodeId, clusterId, isFounding, hasLog, hasCheckpoint } = body;
   if (format !== formatVersion) {
-    throw new IntactDataError(
-      fileName,
-      0,
-      "the identity was written by a newer version of proglog",
-    );
+    throw new NewerFormatError(fileName, 0, "the identity");
   }
   const hasLeft = body["hasLeft"] === true;
   const formation = decodeFormation(body["formation"]);

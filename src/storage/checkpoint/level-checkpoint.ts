@@ -24,7 +24,7 @@ import { Level } from "level";
 import type { Clock } from "../../common/clock.js";
 import { parseJson } from "../../common/text/parse-json.js";
 import type { SegmentRef } from "../commit-log/segment.js";
-import { DamageError, IntactDataError } from "../damage.js";
+import { DamageError, NewerFormatError } from "../damage.js";
 import { levelError } from "../disk/node-disk.js";
 import {
   allSegments,
@@ -124,13 +124,15 @@ export class LevelCheckpointStore implements CheckpointStore {
   }
 
   async load(): Promise<Checkpoint | undefined> {
-    for (const value of this.#stored.values()) if (value instanceof DamageError) throw value;
     if (this.#stored.size === 0) return undefined;
-    const meta = this.#stored.get(metaKey) as Meta | undefined;
+    const meta = this.#stored.get(metaKey) as Meta | DamageError | undefined;
+    if (meta instanceof DamageError) throw meta;
+    // This comes first, because the rows of a newer format may look damaged.
     if (meta !== undefined && !(meta.format >= 1 && meta.format <= formatVersionMax)) {
-      const what = "the checkpoint was written by a newer version of proglog";
-      throw new IntactDataError(this.#path, 0, what);
+      const what = `the checkpoint, which has disk format ${meta.format},`;
+      throw new NewerFormatError(this.#path, 0, what);
     }
+    for (const value of this.#stored.values()) if (value instanceof DamageError) throw value;
     const checkpoint = meta === undefined ? undefined : this.#checkpointOf(meta);
     if (
       checkpoint !== undefined &&

@@ -26,7 +26,7 @@ import {
 import type { BrotliOptions } from "node:zlib";
 
 import { assert, present } from "../../common/assert.js";
-import { DamageError, IntactDataError } from "../damage.js";
+import { DamageError, NewerFormatError } from "../damage.js";
 import { syncFile, writeAll } from "../disk/disk.js";
 import type { DiskFile } from "../disk/disk.js";
 import type { SegmentBytes } from "./segment-bytes.js";
@@ -200,7 +200,7 @@ export class CompressedFile implements SegmentBytes {
     const header = await this.#file.read(0, headerBytes);
     if (header.length < headerBytes || !endsWithItsChecksum(header)) throw damaged(0);
     if (header.readUInt32BE(8) !== version) {
-      throw new IntactDataError(path, 0, "the file was written by a newer version of proglog");
+      throw new NewerFormatError(path, 0, "the file");
     }
     const sizes = { blockBytes: header.readUInt32BE(12), plainBytes: header.readUInt32BE(16) };
     const tableBytes = Math.ceil(sizes.plainBytes / sizes.blockBytes) * rowBytes + 4;

@@ -10,7 +10,7 @@ import { crc32 } from "node:zlib";
 import { present } from "../../common/assert.js";
 import { cutOut, isHole } from "../../common/record.js";
 import type { RecordBatch } from "../../common/record.js";
-import { DamageError } from "../damage.js";
+import { DamageError, isDamage } from "../damage.js";
 import { ordinalFrom } from "./segment.js";
 import type { Segment } from "./segment.js";
 import { batchesIn } from "./survivors.js";
@@ -75,7 +75,7 @@ export class SegmentReader {
       const { log, noteDamage } = this.#parts;
       const { startOffset } = log;
       if (segment.endOffset <= startOffset) throw offsetTrimmed(offset, startOffset);
-      if (error instanceof DamageError) noteDamage(segment, error);
+      if (isDamage(error)) noteDamage(segment, error);
       throw error;
     }
   }

@@ -15,7 +15,7 @@
 import { assert } from "../../common/assert.js";
 import { ProglogError } from "../../common/errors.js";
 import type { ByteRange } from "../bucket/bucket.js";
-import { DamageError, IntactDataError, isRepairable } from "../damage.js";
+import { DamageError, NewerFormatError, isRepairable } from "../damage.js";
 import {
   DiskError,
   readWholeFile,
@@ -673,8 +673,7 @@ export class Segment {
         if (!isOfNewerVersion(chunk, at)) {
           throw new DamageError(this.path, position, "a frame is damaged");
         }
-        const what = "a frame was written by a newer version of proglog";
-        throw new IntactDataError(this.path, position, what);
+        throw new NewerFormatError(this.path, position, "a frame");
       }
       // Stored in a variable, because the segment may grow during the read.
       const readable = Math.min(wanted, this.writtenBytes - position);

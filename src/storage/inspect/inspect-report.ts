@@ -3,7 +3,7 @@
  * could be read.
  */
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
-import { DamageError } from "../damage.js";
+import { isDamage } from "../damage.js";
 import type { Identity } from "../identity.js";
 import type { FoundLog } from "../raft-log/raft-log-recovery.js";
 
@@ -54,7 +54,7 @@ export class Report implements Inspection {
     try {
       return await check();
     } catch (error) {
-      if (!(error instanceof DamageError)) throw error;
+      if (!isDamage(error)) throw error;
       this.fault(error.file, error.position, error.what);
       return undefined;
     }

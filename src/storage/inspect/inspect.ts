@@ -18,7 +18,7 @@ import { allSegments } from "../checkpoint/checkpoint.js";
 import type { Checkpoint } from "../checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../checkpoint/level-checkpoint.js";
 import { isEvicted } from "../commit-log/segment.js";
-import { DamageError } from "../damage.js";
+import { DamageError, NewerFormatError } from "../damage.js";
 import { DiskError, readWholeFile, writeAll } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import { NodeDisk } from "../disk/node-disk.js";
@@ -41,7 +41,7 @@ const raftDirectory = raftLogDefaults.directory;
  * Inspects a data directory.
  *
  * @param directory The data directory of a stopped node.
- * @throws DiskError if a file can't be read at all.
+ * @throws DiskError if a file can't be read at all; NewerFormatError.
  */
 export async function inspectDirectory(directory: string): Promise<Inspection> {
   const disk = new NodeDisk(directory, "read");
@@ -178,6 +178,10 @@ async function loadFrom(path: string): Promise<Checkpoint | Error | undefined> {
   try {
     return await store.load();
   } catch (error) {
+    // The error names the copy, which is about to be deleted.
+    if (error instanceof NewerFormatError) {
+      throw new NewerFormatError(checkpointDirectory, 0, error.subject);
+    }
     if (error instanceof DamageError) return new Error(error.what);
     throw error;
   } finally {

@@ -25,7 +25,7 @@
  */
 import { crc32 } from "node:zlib";
 
-import { DamageError, IntactDataError } from "../damage.js";
+import { DamageError, NewerFormatError } from "../damage.js";
 import { readWholeFile } from "../disk/disk.js";
 import type { Disk } from "../disk/disk.js";
 import {
@@ -87,7 +87,7 @@ export function readRaftFileHeader(path: string, bytes: Buffer, sequence: number
     bytes.length >= raftFileHeaderBytes && bytes.readUInt32BE(32) === crc32(bytes.subarray(0, 32));
   if (!isWhole) throw new DamageError(path, 0, "the file's header is damaged");
   if (bytes.toString("latin1", 0, 8) !== magic) {
-    throw new IntactDataError(path, 0, "the file was written by a newer version of proglog");
+    throw new NewerFormatError(path, 0, "the file");
   }
   const header = {
     sequence: Number(bytes.readBigUInt64BE(8)),
@@ -230,7 +230,7 @@ export function scanRaftFile(path: string, bytes: Buffer, salt: number): Scanned
 function checkVersion(path: string, bytes: Buffer, at: number, salt: number): void {
   if (at + frameHeaderBytes > bytes.length || !isOfNewerVersion(bytes, at)) return;
   if (readFileId(bytes, at) !== salt) return;
-  throw new IntactDataError(path, at, "a frame was written by a newer version of proglog");
+  throw new NewerFormatError(path, at, "a frame");
 }
 
 /**

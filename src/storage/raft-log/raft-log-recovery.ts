@@ -6,10 +6,12 @@
  */
 import { assert } from "../../common/assert.js";
 import { parseJson } from "../../common/text/parse-json.js";
-import { DamageError, isRepairable } from "../damage.js";
+import { DamageError, isDamage, isRepairable } from "../damage.js";
+import type { NewerFormatError } from "../damage.js";
 import type { Disk } from "../disk/disk.js";
 import { frameBody, frameBytesOf, frameKinds } from "../frame.js";
 import type { FrameHeader } from "../frame.js";
+import { newerFormatAt } from "../newer-format.js";
 import { EntryPlaces } from "./entry-places.js";
 import {
   checkEnd,
@@ -57,6 +59,8 @@ export interface FoundLog {
   barrier: number;
   /** Damaged files and all files before them, oldest first. The checkpoint covers their entries. */
   readonly needless: string[];
+  /** The first entry that starts an unknown disk format, unless a later frame has cut it. */
+  tooNew?: { readonly index: number; readonly error: NewerFormatError } | undefined;
 }
 
 /** What a checkpoint says about the files. Each file is named by its sequence. */
@@ -80,7 +84,7 @@ export async function findRaftLog(
   needs: FileNeeds = {},
 ): Promise<FoundLog> {
   const found = nothingFound();
-  await readFiles(found, disk, { directory, ...needs });
+  await readKnownFiles(found, disk, { directory, ...needs });
   return found;
 }
 
@@ -94,10 +98,10 @@ export async function salvageRaftLog(
 ): Promise<{ readonly found: FoundLog; readonly damage: DamageError | undefined }> {
   const found = nothingFound();
   try {
-    await readFiles(found, disk, { directory });
+    await readKnownFiles(found, disk, { directory });
     return { found, damage: undefined };
   } catch (error) {
-    if (!(error instanceof DamageError)) throw error;
+    if (!isDamage(error)) throw error;
     return { found, damage: error };
   }
 }
@@ -144,6 +148,18 @@ export function checkReaches(found: FoundLog, sequence: number): void {
   const newest = newestOf(found);
   const what = `the newest file is ${raftFileName(newest)}; ${raftFileName(sequence)} is missing`;
   throw new DamageError("raft", 0, what);
+}
+
+/** What follows the start of an unknown format may look damaged, so that error comes first. */
+async function readKnownFiles(
+  found: FoundLog,
+  disk: Disk,
+  needs: FileNeeds & { readonly directory: string },
+): Promise<void> {
+  await readFiles(found, disk, needs).catch((error: unknown) => {
+    if (found.tooNew === undefined) throw error;
+  });
+  if (found.tooNew !== undefined) throw found.tooNew.error;
 }
 
 async function readFiles(
@@ -281,6 +297,8 @@ class Replay {
     if (header.kind === frameKinds.configuration) {
       configurations.push({ index, body: Buffer.from(frameBody(bytes, position, header)) });
     }
+    const error = newerFormatAt(path, bytes, position, header);
+    if (error !== undefined) this.#found.tooNew ??= { index, error };
   }
 
   #noteCovered(body: string): void {
@@ -294,5 +312,6 @@ class Replay {
     if (from <= places.lastIndex) forgetCut(files, from);
     places.truncateSuffix(from);
     while ((configurations.at(-1)?.index ?? 0) >= from) configurations.pop();
+    if ((this.#found.tooNew?.index ?? -1) >= from) this.#found.tooNew = undefined;
   }
 }

@@ -13,7 +13,7 @@ import type { Bucket, ByteRange, ListRequest } from "../../../storage/bucket/buc
 import type { ListedObject } from "../../../storage/bucket/bucket.js";
 import { checksumBytes, contentsOf } from "../../../storage/bucket/objects.js";
 import { ObjectChecksum, wrongChecksum } from "../../../storage/bucket/objects.js";
-import { DamageError } from "../../../storage/damage.js";
+import { DamageError, isDamage } from "../../../storage/damage.js";
 
 const retry = { baseMs: 100, maxMs: 5000 };
 /** A call may be this slow. The bandwidth is shared by the calls that run at the same time. */
@@ -50,7 +50,7 @@ export class MissingObject extends DamageError {
 
 /** Returns damage as a value, and throws any other error. */
 export function asDamage(error: unknown): DamageError {
-  if (error instanceof DamageError) return error;
+  if (isDamage(error)) return error;
   throw error;
 }
 

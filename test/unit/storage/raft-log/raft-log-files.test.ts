@@ -427,6 +427,7 @@ describe("the start of a Raft log", () => {
         await overwrite(disk, pathOf(1), position, bytes);
         const opening = openLog(disk, { reachesFile, dropsCovered: true });
         await expect(opening).rejects.toBeInstanceOf(IntactDataError);
+        await expect(salvageRaftLog(disk, "raft")).rejects.toThrow("newer version");
         expect(await disk.list("raft")).toHaveLength(2);
       }
     }
