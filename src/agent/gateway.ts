@@ -23,6 +23,7 @@ import { MembershipWatch, remoteView } from "../service/cluster/membership-watch
 import { formatAddress } from "../wire/addresses.js";
 import { logEvents } from "./membership-log.js";
 import { appendBytesMax, membershipLookMs } from "./node-core.js";
+import { shareOpenFiles } from "./open-files.js";
 import { bindable, listenAt } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
 import type { GatewayOptions } from "./options/gateway-options.js";
@@ -54,6 +55,8 @@ export async function startGateway(
   logger: Logger,
 ): Promise<RunningGateway> {
   const [clock, budget] = [systemClock, systemBudget];
+  const wanted = { http: options.httpConnectionsMax, rpc: 0, kafka: 0, logs: 0 };
+  const files = shareOpenFiles(wanted, logger);
   const security = openSecurity(options, clock);
   await security.verify();
   const { access, tls, credentials } = security;
@@ -91,7 +94,7 @@ export async function startGateway(
     access,
     tls,
     tracer,
-    options: httpOptions(options),
+    options: { ...httpOptions(options), connectionsMax: files.http },
   });
   const stopWatching = watchCertificate(security, clock, logger);
   let closed: Promise<void> | undefined;

@@ -67,7 +67,7 @@ import { Tickets } from "../service/tickets.js";
 import type { Bucket } from "../storage/bucket/bucket.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { commitLogDefaults } from "../storage/commit-log/commit-log.js";
-import type { CommitLogOptions } from "../storage/commit-log/commit-log.js";
+import type { CommitLogsOptions } from "../storage/commit-log/commit-logs.js";
 import type { CompressBlock } from "../storage/commit-log/compressed-file.js";
 import { DamageError } from "../storage/damage.js";
 import { raftLogDefaults } from "../storage/raft-log/raft-log.js";
@@ -150,7 +150,7 @@ export interface NodeCoreParts {
 
 export interface NodeLimits {
   readonly raft?: Partial<RaftOptions>;
-  readonly commitLog?: Partial<CommitLogOptions>;
+  readonly commitLog?: Partial<CommitLogsOptions>;
   readonly replica?: Partial<
     Pick<ReplicaOptions, "clockPatienceMs" | "stampMsMin" | "recentKeysMax">
   >;

@@ -19,6 +19,7 @@ import { Metrics } from "../observability/metrics.js";
 import type { KafkaReading } from "../observability/metrics.js";
 import type { Tracer } from "../observability/tracing.js";
 import type { Introduction } from "../replica/transport.js";
+import { rpcConnectionsMax } from "../rpc/options.js";
 import { GrpcPeerCalls } from "../rpc/peer/peer-calls.js";
 import { PeerTransport } from "../rpc/peer/peer-transport.js";
 import { addRaftService } from "../rpc/peer/raft-service.js";
@@ -30,8 +31,9 @@ import { onLeaderLost } from "../service/leader.js";
 import { ClusterBackups } from "../service/logs/cluster-backups.js";
 import { formatVersionMax } from "../storage/checkpoint/checkpoint.js";
 import { LevelCheckpointStore } from "../storage/checkpoint/level-checkpoint.js";
+import { openLogsMax } from "../storage/commit-log/commit-logs.js";
 import { compressInPool } from "../storage/commit-log/compressed-file.js";
-import { DamageError, isRepairable } from "../storage/damage.js";
+import { isDamage, isRepairable } from "../storage/damage.js";
 import { DiskError } from "../storage/disk/disk.js";
 import { NodeDisk } from "../storage/disk/node-disk.js";
 import { refuseLostIdentity } from "../storage/identity.js";
@@ -43,6 +45,8 @@ import type { NodeObserver } from "./node-core.js";
 import { NodeDirectory } from "./node-directory.js";
 import { boundedReadingOf, readingOf } from "./node-metrics.js";
 import type { Servers } from "./node-metrics.js";
+import { isOutOfFiles, outOfFilesText, shareOpenFiles } from "./open-files.js";
+import type { FileShares } from "./open-files.js";
 import { advertised, bindable, listenAt, resolveAll } from "./options/addressing.js";
 import { httpOptions } from "./options/gateway-options.js";
 import type { NodeOptions } from "./options/options.js";
@@ -100,8 +104,9 @@ export async function startNode(
 }
 
 function startError(error: unknown): StartError {
+  if (isOutOfFiles(error)) return new StartError(outOfFilesText, { cause: error });
   if (error instanceof StartError) return error;
-  if (error instanceof DamageError) {
+  if (isDamage(error)) {
     const where = `${error.file} at ${String(error.position)}: ${error.what}`;
     const remedy = "Nothing was changed. Restore the file or replace the node.";
     return new StartError(`The data directory is damaged: ${where}. ${remedy}`, { cause: error });
@@ -118,7 +123,15 @@ function ignoreDiskError(error: unknown): void {
 }
 
 /** Explains to a person why a running node had to stop. */
-function stopError(error: Error): Error {
+function stopError(error: Error, disk: NodeDisk): Error {
+  if (disk.isLost) {
+    const what = `The data directory ${disk.rootDirectory} was deleted, moved or replaced.`;
+    const remedy =
+      "If it was moved, start the node with its new place as --data-dir. Otherwise remove the " +
+      "member, and start it with an empty directory and --join. A single node needs a backup.";
+    return new Error(`${what} ${remedy}`, { cause: error });
+  }
+  if (isOutOfFiles(error)) return new Error(outOfFilesText, { cause: error });
   if (!(error instanceof DiskError)) return error;
   const { cause } = error;
   const code = cause instanceof Error && "code" in cause ? ` (${String(cause.code)})` : "";
@@ -132,6 +145,7 @@ class Node implements RunningNode {
   readonly #logger: Logger;
   readonly #ports: Ports;
   readonly #disk: NodeDisk;
+  readonly #files: FileShares;
   /** Undoes the steps of the start. The oldest step is the first. */
   readonly #undo: (() => Promise<void> | void)[] = [];
   /** Where the node listens. It keeps its ports when it's reopened. */
@@ -167,6 +181,9 @@ class Node implements RunningNode {
     this.#logger = logger;
     this.#ports = ports;
     this.#disk = new NodeDisk(options.dataDir);
+    const kafka = options.kafkaAddr === undefined ? 0 : options.kafkaConnectionsMax;
+    const connections = { http: options.httpConnectionsMax, rpc: rpcConnectionsMax, kafka };
+    this.#files = shareOpenFiles({ ...connections, logs: openLogsMax }, logger);
     this.#security = openSecurity(options, ports.clock);
     this.failed = new Promise((resolve) => {
       this.#reportFailure = (error) => {
@@ -306,8 +323,8 @@ class Node implements RunningNode {
     this.#core = core;
     void core.failed.then((error) => {
       const canRepair = isRepairable(error) && this.#options.repair === "auto";
-      if (!canRepair || this.#wasDamaged) {
-        this.#reportFailure(stopError(error));
+      if (!canRepair || this.#wasDamaged || this.#disk.isLost) {
+        this.#reportFailure(stopError(error, this.#disk));
         return;
       }
       this.#wasDamaged = true;
@@ -381,7 +398,7 @@ class Node implements RunningNode {
     const load = new LoopLoad(this.#ports.clock, systemActiveMs);
     this.#undo.push(() => load.close());
     const core = await NodeCore.open({
-      limits: { raft: { campaignsSoon: true } },
+      limits: { raft: { campaignsSoon: true }, commitLog: { openLogsMax: this.#files.logs } },
       ...this.#ports,
       directory,
       transport,
@@ -442,6 +459,7 @@ class Node implements RunningNode {
         recordBytesMax: options.maxRecordBytes,
         messageBytesMax: peerMessageBytesMax,
         streamsMax: options.streamsMax,
+        connectionsMax: this.#files.rpc,
       },
       addServices: (server) => {
         const handler = snapshotHandler(
@@ -461,7 +479,7 @@ class Node implements RunningNode {
       ...services,
       clock,
       logger: this.#logger,
-      options: httpOptions(options),
+      options: { ...httpOptions(options), connectionsMax: this.#files.http },
     });
     this.#undo.push(async () => httpServer.close(this.#drainMsMax()));
     await listenAt("--http-addr", at.http, async (host, port) => httpServer.listen(host, port));
@@ -492,7 +510,7 @@ class Node implements RunningNode {
       access: this.#security.access,
       tls: this.#security.tls,
       limits: { recordBytesMax: options.maxRecordBytes, appendBytesMax: appendBytesMax(options) },
-      connectionsMax: options.kafkaConnectionsMax,
+      connectionsMax: this.#files.kafka,
       isInTouch: () => isLeader() || core.cluster.readiness().ready,
       electionTimeoutMs: options.electionTimeoutMs,
       logger: this.#logger,

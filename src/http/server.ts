@@ -108,6 +108,10 @@ export class HttpServer {
       requireHostHeader: false,
     });
     server.maxConnections = options.connectionsMax;
+    server.on("drop", (dropped) => {
+      this.#port.noteFull(dropped ?? {}, options.connectionsMax);
+      this.#makeRoom();
+    });
     // Finds clients that have stopped reading, even if the answers are small. Each successful write
     // renews this timeout.
     server.timeout = options.stallTimeoutMs;

@@ -92,7 +92,9 @@ export class KafkaListener {
     });
     this.#server.maxConnections = parts.connectionsMax;
     this.#server.on("drop", (dropped) => {
-      const detail = "The node has as many connections as --kafka-connections-max allows.";
+      const detail =
+        `The node has ${parts.connectionsMax} connections, as many as --kafka-connections-max ` +
+        "and its limit on open files allow.";
       this.#report("overloaded", detail, dropped?.remoteAddress ?? "unknown");
     });
     this.#tls = new TlsListener({

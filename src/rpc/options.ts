@@ -35,7 +35,7 @@ export interface RpcOptions {
    * client delays calls that would exceed this sum.
    */
   readonly callsPerConnectionMax: number;
-  /** Maximum number of open connections. Further ones are closed at once. */
+  /** Maximum number of open connections. A few more are accepted (server/connection-limit.ts). */
   readonly connectionsMax: number;
   /**
    * Maximum number of records that wait for answers on one produce stream. At the limit, the stream
@@ -59,6 +59,9 @@ export interface RpcOptions {
 
 const mebibyte = 1024 * 1024;
 
+/** The default of `connectionsMax`. */
+export const rpcConnectionsMax = 4096;
+
 /** Limits without a default. They follow from the options of the node. */
 type RequiredLimit = "recordBytesMax" | "streamsMax";
 
@@ -70,7 +73,7 @@ const defaults: Omit<RpcOptions, RequiredLimit> = Object.freeze({
   waitingCallsMax: 16_384,
   relayStreamsMax: 1024,
   callsPerConnectionMax: 1024,
-  connectionsMax: 4096,
+  connectionsMax: rpcConnectionsMax,
   streamRecordsInFlightMax: 16_384,
   streamBytesInFlightMax: 32 * mebibyte,
   appendBytesInFlightMax: 256 * mebibyte,

@@ -31,6 +31,7 @@ import { resolveRpcOptions } from "../options.js";
 import type { GivenRpcOptions, RpcOptions } from "../options.js";
 import { accessInterceptor, CallScopes } from "./access-check.js";
 import { CallGate } from "./call-gate.js";
+import { ConnectionLimit } from "./connection-limit.js";
 import { listenersOf } from "./grpc-internals.js";
 import { Health } from "./health.js";
 import { allowResets, enlargeServerWindow, serverChannelOptions } from "./http2-window.js";
@@ -125,9 +126,13 @@ export class RpcServer {
     enlargeServerWindow(this.#server, (reason) =>
       this.#logger.warn({ reason }, "rpc-small-window"),
     );
+    const { connectionsMax } = this.#options;
+    const limit = new ConnectionLimit(connectionsMax, (socket) => {
+      this.#port.noteFull(socket, connectionsMax);
+    });
     for (const listener of listenersOf(this.#server)) {
-      listener.maxConnections = this.#options.connectionsMax;
       this.#port.attach(listener);
+      limit.attach(listener);
     }
     this.#logger.info({ host, port: bound }, "rpc-listening");
     return { host, port: bound };

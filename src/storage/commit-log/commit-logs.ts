@@ -44,16 +44,21 @@ import { CommitLogShares } from "./shares.js";
 export type DamageListener = (segment: SegmentId, damage: DamageError) => void;
 
 /** Maximum number of named logs that keep their newest file open for the next write. */
-const openLogsMax = 1000;
+export const openLogsMax = 1000;
 /** How long a log must be unused before it rests. */
 const restMs = 60_000;
 /** Maximum time that `hold` keeps files that only snapshots still need. */
 const holdMsMax = 10 * 60_000;
 
+export interface CommitLogsOptions extends CommitLogOptions {
+  /** Replaces `openLogsMax`, if the process may open only few files. */
+  readonly openLogsMax?: number;
+}
+
 interface Ports {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly options: CommitLogOptions;
+  readonly options: CommitLogsOptions;
   readonly onFailed: (error: Error) => void;
 }
 
@@ -115,7 +120,7 @@ export class CommitLogs {
     disk: Disk,
     clock: Clock,
     checkpoint: Checkpoint,
-    options: CommitLogOptions,
+    options: CommitLogsOptions,
     onFailed: (error: Error) => void,
   ): Promise<CommitLogs> {
     const shares = new CommitLogShares(options);
@@ -362,7 +367,7 @@ export class CommitLogs {
 
   /** True if the logs in use can't all keep a file open. */
   get #isCrowded(): boolean {
-    return this.#inUse.size > openLogsMax;
+    return this.#inUse.size > (this.#ports.options.openLogsMax ?? openLogsMax);
   }
 
   /**

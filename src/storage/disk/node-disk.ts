@@ -20,6 +20,10 @@
  * process remembers the real paths of the roots that it has locked, and refuses a second lock
  * before LevelDB opens the file. On a network file system, the lock is only as good as that file
  * system's fcntl locks.
+ *
+ * If a locked root is deleted, moved or replaced, its open files still accept writes, and its path
+ * may lead to somebody else's data. So calls that open or change a path then fail, and so does
+ * `freeBytes`, which a node calls every second.
  */
 import fs from "node:fs";
 import { mkdir, open, readdir, realpath, rename, rm, stat, statfs, unlink } from "node:fs/promises";
@@ -355,15 +359,38 @@ class NodeDiskFile implements DiskFile {
   }
 }
 
+/**
+ * Tells a root's lock file from any other. The file is open, so the system doesn't reuse its number,
+ * and answers from memory.
+ *
+ * @returns Undefined if the system can't tell.
+ */
+function lockFileId(root: string): string | undefined {
+  try {
+    const { dev, ino } = fs.statSync(join(root, lockFile), { bigint: true });
+    return `${String(dev)} ${String(ino)}`;
+  } catch (error) {
+    return ["ENOENT", "ENOTDIR"].includes(codeOf(error)) ? "missing" : undefined;
+  }
+}
+
 /** The lock of a root, held until `release`. */
 class NodeDiskLock implements DiskLock {
   readonly #root: string;
   readonly #database: Level;
+  readonly #fileId: string | undefined;
   #releasing: Promise<void> | undefined;
 
   constructor(root: string, database: Level) {
     this.#root = root;
     this.#database = database;
+    this.#fileId = lockFileId(root);
+  }
+
+  /** True if the lock is held, but the path doesn't lead to its file any more. */
+  isLostAt(root: string): boolean {
+    if (this.#releasing !== undefined || this.#fileId === undefined) return false;
+    return (lockFileId(root) ?? this.#fileId) !== this.#fileId;
   }
 
   async release(): Promise<void> {
@@ -389,6 +416,7 @@ export class NodeDisk implements Disk {
   readonly #openFlags: number;
   readonly #assertFile: (path: string) => void;
   readonly #lane = new ReadTurns();
+  #lock: NodeDiskLock | undefined;
 
   /**
    * @param use With "read", existing files are opened without asking for the right to write.
@@ -398,6 +426,11 @@ export class NodeDisk implements Disk {
     this.#assertFile = names === "any" ? assertFileName : assertFilePath;
     this.rootDirectory = resolve(rootDirectory);
     this.#openFlags = use === "read" ? O_RDONLY : O_RDWR;
+  }
+
+  /** True if the root is locked, and has been deleted, moved or replaced since. */
+  get isLost(): boolean {
+    return this.#lock?.isLostAt(this.rootDirectory) === true;
   }
 
   async open(path: string): Promise<DiskFile> {
@@ -424,6 +457,7 @@ export class NodeDisk implements Disk {
 
   async makeDirectory(directory: string): Promise<void> {
     assertDirectoryPath(directory);
+    this.#refuseIfLost("make directory", directory);
     await this.#makeRoot();
     if (directory === "") return;
     await attempt("make directory", directory, async () => {
@@ -434,6 +468,7 @@ export class NodeDisk implements Disk {
   async rename(from: string, to: string): Promise<void> {
     this.#assertFile(from);
     this.#assertFile(to);
+    this.#refuseIfLost("rename", from);
     await attempt("rename", from, async () => {
       const [source, target] = [this.#absolute(from), this.#absolute(to)];
       if (isWindows) await renameOnWindows(source, target, this.rootDirectory);
@@ -443,6 +478,7 @@ export class NodeDisk implements Disk {
 
   async remove(path: string): Promise<void> {
     this.#assertFile(path);
+    this.#refuseIfLost("remove", path);
     await attempt("remove", path, async () => {
       await unlink(this.#absolute(path));
     });
@@ -451,6 +487,7 @@ export class NodeDisk implements Disk {
   async removeTree(directory: string): Promise<void> {
     // The root itself is never removed, because it contains the lock.
     assertFilePath(directory);
+    this.#refuseIfLost("remove tree", directory);
     await attempt("remove tree", directory, async () => {
       await rm(this.#absolute(directory), { recursive: true, force: true });
     });
@@ -464,6 +501,7 @@ export class NodeDisk implements Disk {
   }
 
   async freeBytes(): Promise<number> {
+    this.#refuseIfLost("free bytes", this.rootDirectory);
     return await attempt("free bytes", this.rootDirectory, async () => {
       const { bavail, bsize } = await statfs(this.rootDirectory);
       return bavail * bsize;
@@ -479,11 +517,19 @@ export class NodeDisk implements Disk {
     }
     lockedRoots.add(root);
     try {
-      return new NodeDiskLock(root, await openLockDatabase(root));
+      this.#lock = new NodeDiskLock(root, await openLockDatabase(root));
+      return this.#lock;
     } catch (error) {
       lockedRoots.delete(root);
       throw error;
     }
+  }
+
+  /** The fault is `io`, because `not-found` would start a repair. */
+  #refuseIfLost(operation: string, path: string): void {
+    if (!this.isLost) return;
+    const cause = new Error("the directory was deleted, moved or replaced");
+    throw new DiskError("io", operation, path, cause);
   }
 
   #absolute(path: string): string {
@@ -491,6 +537,7 @@ export class NodeDisk implements Disk {
   }
 
   async #openFile(operation: string, path: string, flags: number): Promise<DiskFile> {
+    this.#refuseIfLost(operation, path);
     const descriptor = await new Promise<number>((resolveOpen, reject) => {
       fs.open(this.#absolute(path), flags, fileMode, (error, opened) => {
         if (error === null) resolveOpen(opened);

@@ -88,6 +88,11 @@ export class TlsListener {
     this.#refuse(socket, "This port speaks plain text, but the caller speaks TLS.");
   }
 
+  /** Reports that a connection was closed, because the port has too many. */
+  noteFull(ends: Ends, connectionsMax: number): void {
+    this.#refuse(ends, `The port has reached its limit of ${connectionsMax} connections.`);
+  }
+
   /** Ends the connections that haven't been passed on to a server yet. */
   close(): void {
     for (const { socket } of this.#greetings.values()) socket.destroy();
@@ -179,13 +184,17 @@ export class TlsListener {
     });
   }
 
-  #refuse({ remoteAddress = "unknown" }: Socket, reason: string): void {
+  #refuse({ remoteAddress = "unknown" }: Ends, reason: string): void {
     if (this.#throttle.isDue(reason)) this.#settings.onRefused(remoteAddress, reason);
   }
 }
 
 /** A connection's key. Undefined if the caller has gone, because its address is then unknown. */
-function keyOf({ localAddress = "", remoteAddress, remotePort = 0 }: Ends): string | undefined {
+export function keyOf({
+  localAddress = "",
+  remoteAddress,
+  remotePort = 0,
+}: Ends): string | undefined {
   if (remoteAddress === undefined) return undefined;
   return `${localAddress} ${remoteAddress} ${String(remotePort)}`;
 }

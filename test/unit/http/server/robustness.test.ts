@@ -67,6 +67,19 @@ describe("a connection between two requests", () => {
     expect(active.isClosed).toBe(false);
     expect(busy.isClosed).toBe(false);
   });
+
+  test("makes room even if the last place was taken before it became idle", async () => {
+    const isPast = { value: false };
+    const clock = { ...systemClock, now: () => systemClock.now() + (isPast.value ? 20_000 : 0) };
+    const gateway = await startGateway({ connectionsMax: 1 }, undefined, undefined, clock);
+    const idle = new RawClient(gateway.port).send(request);
+    await eventually(() => answers(idle) === 1, "it is served");
+    isPast.value = true;
+    await new RawClient(gateway.port).closed();
+    await idle.closed();
+    const next = new RawClient(gateway.port).send(request);
+    await eventually(() => answers(next) === 1, "the next one is served");
+  });
 });
 
 describe("broken clients", () => {
