@@ -49,7 +49,7 @@ function checkChange(state: RaftState, change: ConfigurationChange): Configurati
   const next = changed(state, state.configuration, change);
   if (typeof next === "string") return next;
   if (next.voters.length === 0) return "no-voter-left";
-  const isLive = (id: NodeId): boolean => id === state.id || isHeard(state, id);
+  const isLive = (id: NodeId): boolean => id === state.id || canStore(state, id);
   if (!hasQuorum(next.voters, isLive)) return "no-live-quorum";
   return next;
 }
@@ -63,6 +63,13 @@ function isHeard(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
   if (progress?.hasAnswered !== true) return false;
   return state.tickCount - progress.heardTick <= state.options.electionTicks;
+}
+
+/** True if the member is heard and accepts entries. One that has lost entries refuses them. */
+function canStore(state: RaftState, id: NodeId): boolean {
+  const { tickCount, options } = state;
+  const hasForgotten = state.progress.get(id)?.hasForgotten(options.electionTicks, tickCount);
+  return isHeard(state, id) && hasForgotten === false;
 }
 
 /** The configuration after the change, or the reason why the change makes no sense. */
@@ -145,7 +152,7 @@ function without(members: readonly Member[], id: NodeId): Member[] {
 /** True if the learner hasn't caught up or is silent (thesis §4.2.1). */
 export function isLagging(state: RaftState, id: NodeId): boolean {
   const progress = state.progress.get(id);
-  if (progress?.state !== "replicate" || !isHeard(state, id)) return true;
+  if (progress?.state !== "replicate" || !canStore(state, id)) return true;
   const { electionTicks, promotionLagMax } = state.options;
   if (progress.keepsUp(electionTicks, state.tickCount)) return false;
   return progress.matchIndex + promotionLagMax < state.log.lastIndex;

@@ -120,6 +120,11 @@ export class Progress {
     return Math.max(this.#lapTicks, tick - this.#lap.startTick) <= ticksMax;
   }
 
+  /** True if the peer has been refusing entries that it had confirmed, for at least `ticksMin`. */
+  hasForgotten(ticksMin: number, tick: number): boolean {
+    return tick - (this.forgetTick ?? tick) >= ticksMin;
+  }
+
   /** Notes a message that was sent. Its last entry is `lastIndex`. */
   sent(lastIndex: number, bytes: number, tick: number): void {
     assert(lastIndex >= this.nextIndex, "a message with entries moves nextIndex");

@@ -150,7 +150,7 @@ export class Raft {
         matchIndex: progress.matchIndex,
         state: progress.state,
         silentTicks: tickCount - progress.heardTick,
-        hasForgotten: tickCount - (progress.forgetTick ?? tickCount) >= state.options.electionTicks,
+        hasForgotten: progress.hasForgotten(state.options.electionTicks, tickCount),
         isLagging: isLagging(state, follower),
       })),
     };

@@ -44,7 +44,7 @@ export function handleTransfer(state: RaftState, id: number, wanted: NodeId | un
 
 /**
  * Of the other voters, the one whose log reaches furthest. A silent voter is chosen only if all are
- * silent.
+ * silent. One that has lost entries comes last, because it can't win.
  */
 export function furthestVoter(state: RaftState): NodeId | undefined {
   const { electionTicks } = state.options;
@@ -54,7 +54,8 @@ export function furthestVoter(state: RaftState): NodeId | undefined {
     const progress = state.progress.get(id);
     if (id === state.id || progress === undefined) continue;
     const isHeard = state.tickCount - progress.heardTick <= electionTicks;
-    const rank = progress.matchIndex + (isHeard ? state.log.lastIndex + 1 : 0);
+    const reach = progress.matchIndex + (isHeard ? state.log.lastIndex + 1 : 0);
+    const rank = progress.hasForgotten(electionTicks, state.tickCount) ? 0 : reach + 1;
     if (rank <= bestRank) continue;
     best = id;
     bestRank = rank;

@@ -169,6 +169,38 @@ test("a voter that has lost its last entry is reported, but still confirms its l
   expect(lastAnswer(network)).toMatchObject({ type: "readReady", readId: 2 });
 });
 
+describe("a voter whose disk is an old copy", () => {
+  function withOldDisk() {
+    const network = ledCluster({ voters: 3 });
+    network.propose("1", 1, "a");
+    network.stabilize();
+    network.crash("2");
+    network.node("2").disk.truncateSuffix(2);
+    network.start("2");
+    for (let tick = 0; tick < 30; tick += 1) {
+      network.tick("1");
+      network.stabilize();
+    }
+    return network;
+  }
+
+  test("doesn't count for the quorum after a removal, and can be removed itself", () => {
+    const network = withOldDisk();
+    expect(network.core("1").status().followers[0]?.isLagging).toBe(true);
+    network.step("1", { type: "changeConfiguration", id: 2, change: { type: "remove", id: "3" } });
+    expect(lastAnswer(network)).toMatchObject({ type: "rejected", reason: "no-live-quorum" });
+    network.step("1", { type: "changeConfiguration", id: 3, change: { type: "remove", id: "2" } });
+    expect(lastAnswer(network)).toMatchObject({ type: "accepted" });
+  });
+
+  test("isn't chosen to take over", () => {
+    const network = withOldDisk();
+    network.step("1", { type: "transfer", id: 2 });
+    network.stabilize();
+    expect(network.core("3").role).toBe("leader");
+  });
+});
+
 describe("a learner", () => {
   const promote = { type: "promote", id: "4" } as const;
 
