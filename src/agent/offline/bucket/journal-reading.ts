@@ -10,6 +10,7 @@ import { journalRangeOf } from "../../../storage/bucket/objects.js";
 import type { JournalRange } from "../../../storage/bucket/objects.js";
 import { DamageError } from "../../../storage/damage.js";
 import { readHeader } from "../../../storage/frame.js";
+import { refuseNewerFrames } from "../../../storage/newer-format.js";
 import { asDamage } from "./bucket-calls.js";
 import type { BucketCalls, ClusterObject } from "./bucket-calls.js";
 import { workAhead } from "./work-ahead.js";
@@ -41,7 +42,9 @@ export async function* journalOf(
 /** @throws DamageError */
 export async function entriesIn(calls: BucketCalls, object: JournalObject): Promise<Entry[]> {
   const { key, first, last } = object;
-  const entries = decodeEntries(await calls.contentsOf(object)) ?? [];
+  const frames = await calls.contentsOf(object);
+  refuseNewerFrames(key, frames);
+  const entries = decodeEntries(frames) ?? [];
   const isInOrder = entries.every(({ index }, at) => index === first + at);
   if (isInOrder && entries.length === last - first + 1) return entries;
   throw new DamageError(key, 0, "the object doesn't have the entries that its name says");
