@@ -21,7 +21,7 @@ const processorCount = 2;
 
 /** Long files start first, so that the end of a group keeps both processors busy. */
 const longTests = [
-  "simulation/kept-seeds",
+  "simulation/families",
   "core/soak",
   "raft-log/raft-log-recovery",
   "snapshot/snapshot-install",
