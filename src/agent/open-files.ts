@@ -18,7 +18,7 @@ export type FileShares = Readonly<Record<"http" | "rpc" | "kafka" | "logs", numb
  * connections, and connections to members and to the bucket.
  */
 const reserve = 640;
-/** With a low limit, the reserve takes only this share. That's enough unless many logs have keys. */
+/** The reserve takes only this share of a low limit. That's enough unless many logs have keys. */
 const reserveShareMax = 0.625;
 const limitMin = 256;
 

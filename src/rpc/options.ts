@@ -59,9 +59,6 @@ export interface RpcOptions {
 
 const mebibyte = 1024 * 1024;
 
-/** The default of `connectionsMax`. */
-export const rpcConnectionsMax = 4096;
-
 /** Limits without a default. They follow from the options of the node. */
 type RequiredLimit = "recordBytesMax" | "streamsMax";
 
@@ -73,7 +70,7 @@ const defaults: Omit<RpcOptions, RequiredLimit> = Object.freeze({
   waitingCallsMax: 16_384,
   relayStreamsMax: 1024,
   callsPerConnectionMax: 1024,
-  connectionsMax: rpcConnectionsMax,
+  connectionsMax: 4096,
   streamRecordsInFlightMax: 16_384,
   streamBytesInFlightMax: 32 * mebibyte,
   appendBytesInFlightMax: 256 * mebibyte,
@@ -81,6 +78,9 @@ const defaults: Omit<RpcOptions, RequiredLimit> = Object.freeze({
   readerBytesMax: mebibyte,
   closeTimeoutMs: 5000,
 });
+
+/** The default of `connectionsMax`. */
+export const rpcConnectionsMax = defaults.connectionsMax;
 
 /**
  * Adds the defaults to the given options and checks them.

@@ -31,7 +31,7 @@ export class DamageError extends Error {
  */
 export class IntactDataError extends DamageError {}
 
-/** A newer version wrote the data. Code that skips, salvages or reports damage must rethrow this. */
+/** A newer version wrote the data. Code that skips or reports damage must rethrow this. */
 export class NewerFormatError extends IntactDataError {
   /** What was found, such as "the checkpoint". */
   readonly subject: string;

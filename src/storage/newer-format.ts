@@ -29,7 +29,7 @@ export function newerFormatAt(
   return new NewerFormatError(path, position, subject);
 }
 
-/** Checks frames that follow each other, and leaves damage to the caller. @throws NewerFormatError */
+/** Checks consecutive frames, and leaves damage to the caller. @throws NewerFormatError */
 export function refuseNewerFrames(path: string, frames: Buffer): void {
   for (let at = 0; at + frameHeaderBytes <= frames.length;) {
     const header = readHeader(frames, at);

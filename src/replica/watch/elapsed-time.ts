@@ -28,7 +28,7 @@ export class ElapsedTime {
     this.#last = this.#read(clock.now());
   }
 
-  /** Milliseconds since an arbitrary start. Even the first call after a sleep includes the sleep. */
+  /** Milliseconds since an arbitrary start. Even the first call after a sleep includes it. */
   now(): number {
     const now = this.#clock.now();
     const last = this.#last;

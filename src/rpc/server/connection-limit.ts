@@ -2,7 +2,7 @@
  * Limits the connections of the gRPC port, without locking out the other members (ADR-0058).
  *
  * Only its first call shows who is behind a connection. So beyond the limit, a new connection gets
- * one of a few spare places. If they are all taken, it pushes out the oldest of the least important.
+ * one of a few spare places. If all are taken, it pushes out the oldest of the least important.
  *
  * Invariant: a connection within the limit is never closed here.
  */

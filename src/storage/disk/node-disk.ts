@@ -360,8 +360,8 @@ class NodeDiskFile implements DiskFile {
 }
 
 /**
- * Tells a root's lock file from any other. The file is open, so the system doesn't reuse its number,
- * and answers from memory.
+ * Tells a root's lock file from any other. The file is open, so the system doesn't reuse its
+ * number, and answers from memory.
  *
  * @returns Undefined if the system can't tell.
  */
